@@ -23,11 +23,16 @@ constexpr std::array PublicDomains{
 
 /// Endings of host names outside of URLs. Not those that are common in names of files, packages and settings.
 constexpr std::array Domains{
-    "com", "net",      "org",      "edu",  "gov",         "mil",     "io",   "eu",      "de",     "at",
-    "ch",  "fr",       "nl",       "uk",   "es",          "pl",      "cz",   "se",      "dk",     "ca",
-    "au",  "nz",       "jp",       "cn",   "br",          "ru",      "us",   "biz",     "online", "local",
-    "lan", "internal", "intranet", "corp", "localdomain", "example", "test", "invalid", "arpa",
+    "com", "net",      "org",      "edu",  "gov",         "mil",     "io",     "eu",      "de",     "at",
+    "ch",  "fr",       "nl",       "uk",   "es",          "pl",      "cz",     "se",      "dk",     "ca",
+    "au",  "nz",       "jp",       "cn",   "br",          "ru",      "us",     "biz",     "online", "local",
+    "lan", "internal", "intranet", "corp", "localdomain", "example", "test",   "invalid", "arpa",   "cloud",
+    "dev", "co",       "it",       "be",   "fi",          "no",      "pt",     "ie",      "hu",     "kr",
+    "mx",  "za",       "ua",       "tech", "xyz",         "home",    "intern", "intra",   "svc",    "consul",
 };
+
+/// As Windows and Kerberos write them.
+constexpr std::array UpperCaseDomains{"COM", "NET", "ORG", "DE", "LOCAL", "LAN", "CORP"};
 
 /// What follows an `@` in the names of files and systemd's units.
 constexpr std::array NoMailDomains{"service", "slice", "socket", "timer", "mount", "target", "scope",
@@ -152,7 +157,43 @@ std::optional<Identity> groupsAt(QByteArrayView text, qsizetype begin)
     return isIp6 ? std::optional(Identity{{begin, at}, Kind::Ip}) : std::nullopt;
 }
 
-std::optional<Identity> mailAt(QByteArrayView text, qsizetype begin, qsizetype end, const LearntNames &names)
+/// Whether the colon there follows a group of an address, rather than a label such as `addr:`.
+bool isOfGroups(QByteArrayView text, qsizetype colon)
+{
+    qsizetype at = colon;
+    while (at > 0 && colon - at < 5 && isHex(text[at - 1]))
+        --at;
+    return !is(charIn(text, at - 1), Letter);
+}
+
+/// `00-1A-2B-3C-4D-5E`
+bool isDashedMac(QByteArrayView word)
+{
+    constexpr qsizetype Size = 17;
+    if (word.size() != Size)
+        return false;
+    for (qsizetype i = 0; i < Size; ++i) {
+        if (i % 3 == 2 ? word[i] != '-' : !isHex(word[i]))
+            return false;
+    }
+    return true;
+}
+
+/// Whether a user's name stands there in a sentence or a path: `for user "joe"`, `/home/joe`.
+bool isBehindUserWord(QByteArrayView text, qsizetype begin)
+{
+    QByteArrayView before = text.first(begin);
+    if (before.endsWith('/'))
+        return before.endsWith("/home/") || before.endsWith("/username/");
+    if (!before.endsWith('"') && !before.endsWith('\''))
+        return false;
+    before.chop(1);
+    while (before.endsWith('\\'))
+        before.chop(1);
+    return before.endsWith(' ') && (before.endsWith("user ") || before.endsWith("role "));
+}
+
+std::optional<Identity> mailAt(QByteArrayView text, qsizetype begin, qsizetype end)
 {
     if (charIn(text, end) == '+')
         end = endOf(Word, text, end + 1);
@@ -162,8 +203,7 @@ std::optional<Identity> mailAt(QByteArrayView text, qsizetype begin, qsizetype e
     const qsizetype last = endOfName(text, domain, endOf(Word, text, domain));
     const QByteArrayView name = text.sliced(domain, last - domain);
     const QByteArrayView ending = lastLabel(name);
-    if (name.size() > LongestHost || !name.contains('.') || !isOfLetters(ending) || isOneOf(ending, NoMailDomains) ||
-        names.keeps(name))
+    if (name.size() > LongestHost || !name.contains('.') || !isOfLetters(ending) || isOneOf(ending, NoMailDomains))
         return {};
     return Identity{{begin, last}, Kind::Mail};
 }
@@ -190,7 +230,7 @@ bool isHostName(QByteArrayView name, IdentityPlace place)
         return false;
     if (place == IdentityPlace::Host)
         return std::any_of(name.begin(), name.end(), [](char c) { return is(c, Letter); });
-    return name.contains('.') && isOneOf(lastLabel(name), Domains);
+    return name.contains('.') && (isOneOf(lastLabel(name), Domains) || isOneOf(lastLabel(name), UpperCaseDomains));
 }
 
 } // namespace
@@ -242,11 +282,11 @@ std::optional<Identity> identityIn(QByteArrayView text, qsizetype begin, qsizety
 {
     const char next = charIn(text, end);
     if (place != IdentityPlace::Login && (next == '@' || next == '+' || next == '%')) {
-        if (const auto mail = mailAt(text, begin, end, names))
+        if (const auto mail = mailAt(text, begin, end))
             return mail;
     }
     const char before = charIn(text, begin - 1);
-    if (next == ':' && end - begin <= 4 && before != ':' && isHex(text[begin])) {
+    if (next == ':' && end - begin <= 4 && (before != ':' || !isOfGroups(text, begin - 1)) && isHex(text[begin])) {
         if (const auto groups = groupsAt(text, begin))
             return names.keeps(text.sliced(groups->range.begin, groups->range.end - groups->range.begin)) ? std::nullopt
                                                                                                           : groups;
@@ -257,6 +297,10 @@ std::optional<Identity> identityIn(QByteArrayView text, qsizetype begin, qsizety
         place = IdentityPlace::Host;
     if (isHostName(name, place) && !names.keeps(name))
         return Identity{{begin, last}, Kind::Host};
+    if (isDashedMac(name))
+        return Identity{{begin, last}, Kind::Mac};
+    if (last > begin && isBehindUserWord(text, begin) && !names.keeps(name))
+        return Identity{{begin, last}, Kind::User};
     for (qsizetype at = begin; at < last; ++at) {
         if (at > begin && isOfLabel(text[at - 1]))
             continue;
@@ -275,7 +319,7 @@ std::optional<Kind> identityNamed(QByteArrayView name)
 {
     constexpr qsizetype Longest = 16;
     if (name.size() > Longest)
-        return {};
+        name = name.last(Longest);
     std::array<char, Longest> letters{};
     std::size_t size = 0;
     for (const char c : name) {
@@ -283,10 +327,14 @@ std::optional<Kind> identityNamed(QByteArrayView name)
             letters[size++] = static_cast<char>(lower(c));
     }
     const QByteArrayView word(letters.data(), static_cast<qsizetype>(size));
-    constexpr std::array Hosts{"host", "hostname", "servername", "fqdn", "nodename", "remotehost", "servernode"};
+    constexpr std::array Hosts{"host",       "hostname",   "servername", "fqdn",       "nodename",
+                               "remotehost", "servernode", "smtpserver", "ldapserver", "dbhost"};
     constexpr std::array Users{"user",      "username", "login",    "loginname",   "nickname",
-                               "firstname", "lastname", "fullname", "displayname", "remoteuser"};
-    if (isOneOf(word, Hosts))
+                               "firstname", "lastname", "fullname", "displayname", "remoteuser",
+                               "loginid",   "dbuser",   "metauser", "sendername",  "authorname"};
+    if (word.endsWith("username"))
+        return Kind::User;
+    if (isOneOf(word, Hosts) || word.endsWith("hostname"))
         return Kind::Host;
     return isOneOf(word, Users) ? std::optional(Kind::User) : std::nullopt;
 }

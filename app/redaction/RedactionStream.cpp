@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redaction/RedactionStream.h"
 
+#include "redaction/BinaryFormat.h"
 #include "redaction/Identities.h"
 #include "redaction/Redaction.h"
 
@@ -28,23 +29,6 @@ qsizetype endOfPart(QByteArrayView text, qsizetype from)
     return line > from ? line + 1 : end;
 }
 
-/// Whether this is a profile or an archive, in which lengths matter, and no text. Those contain many control
-/// characters.
-bool isBinary(QByteArrayView bytes)
-{
-    constexpr qsizetype Fewest = 16;
-    constexpr qsizetype Share = 20;
-    qsizetype count = 0;
-    char before = '\0';
-    for (const char c : bytes) {
-        // A gap that a crash left in a log is one character here.
-        const bool isControl = static_cast<uchar>(c) < ' ' && (c < '\b' || c > '\r') && c != '\x1b';
-        count += isControl && c != before ? 1 : 0;
-        before = c;
-    }
-    return count >= Fewest && count > bytes.size() / Share;
-}
-
 } // namespace
 
 struct RedactionStream::Private
@@ -69,7 +53,7 @@ void RedactionStream::Private::redactBlock(bool isLast, QByteArray &out)
     scan.setNames(names.get());
     const qsizetype limit = isLast ? text.size() : endOfPart(text, done);
     if (!isOfBytes)
-        isOfBytes = isBinary(text);
+        isOfBytes = binaryFormatOf(text) != BinaryFormat::None;
     if (*isOfBytes)
         scan.skipTo(limit);
     else

@@ -50,6 +50,30 @@ bool isDataSourceScheme(QByteArrayView scheme)
                             "amqps", "sqlserver", "clickhouse", "ldap", "ldaps", "smtp", "smtps"});
 }
 
+/// The word behind an option in the rest of a command line; empty if there is none.
+TextRange valueOfOption(QByteArrayView text, qsizetype from, QByteArrayView option)
+{
+    constexpr qsizetype Longest = 200;
+    QByteArrayView line = text.sliced(from, std::min(Longest, text.size() - from));
+    if (const qsizetype end = line.indexOf('\n'); end >= 0)
+        line = line.first(end);
+    const auto at =
+        std::string_view(line.data(), std::size_t(line.size())).find(option.data(), 0, std::size_t(option.size()));
+    if (at == std::string_view::npos)
+        return {};
+    qsizetype begin = qsizetype(at) + option.size();
+    begin += charIn(line, begin) == '\'' ? 1 : 0;
+    return {from + begin, from + endBefore(Blank | Quote, line, begin)};
+}
+
+/// Whether what follows `://` is a user and the start of a password, rather than a host and its port.
+bool endsInPassword(QByteArrayView text)
+{
+    const qsizetype colon = text.indexOf(':');
+    return colon >= 0 && !text.startsWith('[') && !text.contains('@') &&
+           std::any_of(text.begin() + colon, text.end(), [](char c) { return is(c, Letter); });
+}
+
 int hexDigit(char c)
 {
     if (c >= '0' && c <= '9')
@@ -132,6 +156,12 @@ void SecretScan::takeWord(qsizetype begin)
         const qsizetype secret = hookSecretIn(word, m_text.sliced(m_at));
         if (secret >= 0)
             hideFrom(m_at + secret, Hiding::ToBlank, HiddenBy::Pattern);
+    } else if (word.startsWith("--") && is(next, Quote) && namesSecret(word, NamePlace::Text)) {
+        // ["--password", "…"]
+        const qsizetype comma = endOf(Quote, m_text, m_at);
+        const TextRange value = charAt(comma) == ',' ? stringAt(endOf(Blank, m_text, comma + 1)) : TextRange();
+        if (charAt(value.begin) != '-')
+            hide(value.begin, value.end, HiddenBy::Name);
     } else if (m_isClient && word.size() > 2 && word.startsWith("-p")) {
         hideFrom(begin + 2, Hiding::ToBlank, HiddenBy::Pattern);
     }
@@ -183,6 +213,12 @@ void SecretScan::takeCommandLine(QByteArrayView word)
     } else if (word == "requirepass" || word == "masterauth") { // of Redis
         hideFrom(from, Hiding::ToBlank, HiddenBy::Name);
         return;
+    } else if (word == "redis-cli" || word == "ldapsearch" || word == "docker") {
+        const QByteArrayView option = first == 'r' ? " -a " : first == 'l' ? " -w " : " -p ";
+        if (first != 'd' || stands("login ", from)) {
+            const TextRange value = valueOfOption(m_text, m_at, option);
+            hide(value.begin, value.end, HiddenBy::Pattern);
+        }
     } else if (first == 'm' || first == 's') {
         m_isClient = m_isClient || word == "mysql" || word == "mysqldump" || word == "mariadb" || word == "sshpass";
     }
@@ -262,14 +298,16 @@ void SecretScan::takeEscaped(char sign, qsizetype escape)
         takeTagEnd();
         break;
     case ' ':
-        endRun();
+        if (charAt(escape) != '%')
+            endRun();
         break;
     case '"':
     case '\'':
         break;
-    default:
+    default: // a login goes on, because its signs have to be escaped
         m_isNamed = false;
-        endRun();
+        if (sign == '\n')
+            endRun();
         break;
     }
 }
@@ -282,7 +320,7 @@ void SecretScan::takeSign()
     switch (sign) {
     case ' ':
     case '\'':
-        if (sign == ' ' || !isInWord(m_at, m_at + 1))
+        if (sign == ' ' || !(isInWord(m_at, m_at + 1) || (m_isDataSource && m_login >= 0)))
             endRun();
         ++m_at;
         return;
@@ -316,12 +354,17 @@ void SecretScan::takeSign()
         endRun();
         break;
     case '\t':
+        endRun();
+        ++m_at;
+        return;
     case '\r':
         endRun();
         break;
     case '/':
     case '?':
     case '#':
+        if (m_isInHost && m_login >= 0 && endsInPassword(between(m_login, m_at)))
+            m_isDataSource = true;
         m_isInHost = false;
         if (!m_isDataSource)
             m_login = -1;
@@ -424,7 +467,8 @@ void SecretScan::takeSeparator(char sign)
             return;
         }
     }
-    if (m_isNamed && !m_isInHost)
+    // Only a colon in a login or before a port is no separator. A URL need not have a path that ends its host.
+    if (m_isNamed && (!m_isInHost || sign == '=' || m_login < 0))
         takeNamed(sign);
     m_isNamed = false;
     if (sign == ':' && m_password < 0)
@@ -446,8 +490,15 @@ qsizetype SecretScan::behindSlashes(qsizetype at) const
 void SecretScan::takeTag()
 {
     m_isNamed = false;
-    const qsizetype end = endOf(Word, m_text, m_at);
+    qsizetype end = endOf(Word, m_text, m_at);
+    if (end > m_at && charAt(end) == ':') // behind a namespace
+        end = endOf(Word, m_text, end + 1);
     m_isSecretTag = end > m_at && namesSecret(between(m_at, end));
+    // <name>password</name><value>…</value>
+    if (charAt(end) == '>' && isAnyOf(between(m_at, end), {"name", "key"}))
+        m_isPair = namesSecret(between(end + 1, endOf(Word, m_text, end + 1)));
+    else if (m_isPair && isAnyOf(between(m_at, end), {"value"}))
+        m_isSecretTag = true;
 }
 
 void SecretScan::takeTagEnd()
@@ -467,7 +518,9 @@ void SecretScan::takeLogin()
 {
     if (m_login >= 0)
         hide(m_login, m_at, HiddenBy::Pattern);
-    else if (m_password >= 0 && (stands("tcp(", m_at + 1) || stands("unix(", m_at + 1)))
+    else if (m_password >= 0 && stands("oracle:", m_password)) // jdbc:oracle:thin:user/password@host
+        hide(m_password + QByteArrayView("oracle:").size(), m_at, HiddenBy::Pattern);
+    else if (m_password >= 0 && (stands("tcp(", m_at + 1) || stands("unix(", m_at + 1) || stands("(", m_at + 1)))
         hide(m_password, m_at, HiddenBy::Pattern);
 }
 

@@ -52,13 +52,16 @@ constexpr std::array Makes{
     Make{"xoxr-", 13},
     Make{"xoxs-", 13},
     Make{"xapp-", 13},
-    // Google, Vault, npm, PyPI, Docker, Stripe
+    // Google, Vault, npm, PyPI, Docker, OpenAI, Anthropic, SendGrid, Stripe
     Make{"AIza", 35},
     Make{"ya29.", 20},
     Make{"hvs.", 20},
     Make{"npm_", 36},
     Make{"pypi-", 50},
     Make{"dckr_pat_", 20},
+    Make{"sk-proj-", 28},
+    Make{"sk-ant-", 28},
+    Make{"SG.", 60},
     Make{"sk_live_", 20},
     Make{"rk_live_", 20},
 };
@@ -77,7 +80,7 @@ bool isUpper(char c)
 
 bool isIdLetter(char c)
 {
-    return (c >= 'a' && c <= 'z') || is(c, Digit);
+    return is(c, Letter | Digit);
 }
 
 /// The end of the path segment that starts at `at`.

@@ -63,11 +63,52 @@ bool isNumber(QByteArrayView value)
                        [](char c) { return is(c, Digit) || QByteArrayView(".-+eE").contains(c); });
 }
 
+/// Whether the word `key` means a secret after this text: `API key`, or a parameter of a URL.
+bool saysKindOfKey(QByteArrayView before)
+{
+    if (!before.endsWith(' '))
+        return before.endsWith('?') || before.endsWith('&');
+    before.chop(1);
+    qsizetype begin = before.size();
+    while (begin > 0 && is(before[begin - 1], Letter))
+        --begin;
+    return isAnyOf(before.sliced(begin), {"api", "secret", "access", "encryption", "license"});
+}
+
+/// Where a value begins that stands apart from its name: behind `= `, or indented in the next line. Otherwise `from`.
+qsizetype startOfDetached(QByteArrayView text, qsizetype from)
+{
+    qsizetype at = from + (charIn(text, from) == '>' || charIn(text, from) == '|' ? 1 : 0);
+    const qsizetype letter = endOfBackslashes(text, at);
+    if (letter > at && (charIn(text, letter) == 'n' || charIn(text, letter) == 't'))
+        at = letter + 1;
+    else if (at > from)
+        return from; // a block of YAML
+    else if (charIn(text, at) == '\n')
+        ++at;
+    const qsizetype begin = endOfSpaces(text, at);
+    if (begin == at && (at == from || text[at - 1] != 't'))
+        return from;
+    const qsizetype end = endOf(Word, text, begin);
+    const bool isName = charIn(text, end) == ':' || charIn(text, end) == '=';
+    return !isName && isCredential(text.sliced(begin, end - begin)) ? begin : from;
+}
+
 /// Whether these are the fields of a submitted form: `…&name=…`.
 bool isForm(QByteArrayView text, qsizetype value)
 {
     const qsizetype next = endBefore(EndsValue, text, value);
     return charIn(text, next) == '&' && charIn(text, endOf(Word, text, next + 1)) == '=';
+}
+
+/// Whether a sign that usually ends a value is part of it, as in `p&ss(w0rd`: no other field or tag begins there.
+bool isInsideValue(QByteArrayView text, qsizetype sign)
+{
+    const qsizetype end = endOf(Word, text, sign + 1);
+    const bool isEntity =
+        text[sign] == '&' && isAnyOf(text.sliced(sign + 1, end - sign - 1), {"amp", "quot", "lt", "gt", "apos"});
+    return end > sign + 1 && !isEntity && !QByteArrayView("=:[>%").contains(charIn(text, end)) &&
+           !text.sliced(end).startsWith("\\u003d");
 }
 
 } // namespace
@@ -88,11 +129,12 @@ void SecretScan::takeNamed(char sign)
             name = plain = next;
     }
     m_hasEscapes = false;
-    if (takePair(name, sign))
+    const bool isNamedKey = !isKey && isAnyOf(name, {"key"}) && saysKindOfKey(m_text.first(m_name.begin));
+    if (!isNamedKey && takePair(name, sign))
         return;
     const bool isOfHeader = sign == ':' && !isKey && isHeader(name);
     const bool isMark = isKey && name.back() == '\xbb'; // see takeMark()
-    if (!isOfHeader && !isMark && !namesSecret(name, isKey ? NamePlace::Key : NamePlace::Text)) {
+    if (!isOfHeader && !isMark && !isNamedKey && !namesSecret(name, isKey ? NamePlace::Key : NamePlace::Text)) {
         const auto kind = m_names != nullptr ? identityNamed(name) : std::nullopt;
         if (kind)
             takeIdentity(*kind);
@@ -111,6 +153,8 @@ void SecretScan::takeNamed(char sign)
         from = endOf(Blank, m_text, from);
     else if (hasBlank)
         from = endOfSpaces(m_text, from);
+    if (!isKey)
+        from = startOfDetached(m_text, from);
     const bool isLine = !isKey && isAtLineStart(m_name.begin);
     if (isOfHeader && charAt(m_name.begin - 1) == '\'')
         m_quote = '\''; // as in: curl -H 'Authorization: …'
@@ -189,11 +233,17 @@ void SecretScan::takeValue(qsizetype from, bool isKey, Hiding bare)
     m_at = from;
     const qsizetype quote = endOfBackslashes(m_text, from);
     const char sign = charAt(quote);
-    if (sign == '"' || sign == '\'') {
+    const QByteArrayView opening = is(sign, Quote) ? between(from, quote + 1) : QByteArrayView();
+    if (!opening.isEmpty() && m_text.sliced(quote + 1).startsWith(opening) &&
+        m_text.sliced(quote + 1 + opening.size()).startsWith(opening)) { // three quotes, as in TOML
+        m_quote = sign;
+        m_layer = layerOf(quote - from);
+        hideFrom(from + 3 * opening.size(), Hiding::Quoted, HiddenBy::Name);
+    } else if (sign == '"' || sign == '\'' || (sign == '`' && quote == from)) {
         // A key in PEM format may continue in the next lines; its title tells what it is.
         if ((sign == '"' && endsString(quote)) || stands("-----BEGIN", quote + 1))
             return;
-        const qsizetype end = endBefore(Quote | Blank, m_text, quote + 1);
+        const qsizetype end = sign == '`' ? quote : endBefore(Quote | Blank, m_text, quote + 1);
         if (is(charAt(end), Quote) && isConstant(between(quote + 1, end)))
             return;
         m_quote = sign;
@@ -215,10 +265,12 @@ void SecretScan::takeValue(qsizetype from, bool isKey, Hiding bare)
 
 void SecretScan::takeBare(qsizetype from, bool isKey, Hiding kind)
 {
-    if (kind == Hiding::Line) {
+    if (kind != Hiding::Bare) {
         const qsizetype end = endOf(Word, m_text, from);
         if (charAt(end) == ' ' && isAnyOf(between(from, end), {"bearer", "basic", "digest", "token"}))
             from = endOfSpaces(m_text, end); // the scheme stays readable
+    }
+    if (kind == Hiding::Line) {
         // password: |
         if (charAt(from) == '|' || charAt(from) == '>') {
             qsizetype line = from + 1;
@@ -352,7 +404,7 @@ qsizetype SecretScan::endOfTitle(qsizetype at) const
 void SecretScan::takeKey(qsizetype begin)
 {
     const qsizetype title = endOfTitle(m_at);
-    if (title >= 0 && between(m_at, title).endsWith("PRIVATE KEY-----"))
+    if (title >= 0 && between(m_at, title).contains("PRIVATE KEY"))
         hideFrom(begin, Hiding::Key, HiddenBy::Pattern);
 }
 
@@ -483,6 +535,8 @@ qsizetype SecretScan::endOfText() const
                 return at > m_at && m_text[at - 1] == ':' ? at - 1 : at; // `token=x: refused`
             if (c == '\n' || c == '\r')
                 return at;
+        } else if (isBare && at > m_at && isInsideValue(m_text, at)) {
+            continue;
         } else if (isBare || c == '<' ||
                    (c == '&' && (stands("&lt;", at) || stands("&quot;", at) || stands("&#3", at)))) {
             return at;

@@ -72,7 +72,8 @@ std::vector<Figure> redactionFigures()
     double worst = 0;
     QByteArray worstText;
     for (const QByteArray &hostile : test::hostileTexts(HostileSize)) {
-        const double cost = costOf(redaction, nullptr, hostile, 2);
+        const double cost =
+            std::max(costOf(redaction, nullptr, hostile, 2), costOf(redaction, &pseudonyms, hostile, 2));
         if (cost > worst) {
             worst = cost;
             worstText = hostile.left(20);

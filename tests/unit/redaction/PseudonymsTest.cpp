@@ -42,6 +42,13 @@ TEST(Pseudonyms, ReplaceWhatIdentifiesAPersonOrAComputer)
              {R"({"username":"john","hostname":"app1"})", R"({"username":"user-1","hostname":"host-1"})"},
              {R"({"log":"{\"username\":\"john\"}"})", R"({"log":"{\"username\":\"user-1\"}"})"},
              {"user=john host=db1 port=5432", "user=user-1 host=host-1 port=5432"},
+             {"john@mattermost.com at db.acme.cloud", "user-1@example.invalid at host-1"},
+             {"addr:2001:db8::7 on 00-1A-2B-3C-4D-5E", "addr:ip-1 on mac-1"},
+             {R"(failed for user \"john\" in /home/john/x)", R"(failed for user \"user-1\" in /home/user-1/x)"},
+             {R"({"SMTPUsername":"john","login_id":"jane"})", R"({"SMTPUsername":"user-1","login_id":"user-2"})"},
+             {R"({"OverrideHostname":"zeus","EnableSignInWithUsername":"true"})",
+              R"({"OverrideHostname":"host-1","EnableSignInWithUsername":"true"})"},
+             {"on DB8.ACME.COM", "on host-1"},
              {"john%40corp.example.com", "user-1@example.invalid"},
          }) {
         Pseudonyms pseudonyms;

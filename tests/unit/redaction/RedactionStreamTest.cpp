@@ -132,6 +132,8 @@ TEST(RedactionStream, LeavesBinaryFilesAsTheyAre)
     for (int i = 0; i < 300'000; ++i)
         bytes += static_cast<char>(std::uniform_int_distribution<int>(0, 255)(random));
     bytes.insert(1000, "password=zq9secret token: zq9secret");
+    EXPECT_FALSE(redacted(redaction, bytes + "\npassword=zq9other\n").contains("zq9other")) << "a log with garbage";
+    bytes.prepend("\x1f\x8b");
     EXPECT_TRUE(redacted(redaction, bytes) == bytes);
     bytes.insert(200'000, Known);
     EXPECT_FALSE(redacted(redaction, bytes).contains(Known));
