@@ -177,7 +177,15 @@ private:
         } else if (name == "diagnostics.yaml"_L1 || name == "support_packet.yaml"_L1) {
             nodeOf(owner).diagnostics.insert(readFlatYaml(contentOf(m_content, file.path)));
         } else if (name.startsWith("goroutines"_L1)) {
-            readDump(file.path, nodeOf(owner));
+            // Next to a part of a dump, every group would seem to grow.
+            NodeFacts &node = nodeOf(owner);
+            if (m_partialDumps.erase(owner) > 0) {
+                node.dumps.clear();
+                node.dumpPaths.clear();
+            }
+            readDump(file.path, node);
+            if (file.status != BundleFile::Status::Ok)
+                m_partialDumps.insert(owner);
         } else if (name == "metrics.txt"_L1) {
             readMetrics(file.path, nodeOf(owner));
         }
@@ -227,10 +235,10 @@ private:
                 continue;
             const qsizetype labels = line.indexOf('{');
             const qsizetype space = line.lastIndexOf(' ');
-            if (space < 0 || pools.size() > 100)
+            if (space < 0 || labels > space || pools.size() > 100)
                 continue;
             auto &pool = pools[labels < 0 ? QByteArray() : line.sliced(labels, space - labels).toByteArray()];
-            (isUse ? pool.first : pool.second) = static_cast<int>(line.sliced(space + 1).toDouble());
+            (isUse ? pool.first : pool.second) = line.sliced(space + 1).toInt();
         }
         for (const auto &[labels, pool] : pools) {
             if (pool.second > 0 && pool.first >= pool.second) {
@@ -316,10 +324,11 @@ private:
     const BundleContent &m_content;
     const QString m_onlyNode = u"server"_s;
     BundleFacts m_facts;
-    bool m_isBundle = false;        ///< made by this program
-    std::set<QString> m_folders;    ///< of nodes, in a vendor's packet
-    QMap<QString, QString> m_hosts; ///< host name → node
-    QMap<QString, QUrl> m_urls;     ///< by node
+    bool m_isBundle = false;          ///< made by this program
+    std::set<QString> m_folders;      ///< of nodes, in a vendor's packet
+    QMap<QString, QString> m_hosts;   ///< host name → node
+    QMap<QString, QUrl> m_urls;       ///< by node
+    std::set<QString> m_partialDumps; ///< nodes whose last goroutine dump is incomplete
     LogScanner::Facts m_logs;
     LogScanner::Facts m_otherLogs;             ///< read on the machines
     std::map<QString, QByteArray> m_hostTexts; ///< output of other commands, by node

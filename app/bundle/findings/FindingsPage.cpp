@@ -97,11 +97,11 @@ QString stepsOf(const BundleFinding &finding)
     return html + u"</ol>\n"_s;
 }
 
-QString findingHtml(const BundleFinding &finding)
+QString findingHtml(const BundleFinding &finding, const BundleJudgement &judgement)
 {
     QStringList meta{wordOf(severityName(finding.severity))};
     if (const QString period = periodOf(finding.since, finding.until); !period.isEmpty())
-        meta.append(period);
+        meta.append(mayBeOlder(finding, judgement) ? QString(period + u" or earlier"_s) : period);
     if (!finding.nodes.isEmpty())
         meta.append(escaped(finding.nodes.join(u", "_s)));
     meta.append(escaped(finding.code));
@@ -190,7 +190,7 @@ QByteArray findingsPage(const BundleJudgement &judgement, const std::vector<Bund
         html += u"<h2>Nodes</h2>\n"_s + nodesHtml(judgement.nodes);
     html += u"<h2>Findings</h2>\n"_s;
     for (const BundleFinding &finding : judgement.findings)
-        html += findingHtml(finding);
+        html += findingHtml(finding, judgement);
     if (judgement.findings.empty())
         html += u"<p>None.</p>\n"_s;
     if (!judgement.timeline.empty())

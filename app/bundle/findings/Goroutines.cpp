@@ -52,12 +52,15 @@ public:
                          [](const GoroutineGroup &a, const GoroutineGroup &b) { return a.count > b.count; });
         int sum = 0;
         for (const GoroutineGroup &group : m_dump.groups)
-            sum += group.count;
+            sum = add(sum, group.count);
         m_dump.total = std::max(m_dump.total, sum);
         return std::move(m_dump);
     }
 
 private:
+    /// A dump can claim any numbers.
+    static int add(int a, int b) { return std::min(a + b, 1'000'000'000); }
+
     static int number(QByteArrayView text)
     {
         int result = 0;
@@ -109,7 +112,7 @@ private:
             const std::pair key(m_group.function, m_group.isLocked);
             const auto known = m_groups.find(key);
             if (known != m_groups.end()) {
-                known->second.count += m_group.count;
+                known->second.count = add(known->second.count, m_group.count);
                 known->second.longestMinutes = std::max(known->second.longestMinutes, m_group.longestMinutes);
             } else if (m_groups.size() < GoroutineDump::MostGroups) {
                 m_groups.emplace(key, m_group);
@@ -172,18 +175,25 @@ std::vector<StuckGoroutines> stuckGoroutines(const std::vector<GoroutineDump> &d
 {
     constexpr int Many = 50;
     constexpr int Growth = 100;
+    constexpr int Crowd = 1000;
     std::vector<StuckGoroutines> stuck;
     if (dumps.empty())
         return stuck;
-    for (const GoroutineGroup &group : dumps.back().groups) {
+    for (GoroutineGroup group : dumps.back().groups) {
         int before = 0;
         for (const GoroutineGroup &old : dumps.front().groups) {
-            if (old.function == group.function && old.isLocked == group.isLocked)
+            if (old.function == group.function && old.isLocked == group.isLocked) {
                 before = old.count;
+                group.longestMinutes = std::max(group.longestMinutes, old.longestMinutes); // only in the long form
+            }
         }
-        const bool isGrowing = dumps.size() > 1 && group.count - before >= Growth && group.count >= 2 * before &&
-                               !isOfClients(group.function);
-        if (isGrowing || (group.count >= Many && (group.isLocked || isForDatabase(group.function))))
+        // Dumps are seconds apart, in which a slow leak adds only a few.
+        const bool isLeak =
+            group.count >= Crowd && group.count > dumps.back().total / 2 && !isOfClients(group.function);
+        const bool isSudden =
+            group.count - before >= Growth && group.count >= 2 * before && !isOfClients(group.function);
+        const bool isGrowing = isSudden || (isLeak && group.count > before);
+        if (isGrowing || isLeak || (group.count >= Many && (group.isLocked || isForDatabase(group.function))))
             stuck.push_back({group, isGrowing ? before : -1});
     }
     std::stable_sort(stuck.begin(), stuck.end(), [](const StuckGoroutines &a, const StuckGoroutines &b) {

@@ -6,6 +6,7 @@
 #include "health/Report.h"
 #include "health/Wording.h"
 #include "health/catalogue/Entry.h"
+#include "redaction/Redaction.h"
 
 #include <QJsonDocument>
 #include <QRegularExpression>
@@ -23,6 +24,12 @@ QDateTime timeOf(const QJsonValue &value)
     return QDateTime::fromString(value.toString(), Qt::ISODateWithMs);
 }
 
+/// An archive from elsewhere may contain control characters that a terminal would obey.
+QString textOf(const QJsonValue &value)
+{
+    return Wording::plain(value.toString(), 2000);
+}
+
 /// `kind: refused, attempts: 2`.
 QString inWords(const QJsonObject &evidence)
 {
@@ -33,7 +40,7 @@ QString inWords(const QJsonObject &evidence)
             value.isString()
                 ? value.toString()
                 : QString::fromUtf8(QJsonDocument(QJsonArray{value}).toJson(QJsonDocument::Compact)).mid(1).chopped(1);
-        parts.append(entry.key() + u": "_s + Wording::plain(text, 200));
+        parts.append(Wording::plain(entry.key(), 100) + u": "_s + Wording::plain(text, 200));
     }
     return parts.join(u", "_s);
 }
@@ -44,10 +51,10 @@ QStringList adviceOf(const QJsonObject &finding)
     QStringList advice;
     for (const auto value : finding.value("advice"_L1).toArray()) {
         const QJsonObject step = value.toObject();
-        const QString command = step.value("command"_L1).toString();
-        const QString text = step.value("text"_L1).toString();
+        const QString command = textOf(step.value("command"_L1));
+        const QString text = textOf(step.value("text"_L1));
         advice.append(command.isEmpty() ? text
-                                        : QString(text + u'\n' + step.value("host"_L1).toString() + u"$ "_s + command));
+                                        : QString(text + u'\n' + textOf(step.value("host"_L1)) + u"$ "_s + command));
     }
     return advice;
 }
@@ -56,9 +63,9 @@ BundleFinding fromJson(const QJsonObject &json)
 {
     BundleFinding finding;
     finding.severity = severityFromName(json.value("severity"_L1).toString()).value_or(Severity::Info);
-    finding.code = json.value("code"_L1).toString();
+    finding.code = textOf(json.value("code"_L1));
     finding.nodes = namesIn(json.value("nodes"_L1));
-    finding.message = json.value("message"_L1).toString();
+    finding.message = textOf(json.value("message"_L1));
     finding.advice = adviceOf(json);
     finding.since = timeOf(json.value("since"_L1));
     finding.report = json;
@@ -79,7 +86,7 @@ public:
 
     BundleJudgement judge()
     {
-        m_result.cluster = m_facts.file.name;
+        m_result.cluster = Wording::plain(m_facts.file.name, 200);
         m_result.at = m_facts.at;
         addReport();
         for (const Judged &judged : judgeLogs(m_facts))
@@ -106,7 +113,22 @@ private:
                 json.insert(u"since"_s, since.toUTC().toString(Qt::ISODateWithMs));
             BundleFinding finding = fromJson(json);
             finding.evidence = {u"report.json: "_s + inWords(json.value("evidence"_L1).toObject())};
+            if (finding.code == "node.unreachable"_L1)
+                addEndsOfLogs(finding);
             m_result.findings.push_back(std::move(finding));
+        }
+    }
+
+    /// The best hint of when a node died that nobody was watching.
+    void addEndsOfLogs(BundleFinding &finding)
+    {
+        for (const NodeFacts &node : m_facts.nodes) {
+            if (node.log.last == 0 || !finding.nodes.contains(node.name))
+                continue;
+            const QDateTime at = QDateTime::fromMSecsSinceEpoch(node.log.last, Qt::UTC);
+            const QString name = Wording::plain(node.name, 64);
+            finding.evidence.front() += u"; the log of %1 ends at %2 UTC"_s.arg(name, momentText(at));
+            addEvent({at, Severity::Info, u"The log of %1 ends."_s.arg(name), {{node.name, at, QDateTime()}}});
         }
     }
 
@@ -134,7 +156,8 @@ private:
         QJsonObject json = toJson(m_facts.file, judged.finding);
         BundleFinding finding = fromJson(json);
         finding.until = judged.until;
-        finding.evidence = judged.quotes;
+        for (const QString &quote : judged.quotes) // a vendor's packet is not redacted
+            finding.evidence.append(Wording::plain(m_redaction.text(quote), 2000));
         BundleEvent event{finding.since, finding.severity, finding.message, {}};
         for (const auto &[node, span] : judged.spans)
             event.spans.push_back({m_facts.file.targetName(node), span.first, span.second});
@@ -177,7 +200,7 @@ private:
             const QDateTime opened = timeOf(incident.value("openedAt"_L1));
             BundleEvent event{opened,
                               severityFromName(incident.value("severity"_L1).toString()).value_or(Severity::Info),
-                              incident.value("message"_L1).toString(),
+                              textOf(incident.value("message"_L1)),
                               {}};
             const QDateTime closed = timeOf(incident.value("closedAt"_L1));
             for (const QString &node : namesIn(incident.value("targets"_L1)))
@@ -282,6 +305,7 @@ private:
         return m_result.findings.front().message;
     }
 
+    const Redaction m_redaction;
     const BundleFacts m_facts;
     BundleJudgement m_result;
 };
@@ -291,6 +315,12 @@ private:
 BundleJudgement judgeContent(const BundleContent &content)
 {
     return Judge(content).judge();
+}
+
+bool mayBeOlder(const BundleFinding &finding, const BundleJudgement &judgement)
+{
+    constexpr qint64 SecondsOfCollecting = 240;
+    return !finding.until.isValid() && finding.since.secsTo(judgement.at) < SecondsOfCollecting;
 }
 
 std::vector<BundleFinding> judgeBundle(const BundleContent &content)

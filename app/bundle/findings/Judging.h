@@ -56,6 +56,8 @@ struct BundleJudgement
 /// Judges a bundle, or a vendor's support packet, by its files alone: no network, no clock, no state. Never fails; what
 /// cannot be read is unknown. 50 MB of logs take about a second, so call it on a worker thread.
 BundleJudgement judgeContent(const BundleContent &content);
+/// Whether a finding was first seen while the bundle was made, so that its real start is unknown.
+bool mayBeOlder(const BundleFinding &finding, const BundleJudgement &judgement);
 /// Only the findings.
 std::vector<BundleFinding> judgeBundle(const BundleContent &content);
 

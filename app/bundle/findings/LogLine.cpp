@@ -62,8 +62,15 @@ int zoneAt(QByteArrayView text, qsizetype from)
     return fits(text, from + 1, "0000") ? sign * (numberAt(text, from + 1, 2) * 60 + numberAt(text, from + 3, 2)) : 0;
 }
 
+bool startsWithZone(QByteArrayView text)
+{
+    if (text.startsWith(' '))
+        text = text.sliced(1);
+    return text.startsWith('Z') || text.startsWith("UTC") || fits(text, 0, "+00") || fits(text, 0, "-00");
+}
+
 /// The first date with a time in the text.
-qint64 dateIn(QByteArrayView text)
+qint64 dateIn(QByteArrayView text, bool *hasZone = nullptr)
 {
     constexpr QByteArrayView Shape = "0000-00-00 00:00:00";
     for (qsizetype from = 0; from + Shape.size() <= text.size(); ++from) {
@@ -81,6 +88,8 @@ qint64 dateIn(QByteArrayView text)
             for (++end; end < text.size() && isDigit(text[end]); ++end, weight /= 10)
                 fraction += (text[end] - '0') * weight;
         }
+        if (hasZone != nullptr)
+            *hasZone = startsWithZone(text.sliced(end));
         constexpr qint64 FirstDay = 2440588; // 1970-01-01
         return (date.toJulianDay() - FirstDay) * 86400000 + seconds * 1000 + fraction -
                qint64{zoneAt(text, end)} * 60000;
@@ -147,7 +156,7 @@ qsizetype jsonStart(QByteArrayView line)
 
 } // namespace
 
-qint64 LogLine::timeOf(QByteArrayView line)
+qint64 LogLine::timeOf(QByteArrayView line, bool *hasZone)
 {
     const QByteArrayView head = line.first(std::min(line.size(), HeadLength));
     constexpr QByteArrayView Seconds = R"("ts":)";
@@ -158,7 +167,7 @@ qint64 LogLine::timeOf(QByteArrayView line)
         if (const qint64 at = epochOf(head.sliced(key + Seconds.size(), end - key - Seconds.size()).toDouble()))
             return at;
     }
-    return dateIn(head);
+    return dateIn(head, hasZone);
 }
 
 LogLine LogLine::read(QByteArrayView line)

@@ -22,8 +22,9 @@ struct LogLine
 
     /// Accepts any bytes and takes linear time.
     static LogLine read(QByteArrayView line);
-    /// Only the time, from the first bytes of a line; 0 if there is none. Much faster than read().
-    static qint64 timeOf(QByteArrayView line);
+    /// Only the time, from the first bytes of a line; 0 if there is none. Much faster than read(). `hasZone` is cleared
+    /// if the time is local to an unknown zone.
+    static qint64 timeOf(QByteArrayView line, bool *hasZone = nullptr);
 };
 
 } // namespace rollcall

@@ -39,13 +39,14 @@ QString wrapped(const QString &text, const QString &first = {}, const QString &o
     return result + u'\n';
 }
 
-QString periodOf(const BundleFinding &finding)
+QString periodOf(const BundleFinding &finding, const BundleJudgement &judgement)
 {
     if (!finding.since.isValid())
         return {};
     const bool isPeriod = finding.until.isValid() && finding.until.msecsTo(finding.since) <= -1000;
-    return isPeriod ? u"from %1 to %2"_s.arg(momentText(finding.since), momentText(finding.until))
-                    : u"since "_s + momentText(finding.since);
+    return isPeriod ? u"from %1 to %2 UTC"_s.arg(momentText(finding.since), momentText(finding.until))
+                    : u"since %1 UTC%2"_s.arg(momentText(finding.since),
+                                              mayBeOlder(finding, judgement) ? u" or earlier"_s : QString());
 }
 
 struct Known
@@ -54,7 +55,7 @@ struct Known
     QLatin1StringView text;
 };
 
-constexpr std::array<Known, 18> knownFiles{{
+constexpr std::array<Known, 26> knownFiles{{
     {"findings.html"_L1, "this text with evidence, next steps and a timeline; open it in a browser"_L1},
     {"manifest.json"_L1, "every file with its source, time and checksum"_L1},
     {"report.json"_L1, "the state of the cluster when this was made, with what to do about each finding"_L1},
@@ -69,10 +70,18 @@ constexpr std::array<Known, 18> knownFiles{{
     {"metrics.txt"_L1, "its metrics in the Prometheus format"_L1},
     {"goroutines.txt"_L1, "what all of its goroutines wait for"_L1},
     {"mattermost.log"_L1, "its log"_L1},
-    {"last-known.json"_L1, "its last answers, as far as it did not answer any more"_L1},
+    {"last-known.json"_L1, "its last answers before it went down"_L1},
     {"host"_L1, "what its machine says: service, limits, disks, ports, journal"_L1},
     {"trends.csv"_L1, "its figures over time"_L1},
-    {"recording"_L1, "all answers of the last minutes; see rollcall replay"_L1},
+    {"beliefs.txt"_L1, "which nodes each node counts as members"_L1},
+    {"cluster.json"_L1, "the nodes and their addresses, as the administrator described them"_L1},
+    {"proxy.json"_L1, "how the proxy distributes connections"_L1},
+    {"rollcall.log"_L1, "the log of the program that made this bundle"_L1},
+    {"probes.json"_L1, "each health request with its status and duration"_L1},
+    {"goroutines_later.txt"_L1, "its goroutines a few seconds later, grouped by stack"_L1},
+    {"cpu.pprof"_L1, "where it spends processor time; read it with go tool pprof"_L1},
+    {"memory.pprof"_L1, "where it allocates memory, without the content"_L1},
+    {"recording.rollcall"_L1, "the recorded answers; see rollcall replay"_L1},
 }};
 
 QString findingsText(const BundleJudgement &judgement)
@@ -80,12 +89,12 @@ QString findingsText(const BundleJudgement &judgement)
     QString text;
     int number = 0;
     for (const BundleFinding &finding : judgement.findings) {
-        const QString period = periodOf(finding);
+        const QString period = periodOf(finding, judgement);
         text += u'\n' + wrapped(u"%1. [%2] %3"_s.arg(QString::number(++number), severityName(finding.severity),
                                                      finding.message),
                                 {}, u"   "_s);
         if (!period.isEmpty())
-            text += u"   Seen "_s + period + u" UTC\n"_s;
+            text += u"   Seen "_s + period + u'\n';
         if (!finding.evidence.isEmpty())
             text += u"   Evidence: "_s + finding.evidence.front() + u'\n';
         if (!finding.advice.isEmpty()) {
@@ -135,15 +144,20 @@ QString contentText(const std::vector<BundleFile> &files)
     return text;
 }
 
+/// One entry for the files of a folder that share their reason.
 QString missingText(const std::vector<BundleFile> &files)
 {
-    QString text;
+    std::map<std::pair<QString, QString>, QStringList> groups;
     for (const BundleFile &file : files) {
-        if (file.status != BundleFile::Status::Ok)
-            text +=
-                wrapped(Wording::plain(file.reason, 300),
-                        u"  %1: %2: "_s.arg(Wording::plain(file.path, 200), bundleStatusName(file.status)), u"    "_s);
+        if (file.status == BundleFile::Status::Ok)
+            continue;
+        const QString reason = bundleStatusName(file.status) + u": "_s + Wording::plain(file.reason, 300);
+        QStringList &names = groups[{file.path.section(u'/', 0, -2), reason}];
+        names.append(Wording::plain(names.isEmpty() ? file.path : file.path.section(u'/', -1), 200));
     }
+    QString text;
+    for (const auto &[key, names] : groups)
+        text += wrapped(names.join(u", "_s) + u": "_s + key.second, u"  "_s, u"    "_s);
     return text.isEmpty() ? u"  Nothing.\n"_s : text;
 }
 
@@ -153,15 +167,15 @@ QString redactionText(const std::vector<BundleFile> &files, RedactionMode mode)
     for (const BundleFile &file : files)
         hidden += file.hidden.total();
     QString text = wrapped(
-        u"The tokens, passwords and keys that Rollcall uses for this cluster are in none of these files, in no "
-        "encoding: all files were searched for them. Whatever else looks like a secret was replaced, too: %1 places "
+        u"The tokens, passwords and keys that Rollcall uses for this cluster were removed, and all files were "
+        "then searched for them in the usual encodings. Whatever else looks like a secret was replaced, too: %1 places "
         "in all. Equal marks stand for equal secrets."_s.arg(hidden));
     text += wrapped(u"Not guaranteed: a secret with fewer than eight characters is only hidden where it is the whole "
                     "value of a key that means a secret, and one that Rollcall does not know and that looks like any "
                     "other text may still be there."_s);
     text += wrapped(mode == RedactionMode::Identities
                         ? u"Names of users and hosts, e-mail and network addresses were replaced by pseudonyms, the "
-                          "same in all files."_s
+                          "same in all files. The names of the nodes stay, and so may a name in a sentence."_s
                         : u"Names of users and hosts, e-mail and network addresses were not hidden."_s);
     return text;
 }
@@ -181,7 +195,7 @@ QByteArray judgementText(const BundleJudgement &judgement)
         if (lines == 3 || finding.severity == Severity::Info)
             break;
         if (finding.since.isValid()) {
-            text += u"- %1 UTC: %2\n"_s.arg(periodOf(finding), finding.message);
+            text += u"- %1: %2\n"_s.arg(periodOf(finding, judgement), finding.message);
             ++lines;
         }
     }

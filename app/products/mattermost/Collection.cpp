@@ -77,6 +77,13 @@ std::vector<CollectRequest> makeCollection(const ClusterFile &file, TargetId id,
              .form = Form::Profile,
              .timeout = 20s},
             {.name = "memory profile", .file = "memory.pprof", .path = "/debug/pprof/heap", .form = Form::Profile},
+            // Compared with the first dump, it shows which group grows.
+            {.name = "goroutines again",
+             .file = "goroutines_later.txt",
+             .path = "/debug/pprof/goroutine",
+             .query = "debug=1",
+             .form = Form::Text,
+             .isExtra = true},
         };
         for (Row row : profiles) {
             row.port = port;

@@ -87,6 +87,16 @@ TEST(Goroutines, TheGrowingGroupComesFirst)
     EXPECT_EQ(findings[1].message, u"900 of 5000 goroutines of app1 wait in database/sql.(*DB).conn."_s);
 }
 
+TEST(Goroutines, ASlowLeakIsToldByItsSize)
+{
+    const GoroutineDump first = dumpOf(shortDump({{4000, "plugin.(*X).Run"}}));
+    EXPECT_EQ(stuckGoroutines({first}).size(), 1U);
+    const auto stuck = stuckGoroutines({first, dumpOf(shortDump({{4003, "plugin.(*X).Run"}}))});
+    ASSERT_EQ(stuck.size(), 1U);
+    EXPECT_EQ(stuck[0].before, 4000);
+    EXPECT_GT(dumpOf(shortDump({{999999999, "a.B"}, {999999999, "a.B"}, {999999999, "a.B"}})).total, 0);
+}
+
 TEST(Goroutines, AnyBytesAreRead)
 {
     for (const char *text : {"", "goroutine ", "99999999999 @ \n#\t", "1 @ x\n#\t0x\t+", "goroutine 1 [x, minutes]:\n(",

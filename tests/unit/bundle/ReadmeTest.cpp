@@ -69,6 +69,27 @@ TEST(Readme, ItsFirstFiveLinesSayWhichNodeSinceWhenAndWhy)
     EXPECT_TRUE(text.contains("fewer than eight characters"));
 }
 
+TEST(Readme, DoesNotTakeTheMomentOfCollectingForTheStartOfAnOutage)
+{
+    BundleJudgement judgement = judgeContent(crashedNode());
+    judgement.findings.front().since = judgement.at;
+    const QByteArray text = judgementText(judgement);
+    EXPECT_TRUE(text.contains("08:04:30 UTC or earlier: app2 is down"));
+    EXPECT_TRUE(text.contains("07:59:25  The log of app2 ends."));
+}
+
+TEST(Readme, RepeatsNeitherControlCharactersNorSecretsOfAForeignArchive)
+{
+    test::MemoryContent content = crashedNode(u"app\x1b]0;x\x07"_s);
+    content.add(u"nodes/app1/mattermost.log"_s,
+                "2026-12-17 07:59:25 error Failed to ping DB postgres://mm:zq9secret@db/mm\n");
+    content.add(u"nodes/app1/metrics.txt"_s, "go_sql_in_use_connections 1{\ngo_sql_in_use_connections 1e300\n");
+    const QByteArray text = judgementText(judgeContent(content));
+    EXPECT_FALSE(text.contains('\x1b'));
+    EXPECT_TRUE(text.contains("Failed to ping DB"));
+    EXPECT_FALSE(text.contains("zq9secret"));
+}
+
 TEST(FindingsPage, AllowsItsOwnStyleOnlyAndIsWellFormed)
 {
     const QString evil = u"<script>alert(1)<b>%1%2\" onload=\"x"_s;
