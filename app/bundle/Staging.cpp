@@ -6,6 +6,7 @@
 #include "bundle/archive/PrivateFolder.h"
 #include "bundle/archive/SafePath.h"
 #include "bundle/archive/StagedBytes.h"
+#include "redaction/BinaryFormat.h"
 #include "redaction/Pseudonyms.h"
 
 #include <QCryptographicHash>
@@ -20,12 +21,30 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qsizetype Step = qsizetype{1} << 16;
+constexpr auto Shortened = "only the newest part, to keep the size limit"_L1;
 
 void addReason(BundleFile &file, const QString &reason)
 {
     if (file.status == BundleFile::Status::Ok)
         file.status = BundleFile::Status::Partial;
-    file.reason = file.reason.isEmpty() ? reason : file.reason + u"; "_s + reason;
+    if (!file.reason.contains(reason))
+        file.reason = file.reason.isEmpty() ? reason : file.reason + u"; "_s + reason;
+}
+
+/// Profiles hold nothing but names of functions, and recordings are redacted before they are staged.
+bool isOpaque(const QString &path, QByteArrayView start)
+{
+    switch (binaryFormatOf(start)) {
+    case BinaryFormat::None:
+        return false;
+    case BinaryFormat::Gzip:
+        return !path.endsWith(".pprof"_L1) && !path.endsWith(".prof"_L1);
+    case BinaryFormat::Sqlite:
+        return !path.startsWith("recording/"_L1);
+    case BinaryFormat::Other:
+        break;
+    }
+    return true;
 }
 
 bool endsWord(char c)
@@ -47,6 +66,8 @@ struct Staging::Private
     std::set<QString> taken{pathKey(u"manifest.json"_s)};
     std::vector<BundleFile> files;
     std::map<QString, StagedPlace> places;
+    std::set<QString> shortened;
+    QString fault;
 
     QString newFile();
     QString redacted(const QString &text) const;
@@ -96,10 +117,10 @@ BundleFile *Staging::Private::find(const QString &path)
 class Staging::StagedWriter final : public Staging::Writer
 {
 public:
-    StagedWriter(Private &staging, BundleFile file, qint64 most)
+    StagedWriter(Private &staging, BundleFile file, qint64 most, Pseudonyms *pseudonyms)
         : m_staging(staging),
           m_file(std::move(file)),
-          m_stream(*staging.redaction, staging.pseudonyms.get()),
+          m_stream(*staging.redaction, pseudonyms),
           m_path(staging.newFile()),
           m_bytes(m_path, most)
     {}
@@ -117,6 +138,9 @@ public:
         if (m_isFinished)
             return false;
         m_taken += chunk.size();
+        m_start += chunk.first(std::min(chunk.size(), LongestSignature - m_start.size()));
+        if (isOpaque(m_file.path, m_start))
+            return true;
         return m_bytes.fault().isEmpty() && m_bytes.write(m_stream.take(chunk));
     }
     qint64 taken() const override { return m_taken; }
@@ -128,6 +152,7 @@ private:
     RedactionStream m_stream;
     QString m_path;
     StagedBytes m_bytes;
+    QByteArray m_start; ///< tells the format
     qint64 m_taken = 0;
     bool m_isFinished = false;
 };
@@ -143,15 +168,23 @@ void Staging::StagedWriter::finish(BundleFile::Status status, const QString &rea
     m_file.reason = m_staging.redacted(reason);
     m_file.size = 0;
     m_file.hidden = {};
+    if (isOpaque(m_file.path, m_start)) {
+        m_file.status = BundleFile::Status::Skipped;
+        m_file.reason = Opaque;
+    }
     if (m_file.hasContent()) {
         m_file.size = place.size;
         m_file.hidden = m_stream.counts();
         if (m_bytes.lost() > 0)
-            addReason(m_file, u"the oldest %1 bytes are left out to keep the size limit"_s.arg(m_bytes.lost()));
+            addReason(m_file, Shortened);
         if (!m_bytes.fault().isEmpty())
             addReason(m_file, u"not all of it could be stored: %1"_s.arg(m_bytes.fault()));
         const std::lock_guard lock(m_staging.mutex);
         m_staging.places[m_file.path] = place;
+        if (m_bytes.lost() > 0)
+            m_staging.shortened.insert(m_file.path);
+        if (m_staging.fault.isEmpty())
+            m_staging.fault = m_bytes.fault();
     } else {
         QFile::remove(m_path);
     }
@@ -179,7 +212,7 @@ Result<std::unique_ptr<Staging>> Staging::make(const QString &folder, std::share
 std::unique_ptr<Staging::Writer> Staging::create(BundleFile file, qint64 most)
 {
     d->describe(file);
-    return std::make_unique<StagedWriter>(*d, std::move(file), most);
+    return std::make_unique<StagedWriter>(*d, std::move(file), most, d->pseudonyms.get());
 }
 
 void Staging::add(BundleFile file, const QByteArray &content)
@@ -189,6 +222,14 @@ void Staging::add(BundleFile file, const QByteArray &content)
     const std::unique_ptr<Writer> writer = create(std::move(file));
     writer->write(content);
     writer->finish(status, reason);
+}
+
+void Staging::addDerived(BundleFile file, const QByteArray &content)
+{
+    d->describe(file);
+    StagedWriter writer(*d, std::move(file), 0, nullptr);
+    writer.write(content);
+    writer.finish(BundleFile::Status::Ok, {});
 }
 
 void Staging::addMissing(BundleFile file)
@@ -237,6 +278,33 @@ Pseudonyms *Staging::pseudonyms() const
 QString Staging::redacted(const QString &text) const
 {
     return d->redacted(text);
+}
+
+QStringList Staging::shortened() const
+{
+    const std::lock_guard lock(d->mutex);
+    return {d->shortened.begin(), d->shortened.end()};
+}
+
+QString Staging::fault() const
+{
+    const std::lock_guard lock(d->mutex);
+    return d->fault;
+}
+
+void Staging::shorten(const QString &path, qint64 most)
+{
+    BundleFile *file = d->find(path);
+    if (file == nullptr || file->size <= most)
+        return;
+    d->shortened.insert(path);
+    StagedPlace &place = d->places.at(path);
+    place = lastLines(place, most);
+    file->size = place.size;
+    file->sha256.clear();
+    addReason(*file, Shortened);
+    if (file->size == 0)
+        leaveOut(path, u"left out to keep the size limit"_s);
 }
 
 Result<void> Staging::computeDigests(const std::atomic<bool> &isCancelled)

@@ -15,6 +15,9 @@ namespace rollcall {
 class Staging final : public BundleContent
 {
 public:
+    /// The reason of a file that is skipped for its format.
+    static constexpr QLatin1StringView Opaque{"left out, because secrets could not be hidden in it"};
+
     /// One file being written. Destroying it without finish() discards the file. Must not outlive the staging.
     class Writer
     {
@@ -33,10 +36,13 @@ public:
     ~Staging() override;
 
     /// `file` describes it: path, source, node and time. Paths are made safe and unique. If more than `most` bytes
-    /// arrive, only the newest lines are kept, and the file is partial; 0: no limit.
+    /// arrive, only the newest lines are kept, and the file is partial; 0: no limit. Archives, databases and memory
+    /// dumps cannot be redacted and are listed as skipped, except for profiles and this program's recordings.
     std::unique_ptr<Writer> create(BundleFile file, qint64 most = 0);
     /// A whole file at once.
     void add(BundleFile file, const QByteArray &content);
+    /// A file made from other staged files. The pseudonyms in it are not replaced a second time.
+    void addDerived(BundleFile file, const QByteArray &content);
     /// Lists something that could not be had; `status` and `reason` are set.
     void addMissing(BundleFile file);
 
@@ -50,8 +56,15 @@ public:
     /// A short text as it would be in a file of this bundle.
     QString redacted(const QString &text) const;
 
+    /// Paths of the files that lost content to a size limit.
+    QStringList shortened() const;
+    /// The system's message if a file could not be stored completely; otherwise empty.
+    QString fault() const;
+
     // For the archive, on a worker thread.
 
+    /// Keeps only the last whole lines of a file that fit into `most` bytes; 0: leaves it out.
+    void shorten(const QString &path, qint64 most);
     /// Sets the digest of each file that has none. Error `bundle.unreadable`; stops early when cancelled.
     Result<void> computeDigests(const std::atomic<bool> &isCancelled);
     /// Replaces parts of a file, sorted and without overlaps, by `«hidden»`, each up to the end of its last word. In a

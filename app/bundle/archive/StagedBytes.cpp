@@ -69,7 +69,15 @@ StagedPlace StagedBytes::finish()
     m_file.close();
     if (m_most <= 0 || m_written <= m_most)
         return place;
-    place = {m_file.fileName(), m_written % m_most, m_most, m_most};
+    place = lastLines({m_file.fileName(), m_written % m_most, m_most, m_most}, m_most);
+    m_lost = m_written - place.size;
+    return place;
+}
+
+StagedPlace lastLines(StagedPlace place, qint64 most)
+{
+    place.begin = (place.begin + place.size - most) % place.capacity;
+    place.size = most;
     QByteArray start;
     if (const std::unique_ptr<QIODevice> reader = readStaged(place))
         start = reader->read(LongestLine);
@@ -79,7 +87,6 @@ StagedPlace StagedBytes::finish()
         ++cut;
     place.begin = (place.begin + cut) % place.capacity;
     place.size -= cut;
-    m_lost = m_written - place.size;
     return place;
 }
 

@@ -42,6 +42,9 @@ private:
     QString m_fault;
 };
 
+/// The last `most` bytes, without the line that they begin in. Requires `most <= place.size`.
+StagedPlace lastLines(StagedPlace place, qint64 most);
+
 /// Null if the file cannot be opened.
 std::unique_ptr<QIODevice> readStaged(const StagedPlace &place);
 

@@ -74,7 +74,9 @@ void AnswerFile::begin(std::size_t way)
     m_file.source = answered.source;
     m_writer = m_staging.create(m_file, m_limits.most);
     if (m_form == Form::Log || m_form == Form::QueriedLog)
-        m_window.emplace(m_limits.from, m_limits.to, [this](QByteArrayView bytes) { return write(bytes); });
+        m_window.emplace(
+            m_limits.from, m_limits.to, [this](QByteArrayView bytes) { return write(bytes); },
+            m_limits.isCutOff ? LogWindow::Start::Cut : LogWindow::Start::Whole);
     if (m_form == Form::QueriedLog) {
         m_lines.emplace([this](const QByteArray &line) {
             ++m_lineCount;
@@ -112,7 +114,7 @@ bool AnswerFile::take(std::size_t way, QByteArrayView piece)
 /// What is wrong with a complete body; empty if it looks as it should.
 QString AnswerFile::complaint() const
 {
-    const bool isPage = m_first == '<';
+    const bool isPage = m_first == '<' && !m_limits.isCutOff;
     if (m_form == Form::Json || m_form == Form::QueriedLog) {
         if (m_first != '{' && m_first != '[')
             return isPage ? u"the answer is a web page, not JSON"_s : u"the answer is not JSON"_s;

@@ -52,6 +52,7 @@ public:
         QDateTime from; ///< of logs
         QDateTime to;   ///< invalid: no end
         qint64 most = 0;
+        bool isCutOff = false; ///< only the end of the log is asked for
     };
 
     /// `file`: with path, node and time; the source follows from the way that was answered.

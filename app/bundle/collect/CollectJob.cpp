@@ -3,12 +3,13 @@
 #include "bundle/collect/CollectJob.h"
 
 #include "base/BackgroundTask.h"
+#include "bundle/collect/ClusterNames.h"
 #include "bundle/collect/HistoryCollector.h"
 #include "bundle/collect/HostCollector.h"
 #include "bundle/collect/ReadingAids.h"
 #include "bundle/collect/RequestCollector.h"
+#include "bundle/collect/SizeShares.h"
 #include "bundle/collect/StateFiles.h"
-#include "redaction/Pseudonyms.h"
 
 #include <QDir>
 #include <algorithm>
@@ -21,51 +22,63 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr Milliseconds ProgressInterval{100};
-/// Everything but the logs is small; the history takes what is left.
-constexpr double ShareOfLogs = 0.8;
 constexpr double ShareOfHistory = 0.1;
 constexpr int UsualDays = 14;
 
-/// Without its secret, a request is not even offered.
-void addSecretGaps(const ClusterState &state, std::vector<BundleGap> &gaps)
+/// What was never requested: without its secret a request is not even offered, and some products offer none.
+void addStateGaps(const ClusterState &state, Staging &staging, std::vector<BundleGap> &gaps)
 {
     for (const TargetStatePtr &target : state.targets) {
+        const TargetSettings &settings = target->settings;
+        const auto list = [&](BundleFile::Status status, const QString &reason) {
+            BundleFile file;
+            file.node = settings.name;
+            file.path = (settings.isProxy ? QString() : u"nodes/"_s) % settings.name % u"/authenticated-requests"_s;
+            file.source = u"rollcall"_s;
+            file.collectedAt = state.utc;
+            file.status = status;
+            file.reason = reason;
+            staging.addMissing(std::move(file));
+        };
         for (const MissingSecret &secret : target->facts.missingSecrets) {
             const bool isUnread = secret.reason == MissingSecret::Reason::Unreadable;
-            gaps.push_back({target->settings.isProxy ? u"proxy"_s : target->settings.name,
-                            isUnread ? u"what needs the secret %1, which cannot be read"_s.arg(secret.name)
-                                     : u"what needs the secret %1, which may not be sent yet"_s.arg(secret.name)});
+            gaps.push_back(
+                {settings.name, isUnread ? u"what needs the secret %1, which cannot be read"_s.arg(secret.name)
+                                         : u"what needs the secret %1, which may not be sent yet"_s.arg(secret.name)});
+            list(BundleFile::Status::Missing, gaps.back().reason);
         }
+        if (!settings.isProxy && !settings.token && !settings.login && settings.product != "generic"_L1)
+            list(BundleFile::Status::Skipped,
+                 u"the cluster file has no token or login, which logs and settings need"_s);
+        if (!target->facts.reachability.isLive() &&
+            std::ranges::find(gaps, settings.name, &BundleGap::node) == gaps.end())
+            gaps.push_back({settings.name, u"it does not answer"_s});
     }
 }
 
-/// The machines' names, wherever they stand. The nodes' own names stay readable, unless they are host names by their
-/// form.
-void teachNames(Pseudonyms &pseudonyms, const ClusterState &state)
+/// What was collected, but is not in the bundle in full; once for each node that has no such gap yet.
+void addStagingGaps(const Staging &staging, std::vector<BundleGap> &gaps)
 {
-    QStringList nodes;
-    QStringList hosts;
-    // Not a plain word such as `app`, which also stands where no host is meant.
-    const auto add = [&hosts](const QString &name) {
-        const auto isLetter = [](QChar c) { return c.isLetter(); };
-        const auto isOther = [](QChar c) { return c.isDigit() || c == u'-' || c == u'.'; };
-        if (!name.contains(u':') && std::any_of(name.begin(), name.end(), isLetter) &&
-            std::any_of(name.begin(), name.end(), isOther))
-            hosts.append(name);
-    };
-    for (const Node &node : state.file->nodes) {
-        if (!node.name.contains(u'.'))
-            nodes.append(node.name);
-        add(node.url.host());
-        add(node.connectTo.section(u':', 0, 0));
-        add(node.ssh.value_or(QString()).section(u'@', -1).section(u':', 0, 0));
+    const QStringList shortened = staging.shortened();
+    for (const BundleFile &file : staging.files()) {
+        const bool isDropped = file.reason == Staging::Opaque && !file.node.isEmpty();
+        const auto isSame = [&file](const BundleGap &gap) {
+            return gap.node == file.node && gap.reason.endsWith(file.reason);
+        };
+        if ((isDropped || shortened.contains(file.path)) && std::ranges::none_of(gaps, isSame))
+            gaps.push_back({file.node, file.path.section(u'/', -1) % u": "_s % file.reason});
     }
-    for (const TargetStatePtr &target : state.targets) {
-        if (target->hostname)
-            add(*target->hostname);
-    }
-    pseudonyms.keep(nodes);
-    pseudonyms.learnHosts(hosts);
+}
+
+/// No more is expected than fits.
+void limitEstimates(std::vector<BundleItem> &items, qint64 most)
+{
+    std::vector<qint64> sizes;
+    for (const BundleItem &item : items)
+        sizes.push_back(std::max<qint64>(item.expectedBytes, 1));
+    const std::vector<qint64> shares = fairShares(sizes, most);
+    for (std::size_t i = 0; i < items.size(); ++i)
+        items[i].expectedBytes = std::min(items[i].expectedBytes, shares[i]);
 }
 
 } // namespace
@@ -83,7 +96,7 @@ CollectJob::CollectJob(std::unique_ptr<BundleSource> source, BundleOptions optio
     requests.from = m_options.from;
     requests.to = m_options.to;
     requests.hasLogs = m_options.hasLogs;
-    requests.mostLogBytes = qint64(double(m_options.mostBytes) * ShareOfLogs);
+    requests.mostLogBytes = m_options.mostBytes;
     m_collectors.push_back(std::make_unique<RequestCollector>(*m_source, m_means.clock, requests));
     if (m_means.folder.isEmpty())
         m_means.folder = QDir::tempPath();
@@ -96,7 +109,7 @@ CollectJob::CollectJob(std::unique_ptr<BundleSource> source, BundleOptions optio
                                              .mostBytes = qint64(double(m_options.mostBytes) * ShareOfHistory)}));
     if (m_means.hosts && m_options.asksHosts)
         m_collectors.push_back(
-            std::make_unique<HostCollector>(*m_means.hosts, m_means.clock, *m_source->state()->file));
+            std::make_unique<HostCollector>(*m_means.hosts, m_means.clock, *m_source->state()->file, m_options));
     for (const auto &collector : m_collectors)
         connect(collector.get(), &Collector::progressed, this, &CollectJob::proceed);
     connect(m_source.get(), &BundleSource::progressed, this, &CollectJob::proceed);
@@ -159,6 +172,7 @@ void CollectJob::showProgress()
         const std::vector<BundleItem> items = collector->items();
         m_items.insert(m_items.end(), items.begin(), items.end());
     }
+    limitEstimates(m_items, m_options.mostBytes);
     if (m_phase == Phase::Writing)
         m_items.push_back(archiveItem());
     const bool isDone = std::all_of(m_collectors.begin(), m_collectors.end(),
@@ -194,14 +208,20 @@ void CollectJob::complete()
     addStateFiles(*m_staging, *state);
     for (const TargetStatePtr &target : state->targets)
         addAnswers(*m_staging, *state, *target, m_source->lastAnswers(target->id));
-    addSecretGaps(*state, m_gaps);
     for (const auto &collector : m_collectors) {
         const std::vector<BundleGap> gaps = collector->gaps();
         m_gaps.insert(m_gaps.end(), gaps.begin(), gaps.end());
     }
+    addStateGaps(*state, *m_staging, m_gaps);
     runInBackground<ReadingAids>(
-        this, [staging = m_staging] { return addReadingAids(*staging); },
+        this, [staging = m_staging, most = m_options.mostBytes] { return addReadingAids(*staging, most); },
         [this](ReadingAids &&aids) {
+            if (const QString fault = m_staging->fault(); !fault.isEmpty()) {
+                fail({u"bundle.unwritable"_s,
+                      u"the collected files cannot be stored in %1: %2"_s.arg(m_means.folder, fault)});
+                return;
+            }
+            addStagingGaps(*m_staging, m_gaps);
             m_result.findings = std::move(aids.findings);
             m_warnings = std::move(aids.warnings);
             m_files = m_staging->files();

@@ -22,16 +22,26 @@ HistoryCollector::~HistoryCollector()
     *m_isCancelled = true;
 }
 
+void HistoryCollector::prepare()
+{
+    if (m_options.folder.isEmpty())
+        return;
+    runInBackground<qint64>(
+        this, [task = task()] { return estimateHistory(task); },
+        [this](qint64 &&bytes) {
+            m_item.expectedBytes = bytes;
+            Q_EMIT progressed();
+        });
+}
+
 void HistoryCollector::collect(const std::shared_ptr<Staging> &staging)
 {
     m_staging = staging;
     begin();
 }
 
-void HistoryCollector::begin()
+HistoryTask HistoryCollector::task() const
 {
-    if (!m_staging || m_isDone || !m_source.isSettled() || std::exchange(m_hasBegun, true))
-        return;
     const ClusterStatePtr state = m_source.state();
     HistoryTask task;
     task.folder = m_options.folder;
@@ -48,9 +58,16 @@ void HistoryCollector::begin()
         if (!target->settings.isProxy && !target->facts.reachability.isLive())
             task.silentNodes.append(target->settings.name);
     }
+    return task;
+}
+
+void HistoryCollector::begin()
+{
+    if (!m_staging || m_isDone || !m_source.isSettled() || std::exchange(m_hasBegun, true))
+        return;
     m_item.state = BundleItem::State::Running;
     runInBackground<qint64>(
-        this, [task] { return addHistory(task); },
+        this, [task = task()] { return addHistory(task); },
         [this](qint64 &&bytes) {
             m_item.bytes = bytes;
             m_item.state = *m_isCancelled ? BundleItem::State::Cancelled : BundleItem::State::Done;
@@ -60,11 +77,20 @@ void HistoryCollector::begin()
     Q_EMIT progressed();
 }
 
-void HistoryCollector::cancel(const QString &)
+void HistoryCollector::cancel(const QString &reason)
 {
     *m_isCancelled = true;
     if (m_hasBegun) // it ends soon, and must not write while the files are read
         return;
+    if (m_staging && !m_isDone) {
+        BundleFile file;
+        file.path = u"history"_s;
+        file.source = u"history on this computer"_s;
+        file.collectedAt = m_source.state()->utc;
+        file.status = BundleFile::Status::Skipped;
+        file.reason = reason;
+        m_staging->addMissing(std::move(file));
+    }
     m_isDone = true;
     m_item.state = BundleItem::State::Cancelled;
 }

@@ -9,6 +9,8 @@
 
 namespace rollcall {
 
+struct HistoryTask;
+
 /// Takes what this computer knows of the cluster's past: trends, incidents, the recorded answers, and the journals of
 /// guided procedures. Reads them on another thread. Of nodes that do not answer now, it adds what was last known.
 class HistoryCollector final : public Collector
@@ -29,7 +31,7 @@ public:
     HistoryCollector(BundleSource &source, Options options, QObject *parent = nullptr);
     ~HistoryCollector() override;
 
-    void prepare() override {}
+    void prepare() override;
     void collect(const std::shared_ptr<Staging> &staging) override;
     void cancel(const QString &reason) override;
     bool isDone() const override { return m_isDone; }
@@ -37,6 +39,7 @@ public:
     std::vector<BundleGap> gaps() const override { return {}; }
 
 private:
+    HistoryTask task() const;
     void begin();
 
     BundleSource &m_source;

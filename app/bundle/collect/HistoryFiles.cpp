@@ -30,6 +30,7 @@ constexpr std::size_t MostPoints = 200'000;
 constexpr int MostIncidents = 5000;
 constexpr qint64 LargestJournal = qint64{4} * 1024 * 1024;
 constexpr int MostJournals = 50;
+constexpr qint64 Day = qint64{24} * 3600 * 1000; ///< answers are not kept for longer
 
 BundleFile describe(const QString &path, const QString &node = {})
 {
@@ -76,8 +77,12 @@ void addTrends(const HistoryTask &task)
         if (points > MostPoints || *task.isCancelled)
             break;
     }
-    writer->finish(points > MostPoints ? Status::Partial : Status::Ok,
-                   points > MostPoints ? u"only some of the series, to keep the size limit"_s : QString());
+    if (*task.isCancelled)
+        writer->finish(Status::Partial, u"cancelled"_s);
+    else if (points > MostPoints)
+        writer->finish(Status::Partial, u"only some of the series, to keep the size limit"_s);
+    else
+        writer->finish();
 }
 
 void addIncidents(const HistoryTask &task)
@@ -113,11 +118,11 @@ QString exportFitting(const HistoryTask &task, const PrivateFolder &folder, QStr
         const qint64 size = QFileInfo(path).size();
         if (size <= task.mostBytes)
             return path;
-        constexpr qint64 Day = qint64{24} * 3600 * 1000; // answers are not kept for longer
+        reason = u"only the newest part, to keep the size limit"_s;
         const qint64 span = std::min(to - from, Day);
         from = to - qint64(double(span) * 0.8 * double(task.mostBytes) / double(size));
     }
-    reason = u"too large for the size limit"_s;
+    reason = *task.isCancelled ? u"cancelled"_s : u"too large for the size limit"_s;
     return {};
 }
 
@@ -137,20 +142,50 @@ void addRecording(const HistoryTask &task, QString &path, const PrivateFolder &f
         addMissing(*task.staging, description, reason);
         return;
     }
+    if (task.staging->mode() == RedactionMode::Identities) {
+        BundleFile skipped = description;
+        skipped.status = Status::Skipped;
+        skipped.reason = u"left out, because names and addresses cannot be replaced in it"_s;
+        task.staging->addMissing(std::move(skipped));
+        return;
+    }
     const auto writer = task.staging->create(description);
     constexpr qint64 Step = qint64{256} * 1024;
     while (!file.atEnd() && writer->write(file.read(Step))) {
     }
-    writer->finish();
+    writer->finish(reason.isEmpty() ? Status::Ok : Status::Partial, reason);
 }
 
-void addLastKnown(const HistoryTask &task, const QString &recording)
+/// For a node that went down before the exported part of the recording begins: the minutes before its incident.
+std::map<QString, QJsonObject> knownBeforeOutage(const HistoryTask &task, const QString &node,
+                                                 const PrivateFolder &folder)
+{
+    const qint64 to = task.to.toMSecsSinceEpoch();
+    const Result<std::vector<Incident>> incidents = storedhistory::incidents(task.folder, to - Day, to, MostIncidents);
+    if (!incidents)
+        return {};
+    qint64 began = 0;
+    for (const Incident &incident : incidents.value()) {
+        if (incident.code == Code::NodeUnreachable && incident.targets.contains(node))
+            began = std::max(began, incident.openedAt.toMSecsSinceEpoch());
+    }
+    constexpr qint64 Before = qint64{10} * 60 * 1000;
+    const QString path = folder.filePath(u"outage"_s);
+    ExportProgress progress;
+    if (began == 0 || !exportRecording(storedhistory::recordingIn(task.folder), path, began - Before, began, progress))
+        return {};
+    return task.lastKnown(path, {node});
+}
+
+void addLastKnown(const HistoryTask &task, const QString &recording, const PrivateFolder *folder)
 {
     std::map<QString, QJsonObject> known;
     if (!recording.isEmpty() && !task.silentNodes.isEmpty())
         known = task.lastKnown(recording, task.silentNodes);
     for (const QString &node : task.silentNodes) {
         const BundleFile description = describe(u"nodes/"_s % node % u"/last-known.json"_s, node);
+        if (!known.contains(node) && folder != nullptr && !*task.isCancelled)
+            known.merge(knownBeforeOutage(task, node, *folder));
         const auto found = known.find(node);
         if (found == known.end()) {
             addMissing(*task.staging, description,
@@ -193,6 +228,20 @@ void addJournals(const HistoryTask &task)
 
 } // namespace
 
+qint64 estimateHistory(const HistoryTask &task)
+{
+    constexpr qint64 TimeAndNumbers = 40;
+    qint64 bytes = 0;
+    if (const Result<SeriesAnswer> trends = storedhistory::trends(task.folder, task.from.toMSecsSinceEpoch(),
+                                                                  task.to.toMSecsSinceEpoch(), PointsOfASeries)) {
+        for (const SeriesLine &line : trends.value().lines)
+            bytes += qint64(line.points.size()) * (line.key.target.size() + line.key.metric.size() + TimeAndNumbers);
+    }
+    const double days = double(task.from.msecsTo(task.to)) / Day;
+    const auto recorded = double(QFileInfo(storedhistory::recordingIn(task.folder)).size());
+    return std::min(bytes, task.mostBytes) + std::min(qint64(recorded * std::clamp(days, 0.0, 1.0)), task.mostBytes);
+}
+
 qint64 addHistory(const HistoryTask &task)
 {
     if (!task.journals.isEmpty())
@@ -211,7 +260,7 @@ qint64 addHistory(const HistoryTask &task)
             addRecording(task, recording, *folder);
         }
     }
-    addLastKnown(task, recording);
+    addLastKnown(task, recording, folder.get());
     return QFileInfo(recording).size();
 }
 

@@ -27,5 +27,7 @@ struct HistoryTask
 
 /// Adds everything to the staging. Blocks. Returns the number of bytes.
 qint64 addHistory(const HistoryTask &task);
+/// About how many bytes addHistory() would add. Reads from disk, and needs no staging.
+qint64 estimateHistory(const HistoryTask &task);
 
 } // namespace rollcall

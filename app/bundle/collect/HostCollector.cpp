@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/HostCollector.h"
 
+#include "bundle/collect/LogWindow.h"
+
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
@@ -27,6 +29,11 @@ Status statusOf(HostOutcome::Status status)
     return Status::Missing;
 }
 
+bool isLog(const HostCommand &command)
+{
+    return command.file.endsWith(".log"_L1) || command.name == "journal"_L1;
+}
+
 } // namespace
 
 struct HostCollector::Machine
@@ -34,11 +41,15 @@ struct HostCollector::Machine
     HostMachine machine;
     std::unique_ptr<HostCollection> collection;
     std::unique_ptr<Staging::Writer> writer; ///< of the command that runs; null before its first output
+    std::optional<LogWindow> window;         ///< in front of the writer, if that is a log
+    qint64 commandBytes = 0;
+    std::vector<HostCommand> unwanted;
     BundleItem item;
 };
 
-HostCollector::HostCollector(HostAccess &access, Clock &clock, const ClusterFile &file, QObject *parent)
-    : Collector(parent), m_access(access), m_clock(clock)
+HostCollector::HostCollector(HostAccess &access, Clock &clock, const ClusterFile &file, BundleOptions options,
+                             QObject *parent)
+    : Collector(parent), m_access(access), m_clock(clock), m_options(std::move(options))
 {
     for (int i = 0; i < file.targetCount(); ++i) {
         const TargetSettings settings = file.settings(TargetId{i});
@@ -58,7 +69,14 @@ void HostCollector::prepare()
 {
     for (const auto &each : m_machines) {
         Machine *const machine = each.get();
-        machine->collection = m_access.collect(machine->machine);
+        QStringList names;
+        for (const HostCommand &command : hostCommands(machine->machine)) {
+            if (m_options.hasLogs || !isLog(command))
+                names.append(command.name);
+            else
+                machine->unwanted.push_back(command);
+        }
+        machine->collection = m_access.collect(machine->machine, names);
         connect(
             machine->collection.get(), &HostCollection::output, this,
             [this, machine](const HostCommand &command, const QByteArray &chunk) { take(*machine, command, chunk); });
@@ -81,6 +99,12 @@ void HostCollector::collect(const std::shared_ptr<Staging> &staging)
     m_staging = staging;
     m_open = static_cast<int>(m_machines.size());
     for (const auto &machine : m_machines) {
+        for (const HostCommand &command : machine->unwanted) {
+            BundleFile file = describe(*machine, command);
+            file.status = Status::Skipped;
+            file.reason = u"logs were not wanted"_s;
+            m_staging->addMissing(std::move(file));
+        }
         machine->item.state = BundleItem::State::Running;
         machine->collection->start();
     }
@@ -99,9 +123,18 @@ BundleFile HostCollector::describe(const Machine &machine, const HostCommand &co
 
 void HostCollector::take(Machine &machine, const HostCommand &command, const QByteArray &chunk)
 {
-    if (!machine.writer)
+    if (!machine.writer) {
         machine.writer = m_staging->create(describe(machine, command));
-    machine.writer->write(chunk);
+        if (isLog(command))
+            machine.window.emplace(
+                m_options.from, m_options.to, [&machine](QByteArrayView bytes) { return machine.writer->write(bytes); },
+                LogWindow::Start::Unknown);
+    }
+    if (machine.window)
+        machine.window->take(chunk);
+    else
+        machine.writer->write(chunk);
+    machine.commandBytes += chunk.size();
     machine.item.bytes += chunk.size();
 }
 
@@ -110,7 +143,19 @@ void HostCollector::end(Machine &machine, const HostCommand &command, const Host
     QString reason = outcome.reason;
     if (!outcome.byHand.isEmpty())
         reason += u"; by hand: "_s % outcome.byHand;
-    const Status status = statusOf(outcome.status);
+    Status status = statusOf(outcome.status);
+    const bool isFull = std::exchange(machine.commandBytes, 0) >= command.mostBytes;
+    if (machine.window) {
+        machine.window->finish();
+        if (status == Status::Ok && isFull && !machine.window->reachesBack()) {
+            status = Status::Partial;
+            reason = u"only the newest %1 bytes"_s.arg(command.mostBytes);
+        }
+        machine.window.reset();
+    }
+    // A tool or file that a machine does not have is no gap.
+    if (status == Status::Refused || (status == Status::Partial && isLog(command)))
+        m_gaps.push_back({machine.item.node, command.file % u": "_s % reason});
     if (machine.writer) {
         machine.writer->finish(status == Status::Ok ? status : Status::Partial, reason);
         machine.writer.reset();

@@ -6,8 +6,6 @@
 #include "bundle/collect/Collector.h"
 #include "host/HostAccess.h"
 
-#include <map>
-
 namespace rollcall {
 
 /// Takes what the nodes' machines say: the output of the fixed, read-only commands, where the cluster file allows them.
@@ -17,7 +15,8 @@ class HostCollector final : public Collector
 
 public:
     /// `access` and `clock` must outlive it. Machines without a login are left out.
-    HostCollector(HostAccess &access, Clock &clock, const ClusterFile &file, QObject *parent = nullptr);
+    HostCollector(HostAccess &access, Clock &clock, const ClusterFile &file, BundleOptions options,
+                  QObject *parent = nullptr);
     ~HostCollector() override;
 
     void prepare() override;
@@ -30,13 +29,13 @@ public:
 private:
     struct Machine;
 
-    std::unique_ptr<Staging::Writer> open(const Machine &machine, const HostCommand &command);
     void take(Machine &machine, const HostCommand &command, const QByteArray &chunk);
     void end(Machine &machine, const HostCommand &command, const HostOutcome &outcome);
     BundleFile describe(const Machine &machine, const HostCommand &command) const;
 
     HostAccess &m_access;
     Clock &m_clock;
+    BundleOptions m_options;
     std::vector<std::unique_ptr<Machine>> m_machines;
     std::shared_ptr<Staging> m_staging; ///< null before collect()
     int m_open = 0;                     ///< machines that have not finished

@@ -13,12 +13,17 @@ namespace {
 
 /// A line that is longer is not held back to find its time.
 constexpr qsizetype LongestHeld = qsizetype(64) * 1024;
+/// The time zones that are farthest from UTC, in milliseconds.
+constexpr qint64 FarthestWest = qint64{12} * 3600 * 1000;
+constexpr qint64 FarthestEast = qint64{14} * 3600 * 1000;
+
 } // namespace
 
-LogWindow::LogWindow(const QDateTime &from, const QDateTime &to, Pass pass)
+LogWindow::LogWindow(const QDateTime &from, const QDateTime &to, Pass pass, Start start)
     : m_from(from.toMSecsSinceEpoch()),
       m_to(to.isValid() ? to.toMSecsSinceEpoch() : std::numeric_limits<qint64>::max()),
-      m_pass(std::move(pass))
+      m_pass(std::move(pass)),
+      m_start(start)
 {}
 
 bool LogWindow::take(QByteArrayView piece)
@@ -40,11 +45,19 @@ bool LogWindow::take(QByteArrayView piece)
 
 void LogWindow::takeLine(QByteArrayView line)
 {
-    if (const qint64 time = LogLine::timeOf(line); time != 0) {
+    if (m_start == Start::Cut) {
+        m_start = Start::Unknown;
+        return;
+    }
+    bool hasZone = true;
+    if (const qint64 time = LogLine::timeOf(line, &hasZone); time != 0) {
+        const bool isBefore = time + (hasZone ? 0 : FarthestWest) < m_from;
         m_hasTimes = true;
+        m_isWithin = !isBefore && time - (hasZone ? 0 : FarthestEast) <= m_to;
+        m_reachesBack = m_reachesBack || isBefore;
+        if (m_isWithin && m_start == Start::Whole)
+            m_out += m_undated;
         m_undated.clear();
-        m_isWithin = time >= m_from && time <= m_to;
-        m_reachesBack = m_reachesBack || time < m_from;
     } else if (!m_hasTimes) {
         m_undated.append(line);
         if (m_undated.size() <= LongestHeld)

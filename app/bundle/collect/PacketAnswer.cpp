@@ -78,14 +78,14 @@ CollectOutcome PacketAnswer::unpack()
             continue;
         if (isOpaque(file.path)) {
             file.status = Status::Skipped;
-            file.reason = u"left out, because secrets could not be hidden in it"_s;
+            file.reason = Staging::Opaque;
             m_staging.addMissing(std::move(file));
             continue;
         }
         const std::unique_ptr<zip_file_t, Discard> entry(zip_fopen_index(archive.get(), zip_uint64_t(i), 0));
         const auto writer = m_staging.create(file, LargestFile);
         std::array<char, 16384> buffer{};
-        zip_int64_t size = entry ? 0 : -1;
+        zip_int64_t size = entry ? 1 : -1; // positive while there may be more
         while (entry && total < MostBytes && (size = zip_fread(entry.get(), buffer.data(), buffer.size())) > 0) {
             total += size;
             writer->write({buffer.data(), qsizetype(size)});

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/ReadingAids.h"
 
+#include "bundle/archive/Manifest.h"
 #include "bundle/archive/SuspiciousText.h"
 #include "bundle/collect/ConfigComparison.h"
+#include "bundle/collect/SizeShares.h"
 #include "bundle/findings/Judging.h"
 #include "bundle/findings/Readme.h"
 
@@ -36,17 +38,45 @@ void addConfigDifferences(Staging &staging)
     }
     if (nodes.size() < 2)
         return;
-    staging.add(describe(u"config-differences.json"_s), QJsonDocument(compareConfigurations(nodes)).toJson());
+    staging.addDerived(describe(u"config-differences.json"_s), QJsonDocument(compareConfigurations(nodes)).toJson());
+}
+
+qint64 sizeOf(const Staging &staging)
+{
+    qint64 size = 0;
+    for (const BundleFile &file : staging.files())
+        size += file.size;
+    return size;
+}
+
+/// With the digests and the entries that are still to come.
+qint64 manifestSize(const Staging &staging)
+{
+    return Manifest{{}, 0, staging.files()}.toJson().size() + 80 * qint64(staging.files().size()) + 1500;
 }
 
 } // namespace
 
-ReadingAids addReadingAids(Staging &staging)
+ReadingAids addReadingAids(Staging &staging, qint64 mostBytes)
 {
     addConfigDifferences(staging);
-    const BundleJudgement judgement = judgeContent(staging);
-    staging.add(describe(u"findings.html"_s), findingsPage(judgement, staging.files()));
-    staging.add(describe(u"README.txt"_s), bundleReadme(judgement, staging.files(), staging.mode()));
+    BundleJudgement judgement;
+    QByteArray page;
+    QByteArray readme;
+    // These count towards the limit, too, and they describe the files as they are after shortening.
+    constexpr int MostAttempts = 4;
+    qint64 reserve = std::min<qint64>(mostBytes / 100, 200'000);
+    for (int attempt = 0; attempt < MostAttempts; ++attempt) {
+        fitInto(staging, mostBytes - manifestSize(staging) - reserve);
+        judgement = judgeContent(staging);
+        page = findingsPage(judgement, staging.files());
+        readme = bundleReadme(judgement, staging.files(), staging.mode());
+        if (sizeOf(staging) + manifestSize(staging) + page.size() + readme.size() <= mostBytes)
+            break;
+        reserve = (page.size() + readme.size()) * 5 / 4;
+    }
+    staging.addDerived(describe(u"findings.html"_s), page);
+    staging.addDerived(describe(u"README.txt"_s), readme);
     return {judgement.findings, suspiciousFiles(staging, false)};
 }
 

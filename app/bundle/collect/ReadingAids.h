@@ -15,7 +15,8 @@ struct ReadingAids
 };
 
 /// Adds what helps a reader who has only the archive: the differences between the configurations, the findings, and
-/// where to begin. Reads all files, so call it on a worker thread.
-ReadingAids addReadingAids(Staging &staging);
+/// where to begin. Shortens the files so that everything fits into `mostBytes`. Reads all files, so call it on a worker
+/// thread.
+ReadingAids addReadingAids(Staging &staging, qint64 mostBytes);
 
 } // namespace rollcall

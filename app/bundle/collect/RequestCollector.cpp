@@ -20,7 +20,10 @@ using Scope = CollectOffer::Scope;
 
 /// Of a cluster with many nodes, so that this computer's connection is not overrun.
 constexpr int MostAtOnce = 64;
+constexpr int EstimatesAtOnce = 4;
 constexpr Milliseconds MeasuringTime{5s};
+/// A longer log would not arrive in time.
+constexpr qint64 LongestSearched = qint64{500} * 1000 * 1000;
 /// Of each file but the logs.
 constexpr qint64 LargestFile = qint64{16} * 1024 * 1024;
 
@@ -76,6 +79,8 @@ void RequestCollector::prepare()
         if (m_options.hasLogs && offers[m_tasks[i]->offers.front()].isLog())
             measure(i);
     }
+    if (isMeasured())
+        estimate();
 }
 
 void RequestCollector::addTask(std::size_t index)
@@ -141,15 +146,49 @@ void RequestCollector::shareLogs()
         lengths.push_back(task->length);
     }
     const std::vector<qint64> shares = fairShares(lengths, m_options.mostLogBytes);
+    // A log grows while it is read and when secrets are replaced, so each may use what the others leave. The whole
+    // bundle is fitted into its limit at the end.
+    qint64 largest = 0;
+    qint64 spare = m_options.mostLogBytes;
     for (std::size_t i = 0; i < logs.size(); ++i) {
-        logs[i]->share = shares[i];
-        logs[i]->item.expectedBytes = std::min(logs[i]->length, shares[i]);
+        largest = std::max(largest, shares[i]);
+        spare -= lengths[i] > 0 ? shares[i] : 0;
     }
+    const bool areKnown = std::ranges::find(lengths, 0) == lengths.end();
+    for (Task *log : logs)
+        log->share = std::min(largest + (areKnown ? spare : std::min(spare, 3 * largest)), m_options.mostLogBytes);
+    if (!m_staging)
+        estimate();
+}
+
+/// Only while a person looks at the plan; collecting ends it.
+void RequestCollector::estimate()
+{
+    for (const auto &task : m_tasks) {
+        if (!m_options.hasLogs && offerOf(*task).isLog())
+            continue;
+        m_estimates.push_back(std::make_unique<SizeEstimate>(
+            m_source, task->offer(), SizeEstimate::Log{task->length, m_options.from, m_options.to},
+            [this, item = &task->item](qint64 bytes) {
+                item->expectedBytes = bytes;
+                startEstimate();
+                Q_EMIT progressed();
+            }));
+    }
+    for (int i = 0; i < EstimatesAtOnce; ++i)
+        startEstimate();
+}
+
+void RequestCollector::startEstimate()
+{
+    if (m_startedEstimates < m_estimates.size())
+        m_estimates[m_startedEstimates++]->start();
 }
 
 void RequestCollector::collect(const std::shared_ptr<Staging> &staging)
 {
     m_staging = staging;
+    m_estimates.clear();
     m_open = static_cast<int>(m_tasks.size());
     if (isMeasured())
         shareLogs();
@@ -207,13 +246,20 @@ void RequestCollector::advance()
     Q_EMIT progressed();
 }
 
+/// A time range that ended earlier may lie anywhere in the log.
+bool RequestCollector::asksForEnd(const Task &task) const
+{
+    return offerOf(task).isLog() && task.length > task.share &&
+           (!m_options.to.isValid() || task.length > LongestSearched);
+}
+
 std::unique_ptr<AnswerReceiver> RequestCollector::receiverFor(const Task &task)
 {
     const CollectOffer &offer = offerOf(task);
     if (offer.ways.front().form == CollectOffer::Form::Zip)
         return std::make_unique<PacketAnswer>(*m_staging, describe(task));
     const bool isLog = task.isShared || offer.isLog();
-    const AnswerFile::Limits limits{m_options.from, m_options.to, isLog ? task.share : LargestFile};
+    const AnswerFile::Limits limits{m_options.from, m_options.to, isLog ? task.share : LargestFile, asksForEnd(task)};
     if (!task.isShared)
         return std::make_unique<AnswerFile>(*m_staging, offer, describe(task), limits);
     std::set<QString> wanted;
@@ -226,13 +272,13 @@ std::unique_ptr<AnswerReceiver> RequestCollector::receiverFor(const Task &task)
 void RequestCollector::start(std::size_t index)
 {
     Task &task = *m_tasks[index];
-    const bool isCutOff = offerOf(task).isLog() && task.length > task.share;
+    const bool isCutOff = asksForEnd(task);
     task.receiver = receiverFor(task);
     BundleSource::Wish wish;
     wish.offer = task.offer();
     wish.lastBytes = isCutOff ? task.share : 0;
     // A file may grow meanwhile, but one that goes on for ever is not what it seems.
-    const qint64 longest = std::max(2 * (task.length > 0 ? task.length : 8 * task.share), 4 * LargestFile);
+    const qint64 longest = std::max({2 * task.length, 8 * task.share, 4 * LargestFile});
     wish.sink = [&task, longest](std::size_t way, QByteArrayView piece) {
         const bool isWanted = task.receiver->take(way, piece);
         task.item.bytes = task.receiver->taken();

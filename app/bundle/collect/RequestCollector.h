@@ -6,6 +6,7 @@
 #include "bundle/collect/AnswerFile.h"
 #include "bundle/collect/BundleSource.h"
 #include "bundle/collect/Collector.h"
+#include "bundle/collect/SizeEstimate.h"
 
 #include <deque>
 #include <map>
@@ -56,6 +57,9 @@ private:
     void addTask(std::size_t offer);
     void measure(std::size_t task);
     void shareLogs();
+    void estimate();
+    void startEstimate();
+    bool asksForEnd(const Task &task) const;
     void enqueue(std::size_t index);
     void advance();
     void start(std::size_t index);
@@ -75,6 +79,8 @@ private:
     std::shared_ptr<Staging> m_staging; ///< null before collect()
     std::vector<std::unique_ptr<Task>> m_tasks;
     std::map<QString, Lane> m_lanes; ///< by origin
+    std::vector<std::unique_ptr<SizeEstimate>> m_estimates;
+    std::size_t m_startedEstimates = 0;
     int m_measuring = 0;
     int m_open = 0;
     int m_running = 0;

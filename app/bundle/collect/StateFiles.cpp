@@ -238,7 +238,8 @@ void addAnswers(Staging &staging, const ClusterState &state, const TargetState &
             continue;
         const QString name = id == "ping"_L1 && !hasThoroughPing ? id : fileNameOf(id);
         BundleFile file = describeOwn(name % extensionOf(http->body), answer.probe->endpoint, answer.utc);
-        file.status = http->body.isEmpty() ? Status::Missing : statusOf(answer, target);
+        file.status = http->body.isEmpty() && (!http->answered() || http->status >= 400) ? Status::Missing
+                                                                                         : statusOf(answer, target);
         if (file.status != Status::Ok) {
             file.reason = outcomes.last().toObject().value("detail"_L1).toString();
             if (file.reason.isEmpty())

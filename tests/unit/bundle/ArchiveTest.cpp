@@ -166,15 +166,15 @@ TEST_F(ArchiveTest, LeavesOutPackedFilesWithSecrets)
                little(static_cast<quint64>(text.size()), 4);
     };
     const QByteArray token = "8k3hqzr1c3f8xq8f5t8e9z1yoh";
-    staging->add(named(u"clean.gz"_s), packed("a log"));
-    staging->add(named(u"one.gz"_s), packed("a log with " + token));
-    staging->add(named(u"two.gz"_s), packed("a log") + packed("another with " + token));
+    staging->add(named(u"clean.pprof"_s), packed("a log"));
+    staging->add(named(u"one.pprof"_s), packed("a log with " + token));
+    staging->add(named(u"two.pprof"_s), packed("a log") + packed("another with " + token));
     options.secrets.emplace_back(token);
     ASSERT_TRUE(write().ok());
     const auto content = std::move(openArchive(output)).value();
-    EXPECT_TRUE(content->open(u"clean.gz"_s).ok());
+    EXPECT_TRUE(content->open(u"clean.pprof"_s).ok());
     for (const BundleFile &file : content->files()) {
-        if (file.path != u"one.gz"_s && file.path != u"two.gz"_s)
+        if (file.path != u"one.pprof"_s && file.path != u"two.pprof"_s)
             continue;
         EXPECT_EQ(file.status, BundleFile::Status::Skipped);
         EXPECT_FALSE(content->open(file.path).ok());

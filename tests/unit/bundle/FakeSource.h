@@ -62,6 +62,18 @@ public:
                             .origin = QStringLiteral("10.0.0.%1:%2").arg(node + 1).arg(port)});
     }
 
+    void changeNode(int node, const std::function<void(Node &, TargetState &)> &change)
+    {
+        auto state = std::make_shared<ClusterState>(*m_state);
+        auto file = std::make_shared<ClusterFile>(*state->file);
+        auto target = std::make_shared<TargetState>(state->target(TargetId{node}));
+        change(file->nodes[std::size_t(node)], *target);
+        target->settings = file->settings(target->id);
+        state->targets[std::size_t(node)] = target;
+        state->file = file;
+        m_state = state;
+    }
+
     bool isReady() const override { return true; }
     bool isSettled() const override { return true; }
     ClusterStatePtr state() const override { return m_state; }

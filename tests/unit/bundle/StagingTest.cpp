@@ -106,8 +106,7 @@ TEST_F(StagingTest, KeepsOnlyTheNewestLinesOverALimit)
     EXPECT_TRUE(all.endsWith(content));
     EXPECT_EQ(staging->files()[0].size, content.size());
     EXPECT_EQ(staging->files()[0].status, BundleFile::Status::Partial);
-    EXPECT_EQ(staging->files()[0].reason,
-              u"the oldest %1 bytes are left out to keep the size limit"_s.arg(all.size() - content.size()));
+    EXPECT_EQ(staging->files()[0].reason, u"only the newest part, to keep the size limit"_s);
 
     staging->add(named(u"exact.log"_s), "12345\n");
     const auto exact = staging->create(named(u"exact2.log"_s), 6);

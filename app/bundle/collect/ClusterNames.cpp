@@ -1,0 +1,97 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "bundle/collect/ClusterNames.h"
+
+#include <algorithm>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Names that identify nobody, and that also stand in the paths, keys and messages by which a bundle is judged.
+bool isCommon(const QString &name)
+{
+    static const QStringList words =
+        u"admin administrator analytics application backup chat client cluster config control database debian default "
+        u"deploy docker "
+        "gateway generic gitlab gossip health host local localhost main manager master mattermost metrics monitor "
+        "monitoring "
+        "mysql nginx node nodes operator portus postgres primary production proxy redis registry replica report "
+        "rollcall "
+        "root secondary server service staging status support system test ubuntu user worker"_s.split(u' ');
+    const bool isWord = std::ranges::all_of(name, [](QChar c) { return c.isLetter(); });
+    return isWord && (name.size() < 4 || words.contains(name, Qt::CaseInsensitive));
+}
+
+struct Names
+{
+    QStringList hosts;
+    QStringList users;
+
+    /// Addresses are recognized by their form.
+    void addHost(const QString &name)
+    {
+        if (name.contains(u':') || name.startsWith(u'[') ||
+            std::ranges::none_of(name, [](QChar c) { return c.isLetter(); }) || isCommon(name))
+            return;
+        hosts.append(name);
+        if (name.contains(u'.')) // journals use the short name
+            addHost(name.section(u'.', 0, 0));
+    }
+    void addUser(const QString &name)
+    {
+        if (!isCommon(name))
+            users.append(name);
+    }
+    /// `user@host:port`; only the host is required.
+    void addPlace(const QString &place)
+    {
+        if (place.contains(u'@'))
+            addUser(place.section(u'@', 0, -2));
+        addHost(place.section(u'@', -1).section(u':', 0, 0));
+    }
+    void add(const TargetState &target)
+    {
+        addHost(target.settings.url.host());
+        addPlace(target.settings.connectTo);
+        addPlace(target.settings.ssh);
+        addHost(target.hostname.value_or(QString()));
+        if (target.settings.login)
+            addUser(target.settings.login->user);
+        if (target.facts.membership) {
+            for (const Member &member : target.facts.membership->value.members)
+                addHost(member.hostname);
+        }
+        if (target.facts.gossipList) {
+            for (const gossip::Member &member : target.facts.gossipList->value)
+                addHost(member.name);
+        }
+        if (target.facts.certificate) {
+            for (const QString &name : target.facts.certificate->names)
+                addHost(name.startsWith("*."_L1) ? name.mid(2) : name);
+        }
+    }
+};
+
+} // namespace
+
+void teachNames(Pseudonyms &pseudonyms, const ClusterState &state)
+{
+    Names names;
+    QStringList nodes;
+    names.addPlace(state.file->jumpHost);
+    for (const TargetStatePtr &target : state.targets) {
+        names.add(*target);
+        if (!target->settings.name.contains(u'.'))
+            nodes.append(target->settings.name);
+    }
+    names.hosts.removeDuplicates();
+    names.users.removeDuplicates();
+    pseudonyms.keep(nodes);
+    pseudonyms.learnHosts(names.hosts);
+    pseudonyms.learnUsers(names.users);
+}
+
+} // namespace rollcall
