@@ -14,6 +14,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+constexpr std::size_t MostSessions = 256;
+
 /// The password of the HTTP proxy, which is part of its URL.
 Secret passwordOf(const QString &proxy)
 {
@@ -125,6 +127,10 @@ void AnswerRedaction::learnSession(const Secret &token)
 {
     const QWriteLocker lock(&m_lock);
     m_redaction.learnPassing(token);
+    if (std::ranges::find(m_sessions, token) == m_sessions.end())
+        m_sessions.push_back(token);
+    if (m_sessions.size() > MostSessions)
+        m_sessions.pop_front();
 }
 
 Observation AnswerRedaction::read(const Product &product, Answer &answer) const
@@ -180,7 +186,9 @@ std::shared_ptr<const Redaction> AnswerRedaction::copy() const
 std::vector<Secret> AnswerRedaction::secrets() const
 {
     const QReadLocker lock(&m_lock);
-    return {m_secrets.begin(), m_secrets.end()};
+    std::vector<Secret> all(m_secrets.begin(), m_secrets.end());
+    all.insert(all.end(), m_sessions.begin(), m_sessions.end());
+    return all;
 }
 
 QStringList AnswerRedaction::openTexts() const

@@ -50,6 +50,7 @@ private:
     mutable QReadWriteLock m_lock;
     Redaction m_redaction;
     std::set<Secret, ByBytes> m_secrets; ///< without those that pass
+    std::deque<Secret> m_sessions;       ///< the newest of those
     QStringList m_openTexts;
 };
 

@@ -20,6 +20,27 @@ QString originOf(const ProbeSpec &spec)
     return url.host() % u':' % QString::number(url.port(url.scheme() == "https"_L1 ? 443 : 80));
 }
 
+/// The watch reads no secret that it does not send, but a log may contain one. Variables named `ROLLCALL_…` were set
+/// for this program, so reading them needs no agreement.
+std::vector<Secret> ownVariablesOf(const ClusterState &state)
+{
+    std::set<QString> names;
+    for (const TargetStatePtr &target : state.targets) {
+        const TargetSettings &settings = target->settings;
+        const auto password = settings.login ? std::optional(settings.login->password) : std::nullopt;
+        for (const std::optional<SecretReference> &secret : {settings.token, settings.healthToken, password}) {
+            if (secret && secret->kind == SecretReference::Kind::Environment && secret->name.startsWith("ROLLCALL_"_L1))
+                names.insert(secret->name);
+        }
+    }
+    std::vector<Secret> secrets;
+    for (const QString &name : names) {
+        if (const QByteArray value = qgetenv(qPrintable(name)).trimmed(); !value.isEmpty())
+            secrets.emplace_back(value);
+    }
+    return secrets;
+}
+
 } // namespace
 
 /// One run of one request, with a login and further ways if needed.
@@ -138,16 +159,29 @@ BundleSource::LastKnown WatchBundleSource::lastKnown() const
 
 std::shared_ptr<const Redaction> WatchBundleSource::redaction() const
 {
-    if (m_watch)
+    if (m_watch) {
         m_redaction = m_watch->d->redaction().copy();
-    return m_redaction;
+        // The proof needs them even if the watch ends before the archive is written.
+        m_secrets = {m_watch->d->redaction().secrets(), m_watch->d->redaction().openTexts()};
+    }
+    auto redaction = std::make_shared<Redaction>(*m_redaction);
+    for (const Secret &secret : ownVariablesOf(*state()))
+        redaction->learn(secret);
+    return redaction;
 }
 
 BundleSource::Secrets WatchBundleSource::secrets() const
 {
     if (m_watch)
         m_secrets = {m_watch->d->redaction().secrets(), m_watch->d->redaction().openTexts()};
-    return m_secrets;
+    Secrets secrets = m_secrets;
+    for (const Secret &secret : ownVariablesOf(*state()))
+        secrets.all.push_back(secret);
+    for (const auto &spec : m_specs) { // the bundle logs in by itself
+        if (spec->session && spec->session->token())
+            secrets.all.push_back(*spec->session->token());
+    }
+    return secrets;
 }
 
 } // namespace rollcall

@@ -24,7 +24,7 @@ protected:
     int bundle(const QStringList &arguments)
     {
         Program program(QStringList{u"bundle"_s, u"-o"_s, output, u"--json"_s, u"--no-retry"_s} + arguments,
-                        {u"XDG_DATA_HOME="_s + folder.filePath(u"data"_s)});
+                        {u"XDG_DATA_HOME="_s + folder.filePath(u"data"_s), u"ROLLCALL_UNSENT=zq9secretzq9secret"_s});
         const int status = program.status();
         json = program.json();
         errors = program.errors;
@@ -91,7 +91,7 @@ TEST_F(BundleTest, OfAHealthyClusterIsComplete)
     for (const QString &node : {u"node1"_s, u"node2"_s, u"node3"_s}) {
         for (const QString &name :
              {u"ping.json"_s, u"cluster-status.json"_s, u"gossip.json"_s, u"config.json"_s, u"environment.json"_s,
-              u"metrics.txt"_s, u"goroutines.txt"_s, u"cpu.pprof"_s, u"mattermost.log"_s}) {
+              u"metrics.txt"_s, u"goroutines.txt"_s, u"goroutines_later.txt"_s, u"cpu.pprof"_s, u"mattermost.log"_s}) {
             const BundleFile each = file(u"nodes/"_s + node + u'/' + name);
             EXPECT_EQ(each.status, Status::Ok) << qPrintable(each.path) << " " << qPrintable(each.reason);
             EXPECT_EQ(each.node, node);
@@ -177,4 +177,15 @@ TEST_F(BundleTest, AnInterruptLeavesNothing)
     EXPECT_FALSE(QFile::exists(output));
     EXPECT_EQ(leftovers(), QStringList());
     EXPECT_THAT(program.errors.toStdString(), HasSubstr("interrupted"));
+}
+
+TEST_F(BundleTest, HidesATokenThatNoRequestNeeds)
+{
+    QFile cluster(folder.filePath(u"cluster.json"_s));
+    ASSERT_TRUE(cluster.open(QFile::WriteOnly));
+    cluster.write(R"({"schema":1,"name":"x","product":"generic","token":{"env":"ROLLCALL_UNSENT"},)"
+                  R"("nodes":[{"name":"a","url":"http://127.0.0.1:9/zq9secretzq9secret"}]})");
+    cluster.close();
+    ASSERT_EQ(bundle({cluster.fileName()}), 1) << errors.toStdString();
+    expectNowhere("zq9secretzq9secret");
 }
