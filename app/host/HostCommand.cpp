@@ -114,8 +114,8 @@ void addMachine(CommandList &list, const HostMachine &machine, bool isContainer)
                      "echo \"LoadAverage=$(cut -d \" \" -f 3 /proc/loadavg)\""_s);
     const QString paths = isContainer ? QString() : u" {path} {data}"_s;
     list.addForAudit(u"disks"_s, u"free disk space"_s,
-                     u"df -BM --output=source,fstype,size,avail,pcent,file"_s + paths +
-                         u" /tmp; df --output=source,ipcent,file"_s + paths + u" /tmp"_s);
+                     u"df -BM --output=source,fstype,size,avail,pcent,file%1 /tmp; "
+                     "df --output=source,ipcent,file%1 /tmp"_s.arg(paths));
     if (!isContainer)
         list.add(u"mounts"_s, u"file system of the data folder"_s,
                  u"findmnt -n -o TARGET,SOURCE,FSTYPE,OPTIONS -T {data}"_s);

@@ -33,7 +33,8 @@ void addStateGaps(const ClusterState &state, Staging &staging, std::vector<Bundl
         const auto list = [&](BundleFile::Status status, const QString &reason) {
             BundleFile file;
             file.node = settings.name;
-            file.path = (settings.isProxy ? QString() : u"nodes/"_s) % settings.name % u"/authenticated-requests"_s;
+            file.path = (settings.isProxy ? u"%1/authenticated-requests"_s : u"nodes/%1/authenticated-requests"_s)
+                            .arg(settings.name);
             file.source = u"rollcall"_s;
             file.collectedAt = state.utc;
             file.status = status;
