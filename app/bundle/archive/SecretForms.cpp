@@ -16,6 +16,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qsizetype Characters = 16;
+/// A shorter one would be found in ordinary text.
+constexpr qsizetype ShortestSecret = 8;
 
 /// The lines of a private key, without its label.
 QByteArray keyBody(const QByteArray &key)
@@ -110,16 +112,21 @@ std::vector<SecretForm> formsOf(const Secret &secret)
     const QByteArray own = ownPart(withoutScheme(secret).reveal());
     const QByteArray start = firstCharacters(own);
     std::vector<SecretForm> forms;
+    if (start.size() < ShortestSecret)
+        return {};
+    const qsizetype shortest = std::clamp(folded::fold(withoutEscapes(start)).size(), ShortestForm, ShortestSecret);
     const auto add = [&](const QByteArray &text) {
         const QByteArray folded = folded::fold(text).left(LongestForm);
         const auto isSame = [&folded](const SecretForm &form) { return form.folded.reveal() == folded; };
-        if (folded.size() >= ShortestForm && std::ranges::none_of(forms, isSame))
+        if (folded.size() >= shortest && std::ranges::none_of(forms, isSame))
             forms.push_back({Secret(folded), double(own.size()) / double(start.size())});
     };
     // What looks like an escape within the secret is removed from the text like any other, and so may be one that only
-    // begins within the first characters, or that the text before the secret begins: `DOMAIN\name`.
-    for (const QByteArray &first : {start, withoutEscapes(start), firstCharacters(withoutEscapes(own)),
-                                    withoutEscapes('\\' + start), withoutEscapes('%' + start)}) {
+    // begins within the first characters, or that the text before the secret begins: `DOMAIN\name`. A line break can
+    // make an escape of `\0`.
+    for (const QByteArray &first :
+         {start, withoutEscapes(start), firstCharacters(withoutEscapes(own)), withoutEscapes('\\' + start),
+          withoutEscapes('%' + start), withoutEscapes(QByteArray(start).replace("\\0", ""))}) {
         for (const QByteArray &writing : writingsOf(first))
             add(writing);
     }

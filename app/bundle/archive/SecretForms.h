@@ -15,8 +15,8 @@ struct SecretForm
     double rest = 0; ///< length of the whole secret in this form, in relation to `folded`
 };
 
-/// With fewer bytes, a form would be found in ordinary text.
-inline constexpr qsizetype ShortestForm = 8;
+/// What must be left of a secret of eight characters once its blanks and backslashes are dropped.
+inline constexpr qsizetype ShortestForm = 5;
 inline constexpr qsizetype LongestForm = 48;
 
 /// All forms of the first 16 characters of a secret: as text, in base64 at each alignment, hexadecimal and UTF-16.

@@ -33,7 +33,7 @@ void append(std::vector<TextRange> &found, TextRange range)
 
 } // namespace
 
-/// Every form is found by its last eight bytes: they fit into one number, which a filter knows or, nearly always, not.
+/// Every form is found by its last bytes: they fit into one number, which a filter knows or, nearly always, not.
 struct SecretSearch::Index
 {
     std::vector<SecretForm> forms;
@@ -99,11 +99,11 @@ public:
     static constexpr size_t Size = 64;
     static_assert(LongestForm <= Size);
 
-    /// The last eight bytes, as one number.
+    /// The last ShortestForm bytes, as one number.
     quint64 end() const { return m_end; }
     quint64 put(uchar c, qint64 begin)
     {
-        m_end = m_end << 8 | c;
+        m_end = (m_end << 8 | c) & ((quint64{1} << 8 * ShortestForm) - 1);
         m_bytes[m_count % Size] = c;
         m_begins[m_count % Size] = begin;
         ++m_count;
@@ -135,6 +135,7 @@ struct SecretSearch::Run::Private
     {
         Recent recent;
         std::vector<TextRange> found;
+        quint64 lastHit = 0; ///< the end of the form that was found last
     };
 
     const Index &index;
@@ -159,6 +160,9 @@ struct SecretSearch::Run::Private
 
 void SecretSearch::Run::Private::compare(Lane &lane, qint64 end) const
 {
+    // A secret that repeats itself would be found again at each byte.
+    if (lane.recent.end() == lane.lastHit && end < lane.found.back().end)
+        return;
     const auto found = index.byEnd.find(lane.recent.end());
     if (found == index.byEnd.end())
         return;
@@ -169,6 +173,7 @@ void SecretSearch::Run::Private::compare(Lane &lane, qint64 end) const
         const qint64 begin = lane.recent.beginOfLast(form.folded.reveal().size());
         const auto length = static_cast<qint64>(std::ceil(double(end - begin) * form.rest));
         append(lane.found, {begin, begin + length});
+        lane.lastHit = lane.recent.end();
     }
 }
 

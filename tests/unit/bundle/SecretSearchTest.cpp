@@ -109,6 +109,15 @@ TEST(SecretSearchTest, FindsShortSecretsOnlyAsValuesOfTellingKeys)
     EXPECT_EQ(SecretSearch(secretsFrom({"abc12"})).find("password=abc12"), (std::vector<TextRange>{{9, 14}}));
 }
 
+TEST(SecretSearchTest, FindsSecretsOfEightCharactersWithBlanksOrBackslashes)
+{
+    for (const QByteArray secret : {"zq9 7x!k", "zq\\Hn;7,", "b)qA\\0n["}) {
+        const SecretSearch search({Secret(secret)});
+        for (const QByteArray &text : {secret, secret.toBase64(), secret.toPercentEncoding()})
+            EXPECT_FALSE(search.find(text).empty()) << text.constData();
+    }
+}
+
 TEST(SecretSearchTest, LeavesPublicTextsAlone)
 {
     EXPECT_TRUE(isFound("mattermost", "started Mattermost"));
