@@ -3,6 +3,7 @@
 #include "redaction/Identities.h"
 
 #include "redaction/TextKinds.h"
+#include "redaction/WordComparison.h"
 
 #include <algorithm>
 
@@ -22,7 +23,7 @@ constexpr std::array PublicDomains{
 };
 
 /// Endings of host names outside of URLs. Not those that are common in names of files, packages and settings.
-constexpr std::array Domains{
+constexpr std::string_view Domains[]{
     "com", "net",      "org",      "edu",  "gov",         "mil",     "io",     "eu",      "de",     "at",
     "ch",  "fr",       "nl",       "uk",   "es",          "pl",      "cz",     "se",      "dk",     "ca",
     "au",  "nz",       "jp",       "cn",   "br",          "ru",      "us",     "biz",     "online", "local",
@@ -32,16 +33,19 @@ constexpr std::array Domains{
 };
 
 /// As Windows and Kerberos write them.
-constexpr std::array UpperCaseDomains{"COM", "NET", "ORG", "DE", "LOCAL", "LAN", "CORP"};
+constexpr std::string_view UpperCaseDomains[]{"COM", "NET", "ORG", "DE", "LOCAL", "LAN", "CORP"};
 
 /// What follows an `@` in the names of files and systemd's units.
-constexpr std::array NoMailDomains{"service", "slice", "socket", "timer", "mount", "target", "scope",
-                                   "device",  "conf",  "png",    "jpg",   "svg",   "js",     "css"};
+constexpr std::string_view NoMailDomains[]{"service", "slice", "socket", "timer", "mount", "target", "scope",
+                                           "device",  "conf",  "png",    "jpg",   "svg",   "js",     "css"};
 
 template <class Words>
 bool isOneOf(QByteArrayView word, const Words &words)
 {
-    return std::any_of(words.begin(), words.end(), [word](const char *other) { return word == QByteArrayView(other); });
+    const std::string_view text(word.data(), static_cast<std::size_t>(word.size()));
+    return std::ranges::any_of(words, [text](std::string_view other) {
+        return text.size() == other.size() && text[0] == other[0] && text == other;
+    });
 }
 
 uchar lower(char c)
@@ -184,13 +188,13 @@ bool isBehindUserWord(QByteArrayView text, qsizetype begin)
 {
     QByteArrayView before = text.first(begin);
     if (before.endsWith('/'))
-        return before.endsWith("/home/") || before.endsWith("/username/");
+        return hasEnding(before, "/home/") || hasEnding(before, "/username/");
     if (!before.endsWith('"') && !before.endsWith('\''))
         return false;
     before.chop(1);
     while (before.endsWith('\\'))
         before.chop(1);
-    return before.endsWith(' ') && (before.endsWith("user ") || before.endsWith("role "));
+    return before.endsWith(' ') && (hasEnding(before, "user ") || hasEnding(before, "role "));
 }
 
 std::optional<Identity> mailAt(QByteArrayView text, qsizetype begin, qsizetype end)
@@ -212,25 +216,36 @@ std::optional<Identity> mailAt(QByteArrayView text, qsizetype begin, qsizetype e
 bool isBehindHostWord(QByteArrayView text, qsizetype begin, qsizetype end)
 {
     const QByteArrayView before = text.first(begin);
-    if (before.endsWith("tcp("))
+    if (hasEnding(before, "tcp("))
         return true;
+    if (!hasEnding(before, "t ") && !hasEnding(before, "g ") && !hasEnding(before, "p "))
+        return false;
     const QByteArrayView after = text.sliced(end); // as memberlist writes of a dead member
-    if ((before.endsWith("Suspect ") && after.startsWith(" has failed")) ||
-        (before.endsWith("Marking ") && after.startsWith(" as failed")))
+    if ((hasEnding(before, "Suspect ") && after.startsWith(" has failed")) ||
+        (hasEnding(before, "Marking ") && after.startsWith(" as failed")))
         return !text.sliced(begin).startsWith("host-"); // a pseudonym in a quoted line
     return (charIn(text, end) == ':' || text.sliced(end).startsWith(" on ")) &&
-           (before.endsWith("tcp ") || before.endsWith("udp ") || before.endsWith("lookup "));
+           (hasEnding(before, "tcp ") || hasEnding(before, "udp ") || hasEnding(before, "lookup "));
+}
+
+bool endsInDomain(QByteArrayView name)
+{
+    qsizetype begin = name.size();
+    while (begin > 0 && is(name[begin - 1], Letter))
+        --begin;
+    const QByteArrayView label = name.sliced(begin);
+    return charIn(name, begin - 1) == '.' && (isOneOf(label, Domains) || isOneOf(label, UpperCaseDomains));
 }
 
 bool isHostName(QByteArrayView name, IdentityPlace place)
 {
+    if (place != IdentityPlace::Host && !endsInDomain(name))
+        return false;
     if (name.size() > LongestHost ||
         !std::all_of(name.begin(), name.end(), [](char c) { return isOfLabel(c) || c == '.' || c == '-'; }) ||
         name.contains(".."))
         return false;
-    if (place == IdentityPlace::Host)
-        return std::any_of(name.begin(), name.end(), [](char c) { return is(c, Letter); });
-    return name.contains('.') && (isOneOf(lastLabel(name), Domains) || isOneOf(lastLabel(name), UpperCaseDomains));
+    return std::any_of(name.begin(), name.end(), [](char c) { return is(c, Letter); });
 }
 
 } // namespace
@@ -295,18 +310,17 @@ std::optional<Identity> identityIn(QByteArrayView text, qsizetype begin, qsizety
     const QByteArrayView name = text.sliced(begin, last - begin);
     if (place == IdentityPlace::Text && isBehindHostWord(text, begin, end))
         place = IdentityPlace::Host;
-    if (isHostName(name, place) && !names.keeps(name))
+    const bool isOneLabel = endOf(Letter | Digit, name, 0) == name.size(); // as most words are
+    if ((!isOneLabel || place == IdentityPlace::Host) && isHostName(name, place) && !names.keeps(name))
         return Identity{{begin, last}, Kind::Host};
     if (isDashedMac(name))
         return Identity{{begin, last}, Kind::Mac};
     if (last > begin && isBehindUserWord(text, begin) && !names.keeps(name))
         return Identity{{begin, last}, Kind::User};
-    for (qsizetype at = begin; at < last; ++at) {
-        if (at > begin && isOfLabel(text[at - 1]))
-            continue;
+    for (qsizetype at = begin; at < last; at = isOneLabel ? last : endOf(Letter | Digit, text, at) + 1) {
         if (const LearntNames::Found found = names.at(text, at); found.size > 0)
             return Identity{{at, at + found.size}, found.kind};
-        if (is(text[at], Digit) && charIn(text, at - 1) != '.') {
+        if (!isOneLabel && is(text[at], Digit) && charIn(text, at - 1) != '.') {
             const qsizetype ip = endOfIp4(text, at, last);
             if (ip > 0 && !names.keeps(text.sliced(at, ip - at)))
                 return Identity{{at, ip}, Kind::Ip};
@@ -318,6 +332,11 @@ std::optional<Identity> identityIn(QByteArrayView text, qsizetype begin, qsizety
 std::optional<Kind> identityNamed(QByteArrayView name)
 {
     constexpr qsizetype Longest = 16;
+    // Most names are told from those below by their last two letters.
+    static constexpr std::string_view Ends[]{"st", "me", "dn", "de", "er", "in", "id"};
+    const char end[]{char(lower(charIn(name, name.size() - 2))), char(lower(charIn(name, name.size() - 1)))};
+    if (!isOneOf(QByteArrayView(end, 2), Ends))
+        return {};
     if (name.size() > Longest)
         name = name.last(Longest);
     std::array<char, Longest> letters{};
@@ -327,14 +346,14 @@ std::optional<Kind> identityNamed(QByteArrayView name)
             letters[size++] = static_cast<char>(lower(c));
     }
     const QByteArrayView word(letters.data(), static_cast<qsizetype>(size));
-    constexpr std::array Hosts{"host",       "hostname",   "servername", "fqdn",       "nodename",
-                               "remotehost", "servernode", "smtpserver", "ldapserver", "dbhost"};
-    constexpr std::array Users{"user",      "username", "login",    "loginname",   "nickname",
-                               "firstname", "lastname", "fullname", "displayname", "remoteuser",
-                               "loginid",   "dbuser",   "metauser", "sendername",  "authorname"};
-    if (word.endsWith("username"))
+    static constexpr std::string_view Hosts[]{"host",       "hostname",   "servername", "fqdn",       "nodename",
+                                              "remotehost", "servernode", "smtpserver", "ldapserver", "dbhost"};
+    static constexpr std::string_view Users[]{"user",      "username", "login",    "loginname",   "nickname",
+                                              "firstname", "lastname", "fullname", "displayname", "remoteuser",
+                                              "loginid",   "dbuser",   "metauser", "sendername",  "authorname"};
+    if (hasEnding(word, "username"))
         return Kind::User;
-    if (isOneOf(word, Hosts) || word.endsWith("hostname"))
+    if (isOneOf(word, Hosts) || hasEnding(word, "hostname"))
         return Kind::Host;
     return isOneOf(word, Users) ? std::optional(Kind::User) : std::nullopt;
 }

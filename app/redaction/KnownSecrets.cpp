@@ -83,6 +83,51 @@ bool isCutAt(QByteArrayView text, qsizetype at)
            rest.startsWith("…");
 }
 
+/// The next position at which the last letters pass the filter. Not inlined, so that its state stays in registers.
+Q_NEVER_INLINE qsizetype nextCandidate(QByteArrayView text, qsizetype at, quint64 &letters, const quint64 *filter,
+                                       int shift)
+{
+    // Without a branch for ignored bytes, which no processor could predict.
+    static constexpr std::array<uchar, 256> Widths = [] {
+        std::array<uchar, 256> widths{};
+        for (std::size_t i = 0; i < widths.size(); ++i)
+            widths[i] = Letters[i] != 0 ? 8 : 0;
+        return widths;
+    }();
+    quint64 last = letters;
+#pragma GCC unroll 4
+    for (; at < text.size(); ++at) {
+        const auto byte = static_cast<uchar>(text[at]);
+        last = last << Widths[byte] | Letters[byte];
+        const quint64 bit = hashOf(last) >> shift;
+        if ((filter[bit / 64] >> bit % 64 & 1) != 0)
+            break;
+    }
+    letters = last;
+    return at;
+}
+
+/// The start of the next three dots, or the end of the text.
+qsizetype nextDots(QByteArrayView text, qsizetype at)
+{
+    constexpr qsizetype Step = 32;
+    const auto areDots = [bytes = text.data()](qsizetype i) {
+        return int(bytes[i] == '.') & int(bytes[i + 1] == '.') & int(bytes[i + 2] == '.');
+    };
+    for (; at + Step + 2 <= text.size(); at += Step) { // becomes vector instructions
+        uchar count = 0;
+        for (qsizetype i = 0; i < Step; ++i)
+            count = uchar(count + areDots(at + i));
+        if (count != 0)
+            break;
+    }
+    for (; at + 2 < text.size(); ++at) {
+        if (areDots(at) != 0)
+            return at;
+    }
+    return text.size();
+}
+
 } // namespace
 
 KnownSecrets::KnownSecrets()
@@ -238,15 +283,10 @@ std::vector<TextRange> KnownSecrets::find(QByteArrayView text) const
 
 void KnownSecrets::scan(QByteArrayView text, std::vector<TextRange> &found) const
 {
-    const quint64 *filter = m_filter.data();
-    const int shift = m_shift;
     quint64 last = 0; // the preceding letters
     for (qsizetype at = 0; at < text.size(); ++at) {
-        // Without a branch for ignored bytes, which no processor could predict.
-        const uchar letter = letterOf(text[at]);
-        last = last << (letter != 0 ? 8 : 0) | letter;
-        const quint64 bit = hashOf(last) >> shift;
-        if ((filter[bit / 64] >> bit % 64 & 1) == 0 || letter == 0)
+        at = nextCandidate(text, at, last, m_filter.data(), m_shift);
+        if (at == text.size() || letterOf(text[at]) == 0)
             continue;
         const qsizetype end = endOfMatch(text, at + 1, last);
         if (end < 0)
@@ -265,14 +305,8 @@ void KnownSecrets::scan(QByteArrayView text, std::vector<TextRange> &found) cons
     if (!m_hasShortOnes)
         return;
     findCutOff(text, text.size(), found);
-    constexpr QByteArrayView Dots = "...";
-    for (qsizetype at = Dots.size() - 1; at < text.size(); at += Dots.size()) { // one of any three dots is met
-        if (text[at] != '.')
-            continue;
-        while (at > 0 && text[at - 1] == '.')
-            --at;
-        if (text.sliced(at).startsWith(Dots))
-            findCutOff(text, at, found);
+    for (qsizetype at = nextDots(text, 0); at < text.size(); at = nextDots(text, at)) {
+        findCutOff(text, at, found);
         while (at < text.size() && text[at] == '.')
             ++at;
     }

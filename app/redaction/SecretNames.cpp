@@ -3,8 +3,10 @@
 #include "redaction/SecretNames.h"
 
 #include "redaction/TextKinds.h"
+#include "redaction/WordComparison.h"
 
 #include <algorithm>
+#include <bit>
 
 namespace rollcall {
 
@@ -101,6 +103,15 @@ constexpr std::array<bool, LettersCount *LettersCount> Lasts = [] {
     return lasts;
 }();
 
+/// One bit for each ending with that last letter.
+constexpr std::array<quint64, LettersCount> ByLastLetter = [] {
+    static_assert(Endings.size() <= 64);
+    std::array<quint64, LettersCount> bits{};
+    for (std::size_t i = 0; i < Endings.size(); ++i)
+        bits[static_cast<std::size_t>(Endings[i].word.back() - 'a')] |= quint64{1} << i;
+    return bits;
+}();
+
 char lower(char c)
 {
     return static_cast<char>(c | 0x20);
@@ -144,14 +155,15 @@ bool namesSecret(QByteArrayView name, NamePlace place)
     // Public keys are no secrets, and they help to tell nodes apart.
     if (endsWith(end, "publickey"))
         return false;
-    if (name.endsWith("_KEY") || name.endsWith("_SALT")) // variables of the environment
+    if (hasEnding(name, "_KEY") || hasEnding(name, "_SALT")) // variables of the environment
         return true;
-    return std::any_of(Endings.begin(), Endings.end(),
-                       [end, place](const Ending &ending) {
-                           return ending.word.back() == end.back() &&
-                                  !(ending.isOfKeysOnly && place == NamePlace::Text) && endsWith(end, ending.word);
-                       }) ||
-           std::any_of(Words.begin(), Words.end(), [name](std::string_view word) { return endsWithWord(name, word); });
+    for (quint64 left = ByLastLetter[static_cast<std::size_t>(end.back() - 'a')]; left != 0; left &= left - 1) {
+        const Ending &ending = Endings[static_cast<std::size_t>(std::countr_zero(left))];
+        if (ending.word.size() <= end.size() && end[end.size() - ending.word.size()] == ending.word.front() &&
+            !(ending.isOfKeysOnly && place == NamePlace::Text) && endsWith(end, ending.word))
+            return true;
+    }
+    return std::any_of(Words.begin(), Words.end(), [name](std::string_view word) { return endsWithWord(name, word); });
 }
 
 } // namespace rollcall

@@ -5,6 +5,7 @@
 #include "redaction/SecretNames.h"
 #include "redaction/SecretTokens.h"
 #include "redaction/TextKinds.h"
+#include "redaction/WordComparison.h"
 
 #include <algorithm>
 #include <bit>
@@ -133,7 +134,7 @@ void SecretScan::move(qsizetype size)
 
 // --- Words
 
-void SecretScan::takeWord(qsizetype begin)
+inline void SecretScan::takeWord(qsizetype begin)
 {
     const char before = charAt(begin - 1);
     if ((before == '\\' || before == '%') && takeEscape(begin))
@@ -156,19 +157,19 @@ void SecretScan::takeWord(qsizetype begin)
         const qsizetype secret = hookSecretIn(word, m_text.sliced(m_at));
         if (secret >= 0)
             hideFrom(m_at + secret, Hiding::ToBlank, HiddenBy::Pattern);
-    } else if (word.startsWith("--") && is(next, Quote) && namesSecret(word, NamePlace::Text)) {
+    } else if (beginsWith(word, "--") && is(next, Quote) && namesSecret(word, NamePlace::Text)) {
         // ["--password", "…"]
         const qsizetype comma = endOf(Quote, m_text, m_at);
         const TextRange value = charAt(comma) == ',' ? stringAt(endOf(Blank, m_text, comma + 1)) : TextRange();
         if (charAt(value.begin) != '-')
             hide(value.begin, value.end, HiddenBy::Name);
-    } else if (m_isClient && word.size() > 2 && word.startsWith("-p")) {
+    } else if (m_isClient && word.size() > 2 && beginsWith(word, "-p")) {
         hideFrom(begin + 2, Hiding::ToBlank, HiddenBy::Pattern);
     }
 }
 
 /// Returns whether an identity reaches beyond the word.
-bool SecretScan::takeIdentities(qsizetype begin)
+inline bool SecretScan::takeIdentities(qsizetype begin)
 {
     IdentityPlace place = m_login >= 0 ? IdentityPlace::Login : IdentityPlace::Text;
     if (m_isInHost && (begin == m_login || charAt(begin - 1) == '@'))
@@ -191,9 +192,9 @@ void SecretScan::takeCommandLine(QByteArrayView word)
     const qsizetype from = endOf(Blank, m_text, m_at);
     const char first = word.front();
     if (first == '-' && word.size() > 1) {
-        if (m_isClient && word.startsWith("-p")) { // the password follows the letter, or comes next
+        if (m_isClient && beginsWith(word, "-p")) { // the password follows the letter, or comes next
             hideFrom(word.size() > 2 ? m_at - word.size() + 2 : from, Hiding::ToBlank, HiddenBy::Pattern);
-        } else if (word == "-u" || word == "--user") {
+        } else if (equals(word, "-u") || equals(word, "--user")) {
             const qsizetype end = endBefore(Blank, m_text, from);
             const QByteArrayView login = between(from, end);
             const qsizetype colon = login.indexOf(':');
@@ -210,17 +211,18 @@ void SecretScan::takeCommandLine(QByteArrayView word)
     if ((first | 0x20) == 'b' && isAnyOf(word, {"bearer", "basic"})) {
         if (isCredential(between(from, endOf(Word | Base64, m_text, from))))
             hideFrom(from, Hiding::Token, HiddenBy::Pattern);
-    } else if (word == "requirepass" || word == "masterauth") { // of Redis
+    } else if (equals(word, "requirepass") || equals(word, "masterauth")) { // of Redis
         hideFrom(from, Hiding::ToBlank, HiddenBy::Name);
         return;
-    } else if (word == "redis-cli" || word == "ldapsearch" || word == "docker") {
+    } else if (equals(word, "redis-cli") || equals(word, "ldapsearch") || equals(word, "docker")) {
         const QByteArrayView option = first == 'r' ? " -a " : first == 'l' ? " -w " : " -p ";
         if (first != 'd' || stands("login ", from)) {
             const TextRange value = valueOfOption(m_text, m_at, option);
             hide(value.begin, value.end, HiddenBy::Pattern);
         }
     } else if (first == 'm' || first == 's') {
-        m_isClient = m_isClient || word == "mysql" || word == "mysqldump" || word == "mariadb" || word == "sshpass";
+        m_isClient = m_isClient || equals(word, "mysql") || equals(word, "mysqldump") || equals(word, "mariadb") ||
+                     equals(word, "sshpass");
     }
     // PASSWORD 'x' and IDENTIFIED BY 'x' in SQL; `invalid token "x"`
     const qsizetype quote = endOf(Quote, m_text, from);
@@ -314,7 +316,7 @@ void SecretScan::takeEscaped(char sign, qsizetype escape)
 
 // --- Signs
 
-void SecretScan::takeSign()
+inline void SecretScan::takeSign()
 {
     const char sign = m_text[m_at];
     switch (sign) {
@@ -420,18 +422,18 @@ qsizetype SecretScan::backslashesBefore(qsizetype at) const
 bool SecretScan::isInWord(qsizetype begin, qsizetype end) const
 {
     const auto isOfWord = [](char c) {
-        return c != '\0' && !is(c, Blank | EndsValue) && !QByteArrayView(":=[]").contains(c);
+        return c != '\0' && !is(c, Blank | EndsValue) && c != ':' && c != '=' && c != '[' && c != ']';
     };
     return isOfWord(charAt(begin - 1)) && isOfWord(charAt(end));
 }
 
-void SecretScan::takeQuote()
+inline void SecretScan::takeQuote()
 {
     const qsizetype backslashes = backslashesBefore(m_at);
     const uint bit = 1U << std::min(std::countr_one(static_cast<quint64>(backslashes)), 31);
     const bool isOpen = (m_open & bit) != 0;
     m_open = (m_open & (bit - 1)) | (isOpen ? 0 : bit);
-    if (!isInWord(m_at - backslashes, m_at + 1))
+    if ((m_login >= 0 || m_password >= 0) && !isInWord(m_at - backslashes, m_at + 1))
         endRun();
     ++m_at;
 }
@@ -456,7 +458,7 @@ void SecretScan::takeEntity()
     takeEscaped(entity->sign, m_at);
 }
 
-void SecretScan::takeSeparator(char sign)
+inline void SecretScan::takeSeparator(char sign)
 {
     if (sign == ':') {
         if (const qsizetype host = behindSlashes(m_at)) {

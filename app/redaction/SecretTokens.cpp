@@ -3,6 +3,7 @@
 #include "redaction/SecretTokens.h"
 
 #include "redaction/TextKinds.h"
+#include "redaction/WordComparison.h"
 
 #include <algorithm>
 
@@ -98,10 +99,10 @@ bool isToken(QByteArrayView word)
     constexpr qsizetype Shortest = 13; // most words need no further look
     if (word.size() < Shortest)
         return false;
-    if (word.startsWith("eyJ")) // a JSON web token has three parts
+    if (beginsWith(word, "eyJ")) // a JSON web token has three parts
         return word.size() >= 15 && std::count(word.begin(), word.end(), '.') >= 2;
     return BeginsMake[static_cast<uchar>(word.front())] && std::any_of(Makes.begin(), Makes.end(), [word](auto &make) {
-               return word.size() >= make.shortest &&
+               return word[1] == make.beginning[1] && word.size() >= make.shortest &&
                       word.startsWith(
                           QByteArrayView(make.beginning.data(), static_cast<qsizetype>(make.beginning.size()))) &&
                       (!make.isUpperCase || std::all_of(word.begin(), word.end(), isUpper));
@@ -119,6 +120,8 @@ bool isCredential(QByteArrayView word)
 
 qsizetype hookSecretIn(QByteArrayView word, QByteArrayView rest)
 {
+    if (!equals(word, "hooks") && !equals(word, "services") && !beginsWith(word, "webhook"))
+        return -1;
     const auto behindSlash = [rest](qsizetype at) {
         while (at < rest.size() && rest[at] == '\\') // escaped in some JSON
             ++at;
@@ -128,7 +131,7 @@ qsizetype hookSecretIn(QByteArrayView word, QByteArrayView rest)
     qsizetype end = endOfSegment(rest, begin);
     QByteArrayView segment = rest.sliced(begin, end - begin);
     constexpr qsizetype Shortest = 8;
-    if (word == "hooks") { // Mattermost, also in its API
+    if (equals(word, "hooks")) { // Mattermost, also in its API
         if (segment == "incoming" || segment == "outgoing") {
             begin = behindSlash(end);
             end = endOfSegment(rest, begin);
@@ -139,9 +142,9 @@ qsizetype hookSecretIn(QByteArrayView word, QByteArrayView rest)
     }
     if (segment.size() < Shortest)
         return -1;
-    if (word == "services") // Slack: /services/T…/B…/…
+    if (equals(word, "services")) // Slack: /services/T…/B…/…
         return segment[0] == 'T' && std::all_of(segment.begin(), segment.end(), isUpper) ? begin : -1;
-    if (word == "webhooks" || word == "webhook" || word == "webhookb2") // Discord, Teams
+    if (equals(word, "webhooks") || equals(word, "webhook") || equals(word, "webhookb2")) // Discord, Teams
         return std::any_of(segment.begin(), segment.end(), [](char c) { return is(c, Digit); }) ? begin : -1;
     return -1;
 }

@@ -368,12 +368,11 @@ void SecretScan::takeElement()
     constexpr qsizetype Most = 4096;
     if (m_text.sliced(m_at).startsWith(Data)) {
         const qsizetype begin = m_at + Data.size();
-        const qsizetype size = m_text.sliced(begin).first(std::min(Most, m_text.size() - begin)).indexOf("]]>");
-        if (size >= 0) {
-            hide(begin, begin + size, HiddenBy::Name);
-            m_at = begin + size;
-            return;
-        }
+        const QByteArrayView data = m_text.sliced(begin).first(std::min(Most, m_text.size() - begin));
+        const qsizetype size = data.indexOf("]]>");
+        m_at = begin + (size >= 0 ? size : data.size());
+        hide(begin, m_at, HiddenBy::Name);
+        return;
     }
     const qsizetype begin = endOf(Blank, m_text, m_at);
     m_at = begin;

@@ -23,6 +23,17 @@ struct Escape
 
 qsizetype nextEscape(QByteArrayView text, qsizetype at)
 {
+    // Sixteen bytes at a time, in a form that compilers turn into vector instructions.
+    constexpr qsizetype Step = 16;
+    for (; at + Step <= text.size(); at += Step) {
+        const char *bytes = text.data() + at;
+        uchar count = 0;
+#pragma GCC unroll 1
+        for (qsizetype i = 0; i < Step; ++i)
+            count = uchar(count + (bytes[i] == '\\') + (bytes[i] == '%') + (bytes[i] == '&'));
+        if (count != 0)
+            break;
+    }
     return endBefore(Escaping, text, at);
 }
 
