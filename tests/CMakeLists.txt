@@ -67,6 +67,9 @@ target_link_libraries(rollcall_test_watch PUBLIC rollcall_test_net rollcall_test
 if(TARGET unit_watch)
   target_link_libraries(unit_watch PRIVATE rollcall_test_watch)
 endif()
+# Watches of days and weeks take as long as all other tests of that room, so they run beside them.
+rollcall_test(unit_longwatch unit/longwatch LABEL unit PRECOMPILED rollcall_test_health
+              LIBRARIES rollcall_test_watch rollcall_test_health)
 
 # States made by hand, and clusters without an engine: for models, pages, pictures and the benchmarks of the board.
 add_library(rollcall_test_state STATIC support/StateFixtures.cpp support/BeliefFixtures.cpp support/FixtureClusters.cpp

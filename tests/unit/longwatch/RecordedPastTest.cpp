@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The days before that a watch measured a climb by, in its recording.
-#include "Cluster.h"
 #include "history/FlightRecorder.h"
 #include "history/ObservationSamples.h"
 #include "history/PackedContent.h"
 #include "support/RecordedText.h"
 #include "support/SyntheticSeries.h"
 #include "support/WaitFor.h"
+#include "unit/watch/Cluster.h"
 #include "watch/GoroutineBaseline.h"
 #include "watch/RecordingReader.h"
 #include "watch/Replay.h"

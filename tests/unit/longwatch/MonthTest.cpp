@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "Cluster.h"
+#include "unit/watch/Cluster.h"
 
 #include "history/ClusterHistory.h"
 #include "history/FlightRecorder.h"
