@@ -8,6 +8,9 @@ namespace rollcall {
 
 /// Tolerance in seconds: some products round the start time, others derive it from the uptime each time.
 static constexpr double SameStart = 3;
+/// A process that crashes on start may live shorter than that, so only rounding is tolerated while it is young.
+static constexpr double SameYoungStart = 1.5;
+static constexpr double Young = 10;
 
 void RestartDetector::takeAnswer(TimePoint at, const QDateTime &utc)
 {
@@ -21,7 +24,8 @@ void RestartDetector::takeStartTime(double seconds, TimePoint at, const QDateTim
 {
     if (!(seconds > 0)) // also rejects NaN
         return;
-    if (m_startTime && std::abs(m_startTime->value - seconds) > SameStart)
+    const bool isYoung = std::abs(static_cast<double>(utc.toSecsSinceEpoch()) - seconds) < Young;
+    if (m_startTime && std::abs(m_startTime->value - seconds) > (isYoung ? SameYoungStart : SameStart))
         note(m_startTime->at, at, utc);
     m_startTime = {seconds, at};
 }

@@ -119,3 +119,13 @@ TEST_F(Restarts, ThreeInTenMinutesAreAFinding)
     bench.pingAll();
     EXPECT_EQ(bench.findings(), QStringList()) << "the first was longer ago";
 }
+
+TEST_F(Restarts, ALoopFasterThanTheToleranceOfStartTimes)
+{
+    const auto begin = static_cast<double>(bench.utc().toSecsSinceEpoch());
+    for (int second = 0; second <= 16; ++second) {
+        bench.at(second);
+        metrics(begin + second - second % 2);
+    }
+    EXPECT_EQ(seen().size(), 8U);
+}
