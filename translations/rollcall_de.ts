@@ -2237,8 +2237,8 @@
         <translation>welche Einstellungen abweichen</translation>
     </message>
     <message>
-        <source>the client settings</source>
-        <translation>die Client-Einstellungen</translation>
+        <source>the client configuration</source>
+        <translation>die Client-Konfiguration</translation>
     </message>
     <message>
         <source>the licence</source>

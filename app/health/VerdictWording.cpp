@@ -32,6 +32,26 @@ struct Group
     std::vector<TargetId> targets;
 };
 
+/// Narrows the group's endpoints to those that the finding has too. False, and no change, if there are none.
+bool keepCommonEndpoints(Group &group, const Finding &finding)
+{
+    QJsonObject evidence = group.finding.evidence;
+    for (const QLatin1StringView key : {"endpoints"_L1, "probes"_L1}) {
+        const QJsonArray ours = evidence.value(key).toArray();
+        const QJsonArray theirs = finding.evidence.value(key).toArray();
+        QJsonArray common;
+        for (const auto each : ours) {
+            if (theirs.contains(each))
+                common.append(each);
+        }
+        if (common.isEmpty())
+            return false;
+        evidence.insert(key, common);
+    }
+    group.finding.evidence = evidence;
+    return true;
+}
+
 /// Builds the verdict's sentence.
 class Verdict
 {
@@ -102,7 +122,18 @@ std::vector<Group> Verdict::groupsOf(Severity severity) const
     for (const Finding &finding : m_state.findings) {
         if (finding.severity != severity || causes.explain(finding))
             continue;
-        const auto [at, isNew] = known.try_emplace(likenessOf(finding), groups.size());
+        // Nodes are asked at different times, so the same fault may have shown on more endpoints of one of them.
+        QString likeness;
+        if (finding.evidence.contains("endpoints"_L1) && finding.evidence.contains("probes"_L1)) {
+            Finding bare = finding;
+            bare.evidence.insert("endpoints"_L1, QJsonArray{u"*"_s});
+            bare.evidence.remove("probes"_L1);
+            likeness = u'*' + likenessOf(bare);
+        }
+        const auto like = known.find(likeness);
+        if (likeness.isEmpty() || (like != known.end() && !keepCommonEndpoints(groups[like->second], finding)))
+            likeness = likenessOf(finding);
+        const auto [at, isNew] = known.try_emplace(likeness, groups.size());
         if (isNew) {
             groups.push_back({finding, finding.targets});
             continue;
@@ -202,7 +233,7 @@ void Verdict::sayFindings(Severity severity)
         ++said;
     }
     std::erase_if(unnamed, [this](TargetId id) { return m_named.contains(id); });
-    if (unnamed.empty())
+    if (unnamed.empty() || severity == Severity::Unknown) // see sayUnanswered()
         return;
     m_named.insert(unnamed.begin(), unnamed.end());
     const int n = static_cast<int>(unnamed.size());
@@ -252,18 +283,19 @@ void Verdict::sayAnswering()
     std::vector<TargetId> answering;
     for (const TargetStatePtr &target : m_state.targets) {
         const auto &findings = target->findings;
-        if (!target->settings.isProxy && target->facts.reachability.isLive() && target->state == State::Unknown &&
+        if (target->facts.reachability.isLive() && target->state == State::Unknown &&
             std::any_of(findings.begin(), findings.end(), isOfSecrets) &&
             std::all_of(findings.begin(), findings.end(), [](const Finding &finding) {
                 return isOfSecrets(finding) || finding.severity == Severity::Info;
             }))
             answering.push_back(target->id);
     }
+    m_named.insert(answering.begin(), answering.end());
+    std::erase_if(answering, [this](TargetId id) { return m_state.file->isProxy(id); });
     if (answering.empty())
         return;
     m_clauses.append(m_phrases.say({QT_TRANSLATE_N_NOOP("Wording", "{nodes} answers"), "{nodes} answer"},
                                    static_cast<int>(answering.size()), {{"nodes", m_phrases.names(answering)}}));
-    m_named.insert(answering.begin(), answering.end());
 }
 
 /// Adds nodes with an unknown state that no finding explains.
@@ -395,9 +427,9 @@ QString Verdict::text()
         sayFindings(Severity::Warning);
         break;
     case State::Unknown:
-        sayFindings(Severity::Unknown);
         break;
     }
+    sayFindings(Severity::Unknown);
     saySecrets();
     sayWaived();
     sayAnswering();

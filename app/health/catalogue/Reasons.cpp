@@ -44,7 +44,7 @@ QStringList unknownWithout(const FindingText &subject)
         {"canary"_L1, QT_TRANSLATE_NOOP("Wording", "whether messages arrive")},
         {"cluster.status"_L1, QT_TRANSLATE_NOOP("Wording", "the member list")},
         {"config"_L1, QT_TRANSLATE_NOOP("Wording", "which settings differ")},
-        {"config.client"_L1, QT_TRANSLATE_NOOP("Wording", "the client settings")},
+        {"config.client"_L1, QT_TRANSLATE_NOOP("Wording", "the client configuration")},
         {"gossip"_L1, QT_TRANSLATE_NOOP("Wording", "what the gossip layer holds")},
         {"license.client"_L1, QT_TRANSLATE_NOOP("Wording", "the licence")},
         {"plugins.statuses"_L1, QT_TRANSLATE_NOOP("Wording", "the state of the plugins")},

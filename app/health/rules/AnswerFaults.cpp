@@ -167,8 +167,9 @@ static void ruleAnswers(const RuleInput &input, Findings &findings)
             if (spec.isOfFile || (spec.kind == ProbeInfo::Kind::WebSocket && code != Code::AnswerRateLimited))
                 continue;
             isSlow = isSlow && (!spec.isSlowByNature || isTimeout);
-            // For a live target, a failed attempt at the url is older than its last answer.
-            if (spec.isPrimary && outcome.kind == Outcome::Kind::Failed)
+            // For a live target, a failed attempt at the url is older than its last answer. Only the thorough check can
+            // hang by itself.
+            if (spec.isPrimary && !(spec.isThorough && isTimeout) && outcome.kind == Outcome::Kind::Failed)
                 continue;
             if (isSlow) {
                 const auto latency =
