@@ -53,7 +53,9 @@ void WatchCommand::look()
             if (!m_problems.contains(problem))
                 complain(m_terminal.errors, problem);
         }
-        m_problems = m_engine->problems();
+        // A jump host has no problem while ssh tries again, so the same one would be printed after each attempt.
+        if (!m_engine->problems().isEmpty() || m_engine->watch().state()->state == State::Ok)
+            m_problems = m_engine->problems();
     }
     const ClusterStatePtr state = m_engine->watch().state();
     if (const std::optional<QString> line = m_lines.lineFor(*state, m_terminal.out)) {
