@@ -228,10 +228,14 @@ void ProxyDistribution::adopt(const ProxyDistribution &old, std::span<const Targ
 std::vector<ProxyDistribution::Result> ProxyDistribution::results(ProxyConnectionFact::Over over) const
 {
     std::vector<Result> results;
+    const IdentityFact *stranger = nullptr; // once it is proven, later connections to it need no proof of their own
     for (const Entry &entry : m_windows[placeIn(over)]) {
         if (!entry.isOfNode())
             continue;
-        const bool isStrange = !entry.node.isValid() && !entry.isFamiliar && haveAllSpokenSince(entry.at);
+        const bool isStrange = !entry.node.isValid() && !entry.isFamiliar &&
+                               ((stranger && isSame(*stranger, *entry.fact.identity)) || haveAllSpokenSince(entry.at));
+        if (isStrange)
+            stranger = &*entry.fact.identity;
         results.push_back({entry.at, entry.node, isStrange ? entry.fact.identity->version : QString()});
     }
     return results;

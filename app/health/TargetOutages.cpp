@@ -32,7 +32,10 @@ void TargetTracker::endOutage(TimePoint begin, TimePoint end)
         if (outcome.kind != Outcome::Kind::Failed || outcome.at < begin || outcome.at >= end)
             return false;
         const auto spec = facts.specs.find(probe);
-        if (spec == facts.specs.end() || spec->second->isPrimary || spec->second->isIndependent)
+        if (spec == facts.specs.end() || spec->second->isIndependent)
+            return false;
+        // A thorough check that hung with the whole node must not look like a hanging component afterwards.
+        if (spec->second->isPrimary && !(spec->second->isThorough && outcome.failure == NetFailure::Timeout))
             return false;
         const auto run = facts.failedRuns.find(probe);
         return run == facts.failedRuns.end() || run->second.first >= begin;

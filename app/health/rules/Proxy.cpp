@@ -61,6 +61,16 @@ TimePoint lastReturnOf(const RuleInput &input)
     return last;
 }
 
+/// Whether a node that is back by now was away at that time. It may have failed up to an interval before it was asked.
+bool wasNodeAway(const RuleInput &input, TimePoint at)
+{
+    return std::any_of(input.targets.begin(), input.targets.end(), [at](const TargetInput &target) {
+        const Reachability &reachability = target.facts->reachability;
+        return !target.settings->isProxy && target.isLive() && reachability.beganWhileWatched &&
+               at >= reachability.silentSince - target.settings->interval && at < reachability.answersSince;
+    });
+}
+
 Failures failuresOf(const RuleInput &input)
 {
     Failures failures;
@@ -70,6 +80,8 @@ Failures failuresOf(const RuleInput &input)
     for (const ProxyDistribution::Exchange &exchange : input.proxyDistribution->exchanges(MostExchanges)) {
         // The node was silent, and not the proxy.
         if (exchange.end == End::Silence && exchange.at < lastReturn)
+            continue;
+        if (exchange.end == End::Error && wasNodeAway(input, exchange.at))
             continue;
         failures.share.add(exchange.end != End::Node);
         failures.silences += exchange.end == End::Silence ? 1 : 0;

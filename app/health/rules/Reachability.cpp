@@ -131,6 +131,7 @@ QStringList otherAnswers(const RuleInput &input, const TargetInput &target)
         if (outcome.at + std::max(spec->second->interval, target.settings->interval) + late >= input.now)
             endpoints.append(spec->second->endpoint);
     }
+    endpoints.removeDuplicates();
     return endpoints;
 }
 
