@@ -158,7 +158,7 @@ QString subjectOf(const QJsonObject &evidence)
 {
     QStringList parts;
     for (const QString &key : {u"component"_s, u"instance"_s, u"probe"_s, u"member"_s, u"plugin"_s, u"setting"_s,
-                               u"from"_s, u"to"_s, u"endpoint"_s, u"port"_s, u"name"_s}) {
+                               u"from"_s, u"to"_s, u"port"_s, u"name"_s}) {
         const QJsonValue value = evidence.value(key);
         if (value.isString() || value.isDouble())
             parts.append(key + u'=' + value.toVariant().toString());

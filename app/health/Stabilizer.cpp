@@ -20,15 +20,76 @@ bool contains(const std::vector<TargetId> &targets, TargetId id)
     return std::find(targets.begin(), targets.end(), id) != targets.end();
 }
 
-/// Whether the finding stays the same problem when other nodes have it: all nodes share the component.
+/// Whether the finding stays the same problem when other nodes have it: all nodes share the component, or the way to
+/// them.
 bool isShared(const Finding &finding)
 {
-    return entryOf(finding.code).scope == Scope::Cluster || finding.code == Code::ComponentFailed;
+    return entryOf(finding.code).scope == Scope::Cluster || finding.code == Code::ComponentFailed ||
+           finding.code == Code::SelfPath;
 }
 
 bool isAway(Code code)
 {
     return code == Code::NodeUnreachable || code == Code::ProxyUnreachable;
+}
+
+bool isOutage(Code code)
+{
+    return isAway(code) || code == Code::ProxyError;
+}
+
+/// Whether the finding lists the endpoints whose last answer had some fault. Each of them is asked at its own time.
+bool isOfAnswers(Code code)
+{
+    const Family family = codeFamilies[static_cast<std::size_t>(code)];
+    return (family == Family::Answers || family == Family::Access) && code != Code::AnswerRateLimited;
+}
+
+/// Whether a single good answer removes the finding, though the next one may bring it back.
+bool isFickle(Code code)
+{
+    return isOfAnswers(code) || code == Code::NodeUnhealthy || code == Code::NodeGoroutinesOverThreshold ||
+           code == Code::GoroutinesAbovePeers;
+}
+
+/// Whether it is still the same fault, though it may show on other endpoints or in other requests by now.
+bool isSameFault(const Finding &a, const Finding &b)
+{
+    if (a.code != b.code || a.severity != b.severity || a.targets != b.targets)
+        return false;
+    if (a.code == Code::ProxyError)
+        return a.evidence.value("hanging"_L1) == b.evidence.value("hanging"_L1);
+    if (a.code == Code::ProxyStranger)
+        return a.evidence.value("version"_L1) == b.evidence.value("version"_L1);
+    return isOfAnswers(a.code) || a.code == Code::AnswerRateLimited || isSameToPeople(a, b);
+}
+
+bool isHang(const Finding &finding)
+{
+    return finding.code == Code::ComponentFailed && finding.evidence.contains("timeoutMs"_L1);
+}
+
+/// Whether `next` is how the end of `told` looks until everything has been asked again: a database that answers again
+/// like a hanging file store, a proxy that answers again like one that fails most requests.
+bool mayBeRecovery(const Finding &told, const Finding &next)
+{
+    return (isHang(told) && isHang(next)) || (told.code == Code::ProxyUnreachable && next.code == Code::ProxyError);
+}
+
+/// How long it takes until a second attempt has its answer.
+Milliseconds secondAttempt(const ClusterFile &file)
+{
+    return file.retryAfter + file.timeout;
+}
+
+/// Whether the node answers, but its last member list did not arrive.
+bool isListLate(const TargetStatePtr &target)
+{
+    const TargetFacts &facts = target->facts;
+    if (!facts.reachability.isLive() || !facts.membership)
+        return false;
+    const auto outcome = facts.outcomes.find(facts.membership->probe);
+    return outcome != facts.outcomes.end() && !outcome->second.answered();
 }
 
 /// Whether the target did not answer, and is being asked again.
@@ -74,7 +135,7 @@ Milliseconds holdOf(const Finding &finding, const ClusterFile &file)
     // Several nodes that report the same confirm each other.
     if (finding.code == Code::ComponentFailed && finding.targets.size() > 1)
         return Milliseconds::zero();
-    return file.retryAfter;
+    return isOfAnswers(finding.code) ? secondAttempt(file) : file.retryAfter;
 }
 
 } // namespace
@@ -143,7 +204,12 @@ bool Stabilizer::mayBegin(const ClusterState &state, const Track &track, const F
     // At first everything that is known counts, because there is no sentence yet that could stand.
     if (finding.isPlanned || state.at - *m_begunAt < state.file->timeout)
         return true;
-    const Milliseconds hold = holdOf(finding, *state.file);
+    const bool isDoubtful = (isHang(finding) || finding.code == Code::ProxyError) &&
+                            std::ranges::any_of(m_tracks, [&finding](const auto &entry) {
+                                return entry.second.isTold && mayBeRecovery(entry.second.finding, finding);
+                            });
+    const ClusterFile &file = *state.file;
+    const Milliseconds hold = isDoubtful ? file.interval + file.retryAfter : holdOf(finding, file);
     return state.at - track.since >= hold &&
            (!isInQuestion(state, finding, track.since) || isTooLong(state, track.since, hold));
 }
@@ -167,14 +233,17 @@ bool Stabilizer::mayChange(const ClusterState &state, const Track &track, const 
 
 bool Stabilizer::mayEnd(const ClusterState &state, const Track &track) const
 {
-    if (isTooLong(state, track.otherSince, Milliseconds::zero()))
+    if (isTooLong(state, track.otherSince, track.endsAfter))
         return true;
-    if (isOfAskedNode(track.finding))
+    if (state.at - track.otherSince < track.endsAfter || isOfAskedNode(track.finding))
+        return false;
+    // A node that goes from one fault to the next is not healthy in between.
+    if (std::ranges::any_of(track.finding.targets, [this](TargetId id) { return m_ailing.contains(id); }))
         return false;
     // What went down together often returns together.
-    return !isAway(track.finding.code) || std::none_of(m_tracks.begin(), m_tracks.end(), [&](const auto &entry) {
+    return !isOutage(track.finding.code) || std::none_of(m_tracks.begin(), m_tracks.end(), [&](const auto &entry) {
         const Track &other = entry.second;
-        return other.isTold && other.isThere && isAway(other.finding.code) &&
+        return other.isTold && other.isThere && isOutage(other.finding.code) &&
                lastRun(state.target(other.finding.targets.front()), &ProbeInfo::isPrimary) < track.otherSince;
     });
 }
@@ -183,16 +252,18 @@ void Stabilizer::takeFinding(const ClusterState &state, Track &track, const Find
 {
     if (!track.isTold) {
         track.finding = finding;
+        track.isOther = false;
         track.isTold = mayBegin(state, track, finding);
         m_areVersionsOpen = m_areVersionsOpen || (!track.isTold && finding.code == Code::VersionMismatch);
         return;
     }
-    if (isSameToPeople(track.finding, finding)) {
+    track.hasReturned = track.hasReturned || (track.isOther && !track.other);
+    if (isSameFault(track.finding, finding)) {
         track.finding = finding;
         track.isOther = false;
         return;
     }
-    if (!track.isOther || !track.other || !isSameToPeople(*track.other, finding)) {
+    if (!track.isOther || !track.other || !isSameFault(*track.other, finding)) {
         track.isOther = true;
         track.other = finding;
         track.otherSince = state.at;
@@ -205,33 +276,93 @@ void Stabilizer::takeFinding(const ClusterState &state, Track &track, const Find
     }
 }
 
+/// Whether the proxy only passes on the slow or broken answers of a node.
+bool Stabilizer::isEchoOfNode(const ClusterState &state, const Finding &finding) const
+{
+    if (!isOfAnswers(finding.code) || !state.file->isProxy(finding.targets.front()))
+        return false;
+    return std::ranges::any_of(m_tracks, [&](const auto &entry) {
+        const Track &other = entry.second;
+        return other.finding.code == finding.code && other.finding.targets != finding.targets &&
+               (other.isTold || !isTooLong(state, other.since, Milliseconds::zero()));
+    });
+}
+
+/// Once a fault is certain on one node, it needs no second proof on the others that show it.
+void Stabilizer::beginTogether(const ClusterState &state, const std::set<Code> &begun)
+{
+    for (auto &[key, track] : m_tracks) {
+        if (track.isTold || !track.isThere || track.isEffect || !begun.contains(key.code))
+            continue;
+        const bool isOldCoincidence = track.finding.certainty == Finding::Certainty::Tentative &&
+                                      isTooLong(state, track.since, Milliseconds::zero());
+        track.isTold = !isOldCoincidence && !isOfAskedNode(track.finding);
+    }
+}
+
+void Stabilizer::noteAbsence(const ClusterState &state, Track &track) const
+{
+    constexpr int IntervalsAfterReturn = 4;
+    const ClusterFile &file = *state.file;
+    const Rank rank = entryOf(track.finding.code).rank;
+    track.isOther = true;
+    track.other.reset();
+    track.otherSince = state.at;
+    track.endsAfter = Milliseconds::zero();
+    if (isFickle(track.finding.code))
+        track.endsAfter = secondAttempt(file) + (track.hasReturned ? IntervalsAfterReturn : 0) * file.interval;
+    else if (rank >= Rank::Configuration && rank <= Rank::Membership && std::ranges::any_of(state.targets, isListLate))
+        track.endsAfter = file.interval + secondAttempt(file); // until the list is read again, and confirmed
+}
+
+void Stabilizer::endTracks(const ClusterState &state)
+{
+    bool isAnyEnding = false; // what heals at the same time ends in one step
+    m_ailing.clear();
+    for (auto &[key, track] : m_tracks) {
+        if (track.isThere && !track.isTold && !track.isEffect && track.finding.severity != Severity::Info &&
+            (entryOf(key.code).rank <= Rank::Health || isOutage(key.code)))
+            m_ailing.insert(track.finding.targets.begin(), track.finding.targets.end());
+        if (track.isThere || !track.isTold)
+            continue;
+        if (!track.isOther || track.other)
+            noteAbsence(state, track);
+        isAnyEnding = isAnyEnding || state.at - track.otherSince < track.endsAfter;
+    }
+    std::erase_if(m_tracks, [&](const auto &entry) {
+        const Track &track = entry.second;
+        if (track.isThere || !track.isTold)
+            return !track.isThere;
+        const Code code = track.finding.code;
+        const bool isOver =
+            isAnyEnding && isFickle(code) ? isTooLong(state, track.otherSince, track.endsAfter) : mayEnd(state, track);
+        m_areVersionsOpen = m_areVersionsOpen || (!isOver && code == Code::VersionMismatch);
+        return isOver;
+    });
+}
+
 void Stabilizer::follow(const ClusterState &state)
 {
     const Causes causes(state.findings);
     m_effects.clear();
     for (auto &[key, track] : m_tracks)
         track.isThere = false;
+    std::set<Code> begun;
     for (const Finding &finding : state.findings) {
         Track &track = trackOf(finding, state.at);
-        if (!causes.explain(finding)) {
+        const bool wasTold = track.isTold;
+        track.isEffect = causes.explain(finding) || isEchoOfNode(state, finding);
+        if (!track.isEffect) {
             takeFinding(state, track, finding);
+            if (track.isTold && !wasTold && isFickle(finding.code))
+                begun.insert(finding.code);
         } else if (!track.isTold) {
             track.since = state.at; // counts from when its cause is gone
             m_effects.push_back(finding);
         }
     }
-    for (auto entry = m_tracks.begin(); entry != m_tracks.end();) {
-        Track &track = entry->second;
-        if (!track.isThere && track.isTold && !(track.isOther && !track.other)) {
-            track.isOther = true;
-            track.other.reset();
-            track.otherSince = state.at;
-        }
-        const bool isOver = !track.isThere && (!track.isTold || mayEnd(state, track));
-        m_areVersionsOpen =
-            m_areVersionsOpen || (!track.isThere && !isOver && track.finding.code == Code::VersionMismatch);
-        entry = isOver ? m_tracks.erase(entry) : std::next(entry);
-    }
+    beginTogether(state, begun);
+    endTracks(state);
     absorb(state);
 }
 
@@ -317,11 +448,11 @@ void Stabilizer::noticeChange(const ClusterState &state, const ClusterState &sta
                  [&causes](const Finding &finding) { return !causes.explain(finding); });
     std::vector<std::pair<State, std::optional<QString>>> targets;
     targets.reserve(stable.targets.size());
+    // The proxy's version is that of whichever node answered last.
     for (const TargetStatePtr &target : stable.targets)
-        targets.emplace_back(target->state, target->version);
-    const bool isSame =
-        m_changedAt.isValid() && m_state == stable.state && m_targets == targets &&
-        std::equal(findings.begin(), findings.end(), m_findings.begin(), m_findings.end(), isSameToPeople);
+        targets.emplace_back(target->state, target->settings.isProxy ? std::nullopt : target->version);
+    const bool isSame = m_changedAt.isValid() && m_state == stable.state && m_targets == targets &&
+                        std::equal(findings.begin(), findings.end(), m_findings.begin(), m_findings.end(), isSameFault);
     if (isSame)
         return;
     m_findings = std::move(findings);
@@ -332,6 +463,16 @@ void Stabilizer::noticeChange(const ClusterState &state, const ClusterState &sta
         m_changedAt = state.utc;
     m_state = stable.state;
     m_sentence = std::move(sentence);
+}
+
+/// A target stays as it was while a question about it is open. So one that has never answered stays unknown.
+void Stabilizer::settle(const ClusterState &state)
+{
+    for (const TargetStatePtr &target : state.targets) {
+        TargetStatePtr &settled = m_settled[target->id.index()];
+        if (!settled || (!m_areVersionsOpen && !contains(m_asked, target->id) && !m_ailing.contains(target->id)))
+            settled = target;
+    }
 }
 
 void Stabilizer::apply(ClusterState &state, bool areListsOpen)
@@ -350,10 +491,7 @@ void Stabilizer::apply(ClusterState &state, bool areListsOpen)
     m_settled.resize(state.targets.size());
     if (!state.isOffline && !state.isPaused) // otherwise nothing is known to have changed
         follow(state);
-    for (const TargetStatePtr &target : state.targets) {
-        if (!m_areVersionsOpen && !contains(m_asked, target->id))
-            m_settled[target->id.index()] = target;
-    }
+    settle(state);
     if (!state.isOffline) {
         const std::shared_ptr<ClusterState> stable = stableState(state);
         const bool isSame =

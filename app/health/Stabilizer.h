@@ -6,6 +6,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <tuple>
 #include <vector>
 
@@ -42,10 +43,18 @@ private:
         bool isOther = false;         ///< told of, but by now it is gone or differs
         std::optional<Finding> other; ///< how it differs; absent: it is gone
         TimePoint otherSince;
+        bool isEffect = false;     ///< in the newest state, another finding explains it
+        bool hasReturned = false;  ///< it was gone for a moment while it was told of
+        Milliseconds endsAfter{0}; ///< how long it has to be gone
     };
 
     Track &trackOf(const Finding &finding, TimePoint now);
     void follow(const ClusterState &state);
+    void beginTogether(const ClusterState &state, const std::set<Code> &begun);
+    void noteAbsence(const ClusterState &state, Track &track) const;
+    void endTracks(const ClusterState &state);
+    void settle(const ClusterState &state);
+    bool isEchoOfNode(const ClusterState &state, const Finding &finding) const;
     void absorb(const ClusterState &state);
     void takeFinding(const ClusterState &state, Track &track, const Finding &finding);
     bool mayBegin(const ClusterState &state, const Track &track, const Finding &finding) const;
@@ -61,6 +70,7 @@ private:
     std::map<Key, Track> m_tracks;
     std::vector<Finding> m_effects; ///< of the newest state: explained by others
     std::vector<TargetId> m_asked;  ///< targets that did not answer and are being asked again
+    std::set<TargetId> m_ailing;    ///< targets that are down or unhealthy, which people have not been told yet
     bool m_areListsOpen = false;
     bool m_areVersionsOpen = false;        ///< a change of the versions is waiting
     std::vector<TargetStatePtr> m_settled; ///< from before the open questions: the sentence also keeps the versions

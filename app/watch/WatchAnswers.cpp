@@ -30,6 +30,21 @@ Scheduler::Rest restAfter(const Observation &observation)
     return outcome.answered() || isUnheard ? Scheduler::Rest::None : Scheduler::Rest::Growing;
 }
 
+/// Whether the probe's last result was late, refused or unusable. A port that is closed has other rules.
+bool isFaulty(const TargetFacts &facts, const QString &probe)
+{
+    const auto found = facts.outcomes.find(probe);
+    if (found == facts.outcomes.end())
+        return false;
+    const Outcome &outcome = found->second;
+    const WebsocketFact *websocket = current(facts.websocket);
+    if (facts.lateRuns.contains(probe) || (websocket && websocket->isRefused && facts.websocket->probe == probe))
+        return true;
+    if (outcome.kind == Outcome::Kind::Absent || outcome.kind == Outcome::Kind::Failed)
+        return false;
+    return !outcome.answered() || outcome.status >= 500;
+}
+
 } // namespace
 
 static std::optional<Restart> newestRestart(const TargetFacts &facts)
@@ -156,6 +171,7 @@ void Watch::Private::take(const Observation &observation, Answer &&answer)
     const TargetFacts &facts = *m_snapshots->facts()[id.index()];
     const Reachability::Kind before = facts.reachability.kind;
     const std::optional<Restart> lastRestart = newestRestart(facts);
+    const bool wasFaulty = isFaulty(facts, answer.spec->id);
     m_snapshots->observe(observation);
     const Reachability::Kind after = facts.reachability.kind;
 
@@ -169,6 +185,9 @@ void Watch::Private::take(const Observation &observation, Answer &&answer)
         before == Reachability::Kind::Answers && after != before && observation.outcome.failure == NetFailure::Refused;
     if (hasJustStopped || newestRestart(facts) != lastRestart)
         askAfterRestart(target);
+    askAboutFaults(target, answer.spec, wasFaulty);
+    if (after != Reachability::Kind::Answers && answer.spec->isPrimary && !answer.spec->isThorough)
+        askOtherPorts(target, facts);
     // If only its thorough health check got no answer, it is being asked plainly. After a 429, the primary probe may
     // have to wait for minutes.
     const bool isLimited = observation.outcome.kind == Outcome::Kind::RateLimited;
@@ -200,6 +219,49 @@ void Watch::Private::askAfterRestart(const Target &target)
             if (showsRestarts && delay < spec->interval)
                 m_scheduler->probeAt(spec, m_clock.now() + delay);
         }
+    }
+}
+
+/// Some probes run only every few minutes, and their faults would stand for that long. So one that gets a broken answer
+/// has a second attempt, and all that had a fault are repeated once another probe of the target recovers.
+void Watch::Private::askAboutFaults(const Target &target, const ProbeSpecPtr &answered, bool wasFaulty)
+{
+    const TargetFacts &facts = *m_snapshots->facts()[answered->target.index()];
+    const TimePoint now = m_clock.now();
+    if (m_options.isOneRound || !facts.reachability.isLive() || now < target.limitedUntil ||
+        wasFaulty == isFaulty(facts, answered->id))
+        return;
+    const auto isRare = [&target](const ProbeSpec &spec) { return isOnDemand(spec, target) && !spec.isSparing; };
+    if (!wasFaulty) {
+        const Outcome::Kind kind = facts.outcomes.at(answered->id).kind;
+        if (isRare(*answered) && (kind == Outcome::Kind::Unexpected || kind == Outcome::Kind::Malformed))
+            m_scheduler->probeAt(answered, now + target.settings.retryAfter);
+        return;
+    }
+    for (std::size_t i = 0; i < target.specs.size(); ++i) {
+        const ProbeSpecPtr &spec = target.specs[i];
+        if (!isRare(*spec) || !isFaulty(facts, spec->id))
+            continue;
+        // The thorough health check writes to the database, so it runs at most once per interval.
+        const TimePoint rested = target.askedAt[i] + target.settings.interval;
+        if (spec->isThorough && rested > now)
+            m_scheduler->probeAt(spec, rested);
+        else
+            m_scheduler->probeNow(std::span(&spec, 1));
+    }
+}
+
+/// Probes of a node that is down run less and less often. Those that still get answers keep their interval, because
+/// they are the proof that the process is alive and the network works.
+void Watch::Private::askOtherPorts(const Target &target, const TargetFacts &facts)
+{
+    if (m_options.isOneRound || facts.reachability.kind == Reachability::Kind::NoTls)
+        return;
+    for (const ProbeSpecPtr &spec : target.specs) {
+        const auto last = facts.outcomes.find(spec->id);
+        if (!spec->isPrimary && !spec->isIndependent && !isOnDemand(*spec, target) && last != facts.outcomes.end() &&
+            last->second.answered() && m_clock.now() - last->second.at >= spec->interval / 2)
+            m_scheduler->probeNow(std::span(&spec, 1));
     }
 }
 

@@ -103,6 +103,8 @@ private:
     void readElsewhere(Answer &&answer);
     void take(const Observation &observation, Answer &&answer);
     void askAfterRestart(const Target &target);
+    void askAboutFaults(const Target &target, const ProbeSpecPtr &answered, bool wasFaulty);
+    void askOtherPorts(const Target &target, const TargetFacts &facts);
     void tellHealth(const Observation &observation);
     void askAgainAfterReturn(Target &target);
     void takeRechecks();

@@ -106,6 +106,22 @@ TEST_F(ProxyFaults, ANodeThatHangsAndStillGetsPeopleIsNamed)
               u"The proxy still sends people to app3, which does not answer (1 of 3 requests failed)."_s);
 }
 
+TEST_F(ProxyFaults, ItsFirstAnswerAfterATotalOutageIsNoNewFault)
+{
+    for (const int target : {0, 1, 2, 3}) {
+        bench.down(target, NetFailure::Timeout);
+        through({.end = End::Silence});
+    }
+    const QString outage = bench.told();
+    bench.elapsed += 10s;
+    bench.ping(0);
+    well();
+    EXPECT_EQ(bench.told(), outage);
+    bench.elapsed += 5s;
+    bench.pingAll();
+    EXPECT_EQ(bench.told(), u"All 3 nodes are healthy on 10.11.2."_s);
+}
+
 TEST_F(ProxyFaults, AServerThatIsNoNodeIsAStranger)
 {
     strange(20);
