@@ -65,6 +65,7 @@ constexpr std::array CommonOptions{
 constexpr std::array DemoOptions{
     OptionRow{"demo"_L1, {}, "on the built-in cluster"_L1},
     OptionRow{"product"_L1, "NAME"_L1, "with --demo: what that speaks; see rollcall demo --help"_L1},
+    OptionRow{"release"_L1, "VERSION"_L1, "with --demo: its version of Mattermost; see rollcall demo --help"_L1},
 };
 constexpr std::array GossipOptions{
     OptionRow{"key-env"_L1, "VARIABLE"_L1, "name of the variable that holds the gossip key, base64 or raw"_L1},
@@ -73,7 +74,6 @@ constexpr std::array GossipOptions{
 /// Only for commands; the window's built-in cluster has a fixed gossip mode.
 constexpr std::array DemoGossipOptions{
     OptionRow{"gossip"_L1, "MODE"_L1, "with --demo: how its gossip ports speak; see rollcall demo --help"_L1},
-    OptionRow{"release"_L1, "VERSION"_L1, "with --demo: its version of Mattermost; see rollcall demo --help"_L1},
 };
 constexpr std::array RecordOptions{
     OptionRow{"record"_L1, "FILE"_L1,
@@ -368,7 +368,7 @@ Result<Invocation> readCommand(Invocation invocation, const QString &name, const
         if (!hasMattermost)
             return usage(u"--gossip is Mattermost's: it goes with --product mattermost or mixed"_s, name);
     }
-    if (invocation.kind != Invocation::Kind::Window && parser.isSet(u"release"_s)) {
+    if (parser.isSet(u"release"_s)) {
         invocation.release = parser.value(u"release"_s);
         if (!DemoCluster::isRelease(invocation.release))
             return usage(u"--release takes a version of Mattermost such as "_s + DemoCluster::releases().join(u", "_s),

@@ -108,10 +108,7 @@ Result<void> GuideCommand::start()
 
 void GuideCommand::openRehearsal()
 {
-    RehearsalClient::Options options;
-    if (!m_invocation.release.isEmpty())
-        options.arguments = {u"--release"_s, m_invocation.release};
-    m_rehearsal = std::make_unique<RehearsalClient>(m_clock, options);
+    m_rehearsal = std::make_unique<RehearsalClient>(m_clock, RehearsalClient::Options{.release = m_invocation.release});
     connect(m_rehearsal.get(), &RehearsalClient::failed, this, [this](const Error &error) {
         if (std::exchange(m_isRestarting, false))
             m_rehearsal->open();

@@ -59,6 +59,8 @@ Result<void> RehearsalServer::start()
                          : Error{u"rehearsal.no_folder"_s, u"%1: %2"_s.arg(m_place.lockFile(), reason)};
     }
     m_lock = lock;
+    if (const auto nodes = m_cluster.nodeStates(); !nodes.empty())
+        m_release = nodes.front().installed;
     QSaveFile file(m_place.clusterFile());
     const QByteArray text = m_cluster.clusterFile();
     if (!file.open(QFile::WriteOnly) || !file.setPermissions(QFile::ReadOwner | QFile::WriteOwner) ||
@@ -140,8 +142,10 @@ void RehearsalServer::send(QLocalSocket &socket, const QJsonObject &object)
 
 QJsonObject RehearsalServer::greeting() const
 {
-    return {
-        {u"version"_s, ProtocolVersion}, {u"clusterFile"_s, m_place.clusterFile()}, {u"state"_s, m_console.state()}};
+    return {{u"version"_s, ProtocolVersion},
+            {u"release"_s, m_release},
+            {u"clusterFile"_s, m_place.clusterFile()},
+            {u"state"_s, m_console.state()}};
 }
 
 void RehearsalServer::tellState()

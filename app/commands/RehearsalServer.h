@@ -52,6 +52,7 @@ private:
     void judgeCompany();
 
     DemoCluster &m_cluster;
+    QString m_release; ///< of Mattermost, before any upgrade
     DemoConsole m_console;
     Clock &m_clock;
     RehearsalPlace m_place;

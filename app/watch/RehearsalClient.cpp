@@ -16,6 +16,7 @@ namespace {
 
 constexpr int ProtocolVersion = 1;
 constexpr Milliseconds BetweenAttempts{100};
+constexpr int MostAttempts = 10;
 constexpr qsizetype MostNodes = 1000;
 constexpr qsizetype LongestText = 256;
 
@@ -32,7 +33,9 @@ RehearsalClient::RehearsalClient(Clock &clock, Options options, QObject *parent)
     m_socket.setReadBufferSize(LongestLine + 1);
     connect(&m_socket, &QLocalSocket::readyRead, this, &RehearsalClient::read);
     connect(&m_socket, &QLocalSocket::disconnected, this, [this] {
-        if (m_isOpen || m_isSought)
+        if (m_isSought && m_absence == Absence::IsStarted && m_attemptsLeft-- > 0)
+            m_timer->startAt(m_clock.now() + BetweenAttempts); // it was just ending
+        else if (m_isOpen || m_isSought)
             fail({u"rehearsal.lost"_s, u"the rehearsal has ended, or its process was killed"_s});
     });
 }
@@ -58,6 +61,7 @@ void RehearsalClient::begin(Absence absence)
         return;
     m_isSought = true;
     m_absence = absence;
+    m_attemptsLeft = MostAttempts;
     m_timer->startAt(m_clock.now());
 }
 
@@ -105,8 +109,10 @@ void RehearsalClient::startProgram()
 {
     QProcess process;
     process.setProgram(m_options.program.isEmpty() ? QCoreApplication::applicationFilePath() : m_options.program);
-    process.setArguments(QStringList{u"demo"_s, u"--quiet"_s, u"--linger"_s, formatDuration(Linger)} +
-                         m_options.arguments);
+    QStringList arguments{u"demo"_s, u"--quiet"_s, u"--linger"_s, formatDuration(Linger)};
+    if (!m_options.release.isEmpty())
+        arguments += {u"--release"_s, m_options.release};
+    process.setArguments(arguments + m_options.arguments);
     process.setStandardInputFile(QProcess::nullDevice());
     process.setStandardOutputFile(QProcess::nullDevice());
     process.setStandardErrorFile(QProcess::nullDevice());
@@ -155,6 +161,19 @@ void RehearsalClient::read()
         fail({u"rehearsal.malformed"_s, u"the rehearsal's process answers without end"_s});
 }
 
+/// Leaving ends a rehearsal that nobody else uses, and the next attempt then starts a new one.
+void RehearsalClient::replaceOtherRelease()
+{
+    if (m_absence != Absence::IsStarted || m_attemptsLeft <= 0) {
+        fail({u"rehearsal.other_release"_s,
+              u"another window or command is using the built-in cluster with version %1"_s.arg(m_release)});
+        return;
+    }
+    m_socket.write("leave\n");
+    m_socket.flush();
+    m_socket.abort();
+}
+
 bool RehearsalClient::take(const QJsonObject &object)
 {
     if (object.contains("answer"_L1)) {
@@ -170,6 +189,12 @@ bool RehearsalClient::take(const QJsonObject &object)
     const QJsonArray nodes = object["state"_L1]["nodes"_L1].toArray();
     if (object["version"_L1].toInt() != ProtocolVersion || nodes.size() > MostNodes)
         return false;
+    m_release = textOf(object, "release"_L1);
+    if (m_isSought && m_absence != Absence::IsAnError && !m_options.release.isEmpty() &&
+        m_release != m_options.release) {
+        replaceOtherRelease();
+        return true;
+    }
     m_clusterFile = object["clusterFile"_L1].toString();
     m_nodes.clear();
     for (const auto &value : nodes) {

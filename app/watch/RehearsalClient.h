@@ -45,7 +45,10 @@ public:
     {
         RehearsalPlace place = RehearsalPlace::usual();
         QString program = {};       ///< that serves `demo`; empty: this one
-        QStringList arguments = {}; ///< more for `demo`, such as `--release 11.7.9`
+        QStringList arguments = {}; ///< more for `demo`, such as `--nodes 5`
+        /// The version of Mattermost that open() asks for; empty: any. A rehearsal that began with another one is
+        /// replaced, unless somebody else takes part in it (`rehearsal.other_release`).
+        QString release = {};
     };
     /// The answer to one line; the error is what the demonstration refused (`rehearsal.refused`), or that it is gone.
     using Done = std::function<void(const Result<QString> &)>;
@@ -62,6 +65,8 @@ public:
     /// Valid while it is open.
     const QString &clusterFile() const { return m_clusterFile; }
     const std::vector<Node> &nodes() const { return m_nodes; }
+    /// The version of Mattermost that it began with. Its nodes may have been upgraded since.
+    const QString &release() const { return m_release; }
     /// `fault:node` for each in force.
     const QStringList &faults() const { return m_faults; }
 
@@ -87,6 +92,7 @@ private:
     void meetAbsence();
     void startProgram();
     void read();
+    void replaceOtherRelease();
     /// False: nothing that a rehearsal says.
     bool take(const QJsonObject &object);
     void fail(const Error &error);
@@ -99,7 +105,9 @@ private:
     Absence m_absence = Absence::IsAnError;
     bool m_isSought = false;
     bool m_isOpen = false;
+    int m_attemptsLeft = 0; ///< to get past a rehearsal that is ending, or should end
     QString m_clusterFile;
+    QString m_release;
     std::vector<Node> m_nodes;
     QStringList m_faults;
     std::queue<Done> m_waiting;

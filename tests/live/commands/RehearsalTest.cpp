@@ -24,9 +24,10 @@ struct LiveRehearsal : testing::Test
     LiveRehearsal() { qputenv("XDG_RUNTIME_DIR", runtime.path().toLocal8Bit()); }
     ~LiveRehearsal() override { qputenv("XDG_RUNTIME_DIR", before); }
 
-    std::unique_ptr<RehearsalClient> client(bool isStarted)
+    std::unique_ptr<RehearsalClient> client(bool isStarted, const QString &release = {})
     {
-        auto made = std::make_unique<RehearsalClient>(clock, RehearsalClient::Options{.program = Program::path()});
+        auto made = std::make_unique<RehearsalClient>(
+            clock, RehearsalClient::Options{.program = Program::path(), .release = release});
         QObject::connect(made.get(), &RehearsalClient::failed, made.get(),
                          [this](const Error &error) { failures.append(error.code); });
         if (isStarted)
@@ -71,6 +72,30 @@ TEST_F(LiveRehearsal, IsStartedOnceAndFoundAgain)
     failures.clear();
     client(false);
     EXPECT_EQ(failures, QStringList{u"rehearsal.none"_s});
+}
+
+TEST_F(LiveRehearsal, RunsTheVersionThatWasAskedFor)
+{
+    auto first = client(true);
+    EXPECT_EQ(first->release(), u"10.11.15"_s);
+    client(true, u"11.7.9"_s);
+    EXPECT_EQ(std::exchange(failures, {}), QStringList{u"rehearsal.other_release"_s});
+    EXPECT_EQ(say(*first, u"status"_s), u"no faults"_s) << "it is not taken from whoever uses it";
+
+    first.reset(); // it lingers
+    const auto second = client(true, u"11.7.9"_s);
+    ASSERT_TRUE(second->isOpen()) << failures.join(u' ').toStdString();
+    EXPECT_EQ(second->nodes().front().running, u"11.7.9"_s);
+
+    second->leave(); // it is still ending when the next one is asked for
+    const auto third = client(true, u"5.35.4"_s);
+    ASSERT_TRUE(third->isOpen()) << failures.join(u' ').toStdString();
+    EXPECT_EQ(third->nodes().front().running, u"5.35.4"_s);
+
+    say(*third, u"stop node1"_s);
+    say(*third, u"upgrade node1 5.36.1"_s);
+    EXPECT_TRUE(client(true, u"5.35.4"_s)->isOpen()) << "an upgrade can be continued";
+    say(*third, u"quit"_s);
 }
 
 TEST_F(LiveRehearsal, AKilledOneIsNoticedAndReplaced)

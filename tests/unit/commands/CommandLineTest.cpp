@@ -109,6 +109,7 @@ TEST(CommandLine, ReadsEachCommand)
     EXPECT_EQ(read({u"watch"_s, u"--demo"_s, u"--gossip=plain"_s}).gossip, u"plain"_s);
     EXPECT_EQ(read({u"demo"_s, u"--release"_s, u"11.7.9"_s}).release, u"11.7.9"_s);
     EXPECT_EQ(read({u"check"_s, u"--demo"_s, u"--release=5.35.4"_s}).release, u"5.35.4"_s);
+    EXPECT_EQ(read({u"--demo"_s, u"--release"_s, u"11.7.9"_s}).release, u"11.7.9"_s) << "the window";
     EXPECT_EQ(read({u"demo"_s, u"--linger"_s, u"10m"_s}).linger, 10min);
     EXPECT_FALSE(read({u"demo"_s}).linger);
     EXPECT_FALSE(read({u"demo"_s}).nodes.has_value());
