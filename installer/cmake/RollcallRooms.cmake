@@ -58,7 +58,8 @@ function(rollcall_test name folder)
     target_precompile_headers(${name} REUSE_FROM ${T_PRECOMPILED})
   endif()
   add_test(NAME ${name} COMMAND ${name})
-  set_tests_properties(${name} PROPERTIES LABELS "${T_LABEL}" TIMEOUT 600)
+  # Only ends a program that hangs: on busy cores the longest ones take over ten minutes.
+  set_tests_properties(${name} PROPERTIES LABELS "${T_LABEL}" TIMEOUT 1800)
   if(T_LABEL STREQUAL "live")
     # These tests use real programs and real time, so they must not run in parallel with others.
     set_tests_properties(${name} PROPERTIES RUN_SERIAL ON)
