@@ -12,15 +12,19 @@
 #include "commands/DemoConsole.h"
 #include "commands/Interrupt.h"
 #include "demo/DemoCluster.h"
+#include "demo/FaultGroups.h"
 #include "guide/rollout/JournalFolder.h"
 #include "host/SshAccess.h"
+#include "ui/Languages.h"
 #include "ui/MainWindow.h"
 #include "ui/NotificationLink.h"
 #include "ui/Recordings.h"
 #include "ui/models/BundleSessions.h"
 #include "ui/models/GuideSessions.h"
+#include "ui/models/SavedSession.h"
 #include "ui/models/WatchedClusters.h"
 #include "ui/models/Words.h"
+#include "ui/shell/Shell.h"
 #include "watch/HostAgreement.h"
 #include "watch/RehearsalClient.h"
 #include "watch/TrustPlan.h"
@@ -30,10 +34,8 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QIcon>
-#include <QLibraryInfo>
 #include <QLoggingCategory>
 #include <QStandardPaths>
-#include <QTranslator>
 #include <unistd.h>
 
 namespace rollcall {
@@ -42,9 +44,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString OpenKey = u"session/open"_s;
-/// Of these, what has not had its first round in this run.
-const QString StartingKey = u"session/starting"_s;
 /// Whether the built-in cluster is open in its own process, which outlives a crash of this one.
 const QString RehearsalKey = u"session/rehearsal"_s;
 
@@ -80,22 +79,6 @@ void makeSettingsPrivate()
         makePrivate(QFile::encodeName(path).constData());
 }
 
-void loadTranslations(QApplication &application)
-{
-    const QLocale locale;
-    auto *own = new QTranslator(&application);
-    const bool isTranslated = own->load(locale, u"rollcall"_s, u"_"_s, u":/i18n"_s);
-    // English has a translation, too: its plural forms.
-    if (isTranslated || own->load(u"rollcall_en"_s, u":/i18n"_s))
-        QCoreApplication::installTranslator(own);
-    auto *qt = new QTranslator(&application);
-    if (qt->load(locale, u"qtbase"_s, u"_"_s, QLibraryInfo::path(QLibraryInfo::TranslationsPath)))
-        QCoreApplication::installTranslator(qt);
-    // Only where there is a translation: English words laid out from right to left help nobody.
-    if (isTranslated)
-        application.setLayoutDirection(locale.textDirection());
-}
-
 void openBundle(const QString &path, QObject *context, std::function<void(Result<BundleSessions::Opened> &&)> done)
 {
     runInBackground<Result<BundleSessions::Opened>>(
@@ -123,13 +106,15 @@ struct Application::Private
     std::unique_ptr<DemoCluster> demo;          ///< with `rehearsal` it serves nothing, but knows the faults
     std::unique_ptr<RehearsalClient> rehearsal; ///< null: the built-in cluster runs in this process
     QString demoProduct;                        ///< what it speaks
-    QStringList restored;                       ///< files that were open the last time
+    QString demoRelease;                        ///< of Mattermost, at its start; empty: the usual one
     Agreements agreements{Agreements::usualPath()};
     Watches watches{clock, *http, SecretStores{keychain.get(), environment.get(), files.get()},
                     QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) + u"/history"_s,
                     &agreements};
     QSettings settings;
+    Languages languages{settings};
     WatchedClusters clusters{watches};
+    SavedSession session{clusters, settings};
     GuideSessions guide{clusters, clock, GuideSessions::Places::usual(), administration()};
     SshAccess hosts{clock, [this](const HostMachine &machine) { return agreements.covers(agreementOn(machine)); }};
     BundleSessions bundles{clusters,
@@ -155,10 +140,11 @@ struct Application::Private
     void watchDemo(const QByteArray &clusterFile, const QString &notice);
     Rehearsal administration();
     void command(const QString &line, const Rehearsal::Done &done = {});
-    void changeDemo(const QString &product);
+    void changeDemo(const QString &product, const QString &release);
     ExtraAction productMenu();
-    void rememberOpen(bool isEnd = false);
-    QStringList lastOpen(bool isAlone);
+    void makeWindow();
+    void changeLanguage();
+    void restoreSession();
     bool hasDemo() const;
     void open(const Invocation &invocation);
     std::vector<ExtraAction> faultActions();
@@ -194,7 +180,8 @@ void Application::Private::openDemo(const QString &product, const QString &relea
     if (hasDemo() || rehearsal)
         return;
     demoProduct = product;
-    demo = std::make_unique<DemoCluster>(DemoCluster::Options{.product = product});
+    demoRelease = release.isEmpty() ? DemoCluster::releases().first() : release;
+    demo = std::make_unique<DemoCluster>(DemoCluster::Options{.product = product, .version = demoRelease});
     // Only these nodes can be upgraded, which is worth rehearsing across a crash of this program.
     if (product == "mattermost"_L1)
         joinRehearsal(release, true);
@@ -213,10 +200,9 @@ void Application::Private::serveDemo()
         return;
     }
     watchDemo(demo->clusterFile(),
-              QCoreApplication::translate("Application",
-                                          "This is the built-in demonstration cluster: its nodes run inside this "
-                                          "program. Use the Faults menu to see what goes wrong and how it shows, and "
-                                          "to try other products."));
+              QCoreApplication::translate(
+                  "Application",
+                  "This is a demonstration. Break something in the Faults menu, or try another product there."));
 }
 
 /// `isStarted`: starts one if none runs.
@@ -230,11 +216,11 @@ void Application::Private::joinRehearsal(const QString &release, bool isStarted)
         constexpr qint64 Largest = 1024 * 1024;
         const Result<QByteArray> file = NamedFile::readPatiently(rehearsal->clusterFile(), Largest);
         settings.setValue(RehearsalKey, true);
-        watchDemo(file ? file.value() : QByteArray(),
-                  QCoreApplication::translate("Application",
-                                              "This is the built-in demonstration cluster, on this computer only. Use "
-                                              "the Faults menu to see what goes wrong and how it shows, and the Guide "
-                                              "to rehearse an upgrade."));
+        watchDemo(
+            file ? file.value() : QByteArray(),
+            QCoreApplication::translate(
+                "Application",
+                "This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide."));
     });
     // Queued, because the client cannot be deleted by its own signal.
     QObject::connect(
@@ -252,7 +238,7 @@ void Application::Private::rehearsalFailed(const Error &error)
         return;
     rehearsal.reset();
     if (hasDemo()) {
-        changeDemo(demoProduct); // its process has ended
+        changeDemo(demoProduct, demoRelease); // its process has ended
     } else if (error.code == "rehearsal.none"_L1) {
         demo.reset();
         settings.remove(RehearsalKey);
@@ -268,8 +254,8 @@ void Application::Private::leaveRehearsal()
         return;
     bool isInUse = false;
     for (const ClusterKey key : clusters.keys()) {
-        const GuideSession *session = guide.of(key);
-        isInUse = isInUse || (clusters.path(key).isEmpty() && session && !session->state().isOver());
+        const GuideSession *procedure = guide.of(key);
+        isInUse = isInUse || (clusters.path(key).isEmpty() && procedure && !procedure->state().isOver());
     }
     if (!isInUse) {
         rehearsal->leave();
@@ -312,64 +298,13 @@ void Application::Private::command(const QString &line, const Rehearsal::Done &d
         done(answer.isOk ? Result<QString>(answer.text) : Error{u"rehearsal.refused"_s, answer.text});
 }
 
-/// A file that ends the program or makes it hang is not to be opened again at every start: new ones are remembered
-/// after their first round, and those of the last time are marked until then.
-void Application::Private::rememberOpen(bool isEnd)
-{
-    QStringList open;
-    QStringList starting;
-    for (int i = 0; i < watches.count(); ++i) {
-        const QString &path = watches.at(i).path;
-        if (path.isEmpty())
-            continue;
-        const bool isStarting = !isEnd && watches.at(i).watch->state()->isFirstSweep;
-        if (!isStarting || restored.contains(path))
-            open.append(path);
-        if (isStarting)
-            starting.append(path);
-    }
-    if (settings.value(OpenKey).toStringList() != open)
-        settings.setValue(OpenKey, open);
-    if (settings.value(StartingKey).toStringList() != starting)
-        settings.setValue(StartingKey, starting);
-}
-
-/// What is to be opened again, and is marked before anything of it is read. `isAlone`: nothing else will be opened.
-QStringList Application::Private::lastOpen(bool isAlone)
-{
-    const QStringList starting = settings.value(StartingKey).toStringList();
-    QStringList paths = settings.value(OpenKey).toStringList();
-    if (paths.isEmpty() && isAlone)
-        paths = window->recentFiles().mid(0, 1);
-    QStringList suspects;
-    for (const QString &path : starting) {
-        if (paths.removeAll(path) > 0)
-            suspects.append(path);
-    }
-    const std::function<QStringList()> findThere = [there = paths]() mutable {
-        there.removeIf([](const QString &path) { return !QFile::exists(path); });
-        return there;
-    };
-    restored = runWithTimeout(findThere, AtOnce).value_or(paths);
-    settings.setValue(OpenKey, restored);
-    settings.setValue(StartingKey, restored);
-    settings.sync();
-    if (!suspects.isEmpty())
-        prompts.showError(window.get(), QCoreApplication::translate("Application", "Not reopened"),
-                          QCoreApplication::translate("Application",
-                                                      "Rollcall stopped unexpectedly while it was opening these "
-                                                      "files. To try again, open them from the File menu."),
-                          suspects.join(u'\n'));
-    return restored;
-}
-
 /// Once: the clusters that were open before anything had to be agreed go on as they stand.
 void Application::Private::agreeToKnownClusters()
 {
     const QString isDone = u"trust/asks"_s;
     if (settings.value(isDone).toBool())
         return;
-    for (const QString &path : settings.value(OpenKey).toStringList()) {
+    for (const QString &path : session.lastOpen()) {
         const Result<ClusterFile> file = ClusterFile::load(path);
         const Result<void> kept = file ? agreements.agree(agreementsFor(file.value())) : Result<void>();
         Q_UNUSED(kept) // it is asked for at the next start
@@ -384,35 +319,44 @@ void Application::Private::open(const Invocation &invocation)
         if (const Result<ClusterFile> file = ClusterFile::load(path))
             agreements.agreeForThisRun(agreementsFor(file.value()));
     }
-    if (!invocation.isDemo) {
-        QStringList paths = lastOpen(invocation.files.isEmpty());
-        // What was asked for comes last: it is what is seen then.
-        paths += invocation.files;
-        for (const QString &path : std::as_const(paths))
-            window->openFile(path);
-        if (!paths.isEmpty()) {
-            // After a crash the built-in cluster may still be running, with a procedure to continue.
-            if (settings.value(RehearsalKey).toBool()) {
-                demoProduct = u"mattermost"_s;
-                demo = std::make_unique<DemoCluster>(DemoCluster::Options{});
-                joinRehearsal({}, false);
-            }
-            return;
-        }
-    }
-    openDemo(invocation.product, invocation.release);
+    if (invocation.isDemo)
+        openDemo(invocation.product, invocation.release);
+    else if (invocation.files.isEmpty())
+        restoreSession();
     for (const QString &path : invocation.files)
         window->openFile(path);
+    window->shell().reset();
 }
 
-/// The built-in cluster anew, as another product.
-void Application::Private::changeDemo(const QString &product)
+void Application::Private::restoreSession()
+{
+    const SavedSession::Files last = session.restore();
+    if (!last.suspects.isEmpty())
+        prompts.showError(window.get(), QCoreApplication::translate("Application", "Not reopened"),
+                          QCoreApplication::translate("Application",
+                                                      "Rollcall stopped unexpectedly while it was opening these "
+                                                      "files. To try again, open them from the File menu."),
+                          last.suspects.join(u'\n'));
+    for (const QString &path : last.open)
+        window->openFile(path);
+    if (last.open.isEmpty() && !session.wasEmptied()) {
+        openDemo(u"mattermost"_s);
+    } else if (settings.value(RehearsalKey).toBool()) {
+        // After a crash the built-in cluster may still be running, with a procedure to continue.
+        demoProduct = u"mattermost"_s;
+        demo = std::make_unique<DemoCluster>(DemoCluster::Options{});
+        joinRehearsal({}, false);
+    }
+}
+
+/// Restarts the built-in cluster as another product or version.
+void Application::Private::changeDemo(const QString &product, const QString &release)
 {
     for (int i = watches.count() - 1; i >= 0; --i) {
         if (watches.at(i).path.isEmpty())
             watches.close(i); // which takes the cluster itself down, too
     }
-    openDemo(product);
+    openDemo(product, release);
 }
 
 ExtraAction Application::Private::productMenu()
@@ -422,19 +366,20 @@ ExtraAction Application::Private::productMenu()
         return product == u"mixed" ? QCoreApplication::translate("Application", "All Products in One")
                                    : words::product(product);
     };
-    menu.title = QCoreApplication::translate("Application", "Product: %1").arg(nameOf(demoProduct));
-    menu.toolTip = QCoreApplication::translate("Application", "Restarts the built-in cluster as another product");
+    menu.title = QCoreApplication::translate("Application", "Restart As");
+    menu.toolTip =
+        QCoreApplication::translate("Application", "Restarts the built-in cluster as another product or version");
     for (const QString &product : DemoCluster::products()) {
-        if (product == demoProduct)
-            continue;
-        ExtraAction action;
-        action.title = nameOf(product);
-        // After the menu has closed: it belongs to the cluster that goes.
-        action.triggered = [this, product] {
-            QMetaObject::invokeMethod(
-                &context, [this, product] { changeDemo(product); }, Qt::QueuedConnection);
-        };
-        menu.children.push_back(std::move(action));
+        for (const QString &release : product == u"mattermost" ? DemoCluster::releases() : QStringList{QString()}) {
+            ExtraAction action;
+            action.title = QString(nameOf(product) + u' ' + release).trimmed();
+            // After the menu has closed: it belongs to the cluster that goes.
+            action.triggered = [this, product, release] {
+                QMetaObject::invokeMethod(
+                    &context, [this, product, release] { changeDemo(product, release); }, Qt::QueuedConnection);
+            };
+            menu.children.push_back(std::move(action));
+        }
     }
     return menu;
 }
@@ -485,43 +430,62 @@ std::vector<ExtraAction> Application::Private::faultActions()
     separator.isSeparator = true;
     actions.push_back(std::move(separator));
     const QStringList active = rehearsal ? rehearsal->faults() : demo->activeFaults();
+    std::map<QString, ExtraAction> groups;
     for (const DemoCluster::Fault &fault : demo->faults())
-        actions.push_back(faultAction(fault, active));
+        groups[demo::faultGroupOf(fault.name)].children.push_back(faultAction(fault, active));
+    for (const QString &title : demo::faultGroups()) {
+        groups[title].title = QCoreApplication::translate("Faults", title.toLatin1().constData());
+        if (!groups[title].children.empty())
+            actions.push_back(groups[title]);
+    }
     return actions;
+}
+
+void Application::Private::makeWindow()
+{
+    link.reset();
+    window = std::make_unique<MainWindow>(MainWindow::Parts{
+        .clusters = clusters,
+        .theme = theme,
+        .prompts = prompts,
+        .settings = settings,
+        .extraMenus = {{.title = QCoreApplication::translate("Application", "F&aults"),
+                        .actions = [this] { return faultActions(); },
+                        .isVisible = [this] { return hasDemo(); }}},
+        .tryBuiltIn = [this] { openDemo(u"mattermost"_s); },
+        .notifications = &notifications,
+        .openRecording = [this](const QString &path, MainWindow *asker) { recordings.open(path, asker); },
+        .guide = &guide,
+        .bundles = &bundles,
+        .languages = &languages});
+    link = std::make_unique<NotificationLink>(clusters, notifications, *window);
+}
+
+/// Watches, procedures and bundles continue, because none of them belongs to the window.
+void Application::Private::changeLanguage()
+{
+    const std::unique_ptr<MainWindow> old = std::move(window);
+    makeWindow();
+    window->restoreGeometry(old->saveGeometry());
+    window->shell().go({old->currentPage()->id(), old->currentCluster()});
+    window->show();
 }
 
 Application::Application(QApplication &application, const Invocation &invocation)
     : d(std::make_unique<Private>(application))
 {
     Private *p = d.get();
-    std::vector<ExtraMenu> menus;
-    menus.push_back({.title = QCoreApplication::translate("Application", "F&aults"),
-                     .actions = [p] { return p->faultActions(); },
-                     .isVisible = [p] { return p->hasDemo(); }});
-    d->window = std::make_unique<MainWindow>(MainWindow::Parts{
-        .clusters = d->clusters,
-        .theme = d->theme,
-        .prompts = d->prompts,
-        .settings = d->settings,
-        .extraMenus = std::move(menus),
-        .tryBuiltIn = [p] { p->openDemo(u"mattermost"_s); },
-        .notifications = &d->notifications,
-        .openRecording = [p](const QString &path, MainWindow *asker) { p->recordings.open(path, asker); },
-        .guide = &d->guide,
-        .bundles = &d->bundles});
-    d->link = std::make_unique<NotificationLink>(d->clusters, d->notifications, *d->window);
+    d->makeWindow();
+    QObject::connect(
+        &d->languages, &Languages::changed, &d->context, [p] { p->changeLanguage(); }, Qt::QueuedConnection);
     QObject::connect(&d->notifications, &Notifications::quitWanted, &application, &QCoreApplication::quit);
     d->open(invocation);
-    QObject::connect(&d->watches, &Watches::opened, &d->context, [p] { p->rememberOpen(); });
-    QObject::connect(&d->watches, &Watches::changed, &d->context, [p] { p->rememberOpen(); });
     QObject::connect(&d->watches, &Watches::closed, &d->context, [p] {
-        p->rememberOpen();
         if (!p->hasDemo()) {
             p->leaveRehearsal();
             p->demo.reset();
         }
     });
-    d->rememberOpen();
     d->window->show();
     d->theme.followSystem();
     d->notifications.start();
@@ -529,7 +493,6 @@ Application::Application(QApplication &application, const Invocation &invocation
 
 Application::~Application()
 {
-    d->rememberOpen(true);
     d->leaveRehearsal();
 }
 
@@ -548,7 +511,6 @@ int Application::run(int argc, char **argv, const Invocation &invocation)
     QApplication application(argc, argv);
     qInstallMessageHandler(before);
     QLoggingCategory::setFilterRules(logRules(invocation.logLevel));
-    loadTranslations(application);
     makeSettingsPrivate();
 
     // Closes the window properly, so that the built-in cluster takes its token file with it.

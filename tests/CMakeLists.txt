@@ -5,6 +5,8 @@ if(ROLLCALL_FUZZ)
   return()
 endif()
 
+# In a header, and not among the flags of all tests: those would then be compiled anew in every other folder.
+configure_file(support/places.h.in ${CMAKE_BINARY_DIR}/tests/places/places.h @ONLY)
 if(ROLLCALL_BENCHMARKS)
   add_subdirectory(benchmarks)
   add_subdirectory(benchmarks/window)
@@ -15,8 +17,6 @@ endif()
 
 find_package(GTest REQUIRED)
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
-# In a header, and not among the flags of all tests: those would then be compiled anew in every other folder.
-configure_file(support/places.h.in ${CMAKE_BINARY_DIR}/tests/places/places.h @ONLY)
 
 # Test doubles that speak a room's interface; linked by the tests of that room and of those above it.
 add_library(rollcall_test_base STATIC support/FakeClock.cpp support/GoroutineSeries.cpp support/StrictMessages.cpp)
@@ -82,10 +82,12 @@ if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/models)
 endif()
 if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/ui)
   rollcall_test(window ui LABEL gui GUI LIBRARIES rollcall_ui rollcall_test_state Qt6::Test)
+  rollcall_precompile(window ${CMAKE_CURRENT_SOURCE_DIR}/support/pch_ui.h)
   # tests/screens: a picture of every page.
   file(GLOB screen_sources CONFIGURE_DEPENDS screens.d/*.cpp screens.d/*.h)
   add_executable(screens ${screen_sources} support/ScriptedPrompts.h)
-  target_link_libraries(screens PRIVATE rollcall_ui rollcall_test_state)
+  target_link_libraries(screens PRIVATE rollcall_ui rollcall_test_state Qt6::Test)
+  target_precompile_headers(screens REUSE_FROM window)
 endif()
 
 # Scenes with a real desktop's parts: an X server, a bus, a notification daemon.

@@ -20,20 +20,8 @@
         <translation>&amp;Störungen</translation>
     </message>
     <message>
-        <source>This is the built-in demonstration cluster: its nodes run inside this program. Use the Faults menu to see what goes wrong and how it shows, and to try other products.</source>
-        <translation>Das ist der eingebaute Vorführ-Cluster: Seine Knoten laufen in diesem Programm. Das Menü „Störungen“ zeigt, was schiefgehen kann und wie es aussieht, und wechselt zu anderen Produkten.</translation>
-    </message>
-    <message>
         <source>All Products in One</source>
         <translation>Alle Produkte zusammen</translation>
-    </message>
-    <message>
-        <source>Product: %1</source>
-        <translation>Produkt: %1</translation>
-    </message>
-    <message>
-        <source>Restarts the built-in cluster as another product</source>
-        <translation>Startet den eingebauten Cluster neu als ein anderes Produkt</translation>
     </message>
     <message>
         <source>Not reopened</source>
@@ -44,12 +32,24 @@
         <translation>Rollcall endete beim letzten Mal, während es diese Dateien öffnete. Um es noch einmal zu versuchen, öffnen Sie sie über das Menü „Datei“.</translation>
     </message>
     <message>
-        <source>This is the built-in demonstration cluster, on this computer only. Use the Faults menu to see what goes wrong and how it shows, and the Guide to rehearse an upgrade.</source>
-        <translation>Das ist der eingebaute Vorführ-Cluster, nur auf diesem Rechner. Das Menü „Störungen“ zeigt, was schiefgehen kann und wie es aussieht, und mit der Anleitung lässt sich ein Upgrade üben.</translation>
-    </message>
-    <message>
         <source>The built-in cluster is closed.</source>
         <translation>Der eingebaute Cluster ist geschlossen.</translation>
+    </message>
+    <message>
+        <source>This is a demonstration. Break something in the Faults menu, or try another product there.</source>
+        <translation>Dies ist eine Vorführung. Im Menü Störungen lösen Sie Fehler aus oder wählen ein anderes Produkt.</translation>
+    </message>
+    <message>
+        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
+        <translation>Dies ist eine Vorführung. Lösen Sie im Menü Störungen einen Fehler aus, oder proben Sie in der Anleitung ein Upgrade.</translation>
+    </message>
+    <message>
+        <source>Restart As</source>
+        <translation>Neu starten als</translation>
+    </message>
+    <message>
+        <source>Restarts the built-in cluster as another product or version</source>
+        <translation>Startet den eingebauten Cluster als anderes Produkt oder in anderer Version neu</translation>
     </message>
 </context>
 <context>
@@ -612,6 +612,100 @@
     <message>
         <source>expected another address than that of %1</source>
         <translation>eine andere Adresse als die von %1 erwartet</translation>
+    </message>
+</context>
+<context>
+    <name>Comparison</name>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Build</source>
+        <translation>Build</translation>
+    </message>
+    <message>
+        <source>Schema version</source>
+        <translation>Schema-Version</translation>
+    </message>
+    <message>
+        <source>Configuration hash</source>
+        <translation>Hash der Konfiguration</translation>
+    </message>
+    <message>
+        <source>Client configuration hash</source>
+        <translation>Hash der Client-Konfiguration</translation>
+    </message>
+    <message>
+        <source>Clock</source>
+        <translation>Uhr</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>Latenz</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutinen</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>Threads</translation>
+    </message>
+    <message>
+        <source>WebSocket connections</source>
+        <translation>WebSocket-Verbindungen</translation>
+    </message>
+    <message>
+        <source>Licensed</source>
+        <translation>Lizenziert</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>ja</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>nein</translation>
+    </message>
+    <message>
+        <source>Search backend</source>
+        <translation>Suche</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n Knoten</numerusform>
+            <numerusform>%n Knoten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 bis %2</translation>
+    </message>
+    <message>
+        <source>hidden</source>
+        <translation>verborgen</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>nicht gesetzt</translation>
+    </message>
+    <message>
+        <source>%1, not running</source>
+        <translation>%1, läuft nicht</translation>
+    </message>
+    <message>
+        <source>Plugin %1</source>
+        <translation>Plugin %1</translation>
+    </message>
+    <message>
+        <source>not installed</source>
+        <translation>nicht installiert</translation>
     </message>
 </context>
 <context>
@@ -1318,6 +1412,38 @@
         <source>The node&apos;s log goes on for ever when it is downloaded.</source>
         <translation>Das Log des Knotens hört beim Herunterladen nie auf.</translation>
     </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Database, Storage and Services</source>
+        <translation>Datenbank, Speicher und Dienste</translation>
+    </message>
+    <message>
+        <source>Gossip and Delivery</source>
+        <translation>Gossip und Zustellung</translation>
+    </message>
+    <message>
+        <source>Proxy and Ports</source>
+        <translation>Proxy und Ports</translation>
+    </message>
+    <message>
+        <source>Versions and Settings</source>
+        <translation>Versionen und Einstellungen</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Zugriff</translation>
+    </message>
+    <message>
+        <source>Answers</source>
+        <translation>Antworten</translation>
+    </message>
+    <message>
+        <source>Upgrade</source>
+        <translation>Upgrade</translation>
+    </message>
 </context>
 <context>
     <name>FileText</name>
@@ -1772,6 +1898,48 @@
     </message>
 </context>
 <context>
+    <name>Headline</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>All %1 nodes in %2 clusters are healthy.</source>
+        <translation>Alle %1 Knoten in %2 Clustern sind gesund.</translation>
+    </message>
+    <message>
+        <source>No alarms in %1 clusters.</source>
+        <translation>Keine Alarme in %1 Clustern.</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>Alle Cluster</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n Knoten</numerusform>
+            <numerusform>%n Knoten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was recorded before %1.</source>
+        <translation>Vor %1 wurde nichts aufgezeichnet.</translation>
+    </message>
+    <message>
+        <source>Nothing was recorded from %1 to %2.</source>
+        <translation>Von %1 bis %2 wurde nichts aufgezeichnet.</translation>
+    </message>
+    <message>
+        <source>asked %1 earlier</source>
+        <translation>%1 zuvor abgefragt</translation>
+    </message>
+    <message>
+        <source>asked %1 ago</source>
+        <translation>vor %1 abgefragt</translation>
+    </message>
+</context>
+<context>
     <name>IncidentTimeline</name>
     <message>
         <source>%1 from %2 to %3 (%4)</source>
@@ -1989,6 +2157,37 @@
     </message>
 </context>
 <context>
+    <name>Silence</name>
+    <message>
+        <source>paused</source>
+        <translation>angehalten</translation>
+    </message>
+    <message>
+        <source>maintenance until %1</source>
+        <translation>Wartung bis %1</translation>
+    </message>
+    <message>
+        <source>maintenance of %1 until %2</source>
+        <translation>Wartung von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>guided work on %1</source>
+        <translation>angeleitete Arbeit an %1</translation>
+    </message>
+    <message>
+        <source>guided work</source>
+        <translation>angeleitete Arbeit</translation>
+    </message>
+    <message>
+        <source>acknowledged by %1</source>
+        <translation>bestätigt von %1</translation>
+    </message>
+    <message>
+        <source>acknowledged by %1 until %2</source>
+        <translation>bestätigt von %1 bis %2</translation>
+    </message>
+</context>
+<context>
     <name>Tile</name>
     <message>
         <source>%1, proxy</source>
@@ -2038,10 +2237,6 @@
         <translation>%1 alt</translation>
     </message>
     <message>
-        <source>Paused</source>
-        <translation>Angehalten</translation>
-    </message>
-    <message>
         <source>This computer is offline</source>
         <translation>Dieser Rechner ist offline</translation>
     </message>
@@ -2060,6 +2255,46 @@
         <source>%1, cannot tell which nodes it reaches</source>
         <translation>%1, welche Knoten er erreicht, ist nicht erkennbar</translation>
     </message>
+    <message>
+        <source>paused</source>
+        <translation>angehalten</translation>
+    </message>
+    <message>
+        <source>No data</source>
+        <translation>Keine Daten</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>Produkt</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>Latenz</translation>
+    </message>
+    <message>
+        <source>Load</source>
+        <translation>Last</translation>
+    </message>
+    <message>
+        <source>30 min</source>
+        <translation>30 min</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Hinweis</translation>
+    </message>
 </context>
 <context>
     <name>TimePlot</name>
@@ -2074,6 +2309,10 @@
     <message>
         <source>No data for this time</source>
         <translation>Von dieser Zeit ist nichts bekannt</translation>
+    </message>
+    <message>
+        <source>forecast</source>
+        <translation>Prognose</translation>
     </message>
 </context>
 <context>
@@ -7822,6 +8061,45 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
 </context>
 <context>
+    <name>rollcall::AdvicePanel</name>
+    <message>
+        <source>Do this now</source>
+        <translation>Jetzt zu tun</translation>
+    </message>
+    <message>
+        <source>Acknowledge…</source>
+        <translation>Bestätigen…</translation>
+    </message>
+    <message>
+        <source>Bundle</source>
+        <translation>Bündel</translation>
+    </message>
+    <message>
+        <source>Show the steps for the next problem</source>
+        <translation>Die Schritte für das nächste Problem zeigen</translation>
+    </message>
+    <message>
+        <source>Copied the command.</source>
+        <translation>Der Befehl ist kopiert.</translation>
+    </message>
+    <message>
+        <source>What there was to do</source>
+        <translation>Was zu tun war</translation>
+    </message>
+    <message>
+        <source>Nothing to do.</source>
+        <translation>Nichts zu tun.</translation>
+    </message>
+    <message>
+        <source>The next steps appear here once a problem is certain.</source>
+        <translation>Die nächsten Schritte erscheinen hier, sobald ein Problem feststeht.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 ›</source>
+        <translation>%1 von %2 ›</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::Announcer</name>
     <message>
         <source>%1 is %2</source>
@@ -7875,13 +8153,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
 </context>
 <context>
     <name>rollcall::BoardModel</name>
-    <message numerus="yes">
-        <source>%n node(s), asked every %1</source>
-        <translation>
-            <numerusform>%n Knoten, alle %1 gefragt</numerusform>
-            <numerusform>%n Knoten, alle %1 gefragt</numerusform>
-        </translation>
-    </message>
     <message>
         <source>presumed leader</source>
         <translation>vermutlich Leader</translation>
@@ -7932,6 +8203,10 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <source>&amp;Review…</source>
         <translation>&amp;Ansehen …</translation>
     </message>
+    <message>
+        <source>overview, home, dashboard, nodes, what to do, do this now</source>
+        <translation>Übersicht, Start, Dashboard, Knoten, was tun, jetzt zu tun</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::BoardView</name>
@@ -7940,12 +8215,12 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Tafel</translation>
     </message>
     <message>
-        <source>The nodes of all open clusters, worst first</source>
-        <translation>Die Knoten aller geöffneten Cluster, die schlimmsten zuerst</translation>
-    </message>
-    <message>
         <source>Presumed leader: it has the lowest id in the cluster. No endpoint names the leader.</source>
         <translation>Vermutlich Leader: Er hat die kleinste Kennung im Cluster; kein Endpunkt sagt, wer führt.</translation>
+    </message>
+    <message>
+        <source>The nodes, worst first</source>
+        <translation>Die Knoten, schlechteste zuerst</translation>
     </message>
 </context>
 <context>
@@ -8127,10 +8402,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Was gesammelt wird</translation>
     </message>
     <message>
-        <source>Cluster</source>
-        <translation>Cluster</translation>
-    </message>
-    <message>
         <source>&amp;Open Bundle…</source>
         <translation>Bündel ö&amp;ffnen …</translation>
     </message>
@@ -8274,6 +8545,10 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>Save Bundle</source>
         <translation>Bündel speichern</translation>
+    </message>
+    <message>
+        <source>support packet, logs, troubleshooting, diagnostics, zip</source>
+        <translation>Support-Paket, Logs, Protokolle, Fehlersuche, Diagnose, Zip</translation>
     </message>
 </context>
 <context>
@@ -8598,10 +8873,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Finden</translation>
     </message>
     <message>
-        <source>Find a node, a cluster, an action</source>
-        <translation>Einen Knoten, Cluster oder Befehl finden</translation>
-    </message>
-    <message>
         <source>Found</source>
         <translation>Gefunden</translation>
     </message>
@@ -8616,6 +8887,41 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>open %1</source>
         <translation>%1 öffnen</translation>
+    </message>
+    <message>
+        <source>Find a page, node, cluster, action or setting</source>
+        <translation>Seite, Knoten, Cluster, Aktion oder Einstellung finden</translation>
+    </message>
+    <message>
+        <source>Nothing matches “%1”. Try fewer words, or the name of a node.</source>
+        <translation>Nichts passt zu „%1“. Versuchen Sie weniger Wörter oder den Namen eines Knotens.</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1, on</source>
+        <translation>%1, aktiv</translation>
+    </message>
+    <message>
+        <source>cluster</source>
+        <translation>Cluster</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ComparisonModel</name>
+    <message>
+        <source>What</source>
+        <translation>Was</translation>
+    </message>
+    <message>
+        <source>This node</source>
+        <translation>Dieser Knoten</translation>
+    </message>
+    <message>
+        <source>The others</source>
+        <translation>Die anderen</translation>
     </message>
 </context>
 <context>
@@ -9045,14 +9351,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Jeden Knoten jetzt nach seinen Listen fragen (F5)</translation>
     </message>
     <message>
-        <source>Cluster</source>
-        <translation>Cluster</translation>
-    </message>
-    <message>
-        <source>Which of the open clusters</source>
-        <translation>Welcher der geöffneten Cluster</translation>
-    </message>
-    <message>
         <source>Both</source>
         <translation>Beide</translation>
     </message>
@@ -9153,6 +9451,14 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>paused</source>
         <translation>angehalten</translation>
+    </message>
+    <message>
+        <source>Reading this moment…</source>
+        <translation>Dieser Zeitpunkt wird gelesen…</translation>
+    </message>
+    <message>
+        <source>who sees whom, members, matrix, split brain, partition</source>
+        <translation>wer sieht wen, Mitglieder, Matrix, Split Brain, Partition</translation>
     </message>
 </context>
 <context>
@@ -9409,10 +9715,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Einzelheiten</translation>
     </message>
     <message>
-        <source>Cluster</source>
-        <translation>Cluster</translation>
-    </message>
-    <message>
         <source>&amp;Export…</source>
         <translation>E&amp;xportieren…</translation>
     </message>
@@ -9519,6 +9821,10 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
             <numerusform>Abgeschlossen (%1), mit %n übergangenen Prüfpunkten.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>upgrade, update, rolling restart, add node, remove node, audit</source>
+        <translation>Upgrade, Update, Neustart, Knoten hinzufügen, Knoten entfernen, Audit</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::GuideSession</name>
@@ -9578,6 +9884,32 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>To come</source>
         <translation>Steht aus</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Header</name>
+    <message>
+        <source>Find</source>
+        <translation>Finden</translation>
+    </message>
+    <message>
+        <source>Find a page, node, cluster, action or setting</source>
+        <translation>Seite, Knoten, Cluster, Aktion oder Einstellung finden</translation>
+    </message>
+    <message>
+        <source>Find (%1)</source>
+        <translation>Finden (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::HistoryPanel</name>
+    <message>
+        <source>What happened</source>
+        <translation>Was geschah</translation>
+    </message>
+    <message>
+        <source>Incidents</source>
+        <translation>Vorfälle</translation>
     </message>
 </context>
 <context>
@@ -9688,10 +10020,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>The selected incident</source>
         <translation>Der gewählte Vorfall</translation>
-    </message>
-    <message>
-        <source>Cluster</source>
-        <translation>Cluster</translation>
     </message>
     <message>
         <source>Which incidents</source>
@@ -9829,6 +10157,37 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <source>&amp;Bundle of This Incident…</source>
         <translation>&amp;Bündel zu diesem Vorfall …</translation>
     </message>
+    <message>
+        <source>&amp;Show That Moment</source>
+        <translation>&amp;Zeitpunkt zeigen</translation>
+    </message>
+    <message>
+        <source>Opens the node or the board as it was then (Enter)</source>
+        <translation>Öffnet den Knoten oder die Tafel zu jenem Zeitpunkt (Eingabetaste)</translation>
+    </message>
+    <message>
+        <source>what happened, alerts, outages, history, log, acknowledge</source>
+        <translation>was geschah, Alarme, Ausfälle, Historie, Protokoll, bestätigen</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::JsonView</name>
+    <message>
+        <source>Formatted answer</source>
+        <translation>Formatierte Antwort</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>%1 more in the raw answer</source>
+        <translation>%1 weitere in der Rohantwort</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::KeysDialog</name>
@@ -9932,6 +10291,21 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <source>Trends: all that can be done with a chart</source>
         <translation>Verlauf: alles, was ein Diagramm kann</translation>
     </message>
+    <message>
+        <source>All clusters: open the node&apos;s cluster</source>
+        <translation>Alle Cluster: den Cluster des Knotens öffnen</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::LiveTimeline</name>
+    <message>
+        <source>The answers of this moment cannot be read: %1</source>
+        <translation>Die Antworten dieses Zeitpunkts sind nicht lesbar: %1</translation>
+    </message>
+    <message>
+        <source>You are looking at the past. Press End to return to the present.</source>
+        <translation>Sie sehen die Vergangenheit. Die Taste Ende führt in die Gegenwart zurück.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::MainWindow</name>
@@ -9981,6 +10355,30 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>Waiting for %1…</source>
         <translation>Warten auf %1 …</translation>
+    </message>
+    <message>
+        <source>&amp;Time</source>
+        <translation>&amp;Zeit</translation>
+    </message>
+    <message>
+        <source>Close the cluster</source>
+        <translation>Cluster schließen</translation>
+    </message>
+    <message>
+        <source>%1 is a production cluster. Once it is closed, Rollcall no longer watches it, records it or notifies you.</source>
+        <translation>%1 ist ein Produktionscluster. Nach dem Schließen überwacht Rollcall ihn nicht mehr, zeichnet nichts auf und benachrichtigt Sie nicht.</translation>
+    </message>
+    <message>
+        <source>Close Cluster</source>
+        <translation>Cluster schließen</translation>
+    </message>
+    <message>
+        <source>Keep Watching</source>
+        <translation>Weiter überwachen</translation>
+    </message>
+    <message>
+        <source>Past</source>
+        <translation>Vergangenheit</translation>
     </message>
 </context>
 <context>
@@ -10055,6 +10453,21 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
 </context>
 <context>
+    <name>rollcall::MembershipPanel</name>
+    <message>
+        <source>Who sees whom</source>
+        <translation>Wer sieht wen</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>Gossip</translation>
+    </message>
+    <message>
+        <source>Reading the member lists of this moment…</source>
+        <translation>Die Mitgliederlisten dieses Zeitpunkts werden gelesen…</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::NodePage</name>
     <message>
         <source>&amp;Probe now</source>
@@ -10093,10 +10506,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Gründe</translation>
     </message>
     <message>
-        <source>No problems found on this node.</source>
-        <translation>Keine Regel hat etwas über diesen Knoten zu sagen.</translation>
-    </message>
-    <message>
         <source>Probes</source>
         <translation>Proben</translation>
     </message>
@@ -10131,10 +10540,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>Proxy</source>
         <translation>Proxy</translation>
-    </message>
-    <message>
-        <source>cluster %1 (%2)</source>
-        <translation>Cluster %1 (%2)</translation>
     </message>
     <message>
         <source>presumed leader</source>
@@ -10193,12 +10598,36 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Was &amp;tun</translation>
     </message>
     <message>
-        <source>Settings that differ</source>
-        <translation>Abweichende Einstellungen</translation>
+        <source>T&amp;rends</source>
+        <translation>Ve&amp;rlauf</translation>
     </message>
     <message>
-        <source>Differing &amp;Settings</source>
-        <translation>Abweichende &amp;Einstellungen</translation>
+        <source>Show the charts at the time when the problem began</source>
+        <translation>Die Diagramme zum Beginn des Problems zeigen</translation>
+    </message>
+    <message>
+        <source>Raw</source>
+        <translation>Roh</translation>
+    </message>
+    <message>
+        <source>Show the answer as it came, with its headers</source>
+        <translation>Die Antwort unverändert und mit Headern zeigen</translation>
+    </message>
+    <message>
+        <source>This node against the others</source>
+        <translation>Dieser Knoten im Vergleich zu den anderen</translation>
+    </message>
+    <message>
+        <source>Nothing is known about it at this time.</source>
+        <translation>Zu diesem Zeitpunkt ist nichts über ihn bekannt.</translation>
+    </message>
+    <message>
+        <source>C&amp;ompare</source>
+        <translation>Ver&amp;gleich</translation>
+    </message>
+    <message>
+        <source>C&amp;ompare (%1)</source>
+        <translation>Ver&amp;gleich (%1)</translation>
     </message>
 </context>
 <context>
@@ -10217,18 +10646,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
 </context>
 <context>
     <name>rollcall::NotificationSettings</name>
-    <message>
-        <source>Notifications</source>
-        <translation>Benachrichtigungen</translation>
-    </message>
-    <message>
-        <source>Show desktop &amp;notifications for problems that last</source>
-        <translation>Was anhält, durch Benachrichtigungen des &amp;Desktops melden</translation>
-    </message>
-    <message>
-        <source>Notifications:</source>
-        <translation>Benachrichtigungen:</translation>
-    </message>
     <message>
         <source>Send a &amp;Test Notification</source>
         <translation>&amp;Testbenachrichtigung senden</translation>
@@ -10276,10 +10693,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Ruhezeit:</translation>
     </message>
     <message>
-        <source>Hold back &amp;critical problems too, until the quiet hours end</source>
-        <translation>Auch &amp;Kritisches nicht; alles wird danach gemeldet</translation>
-    </message>
-    <message>
         <source>Run it when the &amp;state of a cluster changes</source>
         <translation>Ausführen, wenn sich der &amp;Zustand eines Clusters ändert</translation>
     </message>
@@ -10294,10 +10707,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>Runs without a shell, with the report as JSON on standard input.</source>
         <translation>Wird ohne Shell gestartet; der Bericht steht als JSON in der Standardeingabe.</translation>
-    </message>
-    <message>
-        <source>&amp;Keep watching in the tray when the window is closed</source>
-        <translation>Beim Schließen des Fensters im Infobereich &amp;weiter beobachten</translation>
     </message>
     <message>
         <source>Tray:</source>
@@ -10347,6 +10756,22 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <source>It was shown and disappeared by itself.</source>
         <translation>Sie wurde gezeigt und ist von selbst verschwunden.</translation>
     </message>
+    <message>
+        <source>&amp;Notify about problems that last</source>
+        <translation>Bei anhaltenden Problemen be&amp;nachrichtigen</translation>
+    </message>
+    <message>
+        <source>Desktop:</source>
+        <translation>Desktop:</translation>
+    </message>
+    <message>
+        <source>Hold back &amp;critical problems too</source>
+        <translation>Auch &amp;kritische Probleme zurückhalten</translation>
+    </message>
+    <message>
+        <source>&amp;Keep watching when the window is closed</source>
+        <translation>Bei geschlossenem Fenster &amp;weiter überwachen</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::Notifications</name>
@@ -10362,12 +10787,12 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
 <context>
     <name>rollcall::Page</name>
     <message>
-        <source>← &amp;Board</source>
-        <translation>← &amp;Tafel</translation>
+        <source>← Back</source>
+        <translation>← Zurück</translation>
     </message>
     <message>
-        <source>Back to the board (Escape)</source>
-        <translation>Zurück zur Tafel (Escape)</translation>
+        <source>Back to where you came from (Escape)</source>
+        <translation>Zurück zur vorigen Ansicht (Escape)</translation>
     </message>
 </context>
 <context>
@@ -10434,6 +10859,29 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>Production</source>
         <translation>Produktion</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Rail</name>
+    <message>
+        <source>Clusters and pages</source>
+        <translation>Cluster und Seiten</translation>
+    </message>
+    <message>
+        <source>Chooses the cluster</source>
+        <translation>Wählt den Cluster</translation>
+    </message>
+    <message>
+        <source>No cluster</source>
+        <translation>Kein Cluster</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>Alle Cluster</translation>
+    </message>
+    <message>
+        <source>%1 open</source>
+        <translation>%1 geöffnet</translation>
     </message>
 </context>
 <context>
@@ -10587,17 +11035,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
 </context>
 <context>
-    <name>rollcall::RecordingWindow</name>
-    <message>
-        <source>Time</source>
-        <translation>Zeit</translation>
-    </message>
-    <message>
-        <source>&amp;Recording</source>
-        <translation>Auf&amp;zeichnung</translation>
-    </message>
-</context>
-<context>
     <name>rollcall::Recordings</name>
     <message>
         <source>Cannot open the recording</source>
@@ -10609,14 +11046,176 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
 </context>
 <context>
-    <name>rollcall::SettingsModel</name>
+    <name>rollcall::SettingsPage</name>
     <message>
-        <source>Setting</source>
-        <translation>Einstellung</translation>
+        <source>Appearance</source>
+        <translation>Darstellung</translation>
     </message>
     <message>
-        <source>Values</source>
-        <translation>Werte</translation>
+        <source>theme, dark mode, light, contrast, colours, text size, font, zoom</source>
+        <translation>Farbschema, dunkel, hell, Kontrast, Farben, Textgröße, Schrift, Zoom</translation>
+    </message>
+    <message>
+        <source>Notifications</source>
+        <translation>Benachrichtigungen</translation>
+    </message>
+    <message>
+        <source>mute, silence, quiet hours, do not disturb, alerts, reminders, tray, command</source>
+        <translation>stumm, Ruhezeit, nicht stören, Alarme, Erinnerungen, Systemleiste, Befehl</translation>
+    </message>
+    <message>
+        <source>Language</source>
+        <translation>Sprache</translation>
+    </message>
+    <message>
+        <source>language, translation, locale, English, German</source>
+        <translation>Sprache, Übersetzung, language, Englisch, Deutsch</translation>
+    </message>
+    <message>
+        <source>Retention</source>
+        <translation>Aufbewahrung</translation>
+    </message>
+    <message>
+        <source>history, keep, disk space, storage, days</source>
+        <translation>Historie, behalten, Speicherplatz, Tage</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>nodes, token, interval, timeout</source>
+        <translation>Knoten, Token, Intervall, Zeitlimit</translation>
+    </message>
+    <message>
+        <source>Keyboard</source>
+        <translation>Tastatur</translation>
+    </message>
+    <message>
+        <source>keys, shortcuts</source>
+        <translation>Tasten, Tastenkürzel</translation>
+    </message>
+    <message>
+        <source>Search the settings</source>
+        <translation>Einstellungen durchsuchen</translation>
+    </message>
+    <message>
+        <source>No setting matches. Escape shows all again.</source>
+        <translation>Keine Einstellung passt. Escape zeigt wieder alle.</translation>
+    </message>
+    <message>
+        <source>Theme:</source>
+        <translation>Farbschema:</translation>
+    </message>
+    <message>
+        <source>Like the desktop</source>
+        <translation>Wie der Desktop</translation>
+    </message>
+    <message>
+        <source>Light</source>
+        <translation>Hell</translation>
+    </message>
+    <message>
+        <source>Dark</source>
+        <translation>Dunkel</translation>
+    </message>
+    <message>
+        <source>High contrast</source>
+        <translation>Hoher Kontrast</translation>
+    </message>
+    <message>
+        <source>Text size:</source>
+        <translation>Textgröße:</translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1 %</translation>
+    </message>
+    <message>
+        <source>Language:</source>
+        <translation>Sprache:</translation>
+    </message>
+    <message>
+        <source>Every sample:</source>
+        <translation>Jeder Messwert:</translation>
+    </message>
+    <message>
+        <source>By minute:</source>
+        <translation>Je Minute:</translation>
+    </message>
+    <message>
+        <source>By hour, and incidents:</source>
+        <translation>Je Stunde, und Vorfälle:</translation>
+    </message>
+    <message>
+        <source>How long the history of %1 is kept. Saved in its cluster file.</source>
+        <translation>Wie lange die Historie von %1 aufbewahrt wird. Steht in seiner Clusterdatei.</translation>
+    </message>
+    <message>
+        <source>Each cluster has its own retention. Open one to change it.</source>
+        <translation>Jeder Cluster hat eigene Aufbewahrungszeiten. Öffnen Sie einen, um sie zu ändern.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n Tag</numerusform>
+            <numerusform>%n Tage</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The retention was not changed</source>
+        <translation>Die Aufbewahrung wurde nicht geändert</translation>
+    </message>
+    <message>
+        <source>Keep less history</source>
+        <translation>Weniger Historie aufbewahren</translation>
+    </message>
+    <message>
+        <source>Data of this kind that is older than %1 will be deleted. This cannot be undone.</source>
+        <translation>Daten dieser Art, die älter als %1 sind, werden gelöscht. Das lässt sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Delete Older Data</source>
+        <translation>Ältere Daten löschen</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Einstellungen</translation>
+    </message>
+    <message>
+        <source>preferences, options, configure</source>
+        <translation>Optionen, konfigurieren</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Shell</name>
+    <message>
+        <source>notifications are off</source>
+        <translation>Benachrichtigungen sind aus</translation>
+    </message>
+    <message>
+        <source>quiet hours until %1</source>
+        <translation>Ruhezeit bis %1</translation>
+    </message>
+    <message>
+        <source>You are looking at the past: %1</source>
+        <translation>Sie sehen die Vergangenheit: %1</translation>
+    </message>
+    <message>
+        <source>The verdict is from the past (%1). The page below it shows the present.</source>
+        <translation>Das Urteil stammt aus der Vergangenheit (%1). Die Seite darunter zeigt die Gegenwart.</translation>
+    </message>
+    <message>
+        <source>New, right now: %1</source>
+        <translation>Gerade neu: %1</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Zeigen</translation>
+    </message>
+    <message>
+        <source>Another cluster is critical: %1</source>
+        <translation>Ein anderer Cluster ist kritisch: %1</translation>
     </message>
 </context>
 <context>
@@ -10661,10 +11260,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>&amp;Nächste Änderung</translation>
     </message>
     <message>
-        <source>To the &amp;Begin</source>
-        <translation>Zum An&amp;fang</translation>
-    </message>
-    <message>
         <source>To the &amp;End</source>
         <translation>Zum &amp;Ende</translation>
     </message>
@@ -10684,16 +11279,40 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
     </message>
+    <message>
+        <source>● LIVE</source>
+        <translation>● LIVE</translation>
+    </message>
+    <message>
+        <source>Live</source>
+        <translation>Live</translation>
+    </message>
+    <message>
+        <source>Return to the present (End). Drag the strip to see the last 24 hours.</source>
+        <translation>Zurück zur Gegenwart (Ende). Ziehen Sie an der Zeitleiste, um die letzten 24 Stunden zu sehen.</translation>
+    </message>
+    <message>
+        <source>To the &amp;Start</source>
+        <translation>Zum &amp;Anfang</translation>
+    </message>
+    <message>
+        <source>Return to &amp;Live</source>
+        <translation>Zurück zu &amp;Live</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::TimeSlider</name>
     <message>
-        <source>Moment of the recording</source>
-        <translation>Zeitpunkt der Aufzeichnung</translation>
-    </message>
-    <message>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>not recorded</source>
+        <translation>nicht aufgezeichnet</translation>
     </message>
 </context>
 <context>
@@ -10721,6 +11340,21 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>No cluster is being watched</source>
         <translation>Rollcall beobachtet keinen Cluster</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendPanel</name>
+    <message>
+        <source>Trends</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>First samples appear within a minute.</source>
+        <translation>Die ersten Werte erscheinen innerhalb einer Minute.</translation>
+    </message>
+    <message>
+        <source>%1, last hour</source>
+        <translation>%1, letzte Stunde</translation>
     </message>
 </context>
 <context>
@@ -10856,14 +11490,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Auf %1 setzen</translation>
     </message>
     <message>
-        <source>Cluster</source>
-        <translation>Cluster</translation>
-    </message>
-    <message>
-        <source>Which of the open clusters</source>
-        <translation>Welcher der geöffneten Cluster</translation>
-    </message>
-    <message>
         <source>Last %1</source>
         <translation>Letzte %1</translation>
     </message>
@@ -10902,10 +11528,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>Set</source>
         <translation>Setzen</translation>
-    </message>
-    <message>
-        <source>Set this threshold</source>
-        <translation>Diese Schwelle setzen</translation>
     </message>
     <message>
         <source>&amp;Charts</source>
@@ -10972,10 +11594,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Zum gewählten Zeitpunkt der Aufzeichnung gehen und dort bleiben</translation>
     </message>
     <message>
-        <source>This is a recording: its threshold cannot be changed.</source>
-        <translation>Das ist eine Aufzeichnung: Ihre Schwelle bleibt, wie sie war.</translation>
-    </message>
-    <message>
         <source>Zoom &amp;In</source>
         <translation>&amp;Hineinzoomen</translation>
     </message>
@@ -11018,6 +11636,18 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>Show All N&amp;odes</source>
         <translation>&amp;Alle Knoten zeigen</translation>
+    </message>
+    <message>
+        <source>Show the Board at This &amp;Time</source>
+        <translation>&amp;Tafel zu diesem Zeitpunkt zeigen</translation>
+    </message>
+    <message>
+        <source>goroutines, charts, graphs, metrics, latency, memory, leak, last night, threshold</source>
+        <translation>Goroutinen, Diagramme, Metriken, Latenz, Speicher, Leck, letzte Nacht, Schwelle</translation>
+    </message>
+    <message>
+        <source>This is a recording: its threshold cannot be changed.</source>
+        <translation>Das ist eine Aufzeichnung: Ihre Schwelle bleibt, wie sie war.</translation>
     </message>
 </context>
 <context>
@@ -11231,6 +11861,42 @@ Freie Software: GNU General Public License, Version 3 oder später. Kein Konto, 
     <message>
         <source>&amp;Bundle</source>
         <translation>&amp;Bündel</translation>
+    </message>
+    <message>
+        <source>&amp;All Clusters</source>
+        <translation>&amp;Alle Cluster</translation>
+    </message>
+    <message>
+        <source>B&amp;oard</source>
+        <translation>&amp;Tafel</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Einstellungen</translation>
+    </message>
+    <message>
+        <source>fullscreen, kiosk, TV, big screen</source>
+        <translation>Vollbild, Kiosk, Fernseher, großer Bildschirm</translation>
+    </message>
+    <message>
+        <source>colours, theme, mode</source>
+        <translation>Farben, Farbschema, Modus</translation>
+    </message>
+    <message>
+        <source>stop, resume, mute</source>
+        <translation>anhalten, fortsetzen, stumm</translation>
+    </message>
+    <message>
+        <source>refresh, reload, check, ask</source>
+        <translation>aktualisieren, neu laden, prüfen, abfragen</translation>
+    </message>
+    <message>
+        <source>&amp;Maintenance…</source>
+        <translation>&amp;Wartung…</translation>
+    </message>
+    <message>
+        <source>mute, silence, snooze, downtime, window</source>
+        <translation>stumm, Ruhe, Ausfallzeit, Wartungsfenster</translation>
     </message>
 </context>
 </TS>

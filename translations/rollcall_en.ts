@@ -2,12 +2,32 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
+    <name>Comparison</name>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n node</numerusform>
+            <numerusform>%n nodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>GuideSections</name>
     <message numerus="yes">
         <source>Path in %n stage(s)</source>
         <translation>
             <numerusform>Path in one stage</numerusform>
             <numerusform>Path in %n stages</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Headline</name>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n node</numerusform>
+            <numerusform>%n nodes</numerusform>
         </translation>
     </message>
 </context>
@@ -113,16 +133,6 @@
         <translation>
             <numerusform>; and %n more change</numerusform>
             <numerusform>; and %n more changes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::BoardModel</name>
-    <message numerus="yes">
-        <source>%n node(s), asked every %1</source>
-        <translation>
-            <numerusform>%n node, asked every %1</numerusform>
-            <numerusform>%n nodes, asked every %1</numerusform>
         </translation>
     </message>
 </context>
@@ -279,6 +289,16 @@
         <translation>
             <numerusform>After %n hour, then at growing intervals</numerusform>
             <numerusform>After %n hours, then at growing intervals</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SettingsPage</name>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n day</numerusform>
+            <numerusform>%n days</numerusform>
         </translation>
     </message>
 </context>

@@ -8,7 +8,8 @@ target_precompile_headers(rollcall_models REUSE_FROM rollcall_health)
 set_target_properties(rollcall_models PROPERTIES LINKER_LANGUAGE CXX)
 
 file(GLOB_RECURSE ui_sources CONFIGURE_DEPENDS pages/*.cpp pages/*.h tiles/*.cpp tiles/*.h dialogs/*.cpp dialogs/*.h
-     theme/*.cpp theme/*.h widgets/*.cpp widgets/*.h charts/*.cpp charts/*.h)
+     theme/*.cpp theme/*.h widgets/*.cpp widgets/*.h charts/*.cpp charts/*.h panels/*.cpp panels/*.h shell/*.cpp
+     shell/*.h)
 file(GLOB shell_sources CONFIGURE_DEPENDS *.cpp *.h)
 add_library(rollcall_ui STATIC ${ui_sources} ${shell_sources})
 target_link_libraries(rollcall_ui PUBLIC rollcall_models Qt6::Widgets Qt6::Svg Qt6::Charts Qt6::DBus)

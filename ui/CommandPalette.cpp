@@ -5,6 +5,7 @@
 #include "ui/theme/StateShape.h"
 
 #include <QKeyEvent>
+#include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPainter>
@@ -74,8 +75,8 @@ CommandPalette::CommandPalette(const Theme &theme, std::vector<Entry> entries, Q
     layout->setSpacing(theme.unit(1));
     m_field = new QLineEdit(this);
     m_field->setFont(theme.font(Theme::Text::Title));
-    m_field->setPlaceholderText(tr("Find a node, a cluster, an action"));
-    m_field->setAccessibleName(tr("Find a node, a cluster, an action"));
+    m_field->setPlaceholderText(tr("Find a page, node, cluster, action or setting"));
+    m_field->setAccessibleName(m_field->placeholderText());
     m_field->installEventFilter(this);
     m_list = new QListWidget(this);
     m_list->setAccessibleName(tr("Found"));
@@ -83,7 +84,13 @@ CommandPalette::CommandPalette(const Theme &theme, std::vector<Entry> entries, Q
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     layout->addWidget(m_field);
-    layout->addWidget(m_list);
+    layout->addWidget(m_list, 1);
+    m_nothing = new QLabel(this);
+    m_nothing->setObjectName(QStringLiteral("nothingFound"));
+    m_nothing->setTextFormat(Qt::PlainText);
+    m_nothing->setAlignment(Qt::AlignCenter);
+    m_nothing->setWordWrap(true);
+    layout->addWidget(m_nothing, 1);
     connect(m_field, &QLineEdit::textChanged, this, &CommandPalette::find);
     connect(m_field, &QLineEdit::returnPressed, this, &CommandPalette::run);
     connect(m_list, &QListWidget::itemClicked, this, &CommandPalette::run);
@@ -102,6 +109,8 @@ int CommandPalette::score(const Entry &entry, const QString &words)
             sum += entry.title.size() == word.size() ? 12 : 8;
         else if (at > 0)
             sum += entry.title.at(at - 1).isLetterOrNumber() ? 4 : 6;
+        else if (entry.keywords.contains(word, Qt::CaseInsensitive))
+            sum += entry.keywords.startsWith(word, Qt::CaseInsensitive) ? 7 : 3;
         else if (entry.detail.contains(word, Qt::CaseInsensitive))
             sum += 1;
         else
@@ -131,6 +140,10 @@ void CommandPalette::find(const QString &text)
             item->setData(StateOfEntry, static_cast<int>(*entry.state));
     }
     m_list->setCurrentRow(0);
+    m_list->setVisible(count > 0);
+    m_nothing->setVisible(count == 0);
+    m_nothing->setText(tr("Nothing matches “%1”. Try fewer words, or the name of a node.").arg(text.left(60)));
+    m_field->setAccessibleDescription(count == 0 ? m_nothing->text() : QString());
 }
 
 void CommandPalette::run()

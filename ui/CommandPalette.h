@@ -8,12 +8,13 @@
 #include <functional>
 #include <vector>
 
+class QLabel;
 class QLineEdit;
 class QListWidget;
 
 namespace rollcall {
 
-/// Finds nodes, clusters and actions by a few letters. Opened with Ctrl+K.
+/// Finds pages, nodes, clusters, actions and settings by a few letters. Opened with Ctrl+K.
 class CommandPalette final : public QDialog
 {
     Q_OBJECT
@@ -25,11 +26,13 @@ public:
         QString detail; ///< a node's cluster or an action's shortcut
         std::optional<State> state;
         std::function<void()> run;
+        QString keywords = {}; ///< other words that people use for it
     };
 
     CommandPalette(const Theme &theme, std::vector<Entry> entries, QWidget *parent = nullptr);
 
-    /// How well `words` match; higher is better, -1 is no match. Each word must occur in the title or the detail.
+    /// How well `words` match; higher is better, -1 is no match. Each word must occur in the title, the keywords or the
+    /// detail.
     static int score(const Entry &entry, const QString &words);
 
 protected:
@@ -43,6 +46,7 @@ private:
     std::vector<Entry> m_entries;
     QLineEdit *m_field = nullptr;
     QListWidget *m_list = nullptr;
+    QLabel *m_nothing = nullptr;
 };
 
 } // namespace rollcall

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QString>
+#include <algorithm>
 #include <functional>
 #include <vector>
 
@@ -18,6 +19,8 @@ struct ExtraAction
     bool isSeparator = false;
     std::function<void()> triggered;
     std::vector<ExtraAction> children; ///< if not empty, this is a submenu
+
+    bool hasChecked() const { return isChecked || std::ranges::any_of(children, &ExtraAction::hasChecked); }
 };
 
 /// A menu added by Application, such as the faults of the built-in cluster. The window only displays it.

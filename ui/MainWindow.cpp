@@ -2,12 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/MainWindow.h"
 
-#include "base/NamedFile.h"
 #include "ui/PaletteEntries.h"
 #include "ui/TrustQuestions.h"
 #include "ui/WindowActions.h"
-#include "ui/dialogs/ClusterEditor.h"
 #include "ui/dialogs/KeysDialog.h"
+#include "ui/models/LiveTimeline.h"
 #include "ui/models/Words.h"
 #include "ui/pages/BoardPage.h"
 #include "ui/pages/BundlePage.h"
@@ -15,17 +14,18 @@
 #include "ui/pages/GuidePage.h"
 #include "ui/pages/IncidentsPage.h"
 #include "ui/pages/NodePage.h"
+#include "ui/pages/SettingsPage.h"
 #include "ui/pages/TrendsPage.h"
+#include "ui/shell/Rail.h"
+#include "ui/shell/Shell.h"
 #include "ui/theme/AppIcon.h"
-#include "ui/tiles/BoardView.h"
 #include "ui/widgets/Announcer.h"
-#include "ui/widgets/GuideBand.h"
-#include "ui/widgets/ProductionFrame.h"
+#include "ui/widgets/TimeBar.h"
 
 #include <QAction>
 #include <QCloseEvent>
 #include <QMenuBar>
-#include <QStackedWidget>
+#include <QScreen>
 #include <QStatusBar>
 #include <QTimer>
 
@@ -36,169 +36,162 @@ using namespace Qt::StringLiterals;
 MainWindow::MainWindow(Parts parts, QWidget *parent) : QMainWindow(parent), m_parts(std::move(parts))
 {
     setObjectName(u"window"_s);
-    m_stack = new QStackedWidget(this);
-    auto *band = new GuideBand(m_parts.clusters, m_parts.theme, m_parts.guide, m_stack, this);
-    m_frame = new ProductionFrame(m_parts.theme, band, this);
-    setCentralWidget(m_frame);
+    Clock &clock = m_parts.clock ? *m_parts.clock : m_systemClock;
+    m_timeline = qobject_cast<Timeline *>(&m_parts.clusters);
+    if (!m_timeline) {
+        m_liveTimeline = std::make_unique<LiveTimeline>(m_parts.clusters, clock);
+        m_timeline = m_liveTimeline.get();
+    }
+    m_shell = std::make_unique<Shell>(m_parts.clusters, *m_timeline, m_parts.theme, m_parts.guide,
+                                      m_parts.notifications, this);
+    setCentralWidget(m_shell.get());
     m_actions = std::make_unique<WindowActions>(*this, m_parts.extraMenus);
-    m_announcer = new Announcer(m_parts.clusters, this);
-    statusBar()->addWidget(m_announcer, 1);
+    m_actions->addMenu(tr("&Time"), m_shell->timeBar().timeActions());
+    m_shell->rail().setClusterActions(m_actions->clusterActions());
+    m_announcer = std::make_unique<Announcer>(m_parts.clusters, clock, this);
+    statusBar()->addWidget(m_announcer.get(), 1);
     statusBar()->setSizeGripEnabled(false);
+    addPages();
+    connectBoard();
 
-    const PageContext context{m_parts.clusters, m_parts.theme, m_parts.prompts};
-    m_board = new BoardPage(context, m_parts.settings, this);
-    m_node = new NodePage(context, this);
-    addPage(m_board);
-    addPage(m_node);
-    addPage(m_actions->connectGossip(new GossipPage(context, this)));
-    auto *incidents = new IncidentsPage(context, this);
-    addPage(incidents);
-    addPage(m_actions->connectTrends(new TrendsPage(context, this)));
-    if (m_parts.guide)
-        addPage(m_actions->connectGuide(new GuidePage(context, *m_parts.guide, this), band));
-    if (m_parts.bundles)
-        addPage(m_actions->connectBundle(new BundlePage(context, *m_parts.bundles, this), *incidents));
-
-    auto *questions = new TrustQuestions(m_parts.clusters, m_parts.prompts, m_parts.settings, *this);
-    connect(m_board, &BoardPage::agreementWanted, questions, &TrustQuestions::ask);
-    connect(m_node, &NodePage::probeWanted, this, &MainWindow::probeNow);
-    connect(&m_board->model(), &BoardModel::statesChanged, m_announcer, &Announcer::sayChanges);
-    connect(&m_board->model(), &BoardModel::summaryChanged, this, &MainWindow::refreshWindow);
-    connect(m_board, &BoardPage::densityChanged, m_actions.get(), &WindowActions::setDensity);
-    connect(m_actions->tiles, &QAction::triggered, m_board, [this] { m_board->setDensity(Density::Desk); });
-    connect(m_actions->list, &QAction::triggered, m_board, [this] { m_board->setDensity(Density::List); });
-    m_actions->setDensity(m_board->density());
-    EmptyBoard &empty = m_board->emptyBoard();
-    empty.setBuiltInOffered(static_cast<bool>(m_parts.tryBuiltIn));
-    connect(&empty, &EmptyBoard::builtInWanted, this, [this] { m_parts.tryBuiltIn(); });
-    connect(&empty, &EmptyBoard::openWanted, this, &MainWindow::askOpenFile);
-    connect(&empty, &EmptyBoard::newWanted, this, &MainWindow::newCluster);
     connect(m_actions->back, &QAction::triggered, this, &MainWindow::goBack);
-    connect(m_actions->filter, &QAction::triggered, this, [this] {
-        showPage(m_board->id());
-        if (QWidget *field = m_board->filterField())
-            field->setFocus(Qt::ShortcutFocusReason);
-    });
+    connect(m_shell.get(), &Shell::changed, this, &MainWindow::refreshWindow);
+    connect(m_shell.get(), &Shell::findWanted, this, &MainWindow::showPalette);
+    connect(&m_shell->timeBar(), &TimeBar::announced, m_announcer.get(), &Announcer::say);
     connect(&m_parts.theme, &Theme::changed, this, &MainWindow::refreshWindow);
-    connect(&m_parts.clusters, &OpenClusters::opened, this, &MainWindow::refreshWindow);
     connect(&m_parts.clusters, &OpenClusters::changed, this, &MainWindow::rememberOnceAsked);
-
-    m_tick = new QTimer(this);
-    m_tick->setInterval(std::chrono::seconds(1));
-    m_tick->setTimerType(Qt::CoarseTimer);
-    connect(m_tick, &QTimer::timeout, this, [this] {
+    auto *tick = new QTimer(this);
+    connect(tick, &QTimer::timeout, this, [this] {
         if (isVisible() && !isMinimized())
-            currentPage()->tick();
+            m_shell->tick();
     });
-    m_tick->start();
+    tick->start(std::chrono::seconds(1));
+
     setWindowIcon(appIcon());
-    resize(1280, 800);
-    restoreGeometry(m_parts.settings.value(m_parts.geometryKey).toByteArray());
     setAcceptDrops(true);
-    m_board->entered();
-    refreshWindow();
+    restoreSize();
+    m_shell->start();
 }
 
 MainWindow::~MainWindow() = default;
 
-void MainWindow::addPage(Page *page)
+void MainWindow::addPages()
 {
-    page->setObjectName(page->id());
-    m_stack->addWidget(page);
-    m_pages.push_back(page);
-    connect(page, &Page::nodeWanted, this, &MainWindow::showNode);
-    connect(page, &Page::backWanted, this, &MainWindow::goBack);
-    connect(page, &Page::announced, m_announcer, &Announcer::say);
+    const auto add = [this](Page *page, bool isInRail = true) {
+        m_shell->addPage(page);
+        if (isInRail)
+            m_shell->rail().addPage(*page);
+        connect(page, &Page::announced, m_announcer.get(), &Announcer::say);
+        connect(page, &Page::probeWanted, this, &MainWindow::probeNow);
+        connect(page, &Page::openWanted, this, &MainWindow::askOpenFile);
+        connect(page, &Page::editWanted, this, &MainWindow::editCluster);
+    };
+    // Pages that act on a cluster always see its present.
+    const PageContext live{m_parts.clusters, m_parts.theme, m_parts.prompts};
+    const PageContext timed{*m_timeline, m_parts.theme, m_parts.prompts};
+    m_board = new BoardPage(timed, m_parts.settings);
+    auto *incidents = new IncidentsPage(live);
+    add(m_board);
+    add(new NodePage(timed), false);
+    add(incidents, m_timeline->endsLive());
+    add(new TrendsPage(timed));
+    add(new GossipPage(timed));
+    if (m_parts.guide || m_parts.bundles)
+        m_shell->rail().addSeparator();
+    if (m_parts.guide)
+        add(new GuidePage(live, *m_parts.guide));
+    if (m_parts.bundles) {
+        add(new BundlePage(live, *m_parts.bundles));
+        incidents->offerBundles();
+    }
+    m_shell->rail().addSeparator();
+    add(new SettingsPage(live, m_parts.notifications, m_parts.languages, m_actions->clusterActions(),
+                         m_actions->keysHelp));
+}
+
+void MainWindow::connectBoard()
+{
+    auto *questions = new TrustQuestions(m_parts.clusters, m_parts.prompts, m_parts.settings, *this);
+    connect(m_board, &BoardPage::agreementWanted, questions, &TrustQuestions::ask);
+    connect(m_board, &BoardPage::densityChanged, m_actions.get(), &WindowActions::setDensity);
+    m_actions->setDensity(m_board->density());
+    for (QAction *action : {m_actions->tiles, m_actions->list}) {
+        connect(action, &QAction::triggered, this, [this, action] {
+            showPage(m_board->id());
+            m_board->setDensity(action == m_actions->list ? Density::List : Density::Desk);
+        });
+    }
+    connect(m_actions->filter, &QAction::triggered, this, [this] {
+        if (!currentPage()->filterField())
+            showPage(m_board->id());
+        if (QWidget *field = currentPage()->filterField())
+            field->setFocus(Qt::ShortcutFocusReason);
+    });
+    EmptyBoard &empty = m_board->emptyBoard();
+    empty.setBuiltInOffered(static_cast<bool>(m_parts.tryBuiltIn));
+    connect(&empty, &EmptyBoard::builtInWanted, this, [this] { m_parts.tryBuiltIn(); });
+    connect(&empty, &EmptyBoard::newWanted, this, &MainWindow::newCluster);
+}
+
+void MainWindow::restoreSize()
+{
+    constexpr QSize Decoration(16, 48); // the window manager's frame and title bar
+    setMinimumSize(480, 360);
+    resize(QSize(1280, 800).boundedTo(screen()->availableSize() - Decoration));
+    restoreGeometry(m_parts.settings.value(m_parts.geometryKey).toByteArray());
 }
 
 Page *MainWindow::currentPage() const
 {
-    return m_pages[static_cast<std::size_t>(m_stack->currentIndex())];
+    return m_shell->currentPage();
 }
 
 void MainWindow::showPage(const QString &id)
 {
-    for (Page *page : m_pages) {
-        if (page->id() != id || page == currentPage())
-            continue;
-        page->showCluster(currentCluster());
-        m_stack->setCurrentWidget(page);
-        page->entered();
-        refreshWindow();
-    }
+    m_shell->go({id});
 }
 
 void MainWindow::showNode(ClusterKey cluster, TargetId target)
 {
-    m_node->showNode(cluster, target);
-    showPage(m_node->id());
-    refreshWindow();
+    m_shell->go({u"node"_s, cluster, target});
 }
 
 void MainWindow::goBack()
 {
     if (currentPage()->takeEscape())
         return;
-    if (currentPage() != m_pages.front())
-        showPage(m_pages.front()->id());
-    else
+    if (currentPage() == m_board && m_actions->wall->isChecked())
         m_actions->wall->setChecked(false);
+    else
+        m_shell->goBack();
 }
 
 ClusterKey MainWindow::currentCluster() const
 {
-    const ClusterKey shown = currentPage()->cluster();
-    if (shown.isValid() && m_parts.clusters.contains(shown))
-        return shown;
-    const std::vector<ClusterKey> keys = m_parts.clusters.keys();
-    return keys.empty() ? ClusterKey{} : keys.front();
-}
-
-void MainWindow::newCluster()
-{
-    showEditor({}, {});
-}
-
-void MainWindow::editCluster(ClusterKey cluster)
-{
-    const QString path = m_parts.clusters.path(cluster);
-    constexpr qint64 Largest = qint64(8) * 1024 * 1024;
-    const Result<QByteArray> text = NamedFile::readPatiently(path, Largest);
-    if (!text) {
-        m_parts.prompts.showError(this, tr("Cannot read the cluster file"),
-                                  tr("%1: %2").arg(path, text.error().message), QString());
-        return;
-    }
-    showEditor(path, text.value());
-}
-
-void MainWindow::showEditor(const QString &path, const QByteArray &json)
-{
-    auto *editor = new ClusterEditor(m_parts.theme, m_parts.prompts, path, json, this);
-    editor->setAttribute(Qt::WA_DeleteOnClose);
-    const Result<ClusterFile> known = path.isEmpty() ? Result<ClusterFile>(Error{}) : ClusterFile::load(path);
-    const std::optional<ClusterFile> before = known ? std::optional(known.value()) : std::nullopt;
-    connect(editor, &ClusterEditor::saved, this, [this, before](const QString &saved) {
-        const Result<void> kept = m_parts.clusters.agreeToOwnChange(saved, before);
-        Q_UNUSED(kept) // on failure, the user is asked to agree again
-        for (const ClusterKey key : m_parts.clusters.keys()) {
-            if (m_parts.clusters.path(key) != saved)
-                continue;
-            const Result<void> done = m_parts.clusters.reload(key);
-            if (!done)
-                m_parts.prompts.showError(this, tr("Cannot apply the cluster file"), done.error().message, QString());
-            return;
-        }
-        openFile(saved);
-    });
-    editor->open();
+    return m_shell->currentCluster();
 }
 
 void MainWindow::closeCluster()
 {
     const ClusterKey key = currentCluster();
-    if (key.isValid())
-        m_parts.clusters.close(key);
+    if (!key.isValid())
+        return;
+    const auto close = [this, key] {
+        if (m_parts.clusters.contains(key))
+            m_parts.clusters.close(key);
+    };
+    const auto file = m_parts.clusters.state(key)->file;
+    if (file->environment != ClusterFile::Environment::Production || m_parts.clusters.isRecorded())
+        return close();
+    m_parts.prompts.confirm(this,
+                            {.title = tr("Close the cluster"),
+                             .text = tr("%1 is a production cluster. Once it is closed, Rollcall no longer watches it, "
+                                        "records it or notifies you.")
+                                         .arg(Wording::plain(file->name, 60)),
+                             .confirm = tr("Close Cluster"),
+                             .typed = {},
+                             .refuse = tr("Keep Watching")},
+                            close);
 }
 
 void MainWindow::probeNow()
@@ -207,7 +200,7 @@ void MainWindow::probeNow()
     if (!key.isValid())
         return;
     // On the board, probes everything; on a node's page, only that node.
-    const TargetId target = currentPage() == m_node ? m_node->target() : TargetId{};
+    const TargetId target = currentPage() == m_board || m_timeline->isRewound() ? TargetId{} : currentPage()->target();
     if (target.isValid()) {
         m_parts.clusters.probeNow(key, target);
     } else {
@@ -229,15 +222,13 @@ void MainWindow::setWall(bool isWall)
 {
     if (isWall) {
         m_wasMaximized = isMaximized();
-        showPage(m_board->id());
         showFullScreen();
     } else if (isFullScreen()) {
         m_wasMaximized ? showMaximized() : showNormal();
     }
     menuBar()->setVisible(!isWall);
     statusBar()->setVisible(!isWall);
-    for (Page *page : m_pages)
-        page->setWall(isWall);
+    m_shell->setWall(isWall);
 }
 
 void MainWindow::showPalette()
@@ -252,16 +243,11 @@ void MainWindow::showKeys()
 
 void MainWindow::refreshWindow()
 {
-    bool isProduction = false;
-    for (const ClusterKey key : m_parts.clusters.keys()) {
-        if (currentPage()->id() == m_board->id() || key == currentPage()->cluster())
-            isProduction =
-                isProduction || m_parts.clusters.state(key)->file->environment == ClusterFile::Environment::Production;
-    }
-    // The frame warns of irreversible actions. A recording cannot be changed, so it needs none.
-    const QString caption = m_parts.clusters.caption();
-    m_frame->setProduction(isProduction && caption.isEmpty());
-    const int critical = m_board->model().counts().of(State::Critical);
+    int critical = 0;
+    for (const ClusterKey key : m_parts.clusters.keys())
+        critical += static_cast<int>(
+            std::ranges::count(m_parts.clusters.state(key)->targets, State::Critical, &TargetState::state));
+    const QString caption = m_timeline->isRewound() ? tr("Past") : m_parts.clusters.caption();
     const QString page = currentPage()->title();
     const QString title = caption.isEmpty() ? page : QString(caption + u" – " + page);
     setWindowTitle(critical > 0 ? tr("%1 – %n critical", nullptr, critical).arg(title) : title);

@@ -5,7 +5,7 @@
 #include "ui/ExtraMenu.h"
 #include "ui/Page.h"
 #include "ui/Prompts.h"
-#include "ui/models/OpenClusters.h"
+#include "ui/models/Timeline.h"
 #include "ui/theme/Theme.h"
 
 #include <QMainWindow>
@@ -14,22 +14,18 @@
 #include <memory>
 #include <vector>
 
-class QStackedWidget;
-class QLabel;
-class QTimer;
-
 namespace rollcall {
 
 class Announcer;
 class BoardPage;
 class BundleSessions;
 class GuideSessions;
-class NodePage;
+class Languages;
 class Notifications;
-class ProductionFrame;
+class Shell;
 class WindowActions;
 
-/// The main window: menus, pages and recent clusters. Created by Application:
+/// The main window: menus, the shell with its pages, and recent clusters. Created by Application:
 ///
 ///     WatchedClusters clusters(watches);
 ///     Theme theme(application, settings);
@@ -62,6 +58,10 @@ public:
         GuideSessions *guide = nullptr;
         /// The troubleshooting bundles of the open clusters. Null: the window makes none.
         BundleSessions *bundles = nullptr;
+        /// Null: the language cannot be chosen.
+        Languages *languages = nullptr;
+        /// For playback and announcements. Null: the system's.
+        Clock *clock = nullptr;
     };
 
     explicit MainWindow(Parts parts, QWidget *parent = nullptr);
@@ -74,8 +74,6 @@ public:
     /// The paths of recent clusters that are still readable, latest first.
     QStringList recentFiles() const;
 
-    /// Adds a page. "Back" leads to the first one added.
-    void addPage(Page *page);
     void showPage(const QString &id);
     void showNode(ClusterKey cluster, TargetId target);
     Page *currentPage() const;
@@ -84,14 +82,18 @@ public:
     void askOpenRecording();
     void newCluster();
     void editCluster(ClusterKey cluster);
-    /// The cluster that "close", "edit" and "pause" apply to: that of the current page, else the first one.
+    /// The cluster that "close", "edit" and "pause" apply to; see Shell::currentCluster().
     ClusterKey currentCluster() const;
+    /// Asks first if it is production.
     void closeCluster();
     void probeNow();
     void setPaused(bool isPaused);
     void setWall(bool isWall);
     void showPalette();
     void showKeys();
+    Shell &shell() { return *m_shell; }
+    /// The clusters at the moment of the time strip.
+    Timeline &timeline() { return *m_timeline; }
     const Parts &parts() const { return m_parts; }
     WindowActions &actions() { return *m_actions; }
 
@@ -102,6 +104,9 @@ protected:
     void dropEvent(QDropEvent *event) override;
 
 private:
+    void addPages();
+    void connectBoard();
+    void restoreSize();
     void goBack();
     void remember(const QString &path);
     void rememberOnceAsked(ClusterKey key);
@@ -109,13 +114,12 @@ private:
     void refreshWindow();
 
     Parts m_parts;
-    QStackedWidget *m_stack = nullptr;
-    ProductionFrame *m_frame = nullptr;
+    SystemClock m_systemClock;
+    std::unique_ptr<Timeline> m_liveTimeline; ///< null for a recording, which is a timeline itself
+    Timeline *m_timeline = nullptr;
+    std::unique_ptr<Announcer> m_announcer;
+    std::unique_ptr<Shell> m_shell; ///< destroyed before the timeline that its pages use
     BoardPage *m_board = nullptr;
-    NodePage *m_node = nullptr;
-    Announcer *m_announcer = nullptr;
-    QTimer *m_tick = nullptr;
-    std::vector<Page *> m_pages;
     std::unique_ptr<WindowActions> m_actions;
     bool m_wasMaximized = false;
     std::map<ClusterKey, QString> m_new; ///< opened files that are not among the recent ones yet

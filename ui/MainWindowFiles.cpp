@@ -2,9 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Everything the window opens: cluster files, recordings and recent files.
 #include "base/BackgroundTask.h"
+#include "base/NamedFile.h"
 #include "ui/MainWindow.h"
 #include "ui/WindowActions.h"
+#include "ui/dialogs/ClusterEditor.h"
 #include "ui/pages/BoardPage.h"
+#include "ui/shell/Shell.h"
 #include "ui/widgets/Announcer.h"
 #include "watch/Replay.h"
 
@@ -55,7 +58,7 @@ void MainWindow::openFile(const QString &path)
     }
     m_new.insert_or_assign(key.value(), absolute);
     rememberOnceAsked(key.value());
-    showPage(m_board->id());
+    m_shell->go({m_board->id(), key.value()});
 }
 
 /// Waits for the end of the first round, so that a file that crashes or blocks the program is not offered again.
@@ -111,6 +114,46 @@ void MainWindow::askOpenRecording()
         if (!path.isEmpty())
             openRecording(path);
     });
+}
+
+void MainWindow::newCluster()
+{
+    showEditor({}, {});
+}
+
+void MainWindow::editCluster(ClusterKey cluster)
+{
+    const QString path = m_parts.clusters.path(cluster);
+    constexpr qint64 Largest = qint64(8) * 1024 * 1024;
+    const Result<QByteArray> text = NamedFile::readPatiently(path, Largest);
+    if (!text) {
+        m_parts.prompts.showError(this, tr("Cannot read the cluster file"),
+                                  tr("%1: %2").arg(path, text.error().message), QString());
+        return;
+    }
+    showEditor(path, text.value());
+}
+
+void MainWindow::showEditor(const QString &path, const QByteArray &json)
+{
+    auto *editor = new ClusterEditor(m_parts.theme, m_parts.prompts, path, json, this);
+    editor->setAttribute(Qt::WA_DeleteOnClose);
+    const Result<ClusterFile> known = path.isEmpty() ? Result<ClusterFile>(Error{}) : ClusterFile::load(path);
+    const std::optional<ClusterFile> before = known ? std::optional(known.value()) : std::nullopt;
+    connect(editor, &ClusterEditor::saved, this, [this, before](const QString &saved) {
+        const Result<void> kept = m_parts.clusters.agreeToOwnChange(saved, before);
+        Q_UNUSED(kept) // on failure, the user is asked to agree again
+        for (const ClusterKey key : m_parts.clusters.keys()) {
+            if (m_parts.clusters.path(key) != saved)
+                continue;
+            const Result<void> done = m_parts.clusters.reload(key);
+            if (!done)
+                m_parts.prompts.showError(this, tr("Cannot apply the cluster file"), done.error().message, QString());
+            return;
+        }
+        openFile(saved);
+    });
+    editor->open();
 }
 
 void MainWindow::dragEnterEvent(QDragEnterEvent *event)

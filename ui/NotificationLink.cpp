@@ -4,7 +4,7 @@
 
 #include "history/ClusterHistory.h"
 #include "ui/MainWindow.h"
-#include "ui/pages/IncidentsPage.h"
+#include "ui/shell/Shell.h"
 
 namespace rollcall {
 
@@ -53,11 +53,8 @@ void NotificationLink::show(ClusterKey cluster, const QList<qint64> &incidents)
     m_window.activateWindow();
     if (!m_clusters.contains(cluster)) // closed in the meantime, or none was given
         return;
-    m_window.showPage(u"incidents"_s);
-    auto *page = m_window.findChild<IncidentsPage *>();
-    page->showCluster(cluster);
-    if (!incidents.isEmpty())
-        page->select(incidents.front());
+    m_window.shell().go(
+        {.page = u"incidents"_s, .cluster = cluster, .moment = Link::present(), .incident = incidents.value(0)});
 }
 
 void NotificationLink::acknowledge(ClusterKey cluster, const QList<qint64> &incidents)

@@ -10,6 +10,35 @@
 
 namespace rollcall {
 
+Link Link::at(const QDateTime &moment, const QDateTime &now, Link place)
+{
+    if (moment < now.addDays(-1))
+        return {.page = QStringLiteral("trends"), .cluster = place.cluster, .from = moment};
+    place.moment = moment;
+    return place;
+}
+
+int Page::heightForWidth(int width) const
+{
+    return layout() ? std::max(layout()->minimumSize().height(), layout()->minimumHeightForWidth(width)) : -1;
+}
+
+Badge Page::findingsBadge(const std::vector<ClusterKey> &clusters, std::initializer_list<Code> codes) const
+{
+    int count = 0;
+    State worst = State::Ok;
+    for (const ClusterKey key : clusters) {
+        const ClusterStatePtr state = stableOf(m_clusters.state(key));
+        for (const Finding &finding : state->findings) {
+            if (finding.severity != Severity::Info && std::ranges::count(codes, finding.code) > 0) {
+                ++count;
+                worst = std::max(worst, stateOf(finding.severity));
+            }
+        }
+    }
+    return count == 0 ? Badge{} : Badge{QString::number(count), worst};
+}
+
 QPushButton *Page::makeButton(const QString &text, const QString &name, const QString &tip)
 {
     auto *button = new QPushButton(text, this);
@@ -21,7 +50,7 @@ QPushButton *Page::makeButton(const QString &text, const QString &name, const QS
 
 PageHead *Page::makeHead(const QString &backName, const QString &titleName)
 {
-    QPushButton *back = makeButton(tr("← &Board"), backName, tr("Back to the board (Escape)"));
+    QPushButton *back = makeButton(tr("← Back"), backName, tr("Back to where you came from (Escape)"));
     connect(back, &QPushButton::clicked, this, &Page::backWanted);
     auto *head = new PageHead(m_theme, back, this);
     head->setTitleName(titleName);
@@ -36,7 +65,7 @@ QVBoxLayout *Page::makeBody(double spacing, double bottom)
     m_notices = new NoticeBar(m_theme, this);
     layout->addWidget(m_notices);
     auto *body = new QVBoxLayout;
-    body->setContentsMargins(m_theme.unit(2), m_theme.unit(2), m_theme.unit(2), m_theme.unit(bottom));
+    body->setContentsMargins(m_theme.unit(2), m_theme.unit(1), m_theme.unit(2), m_theme.unit(bottom));
     body->setSpacing(m_theme.unit(spacing));
     layout->addLayout(body, 1);
     return body;

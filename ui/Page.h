@@ -25,6 +25,32 @@ struct PageContext
     Prompts &prompts;
 };
 
+/// A place in the window.
+struct Link
+{
+    QString page;            ///< see Page::id()
+    ClusterKey cluster = {}; ///< invalid: the one that is shown
+    TargetId target = {};
+    QDateTime moment = {}; ///< the window goes to this time; invalid: it stays where it is
+    QDateTime from = {};   ///< the time of interest, for charts and bundles
+    QDateTime to = {};
+    qint64 incident = 0;
+    QString search = {}; ///< words for the settings, or the name of a node in place of `target`
+
+    /// `place` at that moment, or the charts of that time if it is too old for the time strip.
+    static Link at(const QDateTime &moment, const QDateTime &now, Link place);
+    /// A `moment` later than any, which leads to the end of the timeline.
+    static QDateTime present() { return {QDate(9999, 1, 1), QTime(0, 0), Qt::UTC}; }
+};
+
+/// A short count beside a page's name in the rail.
+struct Badge
+{
+    QString text = {}; ///< empty: none
+    State state = State::Unknown;
+    bool operator==(const Badge &) const = default;
+};
+
 /// A page of the window. To add one, create its class and register it in MainWindow.cpp. Pages connect to the clusters'
 /// signals themselves.
 class Page : public QWidget
@@ -40,14 +66,23 @@ public:
     virtual QString id() const = 0;
     /// For the window's title and the command palette.
     virtual QString title() const = 0;
+    /// Other words by which the command palette finds it, separated by commas.
+    virtual QString keywords() const { return {}; }
+    /// `clusters`: those that are shown.
+    virtual Badge badge(const std::vector<ClusterKey> & /*clusters*/) const { return {}; }
+    /// Whether it shows the past while the time strip is rewound.
+    bool followsTime() const { return m_clusters.isRecorded(); }
     /// The cluster it shows; invalid if it shows all.
     virtual ClusterKey cluster() const { return {}; }
     /// The node it shows; invalid if it shows none.
     virtual TargetId target() const { return {}; }
-    /// Called before entered(), with the cluster that was shown last; invalid if none is open.
+    /// Called before entered(), with the cluster chosen in the rail; invalid if none is open, or if the board shows
+    /// all.
     virtual void showCluster(ClusterKey) {}
     /// Called when it becomes the current page.
     virtual void entered() {}
+    /// Called after entered(), to select what the link was about.
+    virtual void reveal(const Link &) {}
     /// Called every second while it is the current page, to update ages.
     virtual void tick() {}
     /// Handles Escape, for example by clearing a filter. Returns false to let the window go back.
@@ -56,13 +91,22 @@ public:
     virtual QWidget *filterField() { return nullptr; }
     virtual void setWall(bool) {}
 
+    /// The least height, so that the shell only scrolls a page that cannot shrink any more.
+    int heightForWidth(int width) const override;
+
 Q_SIGNALS:
+    void wanted(const rollcall::Link &link);
     void nodeWanted(rollcall::ClusterKey cluster, rollcall::TargetId target);
     void backWanted();
+    void probeWanted();
+    void openWanted();
+    void editWanted(rollcall::ClusterKey cluster);
     /// A text to show briefly and to announce to screen readers.
     void announced(const QString &text);
 
 protected:
+    /// Counts the findings with these codes.
+    Badge findingsBadge(const std::vector<ClusterKey> &clusters, std::initializer_list<Code> codes) const;
     /// Creates a button for the page's header, which also reacts to Enter. `name` is its object name.
     QPushButton *makeButton(const QString &text, const QString &name, const QString &tip);
     /// Creates the page's header. The arguments are the object names of its back button and title.

@@ -4,35 +4,76 @@
 
 #include "ui/MainWindow.h"
 #include "ui/models/Words.h"
+#include "ui/pages/SettingsPage.h"
+#include "ui/shell/Shell.h"
 
 #include <QAction>
 #include <QFileInfo>
 
 namespace rollcall {
 
+namespace {
+
+void addExtras(std::vector<CommandPalette::Entry> &entries, const QString &menu, const ExtraAction &parent)
+{
+    for (const ExtraAction &action : parent.children) {
+        if (!action.children.empty())
+            addExtras(entries, menu, action);
+        else if (action.triggered)
+            entries.push_back(
+                {parent.title.isEmpty() ? action.title : CommandPalette::tr("%1: %2").arg(parent.title, action.title),
+                 action.isChecked ? CommandPalette::tr("%1, on").arg(menu) : menu, std::nullopt, action.triggered,
+                 parent.toolTip + u' ' + action.toolTip});
+    }
+}
+
+} // namespace
+
 std::vector<CommandPalette::Entry> paletteEntries(MainWindow &window, const QList<QAction *> &actions)
 {
     std::vector<CommandPalette::Entry> entries;
-    OpenClusters &clusters = window.parts().clusters;
-    for (const ClusterKey key : clusters.keys()) {
+    Shell &shell = window.shell();
+    const auto follow = [&shell](const Link &to) { return [&shell, to] { shell.go(to); }; };
+    QList<QAction *> others = actions;
+    for (const Page *page : shell.pages()) {
+        const auto action = std::ranges::find(actions, page->id(), &QAction::objectName);
+        if (action == actions.end() || !(*action)->isEnabled())
+            continue;
+        others.removeOne(*action);
+        entries.push_back({page->title(), (*action)->shortcut().toString(QKeySequence::NativeText), std::nullopt,
+                           follow({page->id()}), page->keywords()});
+    }
+    const OpenClusters &clusters = window.timeline();
+    for (const ClusterKey key : clusters.worstFirst()) {
         const ClusterStatePtr state = clusters.state(key);
         const QString name = Wording::plain(state->file->name, 80);
+        entries.push_back(
+            {name, CommandPalette::tr("cluster"), stableOf(state)->state, follow({QStringLiteral("board"), key})});
         for (const TargetStatePtr &target : state->targets) {
-            const TargetId id = target->id;
+            QStringList keywords{target->settings.url.host()};
+            for (const Finding &finding : target->findings)
+                keywords << codeName(finding.code) << words::wording().message(*state->file, finding);
             const QString title =
                 target->settings.isProxy ? CommandPalette::tr("Proxy") : Wording::plain(target->settings.name, 80);
             entries.push_back({title, CommandPalette::tr("node of %1, %2").arg(name, words::stateWord(target->state)),
-                               target->state, [&window, &clusters, key, id] {
-                                   if (clusters.contains(key))
-                                       window.showNode(key, id);
-                               }});
+                               target->state, follow({QStringLiteral("node"), key, target->id}), keywords.join(u' ')});
         }
     }
-    for (QAction *action : actions) {
+    for (QAction *action : std::as_const(others)) {
         if (action->isEnabled())
             entries.push_back({QString(action->text()).remove(u'&'),
                                action->shortcut().toString(QKeySequence::NativeText), std::nullopt,
-                               [action] { action->trigger(); }});
+                               [action] { action->trigger(); }, action->whatsThis()});
+    }
+    const auto *settings = window.findChild<SettingsPage *>();
+    for (const SettingsPage::Section &section : settings->sections())
+        entries.push_back({section.title, settings->title(), std::nullopt,
+                           follow({.page = settings->id(), .search = section.title}), section.keywords});
+    for (const ExtraMenu &menu : window.parts().extraMenus) {
+        ExtraAction root;
+        if (!menu.isVisible || menu.isVisible())
+            root.children = menu.actions();
+        addExtras(entries, QString(menu.title).remove(u'&'), root);
     }
     for (const QString &path : window.recentFiles())
         entries.push_back({QFileInfo(path).fileName(), CommandPalette::tr("open %1").arg(path), std::nullopt,

@@ -10,7 +10,8 @@ namespace rollcall {
 
 class MainWindow;
 
-/// The entries of the command palette: all nodes of open clusters, all enabled actions, and recent files.
+/// The entries of the command palette: pages, clusters and their nodes, enabled actions, settings, the entries of extra
+/// menus, and recent files. An action's keywords are its "What's This?" text.
 std::vector<CommandPalette::Entry> paletteEntries(MainWindow &window, const QList<QAction *> &actions);
 
 } // namespace rollcall

@@ -2,15 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/Recordings.h"
 
-#include "ui/WindowActions.h"
-#include "ui/widgets/Announcer.h"
+#include "ui/shell/Shell.h"
 #include "ui/widgets/TimeBar.h"
 #include "ui/widgets/TimeSlider.h"
 
-#include <QAction>
 #include <QFileInfo>
-#include <QLayout>
-#include <QToolBar>
 #include <algorithm>
 
 namespace rollcall {
@@ -31,24 +27,16 @@ RecordingWindow::RecordingWindow(std::unique_ptr<RecordedCluster> recording, The
                                                               .openRecording = std::move(openRecording),
                                                               .opensClusters = false,
                                                               .geometryKey = u"recording/geometry"_s});
-    m_bar = new TimeBar(*m_recording, theme, m_window.get());
-    auto *place = new QToolBar(tr("Time"), m_window.get());
-    place->setObjectName(u"time"_s);
-    place->setMovable(false);
-    place->setContextMenuPolicy(Qt::PreventContextMenu);
-    place->toggleViewAction()->setEnabled(false);
-    place->layout()->setContentsMargins(0, 0, 0, 0);
-    place->addWidget(m_bar);
-    m_window->addToolBar(Qt::BottomToolBarArea, place);
-    m_window->setContextMenuPolicy(Qt::NoContextMenu);
-    m_window->actions().addMenu(tr("&Recording"), m_bar->timeActions());
-    connect(m_bar, &TimeBar::announced, m_window.get(),
-            [window = m_window.get()](const QString &text) { window->findChild<Announcer *>()->say(text); });
     connect(m_recording.get(), &OpenClusters::closed, m_window.get(), &QWidget::close, Qt::QueuedConnection);
     m_window->installEventFilter(this);
 }
 
 RecordingWindow::~RecordingWindow() = default;
+
+TimeBar &RecordingWindow::bar()
+{
+    return m_window->shell().timeBar();
+}
 
 bool RecordingWindow::eventFilter(QObject *watched, QEvent *event)
 {

@@ -25,7 +25,7 @@ public:
 
     RecordedCluster &recording() { return *m_recording; }
     MainWindow &window() { return *m_window; }
-    TimeBar &bar() { return *m_bar; }
+    TimeBar &bar();
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 Q_SIGNALS:
@@ -34,7 +34,6 @@ Q_SIGNALS:
 private:
     std::unique_ptr<RecordedCluster> m_recording;
     std::unique_ptr<MainWindow> m_window;
-    TimeBar *m_bar = nullptr;
 };
 
 /// The open recordings, each in its own window.

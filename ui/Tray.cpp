@@ -41,14 +41,24 @@ void Tray::look()
     m_isAvailable = isThere;
     if (isThere && !m_icon) {
         m_menu = std::make_unique<QMenu>();
-        connect(m_menu->addAction(tr("&Show")), &QAction::triggered, this, &Tray::showWanted);
-        m_pause = m_menu->addAction(tr("&Pause"));
+        QAction *show = m_menu->addAction(QString());
+        connect(show, &QAction::triggered, this, &Tray::showWanted);
+        m_pause = m_menu->addAction(QString());
         m_pause->setCheckable(true);
         connect(m_pause, &QAction::triggered, this, &Tray::pauseWanted);
-        m_acknowledge = m_menu->addAction(tr("&Acknowledge All"));
+        m_acknowledge = m_menu->addAction(QString());
         connect(m_acknowledge, &QAction::triggered, this, &Tray::acknowledgeWanted);
         m_menu->addSeparator();
-        connect(m_menu->addAction(tr("&Quit")), &QAction::triggered, this, &Tray::quitWanted);
+        QAction *quit = m_menu->addAction(QString());
+        connect(quit, &QAction::triggered, this, &Tray::quitWanted);
+        const auto label = [this, show, quit] {
+            show->setText(tr("&Show"));
+            m_pause->setText(tr("&Pause"));
+            m_acknowledge->setText(tr("&Acknowledge All"));
+            quit->setText(tr("&Quit"));
+        };
+        connect(m_menu.get(), &QMenu::aboutToShow, this, label); // the language may have changed
+        label();
         m_icon = std::make_unique<QSystemTrayIcon>();
         m_icon->setContextMenu(m_menu.get());
         connect(m_icon.get(), &QSystemTrayIcon::activated, this, [this](QSystemTrayIcon::ActivationReason reason) {

@@ -3,15 +3,11 @@
 #include "ui/WindowActions.h"
 
 #include "ui/MainWindow.h"
-#include "ui/dialogs/NotificationSettings.h"
 #include "ui/dialogs/RecordingDialog.h"
 #include "ui/models/Words.h"
-#include "ui/pages/BundlePage.h"
-#include "ui/pages/GossipPage.h"
-#include "ui/pages/GuidePage.h"
 #include "ui/pages/IncidentsPage.h"
-#include "ui/pages/TrendsPage.h"
-#include "ui/widgets/GuideBand.h"
+#include "ui/pages/SettingsPage.h"
+#include "ui/shell/Shell.h"
 
 #include <QActionGroup>
 #include <QApplication>
@@ -83,6 +79,37 @@ void WindowActions::makeFile()
             });
 }
 
+QList<QAction *> WindowActions::clusterActions() const
+{
+    QList<QAction *> actions;
+    for (const QString &name :
+         {u"edit"_s, u"pause"_s, u"maintenance"_s, u"close"_s, u"new"_s, u"open"_s, u"openRecording"_s}) {
+        if (const auto found = std::ranges::find(m_all, name, &QAction::objectName); found != m_all.end())
+            actions << *found;
+    }
+    return actions;
+}
+
+void WindowActions::makePages(QMenu *menu)
+{
+    const auto page = [&](const QString &id, const QString &text, Qt::Key key) {
+        QAction *action = add(menu, id, text, {QKeySequence(Qt::CTRL | key)});
+        connect(action, &QAction::triggered, &m_window, [this, id] { m_window.showPage(id); });
+        return action;
+    };
+    m_allClusters = add(menu, u"allClusters"_s, tr("&All Clusters"), {QKeySequence(Qt::CTRL | Qt::Key_L)});
+    connect(m_allClusters, &QAction::triggered, &m_window, [this] { m_window.shell().showCluster({}); });
+    page(u"board"_s, tr("B&oard"), Qt::Key_H);
+    m_incidents = page(u"incidents"_s, tr("I&ncidents"), Qt::Key_I);
+    page(u"trends"_s, tr("Tr&ends"), Qt::Key_T);
+    page(u"gossip"_s, tr("&Gossip"), Qt::Key_G);
+    if (m_window.parts().guide)
+        page(u"guide"_s, tr("G&uide"), Qt::Key_U);
+    if (m_window.parts().bundles)
+        page(u"bundle"_s, tr("&Bundle"), Qt::Key_B);
+    page(u"settings"_s, tr("Settings"), Qt::Key_Comma);
+}
+
 void WindowActions::makeView()
 {
     QMenu *menu = m_window.menuBar()->addMenu(tr("&View"));
@@ -92,6 +119,8 @@ void WindowActions::makeView()
             &MainWindow::showPalette);
     filter = add(menu, u"filter"_s, tr("Fi&lter"), {QKeySequence(Qt::Key_Slash)});
     menu->addSeparator();
+    makePages(menu);
+    menu->addSeparator();
     auto *densities = new QActionGroup(this);
     tiles = add(menu, u"tiles"_s, tr("&Tiles"), {QKeySequence(Qt::CTRL | Qt::Key_1)});
     list = add(menu, u"list"_s, tr("L&ist"), {QKeySequence(Qt::CTRL | Qt::Key_2)});
@@ -99,22 +128,9 @@ void WindowActions::makeView()
         action->setCheckable(true);
         densities->addAction(action);
     }
-    connect(add(menu, u"gossip"_s, tr("&Gossip"), {QKeySequence(Qt::CTRL | Qt::Key_G)}), &QAction::triggered, &m_window,
-            [this] { m_window.showPage(u"gossip"_s); });
-    m_incidents = add(menu, u"incidents"_s, tr("I&ncidents"), {QKeySequence(Qt::CTRL | Qt::Key_I)});
-    connect(m_incidents, &QAction::triggered, &m_window, [this] { m_window.showPage(u"incidents"_s); });
-    connect(add(menu, u"trends"_s, tr("Tr&ends"), {QKeySequence(Qt::CTRL | Qt::Key_T)}), &QAction::triggered, &m_window,
-            [this] { m_window.showPage(u"trends"_s); });
-    if (m_window.parts().guide) {
-        connect(add(menu, u"guide"_s, tr("G&uide"), {QKeySequence(Qt::CTRL | Qt::Key_U)}), &QAction::triggered,
-                &m_window, [this] { m_window.showPage(u"guide"_s); });
-    }
-    if (m_window.parts().bundles) {
-        connect(add(menu, u"bundle"_s, tr("&Bundle"), {QKeySequence(Qt::CTRL | Qt::Key_B)}), &QAction::triggered,
-                &m_window, [this] { m_window.showPage(u"bundle"_s); });
-    }
     wall = add(menu, u"wall"_s, tr("&Wall (Full Screen)"), {QKeySequence(Qt::Key_F11)});
     wall->setCheckable(true);
+    wall->setWhatsThis(tr("fullscreen, kiosk, TV, big screen"));
     connect(wall, &QAction::toggled, &m_window, &MainWindow::setWall);
     menu->addSeparator();
 
@@ -122,7 +138,8 @@ void WindowActions::makeView()
     QMenu *themes = menu->addMenu(tr("T&heme"));
     m_themes = new QActionGroup(this);
     const auto addTheme = [&](Theme::Choice choice, const QString &text) {
-        QAction *action = themes->addAction(text);
+        QAction *action = add(themes, u"theme%1"_s.arg(static_cast<int>(choice)), text, {});
+        action->setWhatsThis(tr("colours, theme, mode"));
         action->setCheckable(true);
         action->setData(static_cast<int>(choice));
         m_themes->addAction(action);
@@ -151,22 +168,30 @@ void WindowActions::makeWatch()
     connect(m_probe, &QAction::triggered, &m_window, &MainWindow::probeNow);
     pause = add(menu, u"pause"_s, tr("P&ause"), {QKeySequence(Qt::CTRL | Qt::Key_P)});
     pause->setCheckable(true);
+    pause->setWhatsThis(tr("stop, resume, mute"));
+    m_probe->setWhatsThis(tr("refresh, reload, check, ask"));
     connect(pause, &QAction::triggered, &m_window, &MainWindow::setPaused);
-    Notifications *notifications = m_window.parts().notifications;
-    if (notifications == nullptr)
+    m_maintenance = add(menu, u"maintenance"_s, tr("&Maintenance…"), {QKeySequence(Qt::CTRL | Qt::Key_M)});
+    m_maintenance->setWhatsThis(tr("mute, silence, snooze, downtime, window"));
+    connect(m_maintenance, &QAction::triggered, this, [this] {
+        m_window.showPage(u"incidents"_s);
+        m_window.findChild<IncidentsPage *>()->editMaintenance();
+    });
+    if (m_window.parts().notifications == nullptr)
         return;
     menu->addSeparator();
-    connect(add(menu, u"notifications"_s, tr("&Notifications…"), {}), &QAction::triggered, this, [this, notifications] {
-        (new NotificationSettings(m_window.parts().theme, *notifications, &m_window))->open();
-    });
+    QAction *notifications = menu->addAction(tr("&Notifications…"));
+    notifications->setObjectName(u"notifications"_s);
+    connect(notifications, &QAction::triggered, this,
+            [this] { m_window.shell().go({.page = u"settings"_s, .search = SettingsPage::tr("Notifications")}); });
 }
 
 void WindowActions::makeHelp()
 {
     QMenu *menu = m_window.menuBar()->addMenu(tr("&Help"));
     m_help = menu->menuAction();
-    connect(add(menu, u"keys"_s, tr("&Keys"), {QKeySequence(Qt::Key_Question), QKeySequence(Qt::Key_F1)}),
-            &QAction::triggered, &m_window, &MainWindow::showKeys);
+    keysHelp = add(menu, u"keys"_s, tr("&Keys"), {QKeySequence(Qt::Key_Question), QKeySequence(Qt::Key_F1)});
+    connect(keysHelp, &QAction::triggered, &m_window, &MainWindow::showKeys);
     connect(menu->addAction(tr("&About Rollcall")), &QAction::triggered, this, &WindowActions::showAbout);
 }
 
@@ -193,42 +218,6 @@ void WindowActions::exportRecording()
         ->open();
 }
 
-GossipPage *WindowActions::connectGossip(GossipPage *page)
-{
-    connect(page, &GossipPage::probeWanted, &m_window, &MainWindow::probeNow);
-    connect(page, &GossipPage::openWanted, &m_window, &MainWindow::askOpenFile);
-    connect(page, &GossipPage::editWanted, &m_window, &MainWindow::editCluster);
-    return page;
-}
-
-TrendsPage *WindowActions::connectTrends(TrendsPage *page)
-{
-    connect(page, &TrendsPage::openWanted, &m_window, &MainWindow::askOpenFile);
-    return page;
-}
-
-GuidePage *WindowActions::connectGuide(GuidePage *page, GuideBand *band)
-{
-    m_band = band;
-    connect(page, &GuidePage::openWanted, &m_window, &MainWindow::askOpenFile);
-    connect(band, &GuideBand::guideWanted, &m_window, [this, page](ClusterKey cluster) {
-        m_window.showPage(page->id());
-        page->showCluster(cluster);
-    });
-    return page;
-}
-
-BundlePage *WindowActions::connectBundle(BundlePage *page, IncidentsPage &incidents)
-{
-    incidents.offerBundles();
-    connect(&incidents, &IncidentsPage::bundleWanted, &m_window,
-            [this, page](const QDateTime &from, const QDateTime &to) {
-                m_window.showPage(page->id());
-                page->setRange(from, to);
-            });
-    return page;
-}
-
 void WindowActions::makeExtra(const ExtraMenu &extra)
 {
     QMenu *menu = m_window.menuBar()->addMenu(extra.title);
@@ -236,6 +225,7 @@ void WindowActions::makeExtra(const ExtraMenu &extra)
     m_extra.push_back(menu);
     const auto actions = extra.actions;
     connect(menu, &QMenu::aboutToShow, this, [this, menu, actions] {
+        qDeleteAll(menu->findChildren<QMenu *>(Qt::FindDirectChildrenOnly));
         menu->clear();
         fillExtra(menu, actions());
     });
@@ -264,8 +254,7 @@ void WindowActions::fillExtra(QMenu *menu, const std::vector<ExtraAction> &actio
             inner->setToolTipsVisible(true);
             inner->menuAction()->setToolTip(extra.toolTip);
             // The submenu is marked if a fault inside it is active.
-            const bool isOn = std::any_of(extra.children.begin(), extra.children.end(),
-                                          [](const ExtraAction &child) { return child.isChecked; });
+            const bool isOn = extra.hasChecked();
             inner->menuAction()->setCheckable(isOn);
             inner->menuAction()->setChecked(isOn);
             fillExtra(inner, extra.children);
@@ -303,9 +292,6 @@ void WindowActions::setDensity(Density density)
 
 void WindowActions::refresh()
 {
-    if (m_band)
-        m_band->setShownPage(m_window.currentPage()->id() == u"guide" ? m_window.currentPage()->cluster()
-                                                                      : ClusterKey{});
     OpenClusters &clusters = m_window.parts().clusters;
     const ClusterKey current = m_window.currentCluster();
     const bool isOpen = current.isValid() && clusters.contains(current);
@@ -314,6 +300,8 @@ void WindowActions::refresh()
         m_exportRecording->setEnabled(isOpen && clusters.history(current) != nullptr);
     }
     m_close->setEnabled(isOpen);
+    m_allClusters->setEnabled(clusters.keys().size() > 1);
+    m_maintenance->setEnabled(isOpen && clusters.history(current) != nullptr);
     const QString whyNot = isOpen ? clusters.whyNotAsked(current) : QString();
     for (QAction *action : {m_probe, pause}) {
         action->setEnabled(isOpen && whyNot.isEmpty());

@@ -16,13 +16,7 @@ class QMenu;
 
 namespace rollcall {
 
-class BundlePage;
-class GossipPage;
-class GuideBand;
-class GuidePage;
-class IncidentsPage;
 class MainWindow;
-class TrendsPage;
 
 /// The window's menus and shortcuts. The window itself carries out the actions.
 class WindowActions final : public QObject
@@ -39,15 +33,11 @@ public:
     void setDensity(Density density);
     /// Adds a menu of external actions before "Help". Their shortcuts are listed with the window's own.
     void addMenu(const QString &title, const QList<QAction *> &actions);
-    /// Connects the requests of the gossip page to the window.
-    GossipPage *connectGossip(GossipPage *page);
-    TrendsPage *connectTrends(TrendsPage *page);
-    /// `band` leads to the page.
-    GuidePage *connectGuide(GuidePage *page, GuideBand *band);
-    /// `incidents` leads to the page.
-    BundlePage *connectBundle(BundlePage *page, IncidentsPage &incidents);
+    /// What can be done with the current cluster, and how to get another one.
+    QList<QAction *> clusterActions() const;
 
     QAction *back = nullptr;
+    QAction *keysHelp = nullptr;
     QAction *filter = nullptr;
     QAction *pause = nullptr;
     QAction *wall = nullptr;
@@ -58,6 +48,7 @@ private:
     QAction *add(QMenu *menu, const QString &name, const QString &text, const QList<QKeySequence> &keys);
     void makeFile();
     void makeView();
+    void makePages(QMenu *menu);
     void makeWatch();
     void makeHelp();
     void makeExtra(const ExtraMenu &extra);
@@ -76,8 +67,9 @@ private:
     QAction *m_exportRecording = nullptr;
     QAction *m_probe = nullptr;
     QAction *m_incidents = nullptr;
-    GuideBand *m_band = nullptr; ///< null if this window has no guide
-    QAction *m_help = nullptr;   ///< the Help menu
+    QAction *m_allClusters = nullptr;
+    QAction *m_maintenance = nullptr;
+    QAction *m_help = nullptr; ///< the Help menu
     QActionGroup *m_themes = nullptr;
 };
 

@@ -301,6 +301,15 @@ void FlightRecorder::readChanges(qint64 from, qint64 to, int most, QObject *cont
         std::move(done));
 }
 
+void FlightRecorder::readOutline(const QDateTime &from, const QDateTime &to, Milliseconds shortestGap, QObject *context,
+                                 std::function<void(RecordingOutline &&)> done)
+{
+    askWorker<RecordingOutline>(
+        this, m_worker, context,
+        [worker = m_worker, from, to, shortestGap] { return worker->file().outline(from, to, shortestGap); },
+        std::move(done));
+}
+
 void FlightRecorder::readSpan(QObject *context, std::function<void(RecordedSpan &&)> done)
 {
     askWorker<RecordedSpan>(

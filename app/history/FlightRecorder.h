@@ -50,6 +50,9 @@ public:
     /// milliseconds since 1970.
     void readChanges(qint64 from, qint64 to, int most, QObject *context,
                      std::function<void(std::vector<StateChange> &&)> done);
+    /// The changes and gaps within that time. What cannot be read is a gap.
+    void readOutline(const QDateTime &from, const QDateTime &to, Milliseconds shortestGap, QObject *context,
+                     std::function<void(RecordingOutline &&)> done);
     /// The time range that can be exported.
     void readSpan(QObject *context, std::function<void(RecordedSpan &&)> done);
 

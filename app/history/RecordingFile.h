@@ -6,6 +6,7 @@
 #include "history/BaselineCodec.h"
 #include "history/Database.h"
 #include "history/ObservationCodec.h"
+#include "history/RecordingOutline.h"
 #include "history/StateChange.h"
 #include "redaction/Redaction.h"
 
@@ -75,6 +76,8 @@ public:
     /// See FlightRecorder::readChanges().
     std::vector<StateChange> changes(qint64 from, qint64 to, int most);
     RecordedSpan span();
+    /// See FlightRecorder::readOutline().
+    RecordingOutline outline(const QDateTime &from, const QDateTime &to, Milliseconds shortestGap);
     /// Leaves a single file, without a log beside it. The next use reopens it.
     void close();
 

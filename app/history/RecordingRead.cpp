@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/PackedContent.h"
 #include "history/RecordingFile.h"
+#include "history/RecordingQueries.h"
 
 #include <QSqlQuery>
 #include <QVariant>
@@ -46,6 +47,17 @@ RecordedSpan RecordingFile::span()
     if (query.exec(u"SELECT max(utc) FROM gone"_s) && query.next())
         span.changesGoneTo = moment(query.value(0));
     return span;
+}
+
+RecordingOutline RecordingFile::outline(const QDateTime &from, const QDateTime &to, Milliseconds shortestGap)
+{
+    if (open()) {
+        auto changes = recording::changes(*m_database, m_path, from, to);
+        auto gaps = recording::gaps(*m_database, m_path, from, to, shortestGap);
+        if (changes && gaps)
+            return {from, to, std::move(changes).value(), std::move(gaps).value(), {}};
+    }
+    return {from, to, {}, {{from, to}}, {}};
 }
 
 std::vector<StateChange> RecordingFile::changes(qint64 from, qint64 to, int most)

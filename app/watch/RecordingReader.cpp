@@ -104,6 +104,12 @@ public:
             return first.error();
         m_most = mostPlaces(m_through->state()->targets.size());
         keepPlace();
+        // The very first state says no more than that nothing is known yet.
+        while (m_through->state()->isFirstSweep) {
+            const Result<bool> went = m_through->next(outline.begin.addMSecs(Milliseconds(ShortestGap).count()));
+            if (!went || !went.value())
+                break;
+        }
         outline.first = m_through->state();
         m_end = m_through->end();
         goOn();

@@ -13,16 +13,6 @@
 
 namespace rollcall {
 
-/// What is known about a recording before it is read completely.
-struct RecordingOutline
-{
-    QDateTime begin; ///< first moment that can be shown, UTC
-    QDateTime end;   ///< last moment that can be shown
-    std::vector<RecordedChange> changes;
-    std::vector<RecordingGap> gaps; ///< longer than RecordingReader::ShortestGap
-    ClusterStatePtr first;          ///< the board at `begin`; never null
-};
-
 /// The board at one moment of a recording.
 struct RecordedMoment
 {

@@ -2,14 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/Replay.h"
 
-#include "base/BackgroundTask.h"
-#include "base/NamedFile.h"
 #include "health/StateBuilder.h"
 #include "history/AnswerCodec.h"
 #include "history/BaselineCodec.h"
 #include "history/CborMap.h"
 #include "history/PackedContent.h"
 #include "history/RecordingFile.h"
+#include "history/RecordingQueries.h"
 #include "products/Product.h"
 #include "watch/FormerProbes.h"
 #include "watch/RecentAnswers.h"
@@ -18,11 +17,9 @@
 #include <QSqlError>
 #include <QSqlQuery>
 #include <QVariant>
-#include <QtEndian>
 #include <limits>
 #include <map>
 #include <optional>
-#include <unistd.h>
 
 namespace rollcall {
 
@@ -45,10 +42,7 @@ enum Column {
     TargetColumn
 };
 
-Error damaged(const QString &path, const QString &what)
-{
-    return {u"recording.damaged"_s, u"%1: the recording is damaged: %2"_s.arg(path, what)};
-}
+using recording::damaged;
 
 Error cancelled()
 {
@@ -359,11 +353,11 @@ struct Replay::Private : Replay::Place
 
     /// Processes entries up to and including the next moment, unless that is after `last`. All statements are closed
     /// before returning; an open one would keep the program that is still recording from ever truncating its log.
-    Result<bool> advance(qint64 last)
+    Result<bool> advance(qint64 last, const QString &condition = {})
     {
         QSqlQuery entries = query();
         entries.setForwardOnly(true);
-        entries.prepare(columns() + u"WHERE id > ? ORDER BY id"_s);
+        entries.prepare(columns() + u"WHERE id > ? %1 ORDER BY id"_s.arg(condition));
         entries.addBindValue(taken);
         if (!entries.exec())
             return damaged(path, entries.lastError().databaseText());
@@ -420,6 +414,27 @@ Result<std::unique_ptr<Replay>> Replay::open(const QString &path, std::function<
         return Error{u"recording.empty"_s, u"%1: the recording holds nothing"_s.arg(path)};
     replay->d->begin = QDateTime::fromMSecsSinceEpoch(query.value(0).toLongLong(), Qt::UTC);
     replay->d->end = QDateTime::fromMSecsSinceEpoch(query.value(1).toLongLong(), Qt::UTC);
+    return replay;
+}
+
+Result<std::unique_ptr<Replay>> Replay::openFrom(const QString &path, const QDateTime &utc, std::function<bool()> stop)
+{
+    std::unique_ptr<Replay> replay(new Replay);
+    Private &d = *replay->d;
+    d.stop = std::move(stop);
+    if (const Result<void> opened = replay->openFile(path); !opened)
+        return opened.error();
+    const qint64 from = utc.toMSecsSinceEpoch();
+    const Result<bool> primed = d.advance(
+        from,
+        u"AND id IN (SELECT max(id) FROM entry WHERE kind <> 1 AND utc >= %1 - 3600000 AND utc < %1 GROUP BY target, probe)"_s
+            .arg(from));
+    if (!primed)
+        return primed.error();
+    QSqlQuery query = d.query();
+    if (!query.exec(u"SELECT id FROM entry WHERE utc >= %1 ORDER BY utc LIMIT 1"_s.arg(from)) || !query.next())
+        return Error{u"recording.empty"_s, u"%1: the recording holds nothing from that time"_s.arg(path)};
+    d.taken = query.value(0).toLongLong() - 1;
     return replay;
 }
 
@@ -540,54 +555,17 @@ Result<std::vector<ShownAnswer>> Replay::lastAnswers(TargetId target) const
 
 Result<std::vector<RecordedChange>> Replay::changes() const
 {
-    QSqlQuery find = d->query();
-    find.prepare(u"SELECT utc, state FROM change WHERE utc BETWEEN ? AND ? ORDER BY id"_s);
-    find.addBindValue(d->begin.toMSecsSinceEpoch());
-    find.addBindValue(d->end.toMSecsSinceEpoch());
-    if (!find.exec())
-        return damaged(d->path, find.lastError().databaseText());
-    std::vector<RecordedChange> changes;
-    while (find.next()) {
-        const QString name = find.value(1).toString();
-        for (const State state : {State::Ok, State::Unknown, State::Warning, State::Critical}) {
-            if (stateName(state) == name)
-                changes.push_back({QDateTime::fromMSecsSinceEpoch(find.value(0).toLongLong(), Qt::UTC), state});
-        }
-    }
-    if (find.lastError().isValid())
-        return damaged(d->path, find.lastError().databaseText());
-    return changes;
+    return recording::changes(*d->database, d->path, d->begin, d->end);
 }
 
 Result<std::vector<RecordingGap>> Replay::gaps(Milliseconds shortest) const
 {
-    QSqlQuery find = d->query();
-    find.prepare(u"SELECT utc, next FROM (SELECT utc, lead(utc) OVER (ORDER BY id) AS next FROM entry "
-                 "WHERE kind = 1 AND flags & 4 = 0) WHERE next - utc > ?"_s);
-    find.addBindValue(qint64(shortest.count()));
-    if (!find.exec())
-        return damaged(d->path, find.lastError().databaseText());
-    std::vector<RecordingGap> gaps;
-    while (find.next()) {
-        gaps.push_back({QDateTime::fromMSecsSinceEpoch(find.value(0).toLongLong(), Qt::UTC),
-                        QDateTime::fromMSecsSinceEpoch(find.value(1).toLongLong(), Qt::UTC)});
-    }
-    if (find.lastError().isValid())
-        return damaged(d->path, find.lastError().databaseText());
-    return gaps;
+    return recording::gaps(*d->database, d->path, d->begin, d->end, shortest);
 }
 
 bool Replay::isRecording(const QString &path)
 {
-    constexpr qint64 PlaceOfId = 68; // offset in SQLite's file header
-    const auto head = runWithTimeout<QByteArray>([path] {
-        const Result<NamedFile> file = NamedFile::open(path);
-        QByteArray bytes(PlaceOfId + 4, '\0');
-        const auto size = static_cast<std::size_t>(bytes.size());
-        return file && ::read(file.value().descriptor(), bytes.data(), size) == bytes.size() ? bytes : QByteArray();
-    });
-    return head && head->startsWith("SQLite format 3") &&
-           qFromBigEndian<qint32>(head->constData() + PlaceOfId) == recordingSchema().applicationId;
+    return recording::hasHeader(path);
 }
 
 } // namespace rollcall

@@ -4,6 +4,7 @@
 
 #include "base/Result.h"
 #include "health/ClusterState.h"
+#include "history/RecordingOutline.h"
 #include "probe/ProbeResult.h"
 
 #include <QDateTime>
@@ -12,20 +13,6 @@
 #include <vector>
 
 namespace rollcall {
-
-/// A moment at which the findings changed.
-struct RecordedChange
-{
-    QDateTime utc;
-    State state = State::Unknown; ///< the cluster's state from then on
-};
-
-/// A period without any recorded data.
-struct RecordingGap
-{
-    QDateTime begin;
-    QDateTime end;
-};
 
 /// Replays a recording with the parsers and rules of a live watch, at the recorded moments. Gives the same state
 /// changes as the watch did. The recording includes what the watch knew of earlier days (the goroutine history, needed
@@ -45,6 +32,10 @@ public:
     /// Fails for files that are no recording, are damaged or empty, or come from a newer version; the error is one
     /// line. `stop` is called repeatedly during any reading, on that thread; returning true aborts with an error.
     static Result<std::unique_ptr<Replay>> open(const QString &path, std::function<bool()> stop = {});
+    /// Opens this program's own recording, which may still be written, to replay it from that time on. Starts with the
+    /// last answers of the hour before. Takes no longer for a long recording, and does not look for damage.
+    static Result<std::unique_ptr<Replay>> openFrom(const QString &path, const QDateTime &utc,
+                                                    std::function<bool()> stop = {});
     /// A second replay of the same file, positioned before its first moment. Skips the check for damage, which takes
     /// most of the time in open().
     Result<std::unique_ptr<Replay>> another() const;

@@ -212,6 +212,11 @@ Result<void> Watches::setInstall(int index, const InstallSettings &install)
     return edit(index, [&install](ClusterFile &file) { file.install = install; });
 }
 
+Result<void> Watches::setRetention(int index, const Retention &retention)
+{
+    return edit(index, [&retention](ClusterFile &file) { file.retention = retention; });
+}
+
 Result<void> Watches::edit(int index, const std::function<void(ClusterFile &)> &change)
 {
     Entry &entry = *d->entries.at(static_cast<std::size_t>(index));

@@ -61,6 +61,8 @@ public:
     Result<void> setGoroutineThreshold(int index, int threshold);
     /// The same for how the product is installed.
     Result<void> setInstall(int index, const InstallSettings &install);
+    /// The same for how long the history is kept.
+    Result<void> setRetention(int index, const Retention &retention);
 
 Q_SIGNALS:
     void opened(int index);

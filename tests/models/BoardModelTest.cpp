@@ -66,11 +66,11 @@ TEST_F(BoardModelTest, FollowsAClusterThatIsOpenedAndClosed)
     QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
     const ClusterKey first = clusters.add(three());
     clusters.add(three(u"lab"_s).breakDown(0));
-    EXPECT_THAT(rows(model), ElementsAre(u"# production"_s, u"app1 Ok"_s, u"app2 Ok"_s, u"app3 Ok"_s, u"# lab"_s,
-                                         u"app1 Critical"_s, u"app2 Ok"_s, u"app3 Ok"_s));
+    EXPECT_THAT(rows(model), ElementsAre(u"# lab"_s, u"app1 Critical"_s, u"app2 Ok"_s, u"app3 Ok"_s, u"# production"_s,
+                                         u"app1 Ok"_s, u"app2 Ok"_s, u"app3 Ok"_s));
     clusters.close(first);
     EXPECT_THAT(rows(model), ElementsAre(u"# lab"_s, u"app1 Critical"_s, u"app2 Ok"_s, u"app3 Ok"_s));
-    EXPECT_EQ(model.sections(), (std::vector<BoardModel::Section>{{0, 3}}));
+    EXPECT_EQ(model.sections(), (std::vector<BoardModel::Section>{{0, 3, 1, 4}}));
 }
 
 TEST_F(BoardModelTest, MovesAnIllTileToTheFrontAndKeepsPersistentIndexesOnTheirNodes)
@@ -105,9 +105,6 @@ TEST_F(BoardModelTest, AnnouncesOnlyTheTilesThatChanged)
     const ClusterKey key = clusters.add(three());
     BoardModel model(clusters);
     QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
-    std::vector<BoardModel::Change> states;
-    QObject::connect(&model, &BoardModel::statesChanged, &model,
-                     [&](const std::vector<BoardModel::Change> &changes) { states = changes; });
     clusters.fixture(key).target(1).latencyMs = 900;
     clusters.publish(key);
     // The header, whose verdict may be new, and app2.
@@ -115,13 +112,9 @@ TEST_F(BoardModelTest, AnnouncesOnlyTheTilesThatChanged)
     EXPECT_EQ(changed[0][0].toModelIndex().row(), 0);
     EXPECT_EQ(changed[1][0].toModelIndex().row(), 2);
     EXPECT_EQ(changed[1][1].toModelIndex().row(), 2);
-    EXPECT_TRUE(states.empty());
     clusters.fixture(key).breakDown(1);
     clusters.publish(key);
-    ASSERT_EQ(states.size(), 1U);
-    EXPECT_EQ(states[0].target, TargetId{1});
-    EXPECT_EQ(states[0].from, State::Ok);
-    EXPECT_EQ(states[0].to, State::Critical);
+    EXPECT_EQ(model.sections().front().sick, 1);
     EXPECT_EQ(model.counts().of(State::Critical), 1);
     EXPECT_EQ(model.counts().of(State::Ok), 2);
 }

@@ -78,7 +78,7 @@ TEST_F(RecordedClusterTest, IsTheBoardOfTheMoment)
     const Result<void> loaded = load(cluster);
     ASSERT_TRUE(loaded) << loaded.error().message.toStdString();
     ASSERT_EQ(cluster.keys().size(), 1U);
-    EXPECT_EQ(cluster.moment(), cluster.outline().begin);
+    EXPECT_EQ(cluster.moment(), cluster.outline().changes.front().utc);
     EXPECT_EQ(cluster.state(key(cluster))->file->name, u"production"_s);
     EXPECT_EQ(cluster.caption(), u"Recording of production, not live"_s);
     EXPECT_TRUE(cluster.notice(key(cluster)).startsWith(u"Recording of production, not live."_s));
@@ -123,6 +123,7 @@ TEST_F(RecordedClusterTest, GoesFromChangeToChange)
     RecordedCluster cluster(m_path, m_clock);
     ASSERT_TRUE(load(cluster));
     std::vector<QDateTime> forward;
+    cluster.setMoment(cluster.outline().begin);
     while (cluster.canGoOn()) {
         cluster.toNextChange();
         forward.push_back(cluster.moment());

@@ -87,6 +87,8 @@ private:
 
 using MakeStage = std::function<std::unique_ptr<Stage>()>;
 
+/// Every page of the whole window, in each size, look and number of nodes once.
+void shellPages(const MakeStage &make);
 /// The pictures of the gossip page.
 void gossipPages(const MakeStage &make);
 /// Those of the trends page.

@@ -6,10 +6,9 @@
 #include "support/StrictMessages.h"
 #include "support/SyntheticSeries.h"
 #include "ui/CommandPalette.h"
-#include "ui/Notifications.h"
 #include "ui/dialogs/ClusterEditor.h"
 #include "ui/dialogs/KeysDialog.h"
-#include "ui/dialogs/NotificationSettings.h"
+#include "ui/shell/Shell.h"
 #include "ui/tiles/BoardView.h"
 
 #include <QApplication>
@@ -54,9 +53,9 @@ void boards(const MakeStage &make)
         stage->board().setDensity(Density::List);
         stage->take(u"board-list"_s);
         stage->board().setDensity(Density::Desk);
-        stage->board().setWall(true);
+        stage->window().shell().setWall(true);
         stage->take(u"board-wall"_s);
-        stage->board().setWall(false);
+        stage->window().shell().setWall(false);
         stage->window().showNode(key, {2});
         stage->take(u"node-down"_s);
         stage->window().showNode(key, {3});
@@ -208,16 +207,6 @@ void dialogs(const MakeStage &make)
     }
     {
         auto stage = make();
-        QSettings settings(stage->scratch(u"notifications.ini"_s), QSettings::IniFormat);
-        settings.setValue(u"notify/quiet"_s, true);
-        Notifications notifications(stage->clock, settings, stage->theme(), QDBusConnection(u"none"_s));
-        auto *dialog = new NotificationSettings(stage->theme(), notifications, &stage->window());
-        dialog->open();
-        stage->takeDialog(u"notifications"_s);
-        delete dialog;
-    }
-    {
-        auto stage = make();
         DialogPrompts().showError(
             &stage->window(), u"Cannot open the cluster file"_s,
             u"/home/mara/clusters/production.json was refused. Nothing of it is watched."_s,
@@ -255,7 +244,8 @@ int main(int argc, char **argv)
     const auto make = [&arguments] { return std::make_unique<Stage>(arguments[1], arguments[2]); };
     // A fourth is the one part to be taken.
     const QString wanted = arguments.value(4);
-    const std::array<std::pair<QString, void (*)(const MakeStage &)>, 10> parts{{{u"boards"_s, boards},
+    const std::array<std::pair<QString, void (*)(const MakeStage &)>, 11> parts{{{u"shell"_s, shellPages},
+                                                                                 {u"boards"_s, boards},
                                                                                  {u"corners"_s, corners},
                                                                                  {u"gossip"_s, gossipPages},
                                                                                  {u"trends"_s, trendsPages},

@@ -58,6 +58,12 @@ public:
     QString historyTrouble(ClusterKey) const override { return trouble; }
     Result<void> setGoroutineThreshold(ClusterKey key, int threshold) override;
     Result<void> setInstall(ClusterKey key, const InstallSettings &install) override;
+    Result<void> setRetention(ClusterKey key, const Retention &retention) override
+    {
+        fixture(key).file.retention = retention;
+        publish(key);
+        return {};
+    }
     void expect(ClusterKey key, const PlannedWork &work) override { planned[key] = work; }
 
     std::vector<std::pair<ClusterKey, TargetId>> probed;

@@ -25,8 +25,11 @@ const QMap<QString, QString> &answers()
 
 } // namespace
 
-RecordingMaker::RecordingMaker(const QString &path, int nodes)
-    : m_path(path), m_http(m_clock, [this](const HttpRequest &request) { return reply(request); }), m_sockets(m_clock)
+RecordingMaker::RecordingMaker(const QString &path, int nodes, Keeps keeps)
+    : m_path(path),
+      m_keeps(keeps),
+      m_http(m_clock, [this](const HttpRequest &request) { return reply(request); }),
+      m_sockets(m_clock)
 {
     m_file.name = u"production"_s;
     m_file.gossip = GossipSettings{.enabled = false}; // real sockets do not work with virtual time
@@ -36,6 +39,9 @@ RecordingMaker::RecordingMaker(const QString &path, int nodes)
         node.url = QUrl(u"http://%1:8065"_s.arg(hostOf(i)));
         m_file.nodes.push_back(node);
     }
+    m_sockets.wishFor = [this](const WebSocketRequest &request) {
+        return FakeSockets::Wish{.isUnreachable = m_down.contains(request.url.host())};
+    };
     start();
 }
 
@@ -48,10 +54,16 @@ QString RecordingMaker::hostOf(int node)
 
 void RecordingMaker::start()
 {
-    m_recorder = std::make_unique<FlightRecorder>(m_path, FlightRecorder::Options{});
+    if (m_keeps == Keeps::History) {
+        m_history = std::make_unique<ClusterHistory>(m_path, m_file, m_clock);
+        settle();
+    } else {
+        m_recorder = std::make_unique<FlightRecorder>(m_path, FlightRecorder::Options{});
+    }
+    WatchObserver *observer = m_history ? static_cast<WatchObserver *>(m_history.get()) : m_recorder.get();
     m_watch = std::make_unique<Watch>(
         m_file, m_clock, m_http, SecretStores{},
-        Watch::Options{.parsesInPlace = true, .seed = 5, .history = m_recorder.get(), .sockets = &m_sockets});
+        Watch::Options{.parsesInPlace = true, .seed = 5, .history = observer, .sockets = &m_sockets});
     QObject::connect(m_watch.get(), &Watch::stateChanged, m_watch.get(), [this] {
         if (keepsSeen)
             m_seen.push_back(m_watch->state());
@@ -70,16 +82,20 @@ void RecordingMaker::run(std::chrono::milliseconds time)
     }
 }
 
-/// Waits until the recorder has written everything: it runs an export only after all earlier work.
+/// The stores answer only after all earlier work.
 void RecordingMaker::settle()
 {
-    bool isDone = false;
+    int open = m_history ? 3 : 1;
     QObject context;
-    m_recorder->exportTo(m_path + u".none"_s, m_clock.utc(), m_clock.utc().addDays(-1), &context,
-                         [&isDone](const Result<void> &) { isDone = true; });
-    if (!waitFor([&isDone] { return isDone; }, std::chrono::minutes(1)) || m_recorder->lost() > 0)
+    const auto done = [&open](const auto &) { --open; };
+    FlightRecorder &recorder = m_history ? m_history->recorder() : *m_recorder;
+    recorder.readSpan(&context, done);
+    if (m_history) {
+        m_history->series().read({}, &context, done);
+        m_history->readIncidents(0, 0, 1, &context, done);
+    }
+    if (!waitFor([&open] { return open == 0; }, std::chrono::minutes(1)) || recorder.lost() > 0)
         std::fprintf(stderr, "RecordingMaker: the recorder did not keep up\n");
-    QFile::remove(m_path + u".none"_s);
 }
 
 void RecordingMaker::pause(std::chrono::milliseconds time)
@@ -93,6 +109,7 @@ void RecordingMaker::finish()
 {
     m_watch.reset();
     m_recorder.reset();
+    m_history.reset();
 }
 
 FakeHttp::Reply RecordingMaker::reply(const HttpRequest &request)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "history/ClusterHistory.h"
 #include "history/FlightRecorder.h"
 #include "support/FakeClock.h"
 #include "support/FakeHttp.h"
@@ -19,7 +20,9 @@ namespace rollcall::test {
 class RecordingMaker
 {
 public:
-    RecordingMaker(const QString &path, int nodes);
+    /// With History, `path` is a folder that also gets samples and incidents.
+    enum class Keeps { Recording, History };
+    RecordingMaker(const QString &path, int nodes, Keeps keeps = Keeps::Recording);
     ~RecordingMaker();
 
     /// Advances the time while recording.
@@ -28,9 +31,14 @@ public:
     void pause(std::chrono::milliseconds time);
     void breakDown(int node) { m_down.insert(hostOf(node)); }
     void mend(int node) { m_down.erase(hostOf(node)); }
+    /// Waits until everything is written, and earlier questions to the stores are answered.
+    void settle();
     /// Writes everything and closes the file.
     void finish();
 
+    FakeClock &clock() { return m_clock; }
+    /// Replaced by pause().
+    ClusterHistory &history() { return *m_history; }
     QDateTime utc() const { return m_clock.utc(); }
     ClusterStatePtr state() const { return m_watch->state(); }
     /// All snapshots published by the watch so far.
@@ -40,10 +48,10 @@ public:
 private:
     static QString hostOf(int node);
     void start();
-    void settle();
     FakeHttp::Reply reply(const HttpRequest &request);
 
     QString m_path;
+    Keeps m_keeps;
     ClusterFile m_file;
     FakeClock m_clock;
     FakeHttp m_http;
@@ -53,6 +61,7 @@ private:
     int m_asked = 0;
     std::vector<ClusterStatePtr> m_seen;
     std::unique_ptr<FlightRecorder> m_recorder;
+    std::unique_ptr<ClusterHistory> m_history;
     std::unique_ptr<Watch> m_watch;
 };
 

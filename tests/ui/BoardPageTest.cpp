@@ -99,7 +99,7 @@ TEST_F(BoardPageTest, SlashFiltersEnterReturnsEscapeClears)
 
 TEST_F(BoardPageTest, ArrowsMoveBetweenTilesAndSkipHeaders)
 {
-    clusters.add(nodes(7, u"one"_s));
+    clusters.add(nodes(14, u"one"_s));
     clusters.add(nodes(2, u"two"_s));
     window();
     ASSERT_EQ(QApplication::focusWidget(), &view());
@@ -109,13 +109,13 @@ TEST_F(BoardPageTest, ArrowsMoveBetweenTilesAndSkipHeaders)
     press(Qt::Key_Left);
     press(Qt::Key_Left);
     EXPECT_EQ(currentTile(), u"app1"_s);
-    press(Qt::Key_Down); // four columns at this width
-    EXPECT_EQ(currentTile(), u"app5"_s);
+    press(Qt::Key_Down); // eleven columns at this width
+    EXPECT_EQ(currentTile(), u"app12"_s);
     press(Qt::Key_Down); // over the header of the next cluster
     EXPECT_EQ(currentTile(), u"app1"_s);
     EXPECT_EQ(model().cluster(view().currentIndex().row()), clusters.keys()[1]);
     press(Qt::Key_Up);
-    EXPECT_EQ(currentTile(), u"app5"_s);
+    EXPECT_EQ(currentTile(), u"app12"_s);
     press(Qt::Key_End);
     EXPECT_EQ(currentTile(), u"Proxy"_s);
     press(Qt::Key_Home);
@@ -176,6 +176,8 @@ TEST_F(BoardPageTest, DensityIsRememberedAndTheWallIsLarger)
     press(Qt::Key_1, Qt::ControlModifier);
     press(Qt::Key_F11);
     EXPECT_TRUE(window().isFullScreen());
+    window().resize(1920, 1080); // the screen of the tests is no wall
+    settle();
     EXPECT_GT(view().visualRect(model().index(1)).height(), desk.height() * 3 / 2);
     EXPECT_FALSE(child<QLineEdit>("filter").isVisible());
     press(Qt::Key_Escape);
@@ -286,7 +288,7 @@ TEST_F(BoardPageTest, TenThousandTilesAreScrolledWithoutMakingThemAll)
 {
     clusters.add(ClusterFixture(u"large"_s, 10000, clock, false));
     window();
-    EXPECT_GT(view().verticalScrollBar()->maximum(), 100000);
+    EXPECT_GT(view().verticalScrollBar()->maximum(), 50 * view().height());
     press(Qt::Key_End);
     EXPECT_EQ(currentTile(), u"app10000"_s);
     EXPECT_TRUE(view().viewport()->rect().contains(view().visualRect(view().currentIndex())));

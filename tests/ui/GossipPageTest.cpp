@@ -3,13 +3,13 @@
 #include "WindowFixture.h"
 
 #include "ui/pages/GossipPage.h"
+#include "ui/shell/Shell.h"
 #include "ui/widgets/Announcer.h"
 #include "ui/widgets/BeliefMatrixView.h"
 #include "ui/widgets/BeliefPanel.h"
 
 #include <QAccessible>
 #include <QClipboard>
-#include <QComboBox>
 #include <QHeaderView>
 #include <QHelpEvent>
 #include <QLabel>
@@ -284,10 +284,7 @@ TEST_F(GossipPageTest, ShowsTheClusterThatWasLookedAtAndOthersByChoice)
     open();
     EXPECT_EQ(page().cluster(), second);
     EXPECT_EQ(matrix().model()->rowCount(), 3);
-    auto &choice = child<QComboBox>("gossipCluster");
-    ASSERT_EQ(choice.count(), 2);
-    choice.setCurrentIndex(0);
-    Q_EMIT choice.activated(0);
+    window().shell().showCluster(clusters.keys().front());
     EXPECT_EQ(matrix().model()->rowCount(), 2);
     clusters.close(page().cluster());
     settle();

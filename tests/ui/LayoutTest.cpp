@@ -20,8 +20,8 @@ BoardLayout::Measures measures(int width)
     m.margin = 10;
     m.gap = 5;
     m.headerHeight = 20;
-    m.narrowest = 100;
-    m.tileHeight = 50;
+    m.large = {100, 50, 5};
+    m.small = {40, 20, 5};
     return m;
 }
 
@@ -30,8 +30,6 @@ const BoardLayout TwoSections({{0, 5}, {6, 2}}, measures(330));
 
 TEST(BoardLayoutTest, PutsTilesInAGridThatFillsTheWidth)
 {
-    EXPECT_EQ(TwoSections.columns(), 3);
-    EXPECT_EQ(TwoSections.tileWidth(), 100);
     EXPECT_EQ(TwoSections.rect(0), QRect(10, 5, 310, 20));
     EXPECT_EQ(TwoSections.rect(1), QRect(10, 25, 100, 50));
     EXPECT_EQ(TwoSections.rect(3), QRect(220, 25, 100, 50));
@@ -39,7 +37,17 @@ TEST(BoardLayoutTest, PutsTilesInAGridThatFillsTheWidth)
     EXPECT_EQ(TwoSections.rect(6), QRect(10, 135, 310, 20));
     EXPECT_EQ(TwoSections.rect(8), QRect(115, 155, 100, 50));
     EXPECT_EQ(TwoSections.rect(9), QRect());
-    EXPECT_EQ(TwoSections.height(), 215);
+    EXPECT_EQ(TwoSections.height(), 210);
+}
+
+TEST(BoardLayoutTest, SmallTilesFollowTheLargeOnes)
+{
+    const BoardLayout layout({{0, 10, 8}}, measures(330));
+    EXPECT_FALSE(layout.isSmall(2));
+    EXPECT_EQ(layout.rect(3), QRect(10, 80, 40, 20));
+    EXPECT_EQ(layout.rect(10), QRect(10, 105, 40, 20));
+    EXPECT_EQ(layout.moved(2, Move::Down, 100), 5);
+    EXPECT_EQ(layout.moved(9, Move::Up, 100), 2);
 }
 
 TEST(BoardLayoutTest, EveryRowIsFoundWhereItStandsAndNowhereElse)
@@ -110,7 +118,7 @@ TEST(TileLayoutTest, NothingLeavesTheTileOrLiesOverAnotherThing)
 {
     for (const int unit : {8, 12, 16}) {
         const TileMetrics metrics{unit, unit * 7 / 4, unit * 2, unit * 5 / 2, unit};
-        for (const Density density : {Density::Desk, Density::Wall, Density::List}) {
+        for (const Density density : {Density::Desk, Density::Wall, Density::List, Density::Chip, Density::Mark}) {
             for (const int width : {TileLayout::narrowest(density, metrics), 120 * unit}) {
                 const TileLayout layout = TileLayout::make(density, metrics, width);
                 EXPECT_EQ(layout.size, QSize(width, TileLayout::height(density, metrics)));
@@ -154,6 +162,18 @@ TEST(ColoursTest, StatesAreSeenOnTheirSurfaceAndDifferInLightness)
         // Told apart without hue: green, vermilion and amber step by step.
         EXPECT_GE(contrast(c.ok, c.critical), 1.2) << static_cast<int>(kind);
         EXPECT_GE(contrast(c.critical, c.warning), 1.15) << static_cast<int>(kind);
+    }
+}
+
+TEST(ColoursTest, EachOfManyNodesHasAVisibleColourOfItsOwn)
+{
+    for (const auto kind : {Colours::Kind::Light, Colours::Kind::Dark, Colours::Kind::HighContrast}) {
+        const Colours c = Colours::make(kind);
+        std::set<QRgb> seen;
+        for (int node = 0; node < 64; ++node) {
+            EXPECT_TRUE(seen.insert(c.chartLine(node).rgb()).second) << node;
+            EXPECT_GE(contrast(c.chartLine(node), c.card), 3) << node;
+        }
     }
 }
 

@@ -13,6 +13,7 @@
 #include <QMenuBar>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScreen>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QTabWidget>
@@ -119,6 +120,13 @@ TEST_F(MainWindowTest, ThePaletteFindsNodesClustersAndActions)
     EXPECT_EQ(node().target(), TargetId{10});
 }
 
+TEST_F(MainWindowTest, TheFirstWindowLeavesRoomForItsTitleBar)
+{
+    const MainWindow first({clusters, theme, prompts, settings, {}, {}});
+    EXPECT_LE(first.height() + 32, first.screen()->availableSize().height());
+    EXPECT_LE(first.width(), first.screen()->availableSize().width());
+}
+
 TEST_F(MainWindowTest, PaletteScoresTheBeginningHigher)
 {
     const CommandPalette::Entry entry{u"app1"_s, u"node of production"_s, {}, {}};
@@ -195,7 +203,8 @@ TEST_F(MainWindowTest, ExtraMenusAreFilledWhenShown)
 TEST_F(MainWindowTest, TextIsEnlargedAndThemesChangeLive)
 {
     clusters.add(nodes(1));
-    window();
+    window().resize(1920, 1080); // or the tile would become a row
+    settle();
     const int before = view().visualRect(model().index(1)).height();
     for (int i = 0; i < 30; ++i)
         press(Qt::Key_Plus, Qt::ControlModifier);

@@ -3,11 +3,10 @@
 #include "ui/Notifications.h"
 
 #include "WindowFixture.h"
-#include "ui/dialogs/NotificationSettings.h"
+#include "ui/widgets/NotificationSettings.h"
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QDialogButtonBox>
 #include <QLabel>
 #include <QPushButton>
 
@@ -65,9 +64,9 @@ TEST_F(NotificationsTest, KeepingWatchInATrayNeedsATray)
     EXPECT_TRUE(QGuiApplication::quitOnLastWindowClosed());
 }
 
-TEST_F(NotificationsTest, TheDialogKeepsWhatIsChosen)
+TEST_F(NotificationsTest, EachSettingAppliesAtOnce)
 {
-    auto *dialog = new NotificationSettings(theme, notifications);
+    const auto dialog = std::make_unique<NotificationSettings>(theme, notifications);
     part<QCheckBox>(*dialog, "quiet").click();
     part<QCheckBox>(*dialog, "total").click();
     part<QCheckBox>(*dialog, "commandOn").click();
@@ -75,7 +74,6 @@ TEST_F(NotificationsTest, TheDialogKeepsWhatIsChosen)
     QComboBox &reminder = part<QComboBox>(*dialog, "reminder");
     reminder.setCurrentIndex(reminder.findData(120));
     EXPECT_FALSE(part<QCheckBox>(*dialog, "tray").isEnabled());
-    dialog->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Ok)->click();
     const NotifySettings kept = NotifySettings::load(settings);
     EXPECT_TRUE(kept.notices.quiet.isOn);
     EXPECT_TRUE(kept.notices.quiet.isTotal);
@@ -85,11 +83,10 @@ TEST_F(NotificationsTest, TheDialogKeepsWhatIsChosen)
     settle();
 }
 
-TEST_F(NotificationsTest, TheDialogSaysThatNobodyAnswersAndWhatBecomesOfATest)
+TEST_F(NotificationsTest, TheSettingsSayThatNobodyAnswersAndWhatBecomesOfATest)
 {
     notifications.start();
     NotificationSettings dialog(theme, notifications);
-    dialog.setAttribute(Qt::WA_DeleteOnClose, false);
     EXPECT_TRUE(part<QLabel>(dialog, "service").text().startsWith(u"No notification service responds"_s));
     part<QPushButton>(dialog, "test").click();
     EXPECT_TRUE(part<QLabel>(dialog, "result").text().startsWith(u"No notification service is running"_s));
@@ -97,7 +94,7 @@ TEST_F(NotificationsTest, TheDialogSaysThatNobodyAnswersAndWhatBecomesOfATest)
     EXPECT_EQ(part<QLabel>(dialog, "result").text(), u"It was shown and clicked. Everything works."_s);
 }
 
-TEST_F(NotificationsTest, TheMenuOpensTheDialog)
+TEST_F(NotificationsTest, TheMenuLeadsToTheSettings)
 {
     MainWindow window(MainWindow::Parts{clusters, theme, prompts, settings, {}, {}, &notifications});
     auto *action = window.findChild<QAction *>(u"notifications"_s);

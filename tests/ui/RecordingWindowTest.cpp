@@ -212,9 +212,16 @@ TEST_F(RecordingWindowTest, TheMouseChoosesAMoment)
     EXPECT_EQ(recording().moment(), recording().outline().end);
 }
 
+TEST_F(RecordingWindowTest, OpensAtItsFirstRealState)
+{
+    EXPECT_EQ(recording().state(recording().keys().front())->state, State::Ok);
+    EXPECT_LT(recording().outline().begin.secsTo(recording().moment()), 5);
+}
+
 TEST_F(RecordingWindowTest, KeysAlone)
 {
     EXPECT_TRUE(slider().hasFocus());
+    key(Qt::Key_Home);
     const QDateTime begin = recording().outline().begin;
     key(Qt::Key_Right);
     key(Qt::Key_Right);
@@ -259,6 +266,7 @@ TEST_F(RecordingWindowTest, KeysAlone)
 TEST_F(RecordingWindowTest, PlaysAtAChosenSpeed)
 {
     const QDateTime begin = recording().outline().begin;
+    key(Qt::Key_Home);
     auto &speed = *opened().window().findChild<QComboBox *>(u"playSpeed"_s);
     speed.setCurrentIndex(speed.findData(60));
     auto &play = *opened().window().findChild<QToolButton *>(u"playButton"_s);
@@ -286,7 +294,7 @@ TEST_F(RecordingWindowTest, IsASliderToAssistiveTechnology)
     QAccessibleInterface *spoken = QAccessible::queryAccessibleInterface(&slider());
     ASSERT_NE(spoken, nullptr);
     EXPECT_EQ(spoken->role(), QAccessible::Slider);
-    EXPECT_EQ(spoken->text(QAccessible::Name), u"Moment of the recording"_s);
+    EXPECT_EQ(spoken->text(QAccessible::Name), u"Time"_s);
     EXPECT_TRUE(spoken->text(QAccessible::Description).startsWith(words::fullMoment(*s_down)));
     EXPECT_TRUE(spoken->text(QAccessible::Description).endsWith(u"Critical"_s));
     ASSERT_NE(spoken->valueInterface(), nullptr);

@@ -7,6 +7,7 @@
 #include "ui/charts/TimeChart.h"
 #include "ui/charts/TimePlot.h"
 #include "ui/pages/TrendsPage.h"
+#include "ui/shell/TabOrder.h"
 #include "ui/widgets/Announcer.h"
 
 #include <QContextMenuEvent>
@@ -292,13 +293,28 @@ TEST_F(TrendsPageTest, EveryGestureIsInTheMenuOfAChartWithItsKey)
     EXPECT_TRUE(child<QLabel>("trendsHint").isVisible());
 }
 
+TEST_F(TrendsPageTest, TheCrosshairGoesWithADragAndWithThePointer)
+{
+    fill();
+    open();
+    const QPoint middle = chart(0).plot().plot().center().toPoint();
+    const auto point = [&] { Q_EMIT chart(0).crosshairWanted(chart(0).plot().timeAt(middle.x())); };
+    point();
+    ASSERT_TRUE(chart(1).plot().crosshair());
+    QTest::mousePress(chart(0).viewport(), Qt::LeftButton, {}, middle);
+    QTest::mouseRelease(chart(0).viewport(), Qt::LeftButton, {}, middle + QPoint(100, 0));
+    EXPECT_FALSE(chart(1).plot().crosshair());
+    point();
+    QEvent leave(QEvent::Leave);
+    QApplication::sendEvent(chart(0).viewport(), &leave);
+    EXPECT_FALSE(chart(1).plot().crosshair());
+}
+
 TEST_F(TrendsPageTest, TabGoesAsThePageIsRead)
 {
     fill();
     open();
-    QList<QWidget *> chain;
-    for (QWidget *each = &child<QToolButton>("trendSpan0"); !chain.contains(each); each = each->nextInFocusChain())
-        chain << each;
+    const QList<QWidget *> chain = tabStops(window());
     const QList<QWidget *> wanted{&child<QToolButton>("trendSpan0"),
                                   &child<QPushButton>("trendsExport"),
                                   &child<QToolButton>("trendNode1"),

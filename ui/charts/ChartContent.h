@@ -15,7 +15,7 @@ struct ChartLine
 {
     QString name; ///< safe to display
     QColor colour;
-    bool isDashed = false; ///< second use of this colour
+    bool isDashed = false; ///< tells it from a line of a similar colour
     std::vector<SeriesPoint> points;
     bool operator==(const ChartLine &) const = default;
 };
@@ -28,6 +28,16 @@ struct ChartReading
     bool operator==(const ChartReading &) const = default;
 };
 
+/// The expected course of a line, from a time to the end of the chart.
+struct ChartForecast
+{
+    QColor colour;
+    qint64 at = 0;
+    double from = 0;
+    double to = 0;
+    bool operator==(const ChartForecast &) const = default;
+};
+
 /// Everything that one chart draws. A plain value.
 struct ChartContent
 {
@@ -36,6 +46,7 @@ struct ChartContent
     qint64 from = 0; ///< UTC milliseconds
     qint64 to = 1;
     std::vector<ChartLine> lines;
+    std::vector<ChartForecast> forecasts;
     std::vector<HistoryEvent> events;
     bool hasThreshold = false;     ///< whether it is drawn
     bool isThresholdFixed = false; ///< whether it cannot be dragged

@@ -42,9 +42,16 @@ TimeChart::TimeChart(const Theme &theme, QWidget *parent) : QChartView(new QChar
 
 TimeChart::~TimeChart() = default;
 
+void TimeChart::setEmbedded()
+{
+    m_isEmbedded = true;
+    setFocusPolicy(Qt::NoFocus);
+    restyle();
+}
+
 void TimeChart::restyle()
 {
-    setMinimumHeight(m_theme.unit(22));
+    setMinimumHeight(m_isEmbedded ? 1 : m_theme.unit(22));
     layOut();
 }
 
@@ -52,7 +59,9 @@ void TimeChart::restyle()
 void TimeChart::drawBackground(QPainter *painter, const QRectF &rect)
 {
     const Colours &colours = m_theme.colours();
-    painter->fillRect(rect, colours.window);
+    painter->fillRect(rect, m_isEmbedded ? colours.card : colours.window);
+    if (m_isEmbedded)
+        return;
     painter->setRenderHint(QPainter::Antialiasing);
     painter->setPen(QPen(colours.line, 1));
     painter->setBrush(colours.card);
@@ -145,10 +154,12 @@ void TimeChart::mouseMoveEvent(QMouseEvent *event)
             Q_EMIT crosshairWanted(m_plot->timeAt(place.x()));
         break;
     case Drag::Zoom:
+        Q_EMIT crosshairWanted(std::nullopt);
         m_plot->setBand(std::pair(m_pressedAt, m_plot->timeAt(place.x())));
         break;
     case Drag::Pan: {
         viewport()->setCursor(Qt::ClosedHandCursor);
+        Q_EMIT crosshairWanted(std::nullopt);
         const double span = static_cast<double>(content().to - content().from);
         const qint64 by = std::llround((m_pressed.x() - place.x()) / m_plot->plot().width() * span);
         m_pressed = place;
@@ -174,6 +185,7 @@ void TimeChart::mouseReleaseEvent(QMouseEvent *event)
     showCursor(place);
     if (drag == Drag::Zoom && std::abs(place.x() - m_pressed.x()) >= QApplication::startDragDistance()) {
         const qint64 at = m_plot->timeAt(place.x());
+        Q_EMIT crosshairWanted(std::nullopt);
         Q_EMIT zoomWanted(std::min(at, m_pressedAt), std::max(at, m_pressedAt));
     } else if (drag == Drag::Threshold) {
         const std::optional<int> wanted = m_plot->shownThreshold();
@@ -227,6 +239,8 @@ void TimeChart::focusOutEvent(QFocusEvent *event)
 
 bool TimeChart::viewportEvent(QEvent *event)
 {
+    if (event->type() == QEvent::Leave && QApplication::activePopupWidget() == nullptr)
+        Q_EMIT crosshairWanted(std::nullopt);
     if (event->type() == QEvent::ToolTip) {
         const auto *help = static_cast<QHelpEvent *>(event);
         const int flag = m_plot->eventAt(help->pos());

@@ -24,6 +24,8 @@ public:
     explicit TimeChart(const Theme &theme, QWidget *parent = nullptr);
     ~TimeChart() override;
 
+    /// For use inside a card: without a frame and a minimum height, and no tab stop.
+    void setEmbedded();
     void setContent(const ChartContent &content);
     const ChartContent &content() const;
     void setCrosshair(std::optional<qint64> at, std::vector<ChartReading> readings);
@@ -67,6 +69,7 @@ private:
     TimePlot *m_plot = nullptr;
     RangeBands *m_bands = nullptr;
     std::unique_ptr<ChartSeries> m_series;
+    bool m_isEmbedded = false;
     Drag m_drag = Drag::None;
     QPointF m_pressed;
     qint64 m_pressedAt = 0;

@@ -78,7 +78,7 @@ void TimePlot::layOut()
     // All charts have the same margins, so that the same time is at the same position in each.
     const double left = caption.horizontalAdvance(u"000.0 MiB"_s) + m_theme.unit(1.5);
     const double right = std::min(m_size.width() / 5, caption.horizontalAdvance(u"application-10"_s) + m_theme.unit(2));
-    const double top = title.height() + m_theme.unit(2.75);
+    const double top = title.height() + m_theme.unit(m_content.title.isEmpty() ? 0.75 : 2.75);
     const double bottom = caption.height() + m_theme.unit(1.6);
     m_plot = QRectF(left, top, std::max(10.0, m_size.width() - left - right),
                     std::max(10.0, m_size.height() - top - bottom));
@@ -97,6 +97,8 @@ void TimePlot::findValues()
             greatest = std::max(greatest, point.maximum);
         }
     }
+    for (const ChartForecast &forecast : m_content.forecasts)
+        greatest = std::max(greatest, forecast.to);
     // A threshold far above the values would flatten all lines, so it is only named in the corner.
     if (m_content.threshold && (greatest <= 0 || *m_content.threshold <= 2.5 * greatest))
         greatest = std::max(greatest, *m_content.threshold * 1.08);
@@ -173,6 +175,7 @@ void TimePlot::paint(QPainter *painter, const QStyleOptionGraphicsItem *, QWidge
     painter->setClipRect(m_plot.adjusted(-1, -1, 1, 1));
     for (const ChartLine &line : m_content.lines)
         paintRestarts(*painter, line);
+    paintForecasts(*painter);
     painter->restore();
     paintEvents(*painter);
     paintThresholdLabel(*painter);
@@ -260,6 +263,24 @@ void TimePlot::paintThresholdLabel(QPainter &painter) const
     painter.fillRect(box, faded(colours.card, 0.8F));
     painter.setPen(colours.text);
     painter.drawText(box, Qt::AlignCenter, text);
+}
+
+void TimePlot::paintForecasts(QPainter &painter) const
+{
+    if (m_content.forecasts.empty())
+        return;
+    QRectF future = m_plot;
+    future.setLeft(xOf(m_content.forecasts.front().at));
+    painter.fillRect(future, faded(m_theme.colours().secondary, 0.08F));
+    painter.setFont(m_theme.font(Theme::Text::Caption));
+    painter.setPen(m_theme.colours().secondary);
+    const QString label = QCoreApplication::translate("TimePlot", "forecast");
+    if (painter.fontMetrics().horizontalAdvance(label) < future.width())
+        painter.drawText(future, Qt::AlignHCenter | Qt::AlignBottom, label);
+    for (const ChartForecast &forecast : m_content.forecasts) {
+        painter.setPen(QPen(forecast.colour, 1.5, Qt::DotLine));
+        painter.drawLine(QPointF(future.left(), yOf(forecast.from)), QPointF(future.right(), yOf(forecast.to)));
+    }
 }
 
 void TimePlot::paintLabels(QPainter &painter) const

@@ -57,6 +57,7 @@ private:
     void layOut();
     void findValues();
     void paintRestarts(QPainter &painter, const ChartLine &line) const;
+    void paintForecasts(QPainter &painter) const;
     void paintEvents(QPainter &painter) const;
     void paintThresholdLabel(QPainter &painter) const;
     void paintLabels(QPainter &painter) const;

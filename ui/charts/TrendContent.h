@@ -12,5 +12,10 @@ struct TrendChart;
 
 /// The content of one chart of the model, without a threshold: visible nodes in their colours, events, and the range.
 ChartContent trendContent(const TrendsModel &model, const TrendChart &chart, const Colours &colours);
+/// The values of that content's lines under the crosshair.
+std::vector<ChartReading> trendReadings(const TrendsModel &model, const TrendChart &chart, std::optional<qint64> at);
+/// The content with the threshold and the forecast of goroutines. While there is a forecast, all charts reach equally
+/// far into the future.
+ChartContent trendOutlook(const TrendsModel &model, const TrendChart &chart, const Colours &colours);
 
 } // namespace rollcall

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dialogs/AcknowledgeDialog.h"
 
+#include "history/ClusterHistory.h"
+#include "ui/models/IncidentsModel.h"
 #include "ui/widgets/WrappedLabel.h"
 
 #include <QComboBox>
@@ -58,6 +60,16 @@ AcknowledgeDialog::AcknowledgeDialog(const Theme &theme, const QString &what, co
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     layout->addWidget(buttons);
     m_reason->setFocus();
+}
+
+AcknowledgeDialog *AcknowledgeDialog::ask(const Theme &theme, ClusterHistory &history, const Incident &incident,
+                                          QWidget *parent)
+{
+    auto *dialog = new AcknowledgeDialog(theme, IncidentsModel::sentence(incident), history.utc(), parent);
+    connect(dialog, &AcknowledgeDialog::acknowledged, &history,
+            [&history, id = incident.id](const Acknowledgement &given) { history.acknowledge(id, given); });
+    dialog->open();
+    return dialog;
 }
 
 void AcknowledgeDialog::accept()

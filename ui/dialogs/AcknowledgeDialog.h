@@ -11,6 +11,8 @@ class QLineEdit;
 
 namespace rollcall {
 
+class ClusterHistory;
+
 /// Asks for the reason and the end of an acknowledgement. The reason is required.
 class AcknowledgeDialog final : public WrappingDialog
 {
@@ -18,6 +20,10 @@ class AcknowledgeDialog final : public WrappingDialog
 
 public:
     AcknowledgeDialog(const Theme &theme, const QString &what, const QDateTime &now, QWidget *parent = nullptr);
+
+    /// Opens a dialog that acknowledges the incident, unless the history is gone by then.
+    static AcknowledgeDialog *ask(const Theme &theme, ClusterHistory &history, const Incident &incident,
+                                  QWidget *parent);
 
 Q_SIGNALS:
     void acknowledged(const rollcall::Acknowledgement &acknowledgement);

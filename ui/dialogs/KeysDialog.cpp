@@ -40,6 +40,7 @@ KeysDialog::KeysDialog(const Theme &theme, const QList<QAction *> &actions, QWid
          << std::pair(tr("Home, End"), tr("To the first, the last tile"))
          << std::pair(tr("Enter"), tr("Open the node, of a cell that of its row"))
          << std::pair(tr("Shift+Enter"), tr("Open the node of the cell's column"))
+         << std::pair(tr("Shift+Enter"), tr("All clusters: open the node's cluster"))
          << std::pair(tr("Ctrl+C"), tr("Copy rows of a table, or the matrix, as text"))
          << std::pair(tr("Tab"), tr("To the next control")) << std::pair(tr("←, →"), tr("Trends: move the crosshair"))
          << std::pair(tr("Shift+←, Shift+→"), tr("Trends: earlier, later"))

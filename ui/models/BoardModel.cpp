@@ -22,6 +22,19 @@ BoardModel::BoardModel(const OpenClusters &clusters, QObject *parent) : QAbstrac
     connect(&m_trends, &StoredTrends::arrived, this, &BoardModel::takeStoredTrends);
 }
 
+void BoardModel::showOnly(ClusterKey cluster)
+{
+    if (std::exchange(m_only, cluster) == cluster)
+        return;
+    for (const ClusterKey key : m_source.keys()) {
+        if (cluster.isValid() && key != cluster)
+            remove(key);
+        else
+            add(key);
+    }
+    Q_EMIT summaryChanged();
+}
+
 int BoardModel::rowCount(const QModelIndex &parent) const
 {
     return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
@@ -105,7 +118,8 @@ TileContentPtr BoardModel::contentOf(const Cluster &cluster, const Slot &slot) c
     if (!slot.content)
         slot.content = std::make_shared<const TileContent>(
             TileContent::make(*cluster.state, *slot.state, slot.isStale, m_source.now(),
-                              m_trends.of(cluster.key, slot.state->settings.name)));
+                              m_trends.of(cluster.key, slot.state->settings.name),
+                              cluster.silence.ofTarget.value(slot.state->settings.name)));
     return slot.content;
 }
 
@@ -121,8 +135,7 @@ SectionContent BoardModel::section(int index) const
         cluster.verdict = words::wording().verdict(*cluster.state);
     content.verdict = *cluster.verdict;
     content.state = stableOf(*cluster.state).state;
-    content.summary =
-        tr("%n node(s), asked every %1", nullptr, static_cast<int>(file.nodes.size())).arg(words::age(file.interval));
+    content.silences = cluster.silence.phrases;
     content.counts = cluster.counts;
     content.isOffline = cluster.state->isOffline;
     content.isPaused = cluster.state->isPaused;
@@ -135,7 +148,10 @@ std::vector<BoardModel::Section> BoardModel::sections() const
     std::vector<Section> all;
     int at = 0;
     for (const Cluster &cluster : m_clusters) {
-        all.push_back({at, static_cast<int>(cluster.order.size())});
+        qsizetype longest = 0;
+        for (const Node &node : cluster.state->file->nodes)
+            longest = std::max(longest, node.name.size());
+        all.push_back({at, static_cast<int>(cluster.order.size()), cluster.sick, static_cast<int>(longest)});
         at += 1 + static_cast<int>(cluster.order.size());
     }
     return all;
@@ -209,6 +225,7 @@ void BoardModel::setOrderHeld(bool isHeld)
         if (std::exchange(m_clusters[i].isOrderOld, false))
             applyOrder(static_cast<int>(i));
     }
+    sortClusters();
 }
 
 void BoardModel::tick()
@@ -217,10 +234,18 @@ void BoardModel::tick()
     std::vector<int> changed;
     int header = 0;
     for (Cluster &cluster : m_clusters) {
+        const Silence before = std::exchange(cluster.silence, Silence::of(m_source, cluster.key));
+        const bool isSameSilence =
+            before.phrases == cluster.silence.phrases && before.ofTarget == cluster.silence.ofTarget;
+        if (!isSameSilence) {
+            changed.push_back(header);
+            for (Slot &slot : cluster.targets)
+                slot.content.reset();
+        }
         for (std::size_t i = 0; i < cluster.order.size(); ++i) {
             Slot &slot = cluster.targets[static_cast<std::size_t>(cluster.order[i])];
             const bool stale = isStale(*slot.state, *cluster.state);
-            if (!stale && !slot.isStale)
+            if (!stale && !slot.isStale && isSameSilence)
                 continue;
             slot.isStale = stale;
             slot.content.reset();
@@ -233,8 +258,11 @@ void BoardModel::tick()
 
 void BoardModel::add(ClusterKey key)
 {
+    if ((m_only.isValid() && key != m_only) || clusterIndex(key) >= 0)
+        return;
     Cluster cluster;
     cluster.key = key;
+    cluster.silence = Silence::of(m_source, key);
     load(cluster, m_source.state(key));
     cluster.order = wantedOrder(cluster);
     const int first = static_cast<int>(m_rows.size());
@@ -242,7 +270,29 @@ void BoardModel::add(ClusterKey key)
     m_clusters.push_back(std::move(cluster));
     rebuildRows();
     endInsertRows();
+    sortClusters();
     m_trends.read(key);
+}
+
+void BoardModel::sortClusters()
+{
+    const auto rank = [](const Cluster &cluster) {
+        return std::pair(-static_cast<int>(stableOf(*cluster.state).state), cluster.key.value);
+    };
+    if (m_isHeld || std::ranges::is_sorted(m_clusters, {}, rank))
+        return;
+    beginResetModel();
+    std::ranges::sort(m_clusters, {}, rank);
+    rebuildRows();
+    endResetModel();
+}
+
+int BoardModel::sickIn(const Cluster &cluster)
+{
+    const State least = cluster.state->isFirstSweep ? State::Warning : State::Unknown;
+    return static_cast<int>(std::ranges::count_if(cluster.order, [&](int target) {
+        return cluster.targets[static_cast<std::size_t>(target)].state->state >= least;
+    }));
 }
 
 void BoardModel::takeStoredTrends(ClusterKey key)
@@ -312,7 +362,7 @@ void BoardModel::update(ClusterKey key)
     }
 
     const bool allChanged = before->isOffline != next->isOffline || before->isPaused != next->isPaused;
-    std::vector<Change> changes;
+    bool isNewState = before->isFirstSweep != next->isFirstSweep;
     std::vector<bool> isChanged(next->targets.size(), allChanged);
     bool isAnyChanged = allChanged;
     for (std::size_t i = 0; i < next->targets.size(); ++i) {
@@ -320,14 +370,13 @@ void BoardModel::update(ClusterKey key)
         if (!allChanged && slot.state == next->targets[i])
             continue;
         const State from = slot.state->state;
-        const bool isFirstAnswer = !slot.state->hasAnswered;
         retire(std::exchange(slot.state, next->targets[i]));
         slot.content.reset();
         slot.isStale = isStale(*slot.state, *next);
         isChanged[i] = true;
         isAnyChanged = true;
         if (from != slot.state->state) {
-            changes.push_back({key, {static_cast<int>(i)}, from, slot.state->state, isFirstAnswer});
+            isNewState = true;
             --cluster.counts.counts[static_cast<std::size_t>(from)];
             cluster.counts.add(slot.state->state);
         }
@@ -335,7 +384,7 @@ void BoardModel::update(ClusterKey key)
     cluster.state = next;
     cluster.verdict.reset();
 
-    const bool mayMove = !changes.empty() || (isAnyChanged && isFiltered());
+    const bool mayMove = isNewState || (isAnyChanged && isFiltered());
     if (mayMove && m_isHeld)
         cluster.isOrderOld = true;
     else if (mayMove)
@@ -347,8 +396,7 @@ void BoardModel::update(ClusterKey key)
             rows.push_back(rows.front() + 1 + static_cast<int>(i));
     }
     emitChanged(rows);
-    if (!changes.empty())
-        Q_EMIT statesChanged(changes);
+    sortClusters();
     Q_EMIT summaryChanged();
 }
 
@@ -386,7 +434,7 @@ void BoardModel::applyOrder(int index)
 {
     Cluster &cluster = m_clusters[static_cast<std::size_t>(index)];
     const std::vector<int> wanted = wantedOrder(cluster);
-    if (wanted == cluster.order)
+    if (wanted == cluster.order && cluster.sick == sickIn(cluster))
         return;
     if (cluster.order.size() > wanted.size() + 256) {
         // If so many rows disappear at once, a reset is cheaper than individual removals, and nobody could follow those
@@ -415,7 +463,7 @@ void BoardModel::applyOrder(int index)
         rebuildRows();
         endInsertRows();
     }
-    if (cluster.order == wanted)
+    if (cluster.order == wanted && cluster.sick == sickIn(cluster))
         return;
 
     Q_EMIT layoutAboutToBeChanged({}, QAbstractItemModel::VerticalSortHint);
@@ -522,6 +570,7 @@ void BoardModel::rebuildRows()
 {
     m_rows.clear();
     for (std::size_t i = 0; i < m_clusters.size(); ++i) {
+        m_clusters[i].sick = sickIn(m_clusters[i]);
         m_rows.push_back({static_cast<int>(i), -1});
         for (const int target : m_clusters[i].order)
             m_rows.push_back({static_cast<int>(i), target});

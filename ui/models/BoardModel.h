@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/models/OpenClusters.h"
+#include "ui/models/Silence.h"
 #include "ui/models/StoredTrends.h"
 #include "ui/models/TileContent.h"
 
@@ -12,9 +13,9 @@
 
 namespace rollcall {
 
-/// All targets of all open clusters in one list. Each cluster has a section row followed by its tiles, worst state
-/// first, then in file order. Tile content is created on demand, so an update of a thousand targets only costs as much
-/// as the visible ones.
+/// The targets of one cluster, or of all clusters with the worst first, in one list. Each cluster has a section row
+/// followed by its tiles, worst state first, then in file order. Tile content is created on demand, so an update of a
+/// thousand targets only costs as much as the visible ones.
 class BoardModel final : public QAbstractListModel
 {
     Q_OBJECT
@@ -28,25 +29,22 @@ public:
         TargetRole,                  ///< a TargetId::value; -1 for a section
         WordRole,
     };
-    /// A change of a target's state.
-    struct Change
-    {
-        ClusterKey cluster;
-        TargetId target;
-        State from = State::Unknown;
-        State to = State::Unknown;
-        bool isFirstAnswer = false; ///< first answer from this target, so a healthy state is not worth announcing
-    };
     /// One section: the row of its header and the number of tiles below it.
     struct Section
     {
         int row = 0;
         int tiles = 0;
+        int sick = 0;        ///< how many of the first tiles need attention
+        int longestName = 0; ///< in characters
         bool operator==(const Section &) const = default;
     };
 
     /// `clusters` must outlive the model.
     explicit BoardModel(const OpenClusters &clusters, QObject *parent = nullptr);
+
+    /// Limits the list to one cluster; invalid: all.
+    void showOnly(ClusterKey cluster);
+    ClusterKey only() const { return m_only; }
 
     int rowCount(const QModelIndex &parent = {}) const override;
     QVariant data(const QModelIndex &index, int role) const override;
@@ -77,13 +75,12 @@ public:
     /// While held, tiles do not move, appear or disappear, because the mouse is over them. Their content is still
     /// updated.
     void setOrderHeld(bool isHeld);
-    /// Marks outdated tiles and updates their ages. Called regularly.
+    /// Marks outdated tiles and updates ages and silences. Called regularly.
     void tick();
 
 Q_SIGNALS:
     /// Counts, verdicts or the set of clusters have changed.
     void summaryChanged();
-    void statesChanged(const std::vector<rollcall::BoardModel::Change> &changes);
 
 private:
     struct Slot
@@ -99,6 +96,8 @@ private:
         std::vector<Slot> targets; ///< indexed by TargetId
         std::vector<int> order;    ///< target ids in display order
         StateCounts counts;
+        Silence silence;
+        int sick = 0;            ///< see Section
         bool isOrderOld = false; ///< a reordering was postponed
         mutable std::optional<QString> verdict;
     };
@@ -113,6 +112,8 @@ private:
     void update(ClusterKey key);
     void load(Cluster &cluster, ClusterStatePtr state);
     std::vector<int> wantedOrder(const Cluster &cluster) const;
+    static int sickIn(const Cluster &cluster);
+    void sortClusters();
     void applyOrder(int clusterIndex);
     void removeRowsNotIn(int clusterIndex, const std::vector<int> &wanted);
     TileContentPtr contentOf(const Cluster &cluster, const Slot &slot) const;
@@ -131,6 +132,7 @@ private:
 
     const OpenClusters &m_source;
     StoredTrends m_trends{m_source};
+    ClusterKey m_only;
     std::vector<Cluster> m_clusters;
     std::vector<Row> m_rows;
     QString m_filterText;

@@ -9,6 +9,16 @@
 
 namespace rollcall {
 
+namespace {
+
+Error unchangeable()
+{
+    return {QStringLiteral("unsupported"),
+            QCoreApplication::translate("OpenClusters", "The file of this cluster cannot be changed here.")};
+}
+
+} // namespace
+
 bool isAgreementAwaited(const ClusterState &state)
 {
     return std::any_of(state.findings.begin(), state.findings.end(),
@@ -19,6 +29,15 @@ bool OpenClusters::contains(ClusterKey key) const
 {
     const std::vector<ClusterKey> all = keys();
     return std::find(all.begin(), all.end(), key) != all.end();
+}
+
+std::vector<ClusterKey> OpenClusters::worstFirst() const
+{
+    std::vector<ClusterKey> all = keys();
+    std::stable_sort(all.begin(), all.end(), [this](ClusterKey a, ClusterKey b) {
+        return stableOf(state(a))->state > stableOf(state(b))->state;
+    });
+    return all;
 }
 
 std::unique_ptr<BundleSource> OpenClusters::bundleSource(ClusterKey) const
@@ -34,8 +53,12 @@ Result<void> OpenClusters::setGoroutineThreshold(ClusterKey, int)
 
 Result<void> OpenClusters::setInstall(ClusterKey, const InstallSettings &)
 {
-    return Error{QStringLiteral("unsupported"),
-                 QCoreApplication::translate("OpenClusters", "The file of this cluster cannot be changed here.")};
+    return unchangeable();
+}
+
+Result<void> OpenClusters::setRetention(ClusterKey, const Retention &)
+{
+    return unchangeable();
 }
 
 } // namespace rollcall

@@ -30,6 +30,8 @@ public:
     /// In the order in which they were opened.
     virtual std::vector<ClusterKey> keys() const = 0;
     bool contains(ClusterKey key) const;
+    /// Worst state first, otherwise like keys().
+    std::vector<ClusterKey> worstFirst() const;
 
     /// The latest snapshot; never null. This and all functions below need the key of an open cluster.
     virtual ClusterStatePtr state(ClusterKey key) const = 0;
@@ -39,7 +41,8 @@ public:
     virtual QString notice(ClusterKey key) const = 0;
     /// A prefix for the window title; empty for none.
     virtual QString caption() const { return {}; }
-    /// Whether this is a recording. Then the time is the selected moment, and nothing can be changed.
+    /// Whether this is a recording or the past of a live cluster. Then the time is the selected moment, and nothing can
+    /// be changed.
     virtual bool isRecorded() const { return false; }
     /// Why the cluster cannot be probed or paused, as a message for the user; empty if it can.
     virtual QString whyNotAsked(ClusterKey) const { return {}; }
@@ -85,6 +88,8 @@ public:
 
     /// Saves how the product is installed, which decides the suggested commands. Errors can be shown to the user.
     virtual Result<void> setInstall(ClusterKey key, const InstallSettings &install);
+    /// Saves how long the history is kept, and deletes what is older. Errors can be shown to the user.
+    virtual Result<void> setRetention(ClusterKey key, const Retention &retention);
     /// Tells the watch which work is planned, so that it does not take it for a fault. Replaces what was told before.
     virtual void expect(ClusterKey, const PlannedWork &) {}
     /// Text that a person typed, without the cluster's secrets.

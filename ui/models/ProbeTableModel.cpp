@@ -4,6 +4,7 @@
 
 #include "ui/models/Words.h"
 
+#include <QJsonArray>
 #include <QLocale>
 
 namespace rollcall {
@@ -30,6 +31,45 @@ QString ProbeTableModel::phases(const HttpTimings &timings)
     add(tr("first byte"), timings.firstByte);
     add(tr("body"), timings.total);
     return parts.join(QStringLiteral(", "));
+}
+
+int ProbeTableModel::evidenceOf(const Finding &finding, const TargetState &target) const
+{
+    const TargetFacts &facts = target.facts;
+    const QString code = codeName(finding.code);
+    QStringList probes{finding.evidence.value(u"probes").toArray().at(0).toString()};
+    const auto consider = [&](const auto &fact, std::initializer_list<QStringView> topics) {
+        if (fact && std::ranges::any_of(topics, [&code](QStringView topic) { return code.contains(topic); }))
+            probes << fact->probe;
+    };
+    for (const auto &[probe, known] : facts.expectations) {
+        if (known.value.name == finding.evidence.value(u"probe").toString())
+            probes << probe;
+    }
+    for (const auto &[probe, known] : facts.components) {
+        if (std::ranges::count(known.value.components, finding.evidence.value(u"component").toString(),
+                               &Component::name) > 0)
+            probes << probe;
+    }
+    consider(facts.deepHealth, {u"component.", u"node.unhealthy"});
+    consider(facts.identity, {u"version", u"config.client"});
+    consider(facts.membership, {u"cluster", u"config.", u"node.unasked", u"node.unexpected"});
+    consider(facts.gossip, {u"gossip.", u"cluster"});
+    consider(facts.metrics, {u"goroutines", u"errors."});
+    consider(facts.plugins, {u"plugin."});
+    consider(facts.schema, {u"schema."});
+    consider(facts.clock, {u"clock."});
+    consider(facts.websocket, {u"websocket"});
+    consider(facts.delivery, {u"delivery."});
+    for (const QString &probe : std::as_const(probes)) {
+        if (const int found = rowOf(probe); found >= 0)
+            return found;
+    }
+    for (int i = 0; i < rowCount(); ++i) {
+        if (row(i).severity >= 0)
+            return i;
+    }
+    return 0;
 }
 
 void ProbeTableModel::setTarget(const TargetState &target, const std::vector<ShownAnswer> &answers, TimePoint now)

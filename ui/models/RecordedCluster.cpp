@@ -14,16 +14,13 @@ namespace rollcall {
 namespace {
 
 constexpr ClusterKey TheOne{0};
-constexpr Milliseconds PlayStep{100};
 
 } // namespace
 
 RecordedCluster::RecordedCluster(const QString &path, Clock &clock, QObject *parent)
-    : OpenClusters(parent),
+    : Timeline(clock, parent),
       m_path(path),
-      m_clock(clock),
       m_reader(std::make_unique<RecordingReader>(path)),
-      m_timer(clock.makeTimer([this] { playOn(); })),
       m_samples(
           std::make_unique<SampleStore>(SampleStore::Options{.path = m_folder.filePath(QStringLiteral("samples"))}))
 {
@@ -63,7 +60,7 @@ void RecordedCluster::load(QObject *context, std::function<void(const Result<voi
         }
         m_outline = std::forward<decltype(outline)>(outline).value();
         m_state = m_outline.first;
-        m_moment = m_shown = m_readTo = m_outline.begin;
+        m_moment = m_shown = m_readTo = m_state->utc;
         m_end = m_outline.end;
         m_isOpen = true;
         Q_EMIT opened(TheOne);
@@ -75,16 +72,6 @@ void RecordedCluster::load(QObject *context, std::function<void(const Result<voi
 QString RecordedCluster::name() const
 {
     return Wording::plain(m_state->file->name, 60);
-}
-
-void RecordedCluster::setMoment(const QDateTime &utc)
-{
-    const QDateTime moment = std::clamp(utc.toUTC(), m_outline.begin, m_end);
-    if (moment == m_moment)
-        return;
-    m_moment = moment;
-    ask();
-    Q_EMIT momentChanged();
 }
 
 void RecordedCluster::ask() const
@@ -102,59 +89,6 @@ void RecordedCluster::arrive(const RecordedMoment &moment)
     m_isPending = m_shown != m_moment || m_answersOf != m_target;
     Q_EMIT changed(TheOne);
     Q_EMIT shown();
-}
-
-void RecordedCluster::toPreviousChange()
-{
-    const auto after = std::ranges::lower_bound(m_outline.changes, m_moment, {}, &RecordedChange::utc);
-    setMoment(after == m_outline.changes.begin() ? m_outline.begin : std::prev(after)->utc);
-}
-
-void RecordedCluster::toNextChange()
-{
-    const auto next = std::ranges::upper_bound(m_outline.changes, m_moment, {}, &RecordedChange::utc);
-    setMoment(next == m_outline.changes.end() ? m_end : next->utc);
-}
-
-void RecordedCluster::setSpeed(int speed)
-{
-    m_speed = speed;
-}
-
-void RecordedCluster::setPlaying(bool isPlaying)
-{
-    if (isPlaying == m_isPlaying)
-        return;
-    m_isPlaying = isPlaying;
-    if (isPlaying) {
-        if (!canGoOn())
-            setMoment(m_outline.begin);
-        m_playedAt = m_clock.now();
-        m_timer->startAt(m_playedAt + PlayStep);
-    } else {
-        m_timer->stop();
-    }
-    Q_EMIT playingChanged();
-}
-
-void RecordedCluster::playOn()
-{
-    const TimePoint now = m_clock.now();
-    const auto passed = std::chrono::duration_cast<Milliseconds>(now - m_playedAt);
-    m_playedAt = now;
-    // If the current moment is still loading, playback waits instead of skipping it.
-    if (!m_isPending) {
-        QDateTime next = m_moment.addMSecs(passed.count() * m_speed);
-        for (const RecordingGap &gap : m_outline.gaps) {
-            if (next > gap.begin && next < gap.end)
-                next = gap.end;
-        }
-        setMoment(next);
-    }
-    if (!canGoOn())
-        setPlaying(false);
-    else
-        m_timer->startAt(now + PlayStep);
 }
 
 std::vector<ClusterKey> RecordedCluster::keys() const

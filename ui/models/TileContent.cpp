@@ -103,16 +103,19 @@ QString accessibleText(const TileContent &tile)
         parts << Tile::tr("%n restart(s) in the last 30 minutes", nullptr, static_cast<int>(restarts));
     if (!tile.corner.isEmpty())
         parts << tile.corner;
+    if (!tile.silence.isEmpty())
+        parts << tile.silence;
     return parts.join(QStringLiteral(", "));
 }
 
 } // namespace
 
 TileContent TileContent::make(const ClusterState &cluster, const TargetState &target, bool isStale, TimePoint now,
-                              std::span<const SeriesPoint> stored)
+                              std::span<const SeriesPoint> stored, const QString &silence)
 {
     const Reachability &reachability = target.facts.reachability;
     TileContent tile;
+    tile.silence = cluster.isPaused ? Tile::tr("paused") : silence;
     tile.state = target.state;
     tile.isProxy = target.settings.isProxy;
     tile.isLeader = target.isPresumedLeader;
@@ -132,8 +135,10 @@ TileContent TileContent::make(const ClusterState &cluster, const TargetState &ta
         else if (target.httpShare || target.websocketShare)
             tile.product = Tile::tr("%1, cannot tell which nodes it reaches").arg(tile.product);
     } else {
-        if (target.version)
-            tile.product += u' ' + Wording::plain(*target.version, 40);
+        if (target.version) {
+            tile.version = Wording::plain(*target.version, 40);
+            tile.product += u' ' + tile.version;
+        }
         if (!target.settings.role.isEmpty())
             tile.product += QStringLiteral(" · ") + words::role(target.settings.role);
     }
@@ -152,7 +157,7 @@ TileContent TileContent::make(const ClusterState &cluster, const TargetState &ta
     }
     tile.moreReasons = std::max(0, reasons - 1);
     if (reachability.kind == Reachability::Kind::Unknown && !target.hasAnswered && reasons == 0)
-        tile.reason = Tile::tr("Not asked yet");
+        tile.reason = cluster.isFirstSweep ? Tile::tr("Not asked yet") : Tile::tr("No data");
     if (reachability.kind == Reachability::Kind::Doubtful && reasons == 0)
         tile.reason = Tile::tr("No answer, asking again");
 

@@ -46,12 +46,14 @@ struct TileContent
     QString name;
     QString word;      ///< the state, or "Not asked yet"
     QString product;   ///< with version, and role if the product has any
+    QString version;   ///< stands for the product where that does not fit
     QString latency;   ///< empty if unknown
     QString load;      ///< number of goroutines or threads
     QString loadWords; ///< the same with its unit
     QString reason;    ///< the first finding
     int moreReasons = 0;
-    QString corner; ///< age, or time of the last contact; empty if neither matters
+    QString silence; ///< why its problems notify nobody; empty if they do
+    QString corner;  ///< age, or time of the last contact; empty if neither matters
     std::vector<TrendPoint> trend;
     double trendLowest = 0;
     double trendHighest = 0;
@@ -60,7 +62,7 @@ struct TileContent
     /// The caller determines `isStale`, because it can change between snapshots. Ages are relative to `now`. `stored`
     /// is the trend from the history, oldest first, used up to the start of the snapshot's own data.
     static TileContent make(const ClusterState &cluster, const TargetState &target, bool isStale, TimePoint now,
-                            std::span<const SeriesPoint> stored = {});
+                            std::span<const SeriesPoint> stored = {}, const QString &silence = {});
 };
 
 using TileContentPtr = std::shared_ptr<const TileContent>;
@@ -72,7 +74,7 @@ struct SectionContent
     QString environment;
     bool isProduction = false;
     QString verdict;
-    QString summary; ///< number of nodes and interval
+    QStringList silences; ///< see Silence
     State state = State::Unknown;
     StateCounts counts;
     bool isOffline = false;

@@ -3,6 +3,7 @@
 #include "ui/models/TrendsModel.h"
 
 #include "base/Spreadsheet.h"
+#include "health/TargetTracker.h"
 #include "ui/models/Words.h"
 
 #include <QCoreApplication>
@@ -136,7 +137,7 @@ void TrendsModel::tick()
         return;
     const qint64 now = utcNow();
     // Shifts of less than a pixel are invisible.
-    if (now - m_range.to >= std::max<qint64>(Second, m_range.span() / std::max(1, m_columns)))
+    if (std::abs(now - m_range.to) >= std::max<qint64>(Second, m_range.span() / std::max(1, m_columns)))
         setRange({now - m_range.span(), now});
 }
 
@@ -237,6 +238,14 @@ bool TrendsModel::zoomBack()
     return true;
 }
 
+void TrendsModel::showMoment(qint64 at)
+{
+    setSpan(Hour);
+    if (at < m_range.from + Hour / 4)
+        zoom({at - Hour / 2, at + Hour / 2});
+    setCrosshair(at);
+}
+
 void TrendsModel::zoomIn()
 {
     const qint64 quarter = m_range.span() / 4;
@@ -302,6 +311,10 @@ void TrendsModel::takeCatalogue(std::vector<SeriesInfo> &&catalogue)
     std::vector<TrendChart> charts = trends::chartsFor(catalogue);
     for (TrendChart &chart : charts)
         chart.isShown = (chart.isShown && !m_put.contains(chart.id)) || m_asked.contains(chart.id);
+    if (m_isGlance && !charts.empty()) {
+        charts.resize(1);
+        charts.front().isShown = true;
+    }
     if (charts != m_charts) {
         m_charts = std::move(charts);
         Q_EMIT chartsChanged();
@@ -313,8 +326,10 @@ void TrendsModel::takeCatalogue(std::vector<SeriesInfo> &&catalogue)
 void TrendsModel::grown()
 {
     // The set of metrics rarely changes. While it is empty, any new data may add the first one.
-    if (!m_hasCatalogue || m_known.isEmpty() || utcNow() - m_catalogueAt >= Minute)
+    if (!m_hasCatalogue || m_known.isEmpty() || std::abs(utcNow() - m_catalogueAt) >= Minute)
         readCatalogue();
+    else if (m_isGlance)
+        return;
     else if (m_isReading)
         m_isStale = true;
     else if (m_range.to >= m_catalogueAt - Minute)
@@ -461,7 +476,32 @@ std::optional<int> TrendsModel::threshold() const
 {
     if (!m_cluster.isValid() || !m_clusters.contains(m_cluster))
         return std::nullopt;
-    return m_clusters.state(m_cluster)->file->rules.goroutineThreshold;
+    const ClusterStatePtr state = m_clusters.state(m_cluster);
+    std::optional<int> lowest = state->file->rules.goroutineThreshold;
+    if (lowest)
+        return lowest;
+    for (const TargetStatePtr &target : state->targets) {
+        if (const auto own = goroutineThresholdOf(target->facts, state->file->rules);
+            own && (!lowest || *own < *lowest))
+            lowest = static_cast<int>(*own);
+    }
+    return lowest;
+}
+
+std::vector<TrendForecast> TrendsModel::forecasts() const
+{
+    std::vector<TrendForecast> forecasts;
+    if (!m_follows || !m_clusters.contains(m_cluster))
+        return forecasts;
+    const ClusterStatePtr state = m_clusters.state(m_cluster);
+    for (const TargetStatePtr &target : state->targets) {
+        for (const Finding &finding : target->findings) {
+            if (finding.code == Code::GoroutinesRising && target->goroutines && isVisible(target->settings.name))
+                forecasts.push_back(
+                    {target->id.value, *target->goroutines, finding.evidence.value("perMinute"_L1).toDouble()});
+        }
+    }
+    return forecasts;
 }
 
 QString TrendsModel::csv() const

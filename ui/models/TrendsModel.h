@@ -21,6 +21,14 @@ struct TrendRange
     bool operator==(const TrendRange &) const = default;
 };
 
+/// Where a node's goroutines are heading, by the rule `goroutines.rising`.
+struct TrendForecast
+{
+    int target = 0;   ///< index into TrendsModel::targets()
+    double value = 0; ///< now
+    double perMinute = 0;
+};
+
 /// The state of the trends page for one cluster: time range, visible nodes and charts, and the data. Reads the history
 /// one chart at a time, so that the first one appears quickly, and discards outdated answers.
 class TrendsModel final : public QObject
@@ -42,6 +50,8 @@ public:
     /// `clusters` must outlive this object.
     explicit TrendsModel(OpenClusters &clusters, QObject *parent = nullptr);
 
+    /// Reads only the first chart, and only when the range has moved by a pixel.
+    void setGlance(bool isGlance) { m_isGlance = isGlance; }
     void setCluster(ClusterKey cluster);
     ClusterKey cluster() const { return m_cluster; }
     /// Call when the cluster has a new snapshot, whose nodes or threshold may have changed.
@@ -75,6 +85,8 @@ public:
     /// Returns to the range before the last zoom. Returns false if there is none.
     bool zoomBack();
     bool canZoomBack() const { return !m_zooms.empty(); }
+    /// Shows the hour around that time, with the crosshair on it.
+    void showMoment(qint64 at);
     /// Halves the range around the crosshair, or around its middle.
     void zoomIn();
     /// Shifts the range by this many milliseconds, at most up to the present, which it then follows.
@@ -98,7 +110,10 @@ public:
     /// All values at that time as text, for screen readers.
     QString readOut(qint64 at) const;
 
+    /// The goroutine threshold of the cluster file, or else the lowest that a node has itself.
     std::optional<int> threshold() const;
+    /// Of visible nodes; empty unless the range follows the present.
+    std::vector<TrendForecast> forecasts() const;
     /// The visible data as CSV with a header: visible nodes and charts within the range.
     QString csv() const;
     qint64 utcNow() const;
@@ -150,6 +165,7 @@ private:
     int m_catalogueGeneration = 0;
     bool m_isReading = false;
     bool m_isStale = false;
+    bool m_isGlance = false;
     std::optional<qint64> m_crosshair;
 };
 

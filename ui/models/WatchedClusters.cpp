@@ -17,11 +17,14 @@ WatchedClusters::WatchedClusters(Watches &watches, QObject *parent) : OpenCluste
     connect(&watches, &Watches::closed, this, [this](int index) {
         const ClusterKey gone = keyAt(index);
         m_keys.erase(m_keys.begin() + index);
+        m_unseen.erase(gone);
         Q_EMIT closed(gone);
     });
     connect(&watches, &Watches::changed, this, [this](int index) {
-        if (index >= 0 && static_cast<std::size_t>(index) < m_keys.size())
-            Q_EMIT changed(keyAt(index));
+        if (index < 0 || static_cast<std::size_t>(index) >= m_keys.size())
+            return;
+        findLastContacts(keyAt(index));
+        Q_EMIT changed(keyAt(index));
     });
 }
 
@@ -32,7 +35,38 @@ int WatchedClusters::indexOf(ClusterKey key) const
 
 ClusterStatePtr WatchedClusters::state(ClusterKey key) const
 {
-    return entry(key).watch->state();
+    ClusterStatePtr state = entry(key).watch->state();
+    const auto found = m_unseen.find(key);
+    if (found == m_unseen.end())
+        return state;
+    Unseen &unseen = found->second;
+    if (std::exchange(unseen.source, state) != state)
+        unseen.completed = storedboard::withLastContacts(state, unseen.contacts);
+    return unseen.completed;
+}
+
+void WatchedClusters::findLastContacts(ClusterKey key)
+{
+    const ClusterStatePtr state = entry(key).watch->state();
+    QStringList names = storedboard::unseenTargets(*state);
+    if (names.isEmpty() || !series(key)) {
+        m_unseen.erase(key);
+        return;
+    }
+    storedboard::LastContacts &known = m_unseen[key].contacts;
+    names.removeIf([&known](const QString &name) { return known.contains(name); });
+    for (const QString &name : std::as_const(names))
+        known.try_emplace(name);
+    storedboard::readLastContacts(*series(key), names, state->utc, this,
+                                  [this, key](const storedboard::LastContacts &found) {
+                                      const auto unseen = m_unseen.find(key);
+                                      if (found.empty() || unseen == m_unseen.end())
+                                          return;
+                                      for (const auto &[name, utc] : found)
+                                          unseen->second.contacts[name] = utc;
+                                      unseen->second.source.reset();
+                                      Q_EMIT changed(key);
+                                  });
 }
 
 QString WatchedClusters::path(ClusterKey key) const
@@ -80,6 +114,11 @@ Result<void> WatchedClusters::setGoroutineThreshold(ClusterKey key, int threshol
 Result<void> WatchedClusters::setInstall(ClusterKey key, const InstallSettings &install)
 {
     return m_watches.setInstall(indexOf(key), install);
+}
+
+Result<void> WatchedClusters::setRetention(ClusterKey key, const Retention &retention)
+{
+    return m_watches.setRetention(indexOf(key), retention);
 }
 
 void WatchedClusters::expect(ClusterKey key, const PlannedWork &work)

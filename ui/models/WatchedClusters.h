@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/models/OpenClusters.h"
+#include "watch/StoredBoard.h"
 #include "watch/Watches.h"
 
 namespace rollcall {
@@ -28,6 +29,7 @@ public:
     QString historyTrouble(ClusterKey key) const override;
     Result<void> setGoroutineThreshold(ClusterKey key, int threshold) override;
     Result<void> setInstall(ClusterKey key, const InstallSettings &install) override;
+    Result<void> setRetention(ClusterKey key, const Retention &retention) override;
     void expect(ClusterKey key, const PlannedWork &work) override;
     QString withoutSecrets(ClusterKey key, const QString &text) const override;
     AgreementRequest awaited(ClusterKey key) const override;
@@ -43,6 +45,15 @@ public:
     TimePoint now() const override;
 
 private:
+    /// What the history knows of nodes that have been down since the watch began.
+    struct Unseen
+    {
+        storedboard::LastContacts contacts; ///< an invalid time: not found, or not yet
+        ClusterStatePtr source;
+        ClusterStatePtr completed; ///< `source` with the contacts
+    };
+
+    void findLastContacts(ClusterKey key);
     int indexOf(ClusterKey key) const;
     const Watches::Entry &entry(ClusterKey key) const { return m_watches.at(indexOf(key)); }
     ClusterKey keyAt(int index) const { return m_keys[static_cast<std::size_t>(index)]; }
@@ -50,6 +61,7 @@ private:
     Watches &m_watches;
     std::vector<ClusterKey> m_keys; ///< parallel to the entries of m_watches
     int m_next = 0;
+    mutable std::map<ClusterKey, Unseen> m_unseen;
 };
 
 } // namespace rollcall

@@ -3,12 +3,11 @@
 #include "ui/pages/BoardPage.h"
 
 #include "ui/models/Words.h"
+#include "ui/panels/BoardArea.h"
 #include "ui/tiles/BoardView.h"
 #include "ui/widgets/CountButton.h"
 #include "ui/widgets/NoticeBar.h"
-#include "ui/widgets/StateMark.h"
 #include "ui/widgets/WrapLayout.h"
-#include "ui/widgets/WrappedLabel.h"
 
 #include <QButtonGroup>
 #include <QHBoxLayout>
@@ -16,7 +15,6 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSettings>
-#include <QStackedLayout>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -39,11 +37,13 @@ int clampedDensity(const QVariant &value)
 BoardPage::BoardPage(const PageContext &context, QSettings &settings, QWidget *parent)
     : Page(context, parent), m_model(context.clusters), m_settings(settings)
 {
-    m_stack = new QStackedLayout(this);
+    // Not a stacked layout, which would be as large as the larger of the two.
+    auto *both = new QVBoxLayout(this);
+    both->setContentsMargins(0, 0, 0, 0);
     m_empty = new EmptyBoard(m_theme, this);
     m_board = new QWidget(this);
-    m_stack->addWidget(m_empty);
-    m_stack->addWidget(m_board);
+    both->addWidget(m_empty);
+    both->addWidget(m_board);
 
     auto *layout = new QVBoxLayout(m_board);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -53,33 +53,22 @@ BoardPage::BoardPage(const PageContext &context, QSettings &settings, QWidget *p
     connect(m_notices, &NoticeBar::actionWanted, this,
             [this](int notice) { Q_EMIT agreementWanted(m_noticed[static_cast<std::size_t>(notice)]); });
 
-    auto *head = new QHBoxLayout;
-    head->setContentsMargins(m_theme.unit(2), m_theme.unit(2), m_theme.unit(2), m_theme.unit(1.5));
-    head->setSpacing(m_theme.unit(1.5));
-    m_mark = new StateMark(m_theme, Theme::Text::Display, m_board);
-    m_verdict = new WrappedLabel(3, m_board);
-    m_verdict->setObjectName(u"verdict"_s);
-    head->addWidget(m_mark, 0, Qt::AlignTop);
-    head->addWidget(m_verdict, 1);
-    layout->addLayout(head);
     layout->addWidget(makeTools());
 
-    m_view = new BoardView(m_model, m_theme, m_board);
-    layout->addWidget(m_view, 1);
+    m_area = new BoardArea(context, m_model, *this);
+    m_view = &m_area->view();
     m_nothingFound = new QLabel(m_board);
     m_nothingFound->setAlignment(Qt::AlignCenter);
     m_nothingFound->setTextFormat(Qt::PlainText);
     m_nothingFound->setMargin(m_theme.unit(2));
     layout->addWidget(m_nothingFound);
+    layout->addWidget(m_area, 1);
     setFocusProxy(m_view);
-    setTabOrder(m_view, m_counts.front());
 
     connect(m_view, &BoardView::tileOpened, this, &Page::nodeWanted);
     connect(&m_model, &BoardModel::summaryChanged, this, &BoardPage::refresh);
-    connect(&m_clusters, &OpenClusters::opened, this, [this] {
-        refresh();
-        m_view->setFocus();
-    });
+    connect(m_view, &BoardView::clusterOpened, this, [this](ClusterKey key) { Q_EMIT wanted({id(), key}); });
+    connect(m_empty, &EmptyBoard::openWanted, this, &Page::openWanted);
     connect(&m_theme, &Theme::changed, this, &BoardPage::restyle);
     setDensity(static_cast<Density>(clampedDensity(m_settings.value(QLatin1StringView(DensityKey)))));
     restyle();
@@ -90,7 +79,7 @@ QWidget *BoardPage::makeTools()
 {
     auto *tools = new QWidget(m_board);
     auto *layout = new WrapLayout(tools);
-    layout->setContentsMargins(m_theme.unit(2), 0, m_theme.unit(2), m_theme.unit(1));
+    layout->setContentsMargins(m_theme.unit(2), m_theme.unit(1), m_theme.unit(2), 0);
     layout->setSpacing(m_theme.unit(1));
     for (const State state : {State::Critical, State::Warning, State::Unknown, State::Ok}) {
         auto *button = new CountButton(m_theme, state, tools);
@@ -105,7 +94,8 @@ QWidget *BoardPage::makeTools()
     m_filter->setAccessibleName(tr("Filter"));
     m_filter->setPlaceholderText(tr("Filter ( / )   !word inverts"));
     m_filter->setClearButtonEnabled(true);
-    m_filter->setMinimumWidth(m_theme.unit(28));
+    m_filter->setMinimumWidth(m_theme.unit(12));
+    m_filter->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_filter->setMaximumWidth(m_theme.unit(40));
     connect(m_filter, &QLineEdit::textChanged, &m_model, &BoardModel::setFilter);
     connect(m_filter, &QLineEdit::returnPressed, this, [this] { m_view->setFocus(); });
@@ -145,14 +135,34 @@ TargetId BoardPage::target() const
     return at.isValid() ? m_model.target(at.row()) : TargetId{};
 }
 
+Badge BoardPage::badge(const std::vector<ClusterKey> &clusters) const
+{
+    StateCounts counts;
+    for (const ClusterKey key : clusters) {
+        const ClusterStatePtr state = m_clusters.state(key);
+        for (const TargetStatePtr &target : state->targets)
+            counts.add(target->state);
+    }
+    const int sick = counts.of(State::Critical) + counts.of(State::Warning);
+    return sick == 0 ? Badge{}
+                     : Badge{words::count(sick), counts.of(State::Critical) > 0 ? State::Critical : State::Warning};
+}
+
+void BoardPage::showCluster(ClusterKey cluster)
+{
+    m_model.showOnly(cluster);
+}
+
 void BoardPage::entered()
 {
+    tick();
     m_view->setFocus();
 }
 
 void BoardPage::tick()
 {
     m_model.tick();
+    m_area->refresh();
 }
 
 bool BoardPage::takeEscape()
@@ -185,6 +195,7 @@ void BoardPage::setWall(bool isWall)
         m_view->setDensity(m_densityBeforeWall);
     }
     restyle();
+    m_area->refresh();
 }
 
 Density BoardPage::density() const
@@ -194,7 +205,9 @@ Density BoardPage::density() const
 
 void BoardPage::setDensity(Density density)
 {
-    m_view->setDensity(density);
+    m_densityBeforeWall = density;
+    if (!m_isWall)
+        m_view->setDensity(density);
     if (QAbstractButton *button = m_densities->button(static_cast<int>(density)))
         button->setChecked(true);
     m_settings.setValue(QLatin1StringView(DensityKey), static_cast<int>(density));
@@ -213,10 +226,7 @@ void BoardPage::showCounts()
 
 void BoardPage::restyle()
 {
-    const double scale = m_isWall ? 1.6 : 1;
-    m_verdict->setFont(m_theme.font(Theme::Text::Display, true, scale));
-    m_verdict->updateGeometry();
-    m_mark->setScale(scale);
+    const double scale = m_isWall ? 1.6 / m_theme.textScale() : 1;
     for (CountButton *button : std::as_const(m_counts))
         button->setScale(scale);
     QPalette faint = palette();
@@ -226,14 +236,14 @@ void BoardPage::restyle()
 
 void BoardPage::refresh()
 {
-    const std::vector<ClusterKey> keys = m_clusters.keys();
-    m_stack->setCurrentWidget(keys.empty() ? static_cast<QWidget *>(m_empty) : m_board);
+    const std::vector<ClusterKey> keys =
+        m_clusters.contains(m_model.only()) ? std::vector{m_model.only()} : m_clusters.keys();
+    m_empty->setVisible(keys.empty());
+    m_board->setVisible(!keys.empty());
     setFocusProxy(keys.empty() ? nullptr : static_cast<QWidget *>(m_view));
     if (keys.empty())
         return;
 
-    // With several clusters, shows the verdict of the worst one. Each header shows its own.
-    ClusterStatePtr worst;
     std::vector<NoticeBar::Notice> notices;
     m_noticed.clear();
     const auto say = [&](ClusterKey key, const QString &text, const QString &action = {}) {
@@ -242,8 +252,6 @@ void BoardPage::refresh()
     };
     for (const ClusterKey key : keys) {
         const ClusterStatePtr state = m_clusters.state(key);
-        if (const ClusterStatePtr stable = stableOf(state); !worst || stable->state > worst->state)
-            worst = stable;
         const QString prefix = keys.size() > 1 ? QString(Wording::plain(state->file->name, 60) + u": ") : QString();
         const QString notice = m_clusters.notice(key);
         if (!notice.isEmpty())
@@ -260,12 +268,7 @@ void BoardPage::refresh()
         }
     }
     m_notices->setNotices(notices);
-    QString verdict = words::wording().verdict(*worst);
-    if (keys.size() > 1 && worst->state != State::Ok)
-        verdict.prepend(Wording::plain(worst->file->name, 60) + QStringLiteral(": "));
-    m_verdict->setSentence(verdict);
-    m_verdict->setAccessibleName(verdict);
-    m_mark->setState(worst->isOffline ? State::Unknown : worst->state, worst->isOffline || worst->isPaused);
+    m_area->refresh();
 
     const StateCounts counts = m_model.counts();
     for (CountButton *button : std::as_const(m_counts))

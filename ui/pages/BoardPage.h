@@ -14,17 +14,15 @@ class QLabel;
 class QLineEdit;
 class QPushButton;
 class QSettings;
-class QStackedLayout;
 
 namespace rollcall {
 
+class BoardArea;
 class BoardView;
 class CountButton;
 class EmptyBoard;
-class WrappedLabel;
-class StateMark;
 
-/// All open clusters: the verdict, the number of targets per state, and a tile for each node.
+/// One cluster with a tile for each node and panels below them, or all clusters with a strip for each.
 class BoardPage final : public Page
 {
     Q_OBJECT
@@ -34,6 +32,9 @@ public:
 
     QString id() const override { return QStringLiteral("board"); }
     QString title() const override { return tr("Board"); }
+    QString keywords() const override { return tr("overview, home, dashboard, nodes, what to do, do this now"); }
+    Badge badge(const std::vector<ClusterKey> &clusters) const override;
+    void showCluster(ClusterKey cluster) override;
     ClusterKey cluster() const override;
     TargetId target() const override;
     void entered() override;
@@ -64,14 +65,12 @@ private:
     QSettings &m_settings;
     BoardView *m_view = nullptr;
     EmptyBoard *m_empty = nullptr;
-    StateMark *m_mark = nullptr;
-    WrappedLabel *m_verdict = nullptr;
+    BoardArea *m_area = nullptr;
     QLabel *m_nothingFound = nullptr;
     QLineEdit *m_filter = nullptr;
     QWidget *m_board = nullptr;
     QWidget *m_densityBox = nullptr;
     QButtonGroup *m_densities = nullptr;
-    QStackedLayout *m_stack = nullptr;
     QList<CountButton *> m_counts;
     std::vector<ClusterKey> m_noticed; ///< the cluster of each notice
     bool m_isWall = false;

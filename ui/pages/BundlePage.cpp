@@ -13,7 +13,6 @@
 #include "ui/widgets/WrappedLabel.h"
 #include "watch/AgreementWording.h"
 
-#include <QComboBox>
 #include <QDesktopServices>
 #include <QDir>
 #include <QFileInfo>
@@ -66,13 +65,8 @@ BundlePage::BundlePage(const PageContext &context, BundleSessions &bundles, QWid
         if (isVisible() && cluster == m_cluster)
             refresh();
     });
-    for (const auto signal : {&OpenClusters::opened, &OpenClusters::closed})
-        connect(&m_clusters, signal, this, [this] {
-            if (isVisible())
-                showCluster(m_cluster);
-        });
     connect(m_form, &BundleForm::changed, this, [this] {
-        if (m_cluster.isValid())
+        if (m_clusters.contains(m_cluster))
             m_bundles.prepare(m_cluster, m_form->options());
     });
 }
@@ -80,13 +74,6 @@ BundlePage::BundlePage(const PageContext &context, BundleSessions &bundles, QWid
 void BundlePage::makeHeader(QBoxLayout &layout)
 {
     m_head = makeHead(u"bundleBack"_s, u"bundleHeading"_s);
-    m_choice = new QComboBox(m_head);
-    m_choice->setObjectName(u"bundleCluster"_s);
-    m_choice->setAccessibleName(tr("Cluster"));
-    m_choice->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_head->addAction(m_choice);
-    connect(m_choice, &QComboBox::activated, this,
-            [this](int index) { showCluster(ClusterKey{m_choice->itemData(index).toInt()}); });
     const auto add = [this](const QString &text, const QString &name, const QString &tip,
                             void (BundlePage::*pressed)()) {
         QPushButton *button = makeButton(text, name, tip);
@@ -135,30 +122,23 @@ void BundlePage::makeHeader(QBoxLayout &layout)
 
 void BundlePage::showCluster(ClusterKey cluster)
 {
-    const std::vector<ClusterKey> keys = m_clusters.keys();
-    m_cluster = m_clusters.contains(cluster) ? cluster : keys.empty() ? ClusterKey{} : keys.front();
+    m_cluster = cluster;
     m_form->setCluster(m_cluster);
-    if (m_cluster.isValid())
+    if (m_clusters.contains(m_cluster))
         m_bundles.prepare(m_cluster, m_form->options());
-    fillChoice();
     refresh();
-}
-
-void BundlePage::fillChoice()
-{
-    const std::vector<ClusterKey> keys = m_clusters.keys();
-    m_choice->clear();
-    for (const ClusterKey key : keys) {
-        m_choice->addItem(Wording::plain(m_clusters.state(key)->file->name, 60), key.value);
-        if (key == m_cluster)
-            m_choice->setCurrentIndex(m_choice->count() - 1);
-    }
 }
 
 void BundlePage::entered()
 {
     refresh();
     (m_collect->isVisible() ? m_collect : m_save->isVisible() ? m_save : m_open)->setFocus();
+}
+
+void BundlePage::reveal(const Link &link)
+{
+    if (link.to.isValid())
+        setRange(link.from, link.to);
 }
 
 void BundlePage::tick()
@@ -208,7 +188,6 @@ void BundlePage::refresh()
     const bool isIdle = shown && phase == BundleJob::Phase::Idle;
     const bool isBusy = phase == BundleJob::Phase::Collecting || phase == BundleJob::Phase::Writing;
     const bool isFinished = phase == BundleJob::Phase::Finished;
-    m_choice->setVisible(m_clusters.keys().size() > 1 && !m_opened);
     m_open->setVisible(!isBusy);
     m_collect->setVisible(isIdle);
     m_cancel->setVisible(isBusy);
@@ -220,7 +199,7 @@ void BundlePage::refresh()
     m_table->setVisible(isIdle || phase == BundleJob::Phase::Collecting);
     m_report->setVisible(m_opened || (shown && !m_table->isVisibleTo(this)));
     QStringList notices;
-    if (!m_opened && m_cluster.isValid() && !m_clusters.notice(m_cluster).isEmpty())
+    if (!m_opened && m_clusters.contains(m_cluster) && !m_clusters.notice(m_cluster).isEmpty())
         notices << m_clusters.notice(m_cluster);
     m_notices->setNotices(notices);
 
@@ -228,13 +207,13 @@ void BundlePage::refresh()
         showArchive();
         return;
     }
-    m_head->setTitle(m_cluster.isValid()
+    m_head->setTitle(m_clusters.contains(m_cluster)
                          ? tr("Bundle – %1").arg(Wording::plain(m_clusters.state(m_cluster)->file->name, 80))
                          : tr("Bundle"));
     if (shown)
         showJob(*shown);
     else
-        setSummary(GuideMark::None, m_cluster.isValid()
+        setSummary(GuideMark::None, m_clusters.contains(m_cluster)
                                         ? tr("Nothing can be collected here, because the cluster is not being watched.")
                                         : tr("No cluster is open. A bundle collects logs, figures and configurations "
                                              "of all nodes in one archive, without secrets."));

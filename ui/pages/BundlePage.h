@@ -8,7 +8,6 @@
 #include "ui/models/GuideSheet.h"
 
 class QBoxLayout;
-class QComboBox;
 class QProgressBar;
 
 namespace rollcall {
@@ -31,6 +30,8 @@ public:
 
     QString id() const override { return QStringLiteral("bundle"); }
     QString title() const override { return tr("Bundle"); }
+    QString keywords() const override { return tr("support packet, logs, troubleshooting, diagnostics, zip"); }
+    void reveal(const Link &link) override;
     ClusterKey cluster() const override { return m_cluster; }
     void showCluster(ClusterKey cluster) override;
     void entered() override;
@@ -45,7 +46,6 @@ public:
 
 private:
     void makeHeader(QBoxLayout &layout);
-    void fillChoice();
     void refresh();
     void showJob(const BundleJob &job);
     void showArchive();
@@ -66,7 +66,6 @@ private:
     BundleItemsModel m_items;
 
     PageHead *m_head = nullptr;
-    QComboBox *m_choice = nullptr;
     QPushButton *m_open = nullptr;
     QPushButton *m_collect = nullptr;
     QPushButton *m_cancel = nullptr;

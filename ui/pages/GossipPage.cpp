@@ -3,6 +3,7 @@
 #include "ui/pages/GossipPage.h"
 
 #include "ui/models/CopyText.h"
+#include "ui/models/Timeline.h"
 #include "ui/models/Words.h"
 #include "ui/widgets/BeliefMatrixView.h"
 #include "ui/widgets/BeliefPanel.h"
@@ -16,7 +17,6 @@
 #include <QApplication>
 #include <QButtonGroup>
 #include <QClipboard>
-#include <QComboBox>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
@@ -65,7 +65,7 @@ GossipPage::GossipPage(const PageContext &context, QWidget *parent) : Page(conte
             Q_EMIT probeWanted();
             break;
         case EmptyGossip::Action::Back:
-            Q_EMIT backWanted();
+            Q_EMIT wanted({u"board"_s});
             break;
         }
     });
@@ -73,11 +73,6 @@ GossipPage::GossipPage(const PageContext &context, QWidget *parent) : Page(conte
         if (key == m_cluster && isVisible())
             refresh();
     });
-    for (const auto signal : {&OpenClusters::opened, &OpenClusters::closed})
-        connect(&m_clusters, signal, this, [this] {
-            if (isVisible())
-                refresh();
-        });
     connect(&m_theme, &Theme::changed, this, &GossipPage::restyle);
     restyle();
 }
@@ -98,11 +93,6 @@ QWidget *GossipPage::makeTools()
     auto *line = new WrapLayout(m_tools);
     line->setContentsMargins(0, 0, 0, 0);
     line->setSpacing(m_theme.unit(1.5));
-    m_choice = new QComboBox(m_tools);
-    m_choice->setObjectName(u"gossipCluster"_s);
-    m_choice->setAccessibleName(tr("Cluster"));
-    m_choice->setToolTip(tr("Which of the open clusters"));
-    m_choice->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_viewBox = new QWidget(m_tools);
     auto *box = new QHBoxLayout(m_viewBox);
     box->setContentsMargins(0, 0, 0, 0);
@@ -124,7 +114,6 @@ QWidget *GossipPage::makeTools()
     add(BeliefView::Gossip, tr("Gossip"), tr("Show the members known to each node's gossip layer, with their state"));
     m_summary = new WrappedLabel(1, m_tools);
     m_summary->setObjectName(u"gossipSummary"_s);
-    line->addWidget(m_choice);
     line->addWidget(m_viewBox);
     line->addWidget(m_summary);
     m_copyText = makeButton(tr("Copy as &text"), u"gossipCopyText"_s, tr("Copy sentences and matrices (Ctrl+C)"));
@@ -136,12 +125,13 @@ QWidget *GossipPage::makeTools()
     connect(m_copyMarkdown, &QPushButton::clicked, this,
             [this] { copy(markdownText(), tr("Copied the matrix as Markdown.")); });
     connect(m_viewButtons, &QButtonGroup::idClicked, this, [this](int id) { setView(static_cast<BeliefView>(id)); });
-    connect(m_choice, &QComboBox::activated, this, [this](int index) {
-        m_cluster = {m_choice->itemData(index).toInt()};
-        m_announced.clear();
-        refresh();
-    });
     return m_tools;
+}
+
+Badge GossipPage::badge(const std::vector<ClusterKey> &clusters) const
+{
+    return findingsBadge(clusters, {Code::ClusterSplit, Code::ClusterAlone, Code::NodeMissingFromCluster,
+                                    Code::NodeUnexpected, Code::GossipSuspect, Code::GossipDead});
 }
 
 void GossipPage::showCluster(ClusterKey cluster)
@@ -179,10 +169,7 @@ void GossipPage::setView(BeliefView view)
 
 void GossipPage::refresh()
 {
-    const std::vector<ClusterKey> keys = m_clusters.keys();
-    if (!m_clusters.contains(m_cluster))
-        m_cluster = keys.empty() ? ClusterKey{} : keys.front();
-    const bool isOpen = m_cluster.isValid();
+    const bool isOpen = m_clusters.contains(m_cluster);
     const ClusterStatePtr state = isOpen ? m_clusters.state(m_cluster) : nullptr;
     const std::vector<BeliefBlock> blocks = isOpen ? beliefBlocks(*state) : std::vector<BeliefBlock>{};
     const bool hasMatrix = !blocks.empty();
@@ -217,6 +204,10 @@ void GossipPage::refresh()
     const std::vector<TargetId> nodes = listingNodes(*state);
     m_mark->setState(State::Unknown, true);
     const QString what = tr("This page shows which nodes see each other, and names those that are cut off.");
+    if (const auto *timeline = qobject_cast<const Timeline *>(&m_clusters); timeline && timeline->isPending()) {
+        m_empty->show(tr("Reading this moment…"), what, {}, EmptyGossip::Action::Back);
+        return;
+    }
     if (nodes.empty()) {
         m_empty->show(tr("These nodes keep no member list"),
                       tr("These products do not report which node sees which. If a product uses memberlist, give its "
@@ -241,23 +232,6 @@ void GossipPage::refresh()
 
 void GossipPage::showTools(const ClusterState &state, const std::vector<BeliefBlock> &blocks)
 {
-    const std::vector<ClusterKey> keys = m_clusters.keys();
-    m_choice->setVisible(keys.size() > 1);
-    QStringList names;
-    for (const ClusterKey key : keys)
-        names << Wording::plain(m_clusters.state(key)->file->name, 40);
-    QStringList shown;
-    for (int i = 0; i < m_choice->count(); ++i)
-        shown << m_choice->itemText(i);
-    bool isSame = names == shown;
-    for (int i = 0; isSame && i < m_choice->count(); ++i)
-        isSame = m_choice->itemData(i).toInt() == keys[static_cast<std::size_t>(i)].value;
-    if (!isSame) {
-        m_choice->clear();
-        for (qsizetype i = 0; i < names.size(); ++i)
-            m_choice->addItem(names[i], keys[static_cast<std::size_t>(i)].value);
-    }
-    m_choice->setCurrentIndex(m_choice->findData(m_cluster.value));
     const bool hasBoth = std::any_of(blocks.begin(), blocks.end(),
                                      [](const BeliefBlock &block) { return block.hasApi && block.hasGossip; });
     m_viewBox->setVisible(hasBoth);
@@ -281,7 +255,7 @@ void GossipPage::showTools(const ClusterState &state, const std::vector<BeliefBl
     if (state.isPaused)
         parts << tr("paused");
     m_summary->setSentence(parts.join(u"  ·  "));
-    m_tools->setVisible(!blocks.empty() || keys.size() > 1);
+    m_tools->setVisible(!blocks.empty());
 }
 
 void GossipPage::showMatrices(const ClusterState &state, const std::vector<BeliefBlock> &blocks)

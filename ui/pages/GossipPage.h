@@ -7,7 +7,6 @@
 #include "ui/models/BeliefMatrix.h"
 
 class QButtonGroup;
-class QComboBox;
 class QLabel;
 class QPushButton;
 class QStackedLayout;
@@ -31,6 +30,8 @@ public:
 
     QString id() const override { return QStringLiteral("gossip"); }
     QString title() const override { return tr("Gossip"); }
+    QString keywords() const override { return tr("who sees whom, members, matrix, split brain, partition"); }
+    Badge badge(const std::vector<ClusterKey> &clusters) const override;
     ClusterKey cluster() const override { return m_cluster; }
     void showCluster(ClusterKey cluster) override;
     void entered() override;
@@ -42,11 +43,6 @@ public:
     QString plainText() const;
     QString markdownText() const;
     const std::vector<BeliefPanel *> &panels() const { return m_panels; }
-
-Q_SIGNALS:
-    void probeWanted();
-    void openWanted();
-    void editWanted(rollcall::ClusterKey cluster);
 
 private:
     QWidget *makeHeader();
@@ -68,7 +64,6 @@ private:
     QPushButton *m_copyText = nullptr;
     QPushButton *m_copyMarkdown = nullptr;
     QPushButton *m_probe = nullptr;
-    QComboBox *m_choice = nullptr;
     QWidget *m_tools = nullptr;
     QWidget *m_viewBox = nullptr;
     QButtonGroup *m_viewButtons = nullptr;

@@ -14,7 +14,6 @@
 #include "ui/widgets/PageHead.h"
 #include "ui/widgets/WrappedLabel.h"
 
-#include <QComboBox>
 #include <QHBoxLayout>
 #include <QPushButton>
 
@@ -59,11 +58,6 @@ GuidePage::GuidePage(const PageContext &context, GuideSessions &guide, QWidget *
         if (isVisible() && cluster == m_cluster)
             refresh();
     });
-    for (const auto signal : {&OpenClusters::opened, &OpenClusters::closed})
-        connect(&m_clusters, signal, this, [this] {
-            if (isVisible())
-                showCluster(m_cluster);
-        });
     connect(&m_draft, &GuideDraft::changed, this, [this] {
         if (m_cluster.isValid() && !session())
             showPlan();
@@ -86,13 +80,6 @@ GuidePage::GuidePage(const PageContext &context, GuideSessions &guide, QWidget *
 void GuidePage::makeHeader(QBoxLayout &layout)
 {
     m_head = makeHead(u"guideBack"_s, u"guideHeading"_s);
-    m_choice = new QComboBox(m_head);
-    m_choice->setObjectName(u"guideCluster"_s);
-    m_choice->setAccessibleName(tr("Cluster"));
-    m_choice->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_head->addAction(m_choice);
-    connect(m_choice, &QComboBox::activated, this,
-            [this](int index) { showCluster(ClusterKey{m_choice->itemData(index).toInt()}); });
     const auto add = [this](const QString &text, const QString &name, const QString &tip,
                             void (GuidePage::*pressed)()) {
         QPushButton *button = makeButton(text, name, tip);
@@ -123,27 +110,20 @@ void GuidePage::makeHeader(QBoxLayout &layout)
 
 void GuidePage::showCluster(ClusterKey cluster)
 {
-    const std::vector<ClusterKey> keys = m_clusters.keys();
-    const ClusterKey before = m_cluster;
-    m_cluster = m_clusters.contains(cluster) ? cluster : keys.empty() ? ClusterKey{} : keys.front();
-    if (m_cluster != before) {
+    if (std::exchange(m_cluster, cluster) != cluster) {
         m_announced.clear();
         m_sheet->toTop();
     }
-    fillChoice();
     refresh();
 }
 
-void GuidePage::fillChoice()
+Badge GuidePage::badge(const std::vector<ClusterKey> &clusters) const
 {
-    const std::vector<ClusterKey> keys = m_clusters.keys();
-    m_choice->clear();
-    for (const ClusterKey key : keys) {
-        m_choice->addItem(Wording::plain(m_clusters.state(key)->file->name, 60), key.value);
-        if (key == m_cluster)
-            m_choice->setCurrentIndex(m_choice->count() - 1);
+    for (const ClusterKey key : clusters) {
+        if (const GuideSession *running = m_guide.of(key); running && running->state().current())
+            return {u"%1/%2"_s.arg(running->state().step + 1).arg(running->state().plan->steps.size())};
     }
-    m_choice->setVisible(keys.size() > 1);
+    return {};
 }
 
 void GuidePage::entered()

@@ -8,7 +8,6 @@
 #include "ui/models/GuideSheet.h"
 
 class QBoxLayout;
-class QComboBox;
 
 namespace rollcall {
 
@@ -30,14 +29,12 @@ public:
 
     QString id() const override { return QStringLiteral("guide"); }
     QString title() const override { return tr("Guide"); }
+    QString keywords() const override { return tr("upgrade, update, rolling restart, add node, remove node, audit"); }
+    Badge badge(const std::vector<ClusterKey> &clusters) const override;
     ClusterKey cluster() const override { return m_cluster; }
     void showCluster(ClusterKey cluster) override;
     void entered() override;
     void tick() override;
-
-Q_SIGNALS:
-    /// No cluster is open, and the user wants to open one.
-    void openWanted();
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -49,7 +46,6 @@ private:
     void showProgress(GuideSession &session);
     void showSelectedStep();
     void showReport(const GuideSession &session);
-    void fillChoice();
     void setSummary(GuideMark mark, const QString &text);
 
     void act(const QString &action, const QString &row);
@@ -75,7 +71,6 @@ private:
     QString m_announced; ///< the step announced last
 
     PageHead *m_head = nullptr;
-    QComboBox *m_choice = nullptr;
     QPushButton *m_start = nullptr;
     QPushButton *m_pause = nullptr;
     QPushButton *m_abort = nullptr;

@@ -6,6 +6,7 @@
 #include "health/Wording.h"
 #include "history/ClusterHistory.h"
 #include "history/FlightRecorder.h"
+#include "history/IncidentFinding.h"
 #include "history/IncidentJson.h"
 #include "ui/dialogs/AcknowledgeDialog.h"
 #include "ui/dialogs/MaintenanceDialog.h"
@@ -24,6 +25,7 @@
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QVBoxLayout>
 
 namespace rollcall {
@@ -38,7 +40,7 @@ constexpr int MostShown = 2000;
 
 IncidentsPage::IncidentsPage(const PageContext &context, QWidget *parent) : Page(context, parent)
 {
-    QVBoxLayout *whole = makeBody(1.5, 2);
+    QVBoxLayout *whole = makeBody(1, 1);
     whole->addWidget(makeHeader());
     m_summary = new WrappedLabel(2, this);
     m_summary->setObjectName(u"maintenanceLine"_s);
@@ -55,10 +57,14 @@ IncidentsPage::IncidentsPage(const PageContext &context, QWidget *parent) : Page
     m_bundle->hide();
     connect(m_bundle, &QPushButton::clicked, this, [this] {
         if (const auto around = aroundChosen())
-            Q_EMIT bundleWanted(around->from, around->to);
+            Q_EMIT wanted({.page = u"bundle"_s, .from = around->from, .to = around->to});
     });
     auto *exports = new WrapLayout;
     exports->setSpacing(m_theme.unit(1));
+    m_open = makeButton(tr("&Show That Moment"), u"openIncident"_s,
+                        tr("Opens the node or the board as it was then (Enter)"));
+    connect(m_open, &QPushButton::clicked, this, &IncidentsPage::openSelected);
+    exports->addWidget(m_open);
     exports->addStretch();
     exports->addWidget(m_bundle);
     exports->addWidget(m_record);
@@ -86,19 +92,11 @@ IncidentsPage::IncidentsPage(const PageContext &context, QWidget *parent) : Page
     m_details->setAccessibleName(tr("The selected incident"));
     m_details->setReadOnly(true);
     m_details->setUndoRedoEnabled(false);
-    body->addWidget(m_details, 1);
-    setTabOrder(m_details, m_bundle); // in visual order
-    setTabOrder(m_bundle, m_record);
+    body->addWidget(m_details, 3);
+    for (TextTableView *table : findChildren<TextTableView *>())
+        connect(table, &QAbstractItemView::activated, this, &IncidentsPage::openSelected);
 
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &IncidentsPage::showSelected);
-    connect(&m_clusters, &OpenClusters::opened, this, [this] {
-        if (isVisible())
-            showCluster(m_cluster);
-    });
-    connect(&m_clusters, &OpenClusters::closed, this, [this] {
-        if (isVisible())
-            showCluster(m_clusters.contains(m_cluster) ? m_cluster : ClusterKey{});
-    });
     connect(&m_theme, &Theme::changed, this, &IncidentsPage::restyle);
     restyle();
     showHalf();
@@ -107,10 +105,6 @@ IncidentsPage::IncidentsPage(const PageContext &context, QWidget *parent) : Page
 QWidget *IncidentsPage::makeHeader()
 {
     m_head = makeHead(u"incidentsBack"_s, u"incidentsHeading"_s);
-    m_choice = new QComboBox(m_head);
-    m_choice->setObjectName(u"incidentsCluster"_s);
-    m_choice->setAccessibleName(tr("Cluster"));
-    m_choice->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_what = new QComboBox(m_head);
     m_what->setObjectName(u"incidentsWhat"_s);
     m_what->setAccessibleName(tr("What is listed"));
@@ -134,14 +128,12 @@ QWidget *IncidentsPage::makeHeader()
         makeButton(tr("&Maintenance…"), u"editMaintenance"_s, tr("Times when problems of nodes notify nobody"));
     m_export = makeButton(tr("&Export…"), u"exportIncidents"_s,
                           tr("Exports the list as CSV or JSON, and incidents also as Markdown"));
-    for (QWidget *widget : {static_cast<QWidget *>(m_choice), static_cast<QWidget *>(m_what),
-                            static_cast<QWidget *>(m_span), static_cast<QWidget *>(m_acknowledge),
-                            static_cast<QWidget *>(m_maintenance), static_cast<QWidget *>(m_export)})
+    for (QWidget *widget :
+         {static_cast<QWidget *>(m_what), static_cast<QWidget *>(m_span), static_cast<QWidget *>(m_acknowledge),
+          static_cast<QWidget *>(m_maintenance), static_cast<QWidget *>(m_export)})
         m_head->addAction(widget);
     connect(m_what, &QComboBox::currentIndexChanged, this, &IncidentsPage::showHalf);
     connect(m_span, &QComboBox::currentIndexChanged, this, &IncidentsPage::read);
-    connect(m_choice, &QComboBox::activated, this,
-            [this](int index) { showCluster(ClusterKey{m_choice->itemData(index).toInt()}); });
     connect(m_acknowledge, &QPushButton::clicked, this, &IncidentsPage::acknowledge);
     connect(m_maintenance, &QPushButton::clicked, this, &IncidentsPage::editMaintenance);
     connect(m_export, &QPushButton::clicked, this, &IncidentsPage::exportAs);
@@ -153,28 +145,12 @@ ClusterHistory *IncidentsPage::history() const
     return m_cluster.isValid() && m_clusters.contains(m_cluster) ? m_clusters.history(m_cluster) : nullptr;
 }
 
-void IncidentsPage::fillChoice()
-{
-    const std::vector<ClusterKey> keys = m_clusters.keys();
-    m_choice->clear();
-    for (const ClusterKey key : keys) {
-        m_choice->addItem(Wording::plain(m_clusters.state(key)->file->name, 60), key.value);
-        if (key == m_cluster)
-            m_choice->setCurrentIndex(m_choice->count() - 1);
-    }
-    m_choice->setVisible(keys.size() > 1);
-}
-
 void IncidentsPage::showCluster(ClusterKey cluster)
 {
-    const std::vector<ClusterKey> keys = m_clusters.keys();
-    m_cluster = cluster.isValid() && m_clusters.contains(cluster) ? cluster
-                : keys.empty()                                    ? ClusterKey{}
-                                                                  : keys.front();
+    m_cluster = cluster;
     disconnect(m_listening);
     disconnect(m_listeningMaintenance);
     disconnect(m_listeningChanges);
-    fillChoice();
     if (ClusterHistory *of = history()) {
         m_listening = connect(of, &ClusterHistory::incidentsChanged, this, &IncidentsPage::read);
         m_listeningMaintenance = connect(of, &ClusterHistory::maintenanceChanged, this, &IncidentsPage::read);
@@ -193,6 +169,50 @@ void IncidentsPage::entered()
 {
     m_wantsFocus = true;
     m_table->setFocus();
+}
+
+void IncidentsPage::reveal(const Link &link)
+{
+    if (link.incident != 0)
+        select(link.incident);
+}
+
+Badge IncidentsPage::badge(const std::vector<ClusterKey> &clusters) const
+{
+    int count = 0;
+    State worst = State::Unknown;
+    for (const ClusterKey key : clusters) {
+        const ClusterHistory *of = m_clusters.history(key);
+        for (const Incident &incident : of ? of->openIncidents() : std::vector<Incident>()) {
+            if (!incident.isRoot())
+                continue;
+            ++count;
+            if (!incident.isInMaintenance && !incident.isAcknowledged(of->utc()))
+                worst = std::max(worst, stateOf(incident.severity));
+        }
+    }
+    return count == 0 ? Badge{} : Badge{QString::number(count), worst};
+}
+
+void IncidentsPage::openSelected()
+{
+    if (!aroundChosen())
+        return;
+    const QDateTime now = history()->utc();
+    Link place{u"board"_s};
+    if (showsChanges()) {
+        Q_EMIT wanted(Link::at(m_changes->selected()->utc, now, place));
+        return;
+    }
+    const Incident &incident = *m_model.incident(m_table->currentIndex().row());
+    if (!incident.targets.isEmpty() && findingOf(*m_clusters.state(m_cluster)->file, incident))
+        place = {.page = u"node"_s, .from = incident.openedAt, .search = incident.targets.front()};
+    // A little after its start, when the finding was certain, but before it first went away.
+    constexpr qint64 Certain = 45'000;
+    const auto gone = std::ranges::find_if(incident.course, [](const IncidentTurn &turn) { return !turn.severity; });
+    const qint64 lasted = incident.openedAt.msecsTo(gone == incident.course.end() ? incident.closedAt : gone->at);
+    Q_EMIT wanted(Link::at(
+        incident.isOpen() ? Link::present() : incident.openedAt.addMSecs(std::min(Certain, lasted / 2)), now, place));
 }
 
 void IncidentsPage::tick()
@@ -310,14 +330,16 @@ void IncidentsPage::showSelected()
     m_record->setText(showsChanges() ? tr("Export &Recording Around This Change…")
                                      : tr("Export &Recording of This Incident…"));
     m_bundle->setText(showsChanges() ? tr("&Bundle Around This Change…") : tr("&Bundle of This Incident…"));
-    for (QPushButton *button : {m_record, m_bundle})
+    for (QPushButton *button : {m_open, m_record, m_bundle})
         button->setEnabled(of && aroundChosen());
     const QString text = incident && of ? IncidentsModel::details(*incident, m_model.incidents(), of->utc(),
                                                                   m_clusters.state(m_cluster)->file.get())
                                         : QString();
     showCourse();
-    if (m_details->toPlainText() != text)
+    if (m_details->toPlainText() != text) {
         m_details->setPlainText(text);
+        m_details->verticalScrollBar()->setValue(0);
+    }
 }
 
 void IncidentsPage::showCourse()
@@ -380,20 +402,10 @@ void IncidentsPage::exportRecording()
 void IncidentsPage::acknowledge()
 {
     const Incident *incident = m_model.incident(m_table->currentIndex().row());
-    const ClusterHistory *of = history();
-    if (!incident || !incident->isOpen() || !of)
+    if (!incident || !incident->isOpen() || !history())
         return;
-    auto *dialog = new AcknowledgeDialog(m_theme, IncidentsModel::sentence(*incident), of->utc(), this);
-    connect(dialog, &AcknowledgeDialog::acknowledged, this,
-            [this, cluster = m_cluster, id = incident->id](const Acknowledgement &acknowledgement) {
-                // The dialog may outlive the cluster.
-                ClusterHistory *now = m_clusters.contains(cluster) ? m_clusters.history(cluster) : nullptr;
-                if (!now)
-                    return;
-                now->acknowledge(id, acknowledgement);
-                Q_EMIT announced(tr("Acknowledged."));
-            });
-    dialog->open();
+    connect(AcknowledgeDialog::ask(m_theme, *history(), *incident, this), &AcknowledgeDialog::acknowledged, this,
+            [this] { Q_EMIT announced(tr("Acknowledged.")); });
 }
 
 void IncidentsPage::editMaintenance()

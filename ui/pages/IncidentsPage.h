@@ -29,6 +29,9 @@ public:
 
     QString id() const override { return QStringLiteral("incidents"); }
     QString title() const override { return tr("Incidents"); }
+    QString keywords() const override { return tr("what happened, alerts, outages, history, log, acknowledge"); }
+    Badge badge(const std::vector<ClusterKey> &clusters) const override;
+    void reveal(const Link &link) override;
     ClusterKey cluster() const override { return m_cluster; }
     void showCluster(ClusterKey cluster) override;
     void entered() override;
@@ -41,8 +44,7 @@ public:
     /// Shows a button that asks for a bundle around the selection.
     void offerBundles();
 
-Q_SIGNALS:
-    void bundleWanted(const QDateTime &from, const QDateTime &to);
+    void editMaintenance();
 
 private:
     QWidget *makeHeader();
@@ -53,7 +55,7 @@ private:
     void showSelected();
     void showCourse();
     void acknowledge();
-    void editMaintenance();
+    void openSelected();
     void exportAs();
     void exportChanges();
     void exportRecording();
@@ -62,7 +64,6 @@ private:
     void showHalf();
     void save(const QString &path, const QByteArray &content);
     void restyle();
-    void fillChoice();
 
     ClusterKey m_cluster;
     QMetaObject::Connection m_listening;
@@ -75,12 +76,12 @@ private:
 
     PageHead *m_head = nullptr;
     WrappedLabel *m_summary = nullptr;
-    QComboBox *m_choice = nullptr;
     QComboBox *m_what = nullptr;
     QComboBox *m_span = nullptr;
     QPushButton *m_acknowledge = nullptr;
     QPushButton *m_maintenance = nullptr;
     QPushButton *m_export = nullptr;
+    QPushButton *m_open = nullptr;
     QPushButton *m_record = nullptr;
     QPushButton *m_bundle = nullptr; ///< hidden where no bundles are made
     QWidget *m_list = nullptr;       ///< the list of incidents

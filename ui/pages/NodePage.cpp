@@ -5,6 +5,7 @@
 #include "health/Causes.h"
 #include "ui/models/CopyText.h"
 #include "ui/models/Words.h"
+#include "ui/widgets/JsonView.h"
 #include "ui/widgets/NoticeBar.h"
 #include "ui/widgets/PageHead.h"
 #include "ui/widgets/StateMark.h"
@@ -16,9 +17,11 @@
 #include <QClipboard>
 #include <QFontDatabase>
 #include <QHBoxLayout>
+#include <QJsonArray>
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScopedValueRollback>
 #include <QScrollBar>
 #include <QSplitter>
 #include <QTabWidget>
@@ -30,7 +33,7 @@ using namespace Qt::StringLiterals;
 
 NodePage::NodePage(const PageContext &context, QWidget *parent) : Page(context, parent)
 {
-    QVBoxLayout *body = makeBody(1.5, 2);
+    QVBoxLayout *body = makeBody(1, 1);
     body->addWidget(makeHeader());
     body->addWidget(makeReasons());
     body->addWidget(makeLower(), 1);
@@ -38,12 +41,6 @@ NodePage::NodePage(const PageContext &context, QWidget *parent) : Page(context, 
     connect(&m_clusters, &OpenClusters::changed, this, [this](ClusterKey key) {
         if (key == m_cluster && isVisible())
             refresh();
-    });
-    connect(&m_clusters, &OpenClusters::closed, this, [this](ClusterKey key) {
-        if (key == m_cluster) {
-            m_cluster = {};
-            Q_EMIT backWanted();
-        }
     });
     connect(&m_theme, &Theme::changed, this, &NodePage::restyle);
     restyle();
@@ -63,11 +60,14 @@ QWidget *NodePage::makeHeader()
                         tr("Copy the selected probe as a command; the token stays a variable"));
     QPushButton *markdown =
         makeButton(tr("Copy as &Markdown"), u"copyMarkdown"_s, tr("Copy this node's state and reasons for a ticket"));
-    for (QPushButton *button : {m_probe, m_curl, markdown})
+    QPushButton *trends =
+        makeButton(tr("T&rends"), u"nodeTrends"_s, tr("Show the charts at the time when the problem began"));
+    connect(trends, &QPushButton::clicked, this, &NodePage::showTrends);
+    for (QPushButton *button : {trends, m_probe, m_curl, markdown})
         m_head->addAction(button);
     layout->addWidget(m_head);
 
-    m_subtitle = new WrappedLabel(1, header);
+    m_subtitle = new WrappedLabel(2, header);
     layout->addWidget(m_subtitle);
     m_verdict = new WrappedLabel(3, header);
     m_verdict->setObjectName(u"nodeVerdict"_s);
@@ -84,16 +84,39 @@ QWidget *NodePage::makeHeader()
 
 QWidget *NodePage::makeReasons()
 {
-    auto *box = new QWidget(this);
-    auto *layout = new QVBoxLayout(box);
-    layout->setContentsMargins(0, 0, 0, 0);
-    m_reasonsView = new TextTableView(m_findings, m_theme, FindingsModel::Reason, {0, 26, 11, 52}, box);
+    m_reasonsView = new TextTableView(m_findings, m_theme, FindingsModel::Reason, {0, 26, 11, 52}, this);
     m_reasonsView->setObjectName(u"reasons"_s);
     m_reasonsView->setAccessibleName(tr("Reasons"));
-    m_nothing = new QLabel(tr("No problems found on this node."), box);
-    layout->addWidget(m_reasonsView);
-    layout->addWidget(m_nothing);
-    return box;
+    m_reasonsView->setExpendable({FindingsModel::Evidence, FindingsModel::CodeColumn});
+    connect(m_reasonsView, &QAbstractItemView::activated, this, &NodePage::showTrends);
+    return m_reasonsView;
+}
+
+QWidget *NodePage::makeAnswer()
+{
+    auto *answer = new QWidget(m_tabs);
+    auto *layout = new QVBoxLayout(answer);
+    layout->setContentsMargins(0, m_theme.unit(1), 0, 0);
+    layout->setSpacing(m_theme.unit(1));
+    m_answerTitle = new QLabel(answer);
+    m_answerTitle->setTextFormat(Qt::PlainText);
+    m_answerTitle->setWordWrap(true);
+    m_raw = makeButton(tr("Raw"), u"rawAnswer"_s, tr("Show the answer as it came, with its headers"));
+    m_raw->setCheckable(true);
+    connect(m_raw, &QPushButton::toggled, this, &NodePage::showAnswerForm);
+    m_answer = new QPlainTextEdit(answer);
+    m_answer->setObjectName(u"answer"_s);
+    m_answer->setAccessibleName(tr("Raw answer"));
+    m_answer->setReadOnly(true);
+    m_answer->setUndoRedoEnabled(false);
+    m_json = new JsonView(answer);
+    auto *head = new QHBoxLayout;
+    head->addWidget(m_answerTitle, 1);
+    head->addWidget(m_raw, 0, Qt::AlignTop);
+    layout->addLayout(head);
+    layout->addWidget(m_answer, 1);
+    layout->addWidget(m_json, 1);
+    return answer;
 }
 
 QWidget *NodePage::makeLower()
@@ -104,40 +127,29 @@ QWidget *NodePage::makeLower()
     m_probesView->setObjectName(u"probes"_s);
     m_probesView->setAccessibleName(tr("Probes"));
     m_probesView->setColumnHidden(ProbeTableModel::Phases, true);
+    m_probesView->setExpendable({ProbeTableModel::LastAnswer, ProbeTableModel::Status, ProbeTableModel::Latency});
+    m_probesView->setLeastPart(0.22);
 
     m_tabs = new QTabWidget(splitter);
     m_tabs->setDocumentMode(true);
     m_steps = new StepsView(m_theme, m_tabs);
     connect(m_steps, &StepsView::copyWanted, this,
             [this](const QString &command) { copy(command, tr("Copied the command.")); });
-    auto *answer = new QWidget(m_tabs);
-    m_answerTab = answer;
-    auto *layout = new QVBoxLayout(answer);
-    layout->setContentsMargins(0, m_theme.unit(1), 0, 0);
-    layout->setSpacing(m_theme.unit(1));
-    m_answerTitle = new QLabel(answer);
-    m_answerTitle->setTextFormat(Qt::PlainText);
-    m_answerTitle->setWordWrap(true);
-    m_answer = new QPlainTextEdit(answer);
-    m_answer->setObjectName(u"answer"_s);
-    m_answer->setAccessibleName(tr("Raw answer"));
-    m_answer->setReadOnly(true);
-    m_answer->setUndoRedoEnabled(false);
-    layout->addWidget(m_answerTitle);
-    layout->addWidget(m_answer, 1);
+    m_answerTab = makeAnswer();
     m_factsView = new TextTableView(m_facts, m_theme, FactsModel::Value, {34, 0, 18, 8}, m_tabs);
     m_factsView->setObjectName(u"facts"_s);
     m_factsView->setAccessibleName(tr("Facts"));
-    m_settingsView = new TextTableView(m_settings, m_theme, SettingsModel::Values, {34, 0}, m_tabs);
-    m_settingsView->setObjectName(u"settings"_s);
-    m_settingsView->setAccessibleName(tr("Settings that differ"));
+    m_factsView->setExpendable({FactsModel::Source, FactsModel::Age});
+    m_comparisonView = new TextTableView(m_comparison, m_theme, ComparisonModel::Others, {34, 24, 0}, m_tabs);
+    m_comparisonView->setObjectName(u"comparison"_s);
+    m_comparisonView->setAccessibleName(tr("This node against the others"));
     m_unknowns = new QPlainTextEdit(m_tabs);
     m_unknowns->setObjectName(u"unknowns"_s);
     m_unknowns->setAccessibleName(tr("What is unknown and why"));
     m_unknowns->setReadOnly(true);
     m_tabs->addTab(m_steps, tr("What to &Do"));
-    m_tabs->addTab(m_settingsView, tr("Differing &Settings"));
-    m_tabs->addTab(answer, tr("&Answer"));
+    m_tabs->addTab(m_comparisonView, QString());
+    m_tabs->addTab(m_answerTab, tr("&Answer"));
     m_tabs->addTab(m_factsView, tr("&Facts"));
     m_tabs->addTab(m_unknowns, tr("&Unknown"));
 
@@ -148,12 +160,21 @@ QWidget *NodePage::makeLower()
     splitter->setSizes({600, 600});
     connect(m_probesView->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this] {
         showAnswer();
+        if (m_isSelecting)
+            return;
+        m_chosenProbe = m_shownProbe;
         // A user who moves through the probes wants to read their answers.
         if (m_probesView->hasFocus() && m_tabs->currentWidget() == m_steps)
             m_tabs->setCurrentWidget(m_answerTab);
     });
     connect(m_probesView, &QAbstractItemView::clicked, this, [this] { m_tabs->setCurrentWidget(m_answerTab); });
-    connect(m_reasonsView->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &NodePage::showSteps);
+    connect(m_reasonsView->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this] {
+        showSteps();
+        if (m_isSelecting)
+            return;
+        m_chosenProbe.clear();
+        selectEvidence();
+    });
     connect(m_reasonsView, &QAbstractItemView::clicked, this, [this] { m_tabs->setCurrentWidget(m_steps); });
     return splitter;
 }
@@ -171,18 +192,50 @@ QString NodePage::title() const
     return m_target.isValid() ? Wording::plain(m_targetName, 80) : tr("Node");
 }
 
-void NodePage::showNode(ClusterKey cluster, TargetId target)
+void NodePage::showCluster(ClusterKey cluster)
 {
     m_cluster = cluster;
-    m_target = target;
-    m_targetName = m_clusters.state(cluster)->target(target).settings.name;
+    m_target = {};
+}
+
+void NodePage::reveal(const Link &link)
+{
+    const ClusterStatePtr state = m_clusters.state(m_cluster);
+    m_target = link.target;
+    // An incident names its node, because ids change with the cluster file.
+    m_targetName = m_target.index() < state->targets.size() ? state->target(m_target).settings.name : link.search;
+    m_since = link.from;
     m_shownProbe.clear();
     m_shownAt = {};
-    refresh();
-    m_probesView->setCurrentIndex(m_probes.index(0, 0));
+    m_chosenProbe.clear();
     m_reasonsView->setCurrentIndex({});
-    showSteps();
+    refresh();
     m_tabs->setCurrentWidget(m_tabs->isTabVisible(0) ? m_steps : m_answerTab);
+}
+
+std::optional<Finding> NodePage::selectedFinding() const
+{
+    if (!isThere())
+        return std::nullopt;
+    const ClusterStatePtr state = m_clusters.state(m_cluster);
+    const std::vector<const Finding *> findings = causesFirst(state->target(m_target).findings);
+    const auto row = static_cast<std::size_t>(std::max(0, m_reasonsView->currentIndex().row()));
+    return row < findings.size() ? std::optional(*findings[row]) : std::nullopt;
+}
+
+void NodePage::selectEvidence()
+{
+    const QScopedValueRollback selecting(m_isSelecting, true);
+    const std::optional<Finding> finding = selectedFinding();
+    const int row = finding ? m_probes.evidenceOf(*finding, m_clusters.state(m_cluster)->target(m_target)) : 0;
+    m_probesView->setCurrentIndex(m_probes.index(row, 0));
+}
+
+void NodePage::showTrends()
+{
+    const std::optional<Finding> finding = selectedFinding();
+    const bool isOfFinding = finding && (m_reasonsView->currentIndex().isValid() || !m_since.isValid());
+    Q_EMIT wanted({.page = u"trends"_s, .from = isOfFinding ? finding->since : m_since});
 }
 
 void NodePage::entered()
@@ -197,13 +250,18 @@ void NodePage::tick()
 
 void NodePage::refresh()
 {
-    if (!isThere()) {
-        // The node was removed from the file, or the cluster was closed.
-        if (m_cluster.isValid())
-            Q_EMIT backWanted();
+    if (!m_clusters.contains(m_cluster))
+        return;
+    const ClusterStatePtr state = m_clusters.state(m_cluster);
+    const auto named = std::ranges::find_if(
+        state->targets, [this](const TargetStatePtr &each) { return each->settings.name == m_targetName; });
+    if (named == state->targets.end()) { // removed from the file
+        Q_EMIT backWanted();
         return;
     }
-    const ClusterStatePtr state = m_clusters.state(m_cluster);
+    const QScopedValueRollback selecting(m_isSelecting, true);
+    if (!isThere())
+        m_target = (*named)->id;
     const TargetState &target = state->target(m_target);
     m_answers = m_clusters.lastAnswers(m_cluster, m_target);
     const TimePoint now = m_clusters.now();
@@ -221,9 +279,7 @@ void NodePage::refresh()
                          (target.version ? QString(u' ' + Wording::plain(*target.version, 60)) : QString())};
     if (!target.settings.role.isEmpty())
         subtitle << words::role(target.settings.role);
-    subtitle << Wording::plain(target.settings.url.toString(QUrl::RemoveUserInfo), 100)
-             << tr("cluster %1 (%2)")
-                    .arg(Wording::plain(state->file->name, 60), words::environment(state->file->environment));
+    subtitle << Wording::plain(target.settings.url.toString(QUrl::RemoveUserInfo), 100);
     const QDate today = state->utc.toLocalTime().date();
     if (target.latencyMs)
         subtitle << words::latency(*target.latencyMs);
@@ -249,39 +305,49 @@ void NodePage::refresh()
              !findings.empty() && findings.front()->severity != Severity::Info)
         sentence = words::wording().message(*state->file, *findings.front());
     else if (!target.hasAnswered)
-        sentence = tr("It has not been probed yet.");
+        sentence =
+            m_clusters.isRecorded() ? tr("Nothing is known about it at this time.") : tr("It has not been probed yet.");
     else
         sentence = tr("Nothing indicates a problem.");
     m_verdict->setSentence(sentence);
 
     m_findings.setTarget(*state, target);
     m_reasonsView->setVisible(m_findings.rowCount() > 0);
-    m_nothing->setVisible(m_findings.rowCount() == 0);
     m_reasonsView->setFixedHeight(m_reasonsView->heightForRows(5));
     m_probes.setTarget(target, m_answers, now);
     m_facts.setTarget(*state, target, now);
-    m_settings.setTarget(*state, target);
-    m_tabs->setTabVisible(m_tabs->indexOf(m_settingsView), m_settings.rowCount() > 0);
-    if (!m_probesView->currentIndex().isValid() && m_probes.rowCount() > 0)
-        m_probesView->setCurrentIndex(m_probes.index(0, 0));
+    m_comparison.setTarget(*state, target);
+    const int comparison = m_tabs->indexOf(m_comparisonView);
+    m_tabs->setTabVisible(comparison, m_comparison.rowCount() > 0);
+    m_tabs->setTabText(comparison, m_comparison.differences() == 0
+                                       ? tr("C&ompare")
+                                       : tr("C&ompare (%1)").arg(m_comparison.differences()));
+    // The probes of a past moment arrive after its board.
+    if (const int chosen = m_probes.rowOf(m_chosenProbe); chosen < 0)
+        selectEvidence();
+    else if (chosen != m_probesView->currentIndex().row())
+        m_probesView->setCurrentIndex(m_probes.index(chosen, 0));
     showUnknowns(*state);
     showAnswer();
     showSteps();
 }
 
-/// Shows the steps for the selected finding, or else for the one that explains the others.
 void NodePage::showSteps()
 {
-    if (!isThere())
-        return;
-    const ClusterStatePtr state = m_clusters.state(m_cluster);
-    const std::vector<const Finding *> findings = causesFirst(state->target(m_target).findings);
-    const auto row = static_cast<std::size_t>(std::max(0, m_reasonsView->currentIndex().row()));
-    m_steps->setSteps(row < findings.size() ? words::wording().advice(*state->file, *findings[row])
-                                            : std::vector<Step>{});
-    if (findings.empty() && m_tabs->currentWidget() == m_steps)
+    const std::optional<Finding> finding = selectedFinding();
+    m_steps->setSteps(finding ? words::wording().advice(*m_clusters.state(m_cluster)->file, *finding)
+                              : std::vector<Step>{});
+    if (!finding && m_tabs->currentWidget() == m_steps)
         m_tabs->setCurrentWidget(m_answerTab);
-    m_tabs->setTabVisible(0, !findings.empty());
+    m_tabs->setTabVisible(0, finding.has_value());
+}
+
+void NodePage::showAnswerForm()
+{
+    const bool isJson = m_json->topLevelItemCount() > 0;
+    m_raw->setVisible(isJson);
+    m_json->setVisible(isJson && !m_raw->isChecked());
+    m_answer->setVisible(!isJson || m_raw->isChecked());
 }
 
 void NodePage::showUnknowns(const ClusterState &state)
@@ -324,6 +390,8 @@ void NodePage::showAnswer()
         return;
     const bool isOther = m_shownProbe != id;
     m_shownProbe = id;
+    m_json->setJson(found != nullptr && found->http() ? found->http()->body : QByteArray(), !isOther);
+    showAnswerForm();
     if (found == nullptr) {
         m_shownAt = {};
         m_answerTitle->setText(probe != nullptr ? Wording::plain(probe->endpoint) : QString());
@@ -369,13 +437,14 @@ void NodePage::copy(const QString &text, const QString &what)
 
 void NodePage::restyle()
 {
-    m_verdict->setFont(m_theme.font(Theme::Text::Title));
+    m_verdict->setFont(m_theme.font(Theme::Text::Body, true));
     QFont fixed = QFontDatabase::systemFont(QFontDatabase::FixedFont);
     fixed.setPointSizeF(m_theme.font(Theme::Text::Caption).pointSizeF());
     m_answer->setFont(fixed);
+    m_json->setFont(fixed);
     QPalette faint = palette();
     faint.setColor(QPalette::WindowText, m_theme.colours().secondary);
-    for (QLabel *label : {static_cast<QLabel *>(m_subtitle), m_answerTitle, m_nothing})
+    for (QLabel *label : {static_cast<QLabel *>(m_subtitle), m_answerTitle})
         label->setPalette(faint);
     m_reasonsView->setFixedHeight(m_reasonsView->heightForRows(5));
 }

@@ -3,10 +3,10 @@
 #pragma once
 
 #include "ui/Page.h"
+#include "ui/models/ComparisonModel.h"
 #include "ui/models/FactsModel.h"
 #include "ui/models/FindingsModel.h"
 #include "ui/models/ProbeTableModel.h"
-#include "ui/models/SettingsModel.h"
 
 class QLabel;
 class QPlainTextEdit;
@@ -15,6 +15,7 @@ class QTabWidget;
 
 namespace rollcall {
 
+class JsonView;
 class WrappedLabel;
 class StateMark;
 class StepsView;
@@ -35,21 +36,25 @@ public:
     void entered() override;
     void tick() override;
 
-    void showNode(ClusterKey cluster, TargetId target);
+    void showCluster(ClusterKey cluster) override;
+    void reveal(const Link &link) override;
     /// The selected probe as a shell command; empty if there is none.
     QString curlText() const;
     QString markdownText() const;
 
-Q_SIGNALS:
-    void probeWanted();
-
 private:
     QWidget *makeHeader();
     QWidget *makeReasons();
+    QWidget *makeAnswer();
     QWidget *makeLower();
     void refresh();
     void showAnswer();
     void showSteps();
+    void showAnswerForm();
+    void selectEvidence();
+    void showTrends();
+    /// The selected finding, or else the one that explains the others.
+    std::optional<Finding> selectedFinding() const;
     void showUnknowns(const ClusterState &state);
     void restyle();
     void copy(const QString &text, const QString &what);
@@ -64,7 +69,10 @@ private:
     ProbeTableModel m_probes;
     FactsModel m_facts;
     FindingsModel m_findings;
-    SettingsModel m_settings;
+    ComparisonModel m_comparison;
+    QDateTime m_since;          ///< when the incident began that led here
+    QString m_chosenProbe;      ///< by the user; until then the selection follows the evidence
+    bool m_isSelecting = false; ///< the page itself is changing a selection
     std::vector<ShownAnswer> m_answers;
     QString m_shownProbe;
     QDateTime m_shownAt;
@@ -75,11 +83,12 @@ private:
     QPushButton *m_curl = nullptr;
     WrappedLabel *m_subtitle = nullptr;
     WrappedLabel *m_verdict = nullptr;
-    QLabel *m_nothing = nullptr;
     TextTableView *m_reasonsView = nullptr;
     TextTableView *m_probesView = nullptr;
     TextTableView *m_factsView = nullptr;
-    TextTableView *m_settingsView = nullptr;
+    TextTableView *m_comparisonView = nullptr;
+    JsonView *m_json = nullptr;
+    QPushButton *m_raw = nullptr;
     QLabel *m_answerTitle = nullptr;
     QPlainTextEdit *m_answer = nullptr;
     QPlainTextEdit *m_unknowns = nullptr;

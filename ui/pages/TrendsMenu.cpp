@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The context menu of a chart, which also lists all mouse gestures with their keys.
 #include "ui/charts/TimeChart.h"
+#include "ui/models/Timeline.h"
 #include "ui/models/Words.h"
 #include "ui/pages/TrendsPage.h"
 
@@ -38,6 +39,12 @@ void TrendsPage::showMenu(const QPoint &place, const TimeChart &chart, std::opti
         m_model.pan(quarter);
     })->setEnabled(!m_model.followsNow());
     menu->addSeparator();
+    if (const auto *timeline = qobject_cast<const Timeline *>(&m_clusters); timeline && m_model.crosshair()) {
+        const QDateTime at = QDateTime::fromMSecsSinceEpoch(*m_model.crosshair(), Qt::UTC);
+        add(menu, tr("Show the Board at This &Time"), {}, u"menuBoardThen"_s, [this, at] {
+            Q_EMIT wanted({.page = u"board"_s, .moment = at});
+        })->setEnabled(timeline->canShow(at));
+    }
     const bool hasEvents = !m_model.events().empty();
     add(menu, tr("&Previous Event"), u"P"_s, u"menuPrevious"_s, [this] { jump(-1); })->setEnabled(hasEvents);
     add(menu, tr("&Next Event"), u"N"_s, u"menuNext"_s, [this] { jump(1); })->setEnabled(hasEvents);

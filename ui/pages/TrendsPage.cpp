@@ -10,7 +10,6 @@
 #include "ui/widgets/WrappedLabel.h"
 
 #include <QButtonGroup>
-#include <QComboBox>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QListWidget>
@@ -28,8 +27,9 @@ using namespace Qt::StringLiterals;
 TrendsPage::TrendsPage(const PageContext &context, QWidget *parent) : Page(context, parent), m_model(m_clusters)
 {
     QVBoxLayout *body = makeBody(1, 1);
-    body->addWidget(makeHeader());
-    body->addWidget(makeRanges());
+    m_head = makeHead(u"trendsBoard"_s, u"trendsHeading"_s);
+    m_head->addAction(makeRanges());
+    body->addWidget(m_head);
     body->addWidget(makeTools());
 
     auto *stage = new QWidget(this);
@@ -91,6 +91,20 @@ void TrendsPage::entered()
         m_charts.front()->setFocus(Qt::TabFocusReason);
 }
 
+void TrendsPage::reveal(const Link &link)
+{
+    if (link.to.isValid())
+        m_model.zoom({link.from.toMSecsSinceEpoch(), link.to.toMSecsSinceEpoch()});
+    else if (link.from.isValid())
+        m_model.showMoment(link.from.toMSecsSinceEpoch());
+}
+
+Badge TrendsPage::badge(const std::vector<ClusterKey> &clusters) const
+{
+    return findingsBadge(clusters,
+                         {Code::GoroutinesRising, Code::GoroutinesAbovePeers, Code::NodeGoroutinesOverThreshold});
+}
+
 void TrendsPage::tick()
 {
     m_model.tick();
@@ -101,16 +115,18 @@ void TrendsPage::refresh()
     const std::vector<ClusterKey> keys = m_clusters.keys();
     if (!m_clusters.contains(m_cluster))
         m_cluster = keys.empty() ? ClusterKey{} : keys.front();
-    m_choice->setVisible(keys.size() > 1);
-    m_choice->clear();
-    for (const ClusterKey key : keys)
-        m_choice->addItem(Wording::plain(m_clusters.state(key)->file->name, 40), key.value);
-    m_choice->setCurrentIndex(m_choice->findData(m_cluster.value));
     m_head->setTitle(m_cluster.isValid()
                          ? tr("Trends – %1").arg(Wording::plain(m_clusters.state(m_cluster)->file->name, 60))
                          : tr("Trends"));
     m_model.setCluster(m_cluster);
-    showContents();
+    // Moving the time strip out of a zoomed range takes the charts along.
+    const std::optional<qint64> moment = m_clusters.isRecorded() ? std::optional(m_model.utcNow()) : std::nullopt;
+    const TrendRange range = m_model.range();
+    if (std::exchange(m_moment, moment) != moment && !m_model.followsNow() &&
+        (m_model.utcNow() < range.from || m_model.utcNow() > range.to))
+        m_model.setSpan(range.span());
+    m_model.tick();
+    showRange();
 }
 
 void TrendsPage::showStage()
@@ -187,7 +203,6 @@ void TrendsPage::showNodes()
         button->show();
         m_nodes.push_back(button);
     }
-    orderTabs();
     restyle();
     showContents();
 }
@@ -227,7 +242,6 @@ void TrendsPage::showCharts()
         m_charts[i]->setObjectName(u"trend_"_s + m_shown[i].id);
         m_charts[i]->setAccessibleName(tr("%1 over time").arg(m_shown[i].title));
     }
-    orderTabs();
     fillChartMenu();
     showContents();
 }
@@ -240,15 +254,17 @@ void TrendsPage::showContents()
         m_nodes[i]->setChecked(m_model.isVisible(targets[static_cast<qsizetype>(i)]));
     bool hasThreshold = false;
     for (std::size_t i = 0; i < m_charts.size() && i < m_shown.size(); ++i) {
-        ChartContent content = trendContent(m_model, m_shown[i], m_theme.colours());
-        if (m_shown[i].id == u"goroutines") {
-            content.hasThreshold = hasThreshold = true;
-            content.isThresholdFixed = m_clusters.isRecorded();
-            content.threshold = m_model.threshold();
-        }
+        ChartContent content = trendOutlook(m_model, m_shown[i], m_theme.colours());
+        content.isThresholdFixed = m_clusters.isRecorded();
+        hasThreshold = hasThreshold || content.hasThreshold;
         m_charts[i]->setContent(content);
     }
     m_thresholdBox->setVisible(hasThreshold);
+    m_thresholdBox->setEnabled(!m_clusters.isRecorded());
+    for (QWidget *field : m_thresholdBox->findChildren<QWidget *>())
+        field->setToolTip(m_clusters.isRecorded()
+                              ? tr("This is a recording: its threshold cannot be changed.")
+                              : tr("A node with more goroutines than this is reported. Press Enter to set it."));
     if (!m_threshold->hasFocus())
         m_threshold->setValue(m_model.threshold().value_or(0));
     showEvents();
@@ -298,20 +314,8 @@ void TrendsPage::showEvents()
 void TrendsPage::showCrosshair()
 {
     const std::optional<qint64> at = m_model.crosshair();
-    for (std::size_t i = 0; i < m_charts.size() && i < m_shown.size(); ++i) {
-        std::vector<ChartReading> readings;
-        const QStringList &targets = m_model.targets();
-        std::size_t line = 0;
-        for (const QString &target : targets) {
-            const SeriesLine *known = m_model.isVisible(target) ? m_model.line(m_shown[i], target) : nullptr;
-            if (known == nullptr || known->points.empty())
-                continue;
-            if (const auto point = at ? m_model.pointAt(m_shown[i], target, *at) : std::nullopt)
-                readings.push_back({line, *point});
-            ++line;
-        }
-        m_charts[i]->setCrosshair(at, std::move(readings));
-    }
+    for (std::size_t i = 0; i < m_charts.size() && i < m_shown.size(); ++i)
+        m_charts[i]->setCrosshair(at, trendReadings(m_model, m_shown[i], at));
 }
 
 bool TrendsPage::eventFilter(QObject *watched, QEvent *event)

@@ -6,7 +6,6 @@
 #include "ui/models/TrendsModel.h"
 
 class QButtonGroup;
-class QComboBox;
 class QLabel;
 class QListWidget;
 class QMenu;
@@ -32,6 +31,12 @@ public:
 
     QString id() const override { return QStringLiteral("trends"); }
     QString title() const override { return tr("Trends"); }
+    QString keywords() const override
+    {
+        return tr("goroutines, charts, graphs, metrics, latency, memory, leak, last night, threshold");
+    }
+    Badge badge(const std::vector<ClusterKey> &clusters) const override;
+    void reveal(const Link &link) override;
     ClusterKey cluster() const override { return m_cluster; }
     void showCluster(ClusterKey cluster) override;
     void entered() override;
@@ -41,7 +46,6 @@ public:
     const std::vector<TimeChart *> &charts() const { return m_charts; }
 
 Q_SIGNALS:
-    void openWanted();
     /// The user moved the threshold, and confirmed it if this is production. The cluster has been told to apply it.
     void thresholdMoved(rollcall::ClusterKey cluster, int threshold);
 
@@ -52,7 +56,6 @@ protected:
 
 private:
     enum class Format { Png, Svg, Csv };
-    QWidget *makeHeader();
     QWidget *makeRanges();
     QWidget *makeTools();
     QWidget *makeSide();
@@ -72,7 +75,6 @@ private:
     void showEvents();
     void showCrosshair();
     void fillChartMenu();
-    void orderTabs();
     void restyle();
     bool takeKey(QKeyEvent *event);
     void jump(int direction);
@@ -86,12 +88,12 @@ private:
 
     ClusterKey m_cluster;
     TrendsModel m_model;
+    std::optional<qint64> m_moment; ///< of the time strip; absent: the present
     std::vector<TimeChart *> m_charts;
     std::vector<TrendChart> m_shown; ///< parallel to m_charts
     std::vector<QToolButton *> m_nodes;
 
     PageHead *m_head = nullptr;
-    QComboBox *m_choice = nullptr;
     QWidget *m_ranges = nullptr;
     QWidget *m_tools = nullptr;
     QButtonGroup *m_spans = nullptr;

@@ -12,7 +12,6 @@
 
 #include <QBuffer>
 #include <QButtonGroup>
-#include <QComboBox>
 #include <QLabel>
 #include <QListWidget>
 #include <QMenu>
@@ -27,22 +26,6 @@
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
-
-QWidget *TrendsPage::makeHeader()
-{
-    m_head = makeHead(u"trendsBoard"_s, u"trendsHeading"_s);
-    m_choice = new QComboBox(m_head);
-    m_choice->setObjectName(u"trendsCluster"_s);
-    m_choice->setAccessibleName(tr("Cluster"));
-    m_choice->setToolTip(tr("Which of the open clusters"));
-    m_choice->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    connect(m_choice, &QComboBox::activated, this, [this](int index) {
-        m_cluster = {m_choice->itemData(index).toInt()};
-        refresh();
-    });
-    m_head->addAction(m_choice);
-    return m_head;
-}
 
 QWidget *TrendsPage::makeRanges()
 {
@@ -107,22 +90,15 @@ QWidget *TrendsPage::makeTools()
     m_threshold->setSpecialValueText(tr("none"));
     m_threshold->setKeyboardTracking(false);
     m_threshold->setAccessibleName(tr("Threshold of goroutines"));
-    m_threshold->setToolTip(tr("A node with more goroutines than this is reported. Press Enter to set it."));
     auto *label = new QLabel(tr("T&hreshold"), m_thresholdBox);
     label->setBuddy(m_threshold);
-    auto *set = makeButton(tr("Set"), u"trendsSetThreshold"_s, tr("Set this threshold"));
+    auto *set = makeButton(tr("Set"), u"trendsSetThreshold"_s, {});
     connect(set, &QPushButton::clicked, this, [this] { askThreshold(m_threshold->value()); });
     connect(m_threshold, &QSpinBox::editingFinished, this, [this] {
         // Only Enter applies the value, not leaving the field.
         if (m_threshold->hasFocus())
             askThreshold(m_threshold->value());
     });
-    for (QWidget *widget : {static_cast<QWidget *>(m_threshold), static_cast<QWidget *>(set)}) {
-        if (m_clusters.isRecorded()) {
-            widget->setEnabled(false);
-            widget->setToolTip(tr("This is a recording: its threshold cannot be changed."));
-        }
-    }
     box->addWidget(label);
     box->addWidget(m_threshold);
     box->addWidget(set);
@@ -223,7 +199,7 @@ QWidget *TrendsPage::makeHint()
 /// Hidden if it would take space from the charts.
 void TrendsPage::showHint()
 {
-    m_hint->setVisible(m_model.stage() == TrendsModel::Stage::Data && height() >= m_theme.unit(80));
+    m_hint->setVisible(m_model.stage() == TrendsModel::Stage::Data && height() >= m_theme.unit(64));
 }
 
 QWidget *TrendsPage::makeEmpty()
@@ -245,7 +221,7 @@ QWidget *TrendsPage::makeEmpty()
         if (m_model.stage() == TrendsModel::Stage::NoCluster)
             Q_EMIT openWanted();
         else
-            Q_EMIT backWanted();
+            Q_EMIT wanted({u"board"_s});
     });
     column->addWidget(m_emptyTitle);
     column->addWidget(m_emptyText, 0, Qt::AlignHCenter);
@@ -254,23 +230,6 @@ QWidget *TrendsPage::makeEmpty()
     outer->addLayout(column);
     outer->addStretch(3);
     return empty;
-}
-
-/// Nodes and charts are created later than the other widgets, but Tab must still follow the visual order.
-void TrendsPage::orderTabs()
-{
-    QWidget *last = findChild<QPushButton *>(u"trendsExport"_s);
-    const auto follow = [&last](QWidget *next) {
-        setTabOrder(last, next);
-        last = next;
-    };
-    for (QToolButton *node : m_nodes)
-        follow(node);
-    follow(findChild<QToolButton *>(u"trendsPrevious"_s));
-    follow(findChild<QToolButton *>(u"trendsNext"_s));
-    follow(m_events);
-    for (TimeChart *chart : m_charts)
-        follow(chart);
 }
 
 void TrendsPage::fillChartMenu()

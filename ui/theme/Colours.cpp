@@ -166,7 +166,17 @@ QColor Colours::chartLine(int index) const
                                                          0x5b4bb5, 0x555b63, 0x2a8fc7, 0x7a7400};
     static constexpr std::array<QRgb, LineColours> Dark{0x56b4e9, 0xe08bc0, 0x2fc6a4, 0xe69f00,
                                                         0xa99bff, 0xd5d9de, 0xf0e442, 0xf4a582};
-    const auto place = static_cast<std::size_t>(std::max(0, index) % LineColours);
+    if (index >= LineColours) {
+        // Steps of the golden angle keep any number of hues apart; three levels of contrast separate the close ones.
+        const auto hue = static_cast<float>(std::fmod(index * 0.381966, 1.0));
+        const double wanted = 4.5 + 2 * (index % 3);
+        QColor colour;
+        for (int step = 0; step < 50 && (step == 0 || contrast(colour, card) < wanted); ++step)
+            colour = QColor::fromHslF(hue, 0.7F, static_cast<float>(kind == Kind::Light ? 60 - step : 40 + step) / 100)
+                         .toRgb();
+        return colour;
+    }
+    const auto place = static_cast<std::size_t>(std::max(0, index));
     return QColor::fromRgb(kind == Kind::Light ? Light[place] : Dark[place]);
 }
 

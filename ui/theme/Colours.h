@@ -41,8 +41,8 @@ struct Colours
     const QColor &severity(Severity severity) const;
     /// The background of a tile in that state.
     const QColor &surface(State state) const;
-    /// The colour of a chart line by its index; repeats after LineColours. The colours can be told apart with red-green
-    /// colour blindness.
+    /// The colour of a chart line by its index; each has its own. The first LineColours can be told apart with
+    /// red-green colour blindness.
     QColor chartLine(int index) const;
     QPalette palette() const;
 

@@ -10,8 +10,9 @@
 
 namespace rollcall {
 
-/// The positions of a board's rows: sections one below the other, each with a header and a grid of equal tiles. Lookups
-/// take logarithmic time in the number of sections, regardless of the number of tiles. A plain value.
+/// The positions of a board's rows: sections one below the other, each with a header, a grid of large tiles and a grid
+/// of small ones. Lookups take logarithmic time in the number of sections, regardless of the number of tiles. A plain
+/// value.
 class BoardLayout
 {
 public:
@@ -19,16 +20,22 @@ public:
     {
         int row = 0; ///< row of the header, followed by its tiles
         int tiles = 0;
+        int small = 0; ///< how many of the last tiles are small
+    };
+    struct TileSize
+    {
+        int narrowest = 1; ///< tiles grow to fill their line
+        int height = 1;
+        int gap = 0;
     };
     struct Measures
     {
         int width = 0;
         int margin = 0;
-        int gap = 0;
+        int gap = 0; ///< below each grid
         int headerHeight = 0;
-        int narrowest = 1; ///< tile width
-        int tileHeight = 1;
-        bool isList = false; ///< one tile per line
+        TileSize large;
+        TileSize small;
     };
     enum class Move { Left, Right, Up, Down, PageUp, PageDown, First, Last };
 
@@ -36,11 +43,10 @@ public:
     BoardLayout(const std::vector<Section> &sections, const Measures &measures);
 
     int height() const { return m_height; }
-    int tileWidth() const { return m_tileWidth; }
-    int columns() const { return m_columns; }
-    int rowCount() const { return m_rows; }
+    int rowCount() const { return m_grids.empty() ? 0 : m_grids.back().first + m_grids.back().count; }
     /// In coordinates of the whole board.
     QRect rect(int row) const;
+    bool isSmall(int row) const;
     /// -1 if there is none.
     int rowAt(const QPoint &point) const;
     /// The first and last row that intersect this vertical range; first > last if there are none.
@@ -49,26 +55,33 @@ public:
     int moved(int row, Move move, int page) const;
 
 private:
-    struct Placed
+    enum class Kind { Header, Large, Small };
+    /// Consecutive rows of equal size; at least one.
+    struct Grid
     {
-        int row = 0;
-        int tiles = 0;
+        Kind kind = Kind::Header;
+        int first = 0;
+        int count = 0;
         int top = 0;
-        int bottom = 0;
-    };
-    const Placed *sectionOfRow(int row) const;
-    std::size_t sectionAt(int y) const;
-    int lines(const Placed &section) const { return (section.tiles + m_columns - 1) / m_columns; }
-    int firstTile() const;
-    int lastTile() const;
-    int vertical(int row, int lineStep) const;
+        int columns = 1;
+        QSize size;
+        int gap = 0;
 
-    Measures m;
-    std::vector<Placed> m_sections;
-    int m_columns = 1;
-    int m_tileWidth = 0;
+        int lastLine() const { return (count - 1) / columns; }
+        int lineAt(int y) const;
+        /// The row in that line that is closest to `x`, which counts from the grid's left edge.
+        int rowIn(int line, int x) const;
+    };
+
+    const Grid *gridOfRow(int row) const;
+    const Grid &gridAt(int y) const;
+    /// The next tile after `row` in that direction; -1 if there is none.
+    int nextTile(int row, int step) const;
+    int vertical(int row, int step, int distance) const;
+
+    std::vector<Grid> m_grids;
+    int m_margin = 0;
     int m_height = 0;
-    int m_rows = 0;
 };
 
 } // namespace rollcall

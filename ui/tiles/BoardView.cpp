@@ -22,11 +22,15 @@ constexpr std::chrono::seconds PointerRests{60};
 } // namespace
 
 BoardView::BoardView(BoardModel &model, const Theme &theme, QWidget *parent)
-    : QListView(parent), m_model(model), m_theme(theme), m_pointerRests(new QTimer(this))
+    : QListView(parent),
+      m_model(model),
+      m_theme(theme),
+      m_fit(std::make_unique<BoardFit>(BoardFit::make(theme, model, m_density, {}))),
+      m_pointerRests(new QTimer(this))
 {
     setObjectName(QStringLiteral("board"));
     setAccessibleName(tr("Board"));
-    setAccessibleDescription(tr("The nodes of all open clusters, worst first"));
+    setAccessibleDescription(tr("The nodes, worst first"));
     setFrameShape(QFrame::NoFrame);
     setSelectionMode(SingleSelection);
     setEditTriggers(NoEditTriggers);
@@ -38,7 +42,10 @@ BoardView::BoardView(BoardModel &model, const Theme &theme, QWidget *parent)
     m_pointerRests->setSingleShot(true);
     m_pointerRests->setInterval(PointerRests);
     connect(m_pointerRests, &QTimer::timeout, this, [this] { m_model.setOrderHeld(false); });
-    rebuildPainter();
+    m_columns = new QWidget(this);
+    m_columns->setObjectName(QStringLiteral("boardColumns"));
+    m_columns->installEventFilter(this);
+    restyle();
     setModel(&model);
     connect(&model, &QAbstractItemModel::modelAboutToBeReset, this, [this] {
         const QModelIndex at = currentIndex();
@@ -50,10 +57,7 @@ BoardView::BoardView(BoardModel &model, const Theme &theme, QWidget *parent)
         if (row >= 0)
             selectionModel()->setCurrentIndex(m_model.index(row), QItemSelectionModel::ClearAndSelect);
     });
-    connect(&theme, &Theme::changed, this, [this] {
-        rebuildPainter();
-        relayout();
-    });
+    connect(&theme, &Theme::changed, this, &BoardView::restyle);
 }
 
 BoardView::~BoardView() = default;
@@ -63,41 +67,56 @@ void BoardView::setDensity(Density density)
     if (density == m_density)
         return;
     m_density = density;
-    rebuildPainter();
-    relayout();
+    restyle();
     if (currentIndex().isValid())
         scrollTo(currentIndex());
 }
 
-void BoardView::rebuildPainter()
+void BoardView::setHeightBudget(int height)
 {
-    m_painter = std::make_unique<TilePainter>(m_theme, m_density);
+    if (std::exchange(m_budget, height) != height)
+        relayout();
+}
+
+int BoardView::contentHeight() const
+{
+    return m_fit->layout.height() + viewportMargins().top();
+}
+
+void BoardView::restyle()
+{
     QPalette mine = palette();
     mine.setColor(QPalette::Base, m_theme.colours().window);
     setPalette(mine);
+    const bool isList = m_density == Density::List;
+    m_columns->setVisible(isList);
+    setViewportMargins(0, isList ? QFontMetrics(m_theme.font(Theme::Text::Body)).height() : 0, 0, 0);
+    setVerticalScrollBarPolicy(m_density == Density::Wall ? Qt::ScrollBarAlwaysOff : Qt::ScrollBarAsNeeded);
+    relayout();
 }
 
 void BoardView::relayout()
 {
-    const std::vector<BoardModel::Section> sections = m_model.sections();
-    m_withVerdicts = sections.size() > 1;
-    std::vector<BoardLayout::Section> placed;
-    placed.reserve(sections.size());
-    for (const BoardModel::Section &section : sections)
-        placed.push_back({section.row, section.tiles});
-    const TileMetrics &metrics = m_painter->metrics();
-    BoardLayout::Measures measures;
-    measures.width = viewport()->width();
-    measures.margin = 2 * metrics.unit;
-    measures.gap = metrics.unit + metrics.unit / 2;
-    measures.headerHeight = m_painter->headerHeight(m_withVerdicts);
-    measures.narrowest = TileLayout::narrowest(m_density, metrics);
-    measures.tileHeight = TileLayout::height(m_density, metrics);
-    measures.isList = m_density == Density::List;
-    m_layout = BoardLayout(placed, measures);
+    const int before = contentHeight();
+    const QSize room(viewport()->width(), m_density == Density::Wall ? viewport()->height() : m_budget);
+    m_fit = std::make_unique<BoardFit>(BoardFit::make(m_theme, m_model, m_density, room));
+    m_columns->setGeometry(m_theme.unit(2), 0, room.width() - m_theme.unit(4), viewportMargins().top());
     m_hovered = -1;
     updateGeometries();
     viewport()->update();
+    if (contentHeight() != before)
+        Q_EMIT contentHeightChanged();
+}
+
+bool BoardView::eventFilter(QObject *watched, QEvent *event)
+{
+    if (watched != m_columns)
+        return QListView::eventFilter(watched, event);
+    if (event->type() == QEvent::Paint) {
+        QPainter painter(m_columns);
+        m_fit->large.paintColumns(painter, m_columns->rect());
+    }
+    return false;
 }
 
 void BoardView::doItemsLayout()
@@ -121,12 +140,12 @@ void BoardView::rowsInserted(const QModelIndex &parent, int start, int end)
 
 QRect BoardView::visualRect(const QModelIndex &index) const
 {
-    return index.isValid() ? m_layout.rect(index.row()).translated(0, -verticalOffset()) : QRect();
+    return index.isValid() ? m_fit->layout.rect(index.row()).translated(0, -verticalOffset()) : QRect();
 }
 
 QModelIndex BoardView::indexAt(const QPoint &point) const
 {
-    const int row = m_layout.rowAt(point + QPoint(0, verticalOffset()));
+    const int row = m_fit->layout.rowAt(point + QPoint(0, verticalOffset()));
     return row >= 0 && row < m_model.rowCount() ? m_model.index(row) : QModelIndex();
 }
 
@@ -139,12 +158,11 @@ void BoardView::scrollTo(const QModelIndex &index, ScrollHint hint)
 {
     if (!index.isValid())
         return;
-    const QRect rect = m_layout.rect(index.row());
-    const int margin = m_painter->metrics().unit;
+    const QRect rect = m_fit->layout.rect(index.row());
+    const int margin = m_theme.unit();
     const int page = viewport()->height();
     // For the first line of a section, the header is made visible, too.
-    const int row = index.row();
-    const bool isUnderHeader = row > 0 && row - m_layout.columns() <= 0;
+    const bool isUnderHeader = rect.top() == m_fit->layout.rect(1).top();
     const int top = isUnderHeader ? 0 : rect.top() - margin;
     int value = verticalScrollBar()->value();
     if (hint == PositionAtTop || top < value)
@@ -158,12 +176,10 @@ void BoardView::scrollTo(const QModelIndex &index, ScrollHint hint)
 
 void BoardView::updateGeometries()
 {
-    if (!m_painter) // called by the base class constructor
-        return;
     const int page = viewport()->height();
-    verticalScrollBar()->setRange(0, std::max(0, m_layout.height() - page));
+    verticalScrollBar()->setRange(0, std::max(0, m_fit->layout.height() - page));
     verticalScrollBar()->setPageStep(page);
-    verticalScrollBar()->setSingleStep(std::max(20, m_painter->metrics().body * 2));
+    verticalScrollBar()->setSingleStep(std::max(20, m_fit->large.metrics().body * 2));
     horizontalScrollBar()->setRange(0, 0);
     QAbstractItemView::updateGeometries();
 }
@@ -187,19 +203,24 @@ void BoardView::paintEvent(QPaintEvent *event)
     QPainter painter(viewport());
     painter.fillRect(event->rect(), m_theme.colours().window);
     const int offset = verticalOffset();
-    const auto [first, last] = m_layout.rowsBetween(event->rect().top() + offset, event->rect().bottom() + offset);
+    const auto [first, last] = m_fit->layout.rowsBetween(event->rect().top() + offset, event->rect().bottom() + offset);
     const int current = currentIndex().row();
     const int rows = m_model.rowCount();
     for (int row = first; row <= last && row < rows; ++row) {
-        const QRect rect = m_layout.rect(row).translated(0, -offset);
-        if (!event->region().intersects(rect))
+        const QRect rect = m_fit->layout.rect(row).translated(0, -offset);
+        if (rect.isEmpty() || !event->region().intersects(rect))
             continue;
         if (m_model.kind(row) == BoardModel::RowKind::Section) {
-            m_painter->paintHeader(painter, rect, m_model.section(row), m_withVerdicts);
+            if (row == m_hovered)
+                painter.fillRect(rect.adjusted(0, 0, 0, -m_theme.unit(0.5)), m_theme.colours().accentSoft);
+            if (row > 0)
+                painter.fillRect(QRect(rect.topLeft(), QSize(rect.width(), 1)), m_theme.colours().line);
+            m_fit->large.paintHeader(painter, rect, m_model.section(row));
             continue;
         }
-        m_painter->paint(painter, rect, *m_model.tile(row),
-                         {.isCurrent = row == current, .isHovered = row == m_hovered, .hasFocus = hasFocus()});
+        const TilePainter &tiles = m_fit->layout.isSmall(row) ? m_fit->small : m_fit->large;
+        tiles.paint(painter, rect, *m_model.tile(row),
+                    {.isCurrent = row == current, .isHovered = row == m_hovered, .hasFocus = hasFocus()});
     }
 }
 
@@ -246,10 +267,8 @@ void BoardView::showToolTip(const QPoint &position, const QPoint &globalPosition
     } else {
         const TileContentPtr tile = m_model.tile(index.row());
         QStringList lines{tile->name + QStringLiteral(" – ") + tile->word, tile->product};
-        if (!tile->reason.isEmpty())
-            lines << tile->reason;
-        if (!tile->corner.isEmpty())
-            lines << tile->corner;
+        lines << tile->reason << tile->latency << tile->loadWords << tile->corner << tile->silence;
+        lines.removeAll(QString());
         if (tile->isLeader)
             lines << tr("Presumed leader: it has the lowest id in the cluster. No endpoint names the leader.");
         text = lines.join(u'\n');
@@ -267,7 +286,7 @@ void BoardView::setHovered(int row)
         return;
     for (const int changed : {std::exchange(m_hovered, row), row}) {
         if (changed >= 0)
-            viewport()->update(m_layout.rect(changed).translated(0, -verticalOffset()));
+            viewport()->update(m_fit->layout.rect(changed).translated(0, -verticalOffset()));
     }
 }
 
@@ -281,9 +300,8 @@ void BoardView::mouseMoveEvent(QMouseEvent *event)
 {
     holdOrder();
     const QModelIndex at = indexAt(event->position().toPoint());
-    const bool isTile = at.isValid() && m_model.kind(at.row()) != BoardModel::RowKind::Section;
-    setHovered(isTile ? at.row() : -1);
-    viewport()->setCursor(isTile ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    setHovered(at.row());
+    viewport()->setCursor(at.isValid() ? Qt::PointingHandCursor : Qt::ArrowCursor);
 }
 
 void BoardView::mouseReleaseEvent(QMouseEvent *event)
@@ -291,8 +309,11 @@ void BoardView::mouseReleaseEvent(QMouseEvent *event)
     QAbstractItemView::mouseReleaseEvent(event);
     const QModelIndex at = indexAt(event->position().toPoint());
     const int pressed = std::exchange(m_pressed, -1);
-    if (event->button() == Qt::LeftButton && at.isValid() && at.row() == pressed &&
-        m_model.kind(at.row()) != BoardModel::RowKind::Section)
+    if (event->button() != Qt::LeftButton || !at.isValid() || at.row() != pressed)
+        return;
+    if (m_model.kind(at.row()) == BoardModel::RowKind::Section)
+        Q_EMIT clusterOpened(m_model.cluster(at.row()));
+    else
         Q_EMIT tileOpened(m_model.cluster(at.row()), m_model.target(at.row()));
 }
 
@@ -307,7 +328,10 @@ void BoardView::keyPressEvent(QKeyEvent *event)
     const QModelIndex at = currentIndex();
     if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) && at.isValid() &&
         m_model.target(at.row()).isValid()) {
-        Q_EMIT tileOpened(m_model.cluster(at.row()), m_model.target(at.row()));
+        if (event->modifiers().testFlag(Qt::ShiftModifier))
+            Q_EMIT clusterOpened(m_model.cluster(at.row()));
+        else
+            Q_EMIT tileOpened(m_model.cluster(at.row()), m_model.target(at.row()));
         return;
     }
     // Printable keys are shortcuts of the window. The list view's type-ahead search would capture `/` and `?`.
@@ -320,9 +344,10 @@ void BoardView::keyPressEvent(QKeyEvent *event)
 
 void BoardView::focusInEvent(QFocusEvent *event)
 {
+    executeDelayedItemsLayout();
     QAbstractItemView::focusInEvent(event);
     if (!currentIndex().isValid() || m_model.kind(currentIndex().row()) == BoardModel::RowKind::Section) {
-        const int first = m_layout.moved(-1, BoardLayout::Move::First, viewport()->height());
+        const int first = m_fit->layout.moved(-1, BoardLayout::Move::First, viewport()->height());
         if (first >= 0)
             setCurrentIndex(m_model.index(first));
     }
@@ -366,7 +391,7 @@ QModelIndex BoardView::moveCursor(CursorAction action, Qt::KeyboardModifiers)
         move = BoardLayout::Move::Left;
         break;
     }
-    const int row = m_layout.moved(currentIndex().row(), move, viewport()->height());
+    const int row = m_fit->layout.moved(currentIndex().row(), move, viewport()->height());
     return row >= 0 && row < m_model.rowCount() ? m_model.index(row) : QModelIndex();
 }
 
@@ -389,11 +414,11 @@ void BoardView::dataChanged(const QModelIndex &topLeft, const QModelIndex &botto
     if (!topLeft.isValid() || !bottomRight.isValid())
         return;
     const int offset = verticalOffset();
-    const auto [first, last] = m_layout.rowsBetween(offset, offset + viewport()->height());
+    const auto [first, last] = m_fit->layout.rowsBetween(offset, offset + viewport()->height());
     const int from = std::max(first, topLeft.row());
     const int to = std::min(last, bottomRight.row());
     for (int row = from; row <= to; ++row)
-        viewport()->update(m_layout.rect(row).translated(0, -offset));
+        viewport()->update(m_fit->layout.rect(row).translated(0, -offset));
 #if QT_CONFIG(accessibility)
     if (QAccessible::isActive()) {
         QAccessibleTableModelChangeEvent event(this, QAccessibleTableModelChangeEvent::DataChanged);

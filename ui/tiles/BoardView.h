@@ -3,8 +3,7 @@
 #pragma once
 
 #include "ui/models/BoardModel.h"
-#include "ui/tiles/BoardLayout.h"
-#include "ui/tiles/TilePainter.h"
+#include "ui/tiles/BoardFit.h"
 
 #include <QListView>
 #include <memory>
@@ -32,13 +31,20 @@ public:
     void doItemsLayout() override;
     void reset() override;
     /// The height needed to show everything.
-    int contentHeight() const { return m_layout.height(); }
+    int contentHeight() const;
+    /// Healthy nodes become small if large tiles would need more than this height.
+    void setHeightBudget(int height);
 
 Q_SIGNALS:
     /// A tile was clicked or opened with Enter.
     void tileOpened(rollcall::ClusterKey cluster, rollcall::TargetId target);
 
+    /// The strip of a cluster was clicked, or opened with Shift+Enter.
+    void clusterOpened(rollcall::ClusterKey cluster);
+    void contentHeightChanged();
+
 protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void scrollContentsBy(int dx, int dy) override;
@@ -59,7 +65,7 @@ protected:
     void rowsInserted(const QModelIndex &parent, int start, int end) override;
 
 private:
-    void rebuildPainter();
+    void restyle();
     void relayout();
     void setHovered(int row);
     void holdOrder();
@@ -68,9 +74,9 @@ private:
     BoardModel &m_model;
     const Theme &m_theme;
     Density m_density = Density::Desk;
-    std::unique_ptr<TilePainter> m_painter;
-    BoardLayout m_layout;
-    bool m_withVerdicts = false;
+    std::unique_ptr<BoardFit> m_fit;
+    QWidget *m_columns = nullptr; ///< the header of the list
+    int m_budget = 0;
     int m_hovered = -1;
     int m_pressed = -1;
     QTimer *m_pointerRests = nullptr;

@@ -73,21 +73,40 @@ TileLayout makeRow(const TileMetrics &m, int width)
     // Columns get fixed shares of the remaining width, so that they line up in all rows. Narrow rows omit the sparkline
     // and the product first.
     const int left = std::max(0, width - x - m.unit);
-    const bool isWide = left > 70 * m.em;
+    const bool isWide = left > 110 * m.em;
     const auto column = [&x, height, &m](int w) {
         const QRect rect(x, 0, std::max(0, w - m.unit), height);
         x += w;
         return rect;
     };
-    l.name = column(left * (isWide ? 20 : 34) / 100);
+    l.name = column(left * (isWide ? 13 : 20) / 100);
     l.word = column(std::max(9 * m.em, left * 9 / 100));
     l.product = isWide ? column(left * 17 / 100) : QRect();
     l.latency = column(std::max(8 * m.em, left * 7 / 100));
-    l.load = isWide ? column(std::max(8 * m.em, left * 8 / 100)) : QRect();
+    l.load = isWide ? column(std::max(11 * m.em, left * 8 / 100)) : QRect();
     l.sparkline = isWide ? column(left * 10 / 100).adjusted(0, m.unit / 2, 0, -m.unit / 2) : QRect();
-    const int cornerWidth = isWide ? std::max(17 * m.em, left * 12 / 100) : 0;
+    const int cornerWidth = left > 80 * m.em ? std::max(20 * m.em, left * 12 / 100) : 0;
     l.corner = QRect(width - m.unit - cornerWidth, 0, cornerWidth, height);
     l.reason = QRect(x, 0, std::max(0, l.corner.left() - m.unit - x), height);
+    return l;
+}
+
+TileLayout makeChip(const TileMetrics &m, int width)
+{
+    TileLayout l;
+    l.size = QSize(width, TileLayout::height(Density::Chip, m));
+    const int shape = m.body - m.body / 8;
+    l.shape = QRect(m.unit, (l.size.height() - shape) / 2, shape, shape);
+    const int left = shape + m.unit + m.unit * 3 / 4;
+    l.name = QRect(left, 0, std::max(0, width - left - m.unit / 2), l.size.height());
+    return l;
+}
+
+TileLayout makeMark(const TileMetrics &m, int width)
+{
+    TileLayout l;
+    l.size = QSize(width, m.body);
+    l.shape = QRect(0, 0, m.body, m.body);
     return l;
 }
 
@@ -102,6 +121,10 @@ int TileLayout::height(Density density, const TileMetrics &m)
                m.unit / 2 + m.body;
     case Density::List:
         return m.body + m.unit + m.unit / 4;
+    case Density::Chip:
+        return m.body + m.unit + m.unit / 2;
+    case Density::Mark:
+        return m.body;
     }
     return 0;
 }
@@ -111,9 +134,13 @@ int TileLayout::narrowest(Density density, const TileMetrics &m)
     switch (density) {
     case Density::Wall:
     case Density::Desk:
-        return 36 * m.em + 2 * padding(m);
+        return 28 * m.em + 2 * padding(m);
     case Density::List:
         return 48 * m.em;
+    case Density::Chip:
+        return m.body + 2 * m.unit + m.unit / 2 + 8 * m.em;
+    case Density::Mark:
+        return m.body;
     }
     return 0;
 }
@@ -126,6 +153,10 @@ TileLayout TileLayout::make(Density density, const TileMetrics &metrics, int wid
         return makeTile(metrics, width);
     case Density::List:
         return makeRow(metrics, width);
+    case Density::Chip:
+        return makeChip(metrics, width);
+    case Density::Mark:
+        return makeMark(metrics, width);
     }
     return {};
 }

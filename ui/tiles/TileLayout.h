@@ -7,8 +7,9 @@
 
 namespace rollcall {
 
-/// The size of a tile. All sizes have the same structure.
-enum class Density { Wall, Desk, List };
+/// The form of a tile. Wall and Desk show everything, List the same in a row, Chip the state and the name, and Mark the
+/// state alone.
+enum class Density { Wall, Desk, List, Chip, Mark };
 
 /// The font measurements for a tile's layout, in pixels. Plain numbers, provided by the painter.
 struct TileMetrics

@@ -20,19 +20,6 @@ struct Tile
     Q_DECLARE_TR_FUNCTIONS(Tile)
 };
 
-/// The wall display is read from three metres away.
-double scaleOf(Density density)
-{
-    switch (density) {
-    case Density::Wall:
-        return 1.7;
-    case Density::Desk:
-    case Density::List:
-        return 1;
-    }
-    return 1;
-}
-
 /// Draws a thick line as several thin ones next to each other. With Qt that is twenty times as fast as a wide line with
 /// joins, and a board has many of them.
 void thinLine(QPainter &painter, const QPolygonF &line, const QColor &colour, double thickness)
@@ -50,25 +37,25 @@ void thinLine(QPainter &painter, const QPolygonF &line, const QColor &colour, do
 
 } // namespace
 
-TilePainter::TilePainter(const Theme &theme, Density density)
+TilePainter::TilePainter(const Theme &theme, Density density, double scale)
     : m_colours(theme.colours()),
       m_density(density),
-      m_caption(theme.font(Theme::Text::Caption, false, scaleOf(density))),
-      m_body(theme.font(Theme::Text::Body, false, scaleOf(density))),
-      m_bodyBold(theme.font(Theme::Text::Body, true, scaleOf(density))),
-      m_title(theme.font(Theme::Text::Title, true, scaleOf(density)))
+      m_caption(theme.font(Theme::Text::Caption, false, scale)),
+      m_body(theme.font(Theme::Text::Body, false, scale)),
+      m_bodyBold(theme.font(Theme::Text::Body, true, scale)),
+      m_title(theme.font(Theme::Text::Title, true, scale))
 {
-    m_metrics.unit = theme.unit(density == Density::Wall ? 1.5 : 1);
+    m_metrics.unit = theme.unit(std::min(scale, 1 + (scale - 1) * 0.7));
     m_metrics.caption = m_caption.metrics.height();
     m_metrics.body = m_body.metrics.height();
     m_metrics.title = m_title.metrics.height();
     m_metrics.em = m_body.metrics.averageCharWidth();
 }
 
-int TilePainter::headerHeight(bool withVerdict) const
+int TilePainter::headerHeight() const
 {
     const int unit = m_metrics.unit;
-    return unit + m_metrics.title + (withVerdict ? m_metrics.body + unit / 2 : 0) + unit;
+    return unit + m_metrics.title + m_metrics.body + unit / 2 + unit;
 }
 
 void TilePainter::text(QPainter &painter, const Face &face, const QRect &rect, int flags, const QString &text,
@@ -132,16 +119,13 @@ void TilePainter::paint(QPainter &painter, const QRect &rect, const TileContent 
     const bool isList = m_density == Density::List;
     const bool isGrey = tile.isOffline || tile.isPaused;
     const QColor state = isGrey ? m_colours.unknown : m_colours.state(tile.state);
-    const QColor ink = isGrey ? m_colours.secondary : m_colours.text;
-    // Old values, and the last known ones of a target that is gone, are dimmed.
-    const QColor figures = isGrey || tile.isStale || tile.isGone ? m_colours.secondary : m_colours.text;
     const QColor card = isGrey ? m_colours.card : m_colours.surface(tile.state);
     const auto at = [&rect](const QRect &part) { return part.translated(rect.topLeft()); };
 
     painter.fillRect(rect, look.isHovered ? m_colours.accentSoft : card);
     if (isList) {
         painter.fillRect(QRect(rect.left(), rect.bottom(), rect.width(), 1), m_colours.line);
-    } else {
+    } else if (m_density != Density::Mark) {
         painter.setPen(m_colours.line);
         painter.setBrush(Qt::NoBrush);
         painter.drawRect(rect.adjusted(0, 0, -1, -1));
@@ -155,17 +139,67 @@ void TilePainter::paint(QPainter &painter, const QRect &rect, const TileContent 
     }
     paintShape(painter, QRectF(at(layout.shape)), shapeOf(tile.state), state, card);
 
+    if (!tile.silence.isEmpty()) {
+        const int stripe = std::max(2, m_metrics.unit / 2);
+        painter.fillRect(rect.adjusted(bar.width(), rect.height() - stripe, 0, 0),
+                         QBrush(m_colours.info, Qt::Dense4Pattern));
+    }
+    if (m_density == Density::Chip)
+        text(painter, m_body, at(layout.name), Qt::AlignLeft, tile.name,
+             isGrey || tile.isStale ? m_colours.secondary : m_colours.text, Qt::ElideMiddle);
+    else if (m_density != Density::Mark)
+        paintDetails(painter, rect, layout, tile);
+    if (look.isCurrent) {
+        painter.setPen(QPen(m_colours.accent, look.hasFocus ? 2 : 1));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawRect(look.hasFocus ? rect.adjusted(1, 1, -1, -1) : rect.adjusted(0, 0, -1, -1));
+    }
+}
+
+void TilePainter::paintColumns(QPainter &painter, const QRect &rect) const
+{
+    const TileLayout layout = TileLayout::make(Density::List, m_metrics, rect.width());
+    const auto heading = [&](const QRect &column, Qt::AlignmentFlag side, const QString &name) {
+        text(painter, m_caption, QRect(rect.left() + column.left(), rect.top(), column.width(), rect.height()), side,
+             name, m_colours.secondary);
+    };
+    heading(layout.name, Qt::AlignLeft, Tile::tr("Node"));
+    heading(layout.word, Qt::AlignLeft, Tile::tr("State"));
+    heading(layout.product, Qt::AlignLeft, Tile::tr("Product"));
+    heading(layout.latency, Qt::AlignRight, Tile::tr("Latency"));
+    heading(layout.load, Qt::AlignRight, Tile::tr("Load"));
+    heading(layout.sparkline, Qt::AlignLeft, Tile::tr("30 min"));
+    heading(layout.reason, Qt::AlignLeft, Tile::tr("Reason"));
+    heading(layout.corner, Qt::AlignRight, Tile::tr("Note"));
+}
+
+void TilePainter::paintDetails(QPainter &painter, const QRect &rect, const TileLayout &layout,
+                               const TileContent &tile) const
+{
+    const bool isList = m_density == Density::List;
+    const bool isGrey = tile.isOffline || tile.isPaused;
+    const QColor ink = isGrey ? m_colours.secondary : m_colours.text;
+    // Old values, and the last known ones of a target that is gone, are dimmed.
+    const QColor figures = tile.isStale || tile.isGone ? m_colours.secondary : ink;
+    const auto at = [&rect](const QRect &part) { return part.translated(rect.topLeft()); };
     QRect name = at(layout.name);
     if (!isList)
         name.setRight(at(layout.word).right() - m_body.metrics.horizontalAdvance(tile.word) - m_metrics.unit);
     text(painter, isList ? m_bodyBold : m_title, name, Qt::AlignLeft, tile.name, ink, Qt::ElideMiddle);
     text(painter, m_body, at(layout.word), isList ? Qt::AlignLeft : Qt::AlignRight, tile.word, ink);
-    QString corner = tile.corner;
-    if (corner.isEmpty() && tile.isLeader)
-        corner = Tile::tr("presumed leader");
+    QString corner = isList && !tile.silence.isEmpty() ? tile.silence : tile.corner;
     QRect product = at(layout.product);
     QRect cornerRect = at(layout.corner);
+    QRect trend = at(layout.sparkline);
+    if (tile.isLeader && isList && corner.isEmpty())
+        corner = Tile::tr("presumed leader");
+    else if (tile.isLeader && !isList && tile.reason.isEmpty())
+        text(painter, m_caption, at(layout.reason), Qt::AlignLeft, Tile::tr("presumed leader"), m_colours.secondary);
     if (!isList) {
+        if (!tile.silence.isEmpty()) {
+            text(painter, m_caption, trend, Qt::AlignLeft, tile.silence, m_colours.info);
+            trend.setLeft(trend.left() + m_caption.metrics.horizontalAdvance(tile.silence) + m_metrics.unit);
+        }
         // The corner only takes as much width as its text needs.
         const int width = corner.isEmpty() ? 0
                                            : std::min(m_caption.metrics.horizontalAdvance(corner) + 2,
@@ -173,11 +207,14 @@ void TilePainter::paint(QPainter &painter, const QRect &rect, const TileContent 
         cornerRect.setLeft(cornerRect.right() + 1 - width);
         product.setRight(width == 0 ? cornerRect.right() : cornerRect.left() - m_metrics.unit);
     }
-    text(painter, isList ? m_body : m_caption, product, Qt::AlignLeft, tile.product, m_colours.secondary,
+    const Face &productFace = isList ? m_body : m_caption;
+    const bool isWhole =
+        tile.version.isEmpty() || productFace.metrics.horizontalAdvance(tile.product) <= product.width();
+    text(painter, productFace, product, Qt::AlignLeft, isWhole ? tile.product : tile.version, m_colours.secondary,
          Qt::ElideMiddle);
     text(painter, m_caption, cornerRect, Qt::AlignRight, corner, m_colours.secondary);
 
-    sparkline(painter, at(layout.sparkline), tile, isGrey || tile.isGone ? m_colours.unknown : m_colours.secondary);
+    sparkline(painter, trend, tile, isGrey || tile.isGone ? m_colours.unknown : m_colours.secondary);
     text(painter, m_body, at(layout.latency), isList ? Qt::AlignRight : Qt::AlignLeft, tile.latency, figures);
     if (!tile.load.isEmpty())
         text(painter, m_body, at(layout.load), Qt::AlignRight, isList ? tile.load : tile.loadWords, figures);
@@ -191,12 +228,6 @@ void TilePainter::paint(QPainter &painter, const QRect &rect, const TileContent 
         reason.setRight(reason.right() - width - m_metrics.unit / 2);
     }
     text(painter, m_body, reason, Qt::AlignLeft, tile.reason, ink);
-
-    if (look.isCurrent) {
-        painter.setPen(QPen(m_colours.accent, look.hasFocus ? 2 : 1));
-        painter.setBrush(Qt::NoBrush);
-        painter.drawRect(look.hasFocus ? rect.adjusted(1, 1, -1, -1) : rect.adjusted(0, 0, -1, -1));
-    }
 }
 
 int TilePainter::chip(QPainter &painter, int x, const QRect &line, const QString &label, const QColor &fill,
@@ -215,8 +246,7 @@ int TilePainter::chip(QPainter &painter, int x, const QRect &line, const QString
     return x + width + m_metrics.unit;
 }
 
-void TilePainter::paintHeader(QPainter &painter, const QRect &rect, const SectionContent &section,
-                              bool withVerdict) const
+void TilePainter::paintHeader(QPainter &painter, const QRect &rect, const SectionContent &section) const
 {
     const int unit = m_metrics.unit;
     const QRect line(rect.left(), rect.top() + unit, rect.width(), m_metrics.title);
@@ -230,7 +260,7 @@ void TilePainter::paintHeader(QPainter &painter, const QRect &rect, const Sectio
         if (number == 0)
             return;
         const QString figure = QString::number(number);
-        const int width = m_body.metrics.horizontalAdvance(figure);
+        const int width = m_body.metrics.horizontalAdvance(figure) + 1;
         text(painter, m_body, QRect(right - width, line.top(), width, line.height()), Qt::AlignRight, figure,
              m_colours.text);
         right -= width + unit / 2 + shape;
@@ -238,16 +268,8 @@ void TilePainter::paintHeader(QPainter &painter, const QRect &rect, const Sectio
                    isGrey ? m_colours.unknown : m_colours.state(state), m_colours.window);
         right -= unit * 2;
     };
-    if (withVerdict) {
-        for (const State state : {State::Ok, State::Unknown, State::Warning, State::Critical})
-            count(state);
-    } else {
-        // The buttons above already show the counts.
-        const int width = m_caption.metrics.horizontalAdvance(section.summary) + 2;
-        text(painter, m_caption, QRect(right - width, line.top(), width, line.height()), Qt::AlignRight,
-             section.summary, m_colours.secondary);
-        right -= width + unit * 2;
-    }
+    for (const State state : {State::Ok, State::Unknown, State::Warning, State::Critical})
+        count(state);
 
     const QString name = m_title.metrics.elidedText(section.name, Qt::ElideMiddle, (right - rect.left()) / 2);
     const int nameWidth = m_title.metrics.horizontalAdvance(name);
@@ -257,17 +279,18 @@ void TilePainter::paintHeader(QPainter &painter, const QRect &rect, const Sectio
     x = section.isProduction
             ? chip(painter, x, line, section.environment, m_colours.production, m_colours.productionText)
             : chip(painter, x, line, section.environment, Qt::transparent, m_colours.secondary);
-    if (section.isPaused)
-        x = chip(painter, x, line, Tile::tr("Paused"), m_colours.control, m_colours.text);
+    for (const QString &silence : section.silences) {
+        if (x + m_caption.metrics.horizontalAdvance(silence) + 2 * unit < right)
+            x = chip(painter, x, line, silence, Qt::transparent, m_colours.info);
+    }
     if (section.isOffline)
         x = chip(painter, x, line, Tile::tr("This computer is offline"), m_colours.control, m_colours.text);
     if (section.shown < section.counts.total()) {
         text(painter, m_caption, QRect(x, line.top(), std::max(0, right - x), line.height()), Qt::AlignLeft,
              Tile::tr("%1 of %2 shown").arg(section.shown).arg(section.counts.total()), m_colours.secondary);
     }
-    if (withVerdict)
-        text(painter, m_body, QRect(rect.left(), line.bottom() + unit / 2, rect.width(), m_metrics.body), Qt::AlignLeft,
-             section.verdict, m_colours.secondary);
+    text(painter, m_body, QRect(rect.left(), line.bottom() + unit / 2, rect.width(), m_metrics.body), Qt::AlignLeft,
+         section.verdict, section.state == State::Ok ? m_colours.secondary : m_colours.text);
 }
 
 } // namespace rollcall

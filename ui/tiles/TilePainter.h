@@ -24,15 +24,17 @@ public:
         bool hasFocus = false; ///< whether the board has the focus, and so marks the current tile
     };
 
-    /// Prepares fonts and measurements for a density with the current theme.
-    TilePainter(const Theme &theme, Density density);
+    /// Prepares fonts and measurements for a density with the current theme. `scale` enlarges everything.
+    TilePainter(const Theme &theme, Density density, double scale = 1);
 
     const TileMetrics &metrics() const { return m_metrics; }
     Density density() const { return m_density; }
-    int headerHeight(bool withVerdict) const;
+    int headerHeight() const;
 
     void paint(QPainter &painter, const QRect &rect, const TileContent &tile, const Look &look) const;
-    void paintHeader(QPainter &painter, const QRect &rect, const SectionContent &section, bool withVerdict) const;
+    void paintHeader(QPainter &painter, const QRect &rect, const SectionContent &section) const;
+    /// The names of a list's columns.
+    void paintColumns(QPainter &painter, const QRect &rect) const;
 
 private:
     struct Face
@@ -43,6 +45,7 @@ private:
     };
     void text(QPainter &painter, const Face &face, const QRect &rect, int flags, const QString &text,
               const QColor &colour, Qt::TextElideMode elide = Qt::ElideRight) const;
+    void paintDetails(QPainter &painter, const QRect &rect, const TileLayout &layout, const TileContent &tile) const;
     void sparkline(QPainter &painter, const QRect &rect, const TileContent &tile, const QColor &colour) const;
     int chip(QPainter &painter, int x, const QRect &line, const QString &text, const QColor &fill,
              const QColor &ink) const;

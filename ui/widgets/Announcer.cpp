@@ -8,37 +8,54 @@
 
 namespace rollcall {
 
-Announcer::Announcer(const OpenClusters &clusters, QWidget *parent) : QLabel(parent), m_clusters(clusters)
+Announcer::Announcer(const OpenClusters &clusters, Clock &clock, QWidget *parent)
+    : QLabel(parent), m_clusters(clusters), m_clock(clock), m_expiry(clock.makeTimer([this] {
+          clear();
+          setAccessibleName({});
+      }))
 {
     setObjectName(QStringLiteral("announcer"));
     setTextFormat(Qt::PlainText);
     setContentsMargins(8, 0, 8, 2);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    for (const ClusterKey key : clusters.keys())
+        sayChanges(key);
+    connect(&clusters, &OpenClusters::opened, this, &Announcer::sayChanges);
+    connect(&clusters, &OpenClusters::changed, this, &Announcer::sayChanges);
+    connect(&clusters, &OpenClusters::closed, this, [this](ClusterKey key) { m_known.erase(key); });
 }
 
 void Announcer::say(const QString &text)
 {
     setText(text);
+    m_expiry->startAt(m_clock.now() + Stays);
     setAccessibleName(text);
     QAccessibleEvent event(this, QAccessible::NameChanged);
     QAccessible::updateAccessibility(&event);
 }
 
-void Announcer::sayChanges(const std::vector<BoardModel::Change> &changes)
+void Announcer::sayChanges(ClusterKey cluster)
 {
+    const ClusterStatePtr state = m_clusters.state(cluster);
+    std::vector<Known> &known = m_known[cluster];
+    const bool isComparable = known.size() == state->targets.size();
+    known.resize(state->targets.size());
+    std::vector<const TargetState *> sorted;
+    for (std::size_t i = 0; i < known.size(); ++i) {
+        const TargetState &target = *state->targets[i];
+        const Known before = std::exchange(known[i], {target.state, target.hasAnswered});
+        // A first answer is only news if it is bad.
+        if (isComparable && before.state != target.state && (before.hasAnswered || target.state != State::Ok))
+            sorted.push_back(&target);
+    }
     // The most severe first, because with a hundred changes at once, those are the ones to hear.
-    std::vector<BoardModel::Change> sorted = changes;
-    std::erase_if(sorted, [](const auto &change) { return change.isFirstAnswer && change.to == State::Ok; });
-    std::stable_sort(sorted.begin(), sorted.end(), [](const auto &a, const auto &b) { return a.to > b.to; });
+    std::ranges::stable_sort(sorted, std::greater(), &TargetState::state);
     constexpr std::size_t Most = 3;
     QStringList parts;
-    for (const BoardModel::Change &change : sorted) {
-        if (static_cast<std::size_t>(parts.size()) == Most || !m_clusters.contains(change.cluster))
-            break;
-        const ClusterStatePtr state = m_clusters.state(change.cluster);
-        const TargetState &target = state->target(change.target);
+    for (std::size_t i = 0; i < std::min(Most, sorted.size()); ++i) {
+        const TargetState &target = *sorted[i];
         QString part =
-            tr("%1 is %2").arg(Wording::plain(target.settings.name, 60), words::stateWord(change.to).toLower());
+            tr("%1 is %2").arg(Wording::plain(target.settings.name, 60), words::stateWord(target.state).toLower());
         if (!target.findings.empty() && target.findings.front().severity != Severity::Info)
             part += QStringLiteral(": ") + words::wording().shortReason(target.findings.front());
         parts << part;
@@ -48,8 +65,10 @@ void Announcer::sayChanges(const std::vector<BoardModel::Change> &changes)
     QString text = parts.join(QStringLiteral("; "));
     if (sorted.size() > Most)
         text += tr("; and %n more change(s)", nullptr, static_cast<int>(sorted.size() - Most));
+    if (m_known.size() > 1)
+        text.prepend(Wording::plain(state->file->name, 60) + QStringLiteral(": "));
     // Uses the time of the snapshot, because it may come from a recording.
-    const QDateTime at = m_clusters.state(sorted.front().cluster)->utc.toLocalTime();
+    const QDateTime at = state->utc.toLocalTime();
     say(at.time().toString(QStringLiteral("HH:mm:ss")) + QStringLiteral("  ") + text);
 }
 

@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/BoardModel.h"
-
+#include "ui/models/OpenClusters.h"
 #include <QLabel>
 
 namespace rollcall {
@@ -15,13 +14,28 @@ class Announcer final : public QLabel
     Q_OBJECT
 
 public:
-    explicit Announcer(const OpenClusters &clusters, QWidget *parent = nullptr);
+    /// How long a line stays.
+    static constexpr std::chrono::seconds Stays{8};
+
+    /// Announces the state changes of the clusters' nodes by itself. Both references must outlive this object.
+    Announcer(const OpenClusters &clusters, Clock &clock, QWidget *parent = nullptr);
+
     void say(const QString &text);
-    /// Names up to three targets and counts the others.
-    void sayChanges(const std::vector<BoardModel::Change> &changes);
 
 private:
+    struct Known
+    {
+        State state = State::Unknown;
+        bool hasAnswered = false;
+    };
+
+    /// Names up to three targets and counts the others.
+    void sayChanges(ClusterKey cluster);
+
     const OpenClusters &m_clusters;
+    Clock &m_clock;
+    std::unique_ptr<Timer> m_expiry;
+    std::map<ClusterKey, std::vector<Known>> m_known;
 };
 
 } // namespace rollcall

@@ -176,7 +176,8 @@ void BeliefPanel::refit()
     const int bar = style()->pixelMetric(QStyle::PM_ScrollBarExtent, nullptr, this);
     const int left = width() - m_layout->spacing() - BeliefGeometry::narrowestWidth(needs) - bar;
     const int aside = std::clamp(std::min(width() * 3 / 10, left), m_theme.unit(32), m_theme.unit(48));
-    const bool isBeside = width() - aside >= m_theme.unit(50);
+    const bool needsWholeWidth = left >= 0 && left < aside;
+    const bool isBeside = width() - aside >= m_theme.unit(50) && !needsWholeWidth;
     m_layout->setDirection(isBeside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     m_layout->setStretchFactor(m_left, isBeside ? 1 : 3);
     m_layout->setStretchFactor(m_sentences, isBeside ? 0 : 2);

@@ -3,12 +3,14 @@
 #include "ui/widgets/CommandBox.h"
 
 #include "health/Wording.h"
+#include "ui/widgets/WrappedLabel.h"
 
 #include <QFontDatabase>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
+#include <limits>
 
 namespace rollcall {
 
@@ -16,11 +18,10 @@ namespace {
 
 QLabel *addText(QVBoxLayout &layout, const QString &text, const QString &name)
 {
-    auto *label = new QLabel(text);
+    // Unlike a plain label, it also breaks a long word, which would push the button out of sight.
+    auto *label = new WrappedLabel(std::numeric_limits<int>::max());
     label->setObjectName(name);
-    label->setTextFormat(Qt::PlainText);
-    label->setWordWrap(true);
-    label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    label->setText(text);
     layout.addWidget(label);
     return label;
 }

@@ -57,6 +57,7 @@ void NoticeBar::setNotices(const std::vector<Notice> &notices)
             line->addWidget(button, 0, Qt::AlignTop);
         }
         m_layout->addWidget(row);
+        row->show(); // at once, or the bar would collapse for a frame
     }
     setVisible(!notices.empty());
 }
@@ -64,8 +65,9 @@ void NoticeBar::setNotices(const std::vector<Notice> &notices)
 void NoticeBar::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colours().accentSoft);
-    painter.fillRect(QRect(0, 0, m_theme.unit(0.5), height()), m_theme.colours().accent);
+    const Colours &colours = m_theme.colours();
+    painter.fillRect(rect(), m_isAlarming ? colours.criticalSoft : colours.accentSoft);
+    painter.fillRect(QRect(0, 0, m_theme.unit(0.5), height()), m_isAlarming ? colours.critical : colours.accent);
     painter.fillRect(QRect(0, height() - 1, width(), 1), m_theme.colours().line);
 }
 

@@ -29,6 +29,9 @@ public:
     };
     void setNotices(const std::vector<Notice> &notices);
 
+    /// In the colours of a critical state.
+    void setAlarming(bool isAlarming) { m_isAlarming = isAlarming; }
+
 Q_SIGNALS:
     /// The button of that notice was clicked.
     void actionWanted(int notice);
@@ -40,6 +43,7 @@ private:
     const Theme &m_theme;
     std::vector<Notice> m_notices;
     QVBoxLayout *m_layout;
+    bool m_isAlarming = false;
 };
 
 } // namespace rollcall

@@ -59,7 +59,7 @@ PageHead::PageHead(const Theme &theme, QPushButton *back, QWidget *parent) : QWi
 StateMark &PageHead::mark()
 {
     if (!m_mark) {
-        m_mark = new StateMark(m_theme, Theme::Text::Display, m_place);
+        m_mark = new StateMark(m_theme, Theme::Text::Title, m_place);
         static_cast<QHBoxLayout *>(m_place->layout())->insertWidget(0, m_mark);
     }
     return *m_mark;
@@ -88,7 +88,7 @@ void PageHead::addAction(QWidget *widget)
 
 void PageHead::restyle()
 {
-    m_title->setFont(m_theme.font(Theme::Text::Display, true));
+    m_title->setFont(m_theme.font(Theme::Text::Title, true));
     m_place->updateGeometry();
 }
 

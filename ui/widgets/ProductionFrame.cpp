@@ -31,11 +31,21 @@ void ProductionFrame::setProduction(bool isProduction)
     update();
 }
 
+void ProductionFrame::setPast(bool isPast)
+{
+    if (std::exchange(m_isPast, isPast) != isPast)
+        update();
+}
+
 void ProductionFrame::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_isProduction ? m_theme.colours().production : m_theme.colours().window);
-    painter.fillRect(rect().adjusted(Width, Width, -Width, -Width), m_theme.colours().window);
+    const QRectF frame = QRectF(rect()).adjusted(Width / 2.0, Width / 2.0, -Width / 2.0, -Width / 2.0);
+    if (!m_isPast && !m_isProduction)
+        return;
+    painter.setPen(QPen(m_isPast ? m_theme.colours().accent : m_theme.colours().production, Width,
+                        m_isPast ? Qt::DashLine : Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin));
+    painter.drawRect(frame);
 }
 
 } // namespace rollcall

@@ -8,7 +8,7 @@
 
 namespace rollcall {
 
-/// A frame around every page, which is coloured for production clusters to set them apart.
+/// A frame around every page, which is coloured for production clusters to set them apart, and striped for the past.
 class ProductionFrame final : public QWidget
 {
     Q_OBJECT
@@ -18,12 +18,16 @@ public:
     void setProduction(bool isProduction);
     bool isProduction() const { return m_isProduction; }
 
+    void setPast(bool isPast);
+    bool isPast() const { return m_isPast; }
+
 protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
     const Theme &m_theme;
     bool m_isProduction = false;
+    bool m_isPast = false;
 };
 
 } // namespace rollcall

@@ -164,6 +164,7 @@ void TextTableView::makeRoom()
     if (m_isOwn)
         return;
     const int letter = QFontMetrics(m_theme.font(Theme::Text::Body)).averageCharWidth();
+    dropColumns(letter);
     std::vector<std::pair<int, int>> columns; ///< column and width
     std::vector<int> others;
     const int width = viewport()->width();
@@ -200,6 +201,28 @@ void TextTableView::makeRoom()
     m_isSetting = false;
 }
 
+void TextTableView::dropColumns(int letter)
+{
+    const int width = viewport()->width();
+    const auto wanted = [&](int column) {
+        return std::min(m_needed.value(column), column == m_stretched ? static_cast<int>(width * m_leastPart)
+                                                                      : m_shares.value(column) * letter);
+    };
+    int sum = 0;
+    for (int column = 0; column < m_needed.size(); ++column)
+        sum += isColumnHidden(column) && !m_expendable.contains(column) ? 0 : wanted(column);
+    for (const int column : std::as_const(m_expendable)) {
+        setColumnHidden(column, sum > width);
+        sum -= wanted(column);
+    }
+}
+
+void TextTableView::setExpendable(const QList<int> &columns)
+{
+    m_expendable = columns;
+    makeRoom();
+}
+
 void TextTableView::resizeEvent(QResizeEvent *event)
 {
     QTableView::resizeEvent(event);
@@ -231,6 +254,10 @@ void TextTableView::keyPressEvent(QKeyEvent *event)
 {
     if (event->matches(QKeySequence::Copy)) {
         copy();
+        return;
+    }
+    if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) && currentIndex().isValid()) {
+        Q_EMIT activated(currentIndex());
         return;
     }
     if (!event->text().isEmpty() && event->text().at(0).isPrint()) {

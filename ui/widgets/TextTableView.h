@@ -24,6 +24,8 @@ public:
     /// The minimum width of the stretched column, as a fraction of the total; a third by default. Never more than it
     /// needs. Use a higher value if the other columns are only secondary.
     void setLeastPart(double part);
+    /// These columns are hidden, in this order, before any other is cut.
+    void setExpendable(const QList<int> &columns);
     /// Copies the selected rows, or all if none are selected.
     void copy();
     /// The height for all rows, at most `most`.
@@ -36,6 +38,7 @@ protected:
 private:
     void resizeColumns();
     void makeRoom();
+    void dropColumns(int letter);
     int neededWidth(int column) const;
     void measure(bool isAnew);
 
@@ -43,6 +46,7 @@ private:
     const Theme &m_theme;
     int m_stretched;
     QList<int> m_shares;
+    QList<int> m_expendable;
     double m_leastPart = 1.0 / 3;
     QList<int> m_needed; ///< in pixels, indexed by column
     bool m_isSetting = false;

@@ -55,19 +55,20 @@ QIcon iconOf(Sign sign, const QColor &colour, int size, double ratio)
 
 } // namespace
 
-TimeBar::TimeBar(RecordedCluster &recording, const Theme &theme, QWidget *parent)
-    : QWidget(parent), m_recording(recording), m_theme(theme)
+TimeBar::TimeBar(Timeline &timeline, const Theme &theme, QWidget *parent)
+    : QWidget(parent), m_timeline(timeline), m_theme(theme)
 {
     setObjectName(u"timeBar"_s);
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(theme.unit(0.5), theme.unit(1), theme.unit(0.5), theme.unit(1));
+    // A live cluster gets a single row, whose slider keeps its size while it is dragged.
+    const bool isLive = timeline.endsLive();
+    auto *layout = new QBoxLayout(isLive ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom, this);
+    layout->setContentsMargins(0, theme.unit(0.5), 0, theme.unit(isLive ? 0 : 1));
     layout->setSpacing(theme.unit(0.5));
     m_slider = new TimeSlider(theme, this);
-    m_slider->setOutline(recording.outline());
-    layout->addWidget(m_slider);
+    layout->addWidget(m_slider, 1);
 
     auto *row = new QHBoxLayout;
-    row->setContentsMargins(theme.unit(2), 0, theme.unit(2), 0);
+    row->setContentsMargins(theme.unit(isLive ? 0 : 2), 0, theme.unit(2), 0);
     row->setSpacing(theme.unit(1));
     makeActions();
     for (QAction *action : {m_previous, m_play, m_next})
@@ -78,9 +79,8 @@ TimeBar::TimeBar(RecordedCluster &recording, const Theme &theme, QWidget *parent
     m_speed->setToolTip(tr("Playback speed, in recorded seconds per second"));
     for (const int speed : {1, 10, 60, 600})
         m_speed->addItem(tr("%1 ×").arg(speed), speed);
-    m_speed->setCurrentIndex(m_speed->findData(recording.speed()));
+    m_speed->setCurrentIndex(m_speed->findData(timeline.speed()));
     row->addWidget(m_speed);
-    row->addSpacing(theme.unit(1));
     m_moment = new WrappedLabel(2, this);
     m_moment->setObjectName(u"shownMoment"_s);
     row->addWidget(m_moment, 1);
@@ -88,16 +88,32 @@ TimeBar::TimeBar(RecordedCluster &recording, const Theme &theme, QWidget *parent
     m_progress->setObjectName(u"readProgress"_s);
     m_progress->setTextFormat(Qt::PlainText);
     row->addWidget(m_progress);
+    if (isLive) {
+        m_speed->hide();
+        m_moment->hide();
+        m_live = new QToolButton(this);
+        m_live->setObjectName(u"live"_s);
+        m_live->setText(tr("● LIVE"));
+        m_live->setAccessibleName(tr("Live"));
+        m_live->setToolTip(tr("Return to the present (End). Drag the strip to see the last 24 hours."));
+        m_live->setCheckable(true);
+        m_live->setFocusPolicy(Qt::StrongFocus);
+        connect(m_live, &QToolButton::clicked, this, [this] {
+            m_timeline.toEnd();
+            refresh();
+        });
+        row->addWidget(m_live);
+    }
     layout->addLayout(row);
     setFocusProxy(m_slider);
 
-    connect(m_slider, &TimeSlider::momentWanted, &recording, &RecordedCluster::setMoment);
+    connect(m_slider, &TimeSlider::momentWanted, &timeline, &Timeline::setMoment);
     connect(m_speed, &QComboBox::currentIndexChanged, this,
-            [this] { m_recording.setSpeed(m_speed->currentData().toInt()); });
-    connect(&recording, &RecordedCluster::momentChanged, this, &TimeBar::refresh);
-    connect(&recording, &RecordedCluster::shown, this, &TimeBar::refresh);
-    connect(&recording, &RecordedCluster::readOn, this, &TimeBar::refresh);
-    connect(&recording, &RecordedCluster::playingChanged, this, &TimeBar::restyle);
+            [this] { m_timeline.setSpeed(m_speed->currentData().toInt()); });
+    connect(&timeline, &Timeline::momentChanged, this, &TimeBar::refresh);
+    connect(&timeline, &Timeline::shown, this, &TimeBar::refresh);
+    connect(&timeline, &Timeline::readOn, this, &TimeBar::refresh);
+    connect(&timeline, &Timeline::playingChanged, this, &TimeBar::restyle);
     connect(&theme, &Theme::changed, this, &TimeBar::restyle);
     restyle();
     refresh();
@@ -127,44 +143,50 @@ void TimeBar::makeActions()
     m_play = addAction(u"play"_s, tr("&Play"), {QKeySequence(Qt::CTRL | Qt::Key_Space)});
     m_previous = addAction(u"previousChange"_s, tr("P&revious Change"), {QKeySequence(Qt::Key_Comma)});
     m_next = addAction(u"nextChange"_s, tr("&Next Change"), {QKeySequence(Qt::Key_Period)});
-    m_first = addAction(u"toBegin"_s, tr("To the &Begin"), {});
-    m_last = addAction(u"toEnd"_s, tr("To the &End"), {});
-    connect(m_play, &QAction::triggered, this, [this] { m_recording.setPlaying(!m_recording.isPlaying()); });
+    m_first = addAction(u"toBegin"_s, tr("To the &Start"), {});
+    m_last = m_timeline.endsLive() ? addAction(u"toLive"_s, tr("Return to &Live"), {QKeySequence(Qt::Key_End)})
+                                   : addAction(u"toEnd"_s, tr("To the &End"), {});
+    connect(m_play, &QAction::triggered, this, [this] { m_timeline.setPlaying(!m_timeline.isPlaying()); });
     const auto step = [this](QAction *action, auto go) {
         connect(action, &QAction::triggered, this, [this, go] {
-            m_recording.setPlaying(false);
+            m_timeline.setPlaying(false);
             go();
-            Q_EMIT announced(words::fullMoment(m_recording.moment()));
+            Q_EMIT announced(words::fullMoment(m_timeline.moment()));
         });
     };
-    step(m_previous, [this] { m_recording.toPreviousChange(); });
-    step(m_next, [this] { m_recording.toNextChange(); });
-    step(m_first, [this] { m_recording.setMoment(m_recording.outline().begin); });
-    step(m_last, [this] { m_recording.setMoment(m_recording.end()); });
+    step(m_previous, [this] { m_timeline.toPreviousChange(); });
+    step(m_next, [this] { m_timeline.toNextChange(); });
+    step(m_first, [this] { m_timeline.setMoment(m_timeline.outline().begin); });
+    step(m_last, [this] { m_timeline.setMoment(m_timeline.end()); });
 }
 
 void TimeBar::refresh()
 {
-    m_slider->setMoment(m_recording.moment());
-    const bool isWhole = m_recording.readTo() >= m_recording.end();
-    m_slider->setReadTo(m_recording.readTo(), isWhole);
-    m_moment->setSentence(words::fullMoment(m_recording.moment()));
+    m_slider->setOutline(m_timeline.outline());
+    m_slider->setMoment(m_timeline.moment());
+    if (m_live) {
+        m_live->setChecked(!m_timeline.canGoOn());
+        m_play->setEnabled(m_timeline.canGoOn());
+    }
+    const bool isWhole = m_timeline.readTo() >= m_timeline.end();
+    m_slider->setReadTo(m_timeline.readTo(), isWhole);
+    m_moment->setSentence(words::fullMoment(m_timeline.moment()));
     for (QAction *action : {m_previous, m_first})
-        action->setEnabled(m_recording.canGoBack());
+        action->setEnabled(m_timeline.canGoBack());
     for (QAction *action : {m_next, m_last})
-        action->setEnabled(m_recording.canGoOn());
-    const RecordingOutline &outline = m_recording.outline();
-    const qint64 length = std::max<qint64>(1, outline.begin.msecsTo(m_recording.end()));
-    const int percent = static_cast<int>(outline.begin.msecsTo(m_recording.readTo()) * 100 / length);
+        action->setEnabled(m_timeline.canGoOn());
+    const RecordingOutline &outline = m_timeline.outline();
+    const qint64 length = std::max<qint64>(1, outline.begin.msecsTo(m_timeline.end()));
+    const int percent = static_cast<int>(outline.begin.msecsTo(m_timeline.readTo()) * 100 / length);
     // While the selected moment is still loading, the previous one remains visible.
-    const bool isWaiting = m_recording.isPending() && m_recording.moment() > m_recording.readTo();
+    const bool isWaiting = m_timeline.isPending() && m_timeline.moment() > m_timeline.readTo();
     m_progress->setVisible(!isWhole);
     m_progress->setText(isWaiting ? tr("Reading up to this moment: %1 %").arg(percent) : tr("Read: %1 %").arg(percent));
 }
 
 void TimeBar::restyle()
 {
-    const bool isPlaying = m_recording.isPlaying();
+    const bool isPlaying = m_timeline.isPlaying();
     m_play->setText(isPlaying ? tr("&Pause") : tr("&Play"));
     const QColor ink = m_theme.colours().text;
     const int size = m_theme.unit(2);

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/models/RecordedCluster.h"
+#include "ui/models/Timeline.h"
 #include "ui/theme/Theme.h"
 
 #include <QList>
@@ -18,14 +18,15 @@ namespace rollcall {
 class WrappedLabel;
 class TimeSlider;
 
-/// The controls for a recording: slider, time display, playback with its speed, and jumps between changes.
+/// The time strip of a recording or a live cluster: slider, time display, playback with its speed, and jumps between
+/// changes.
 class TimeBar final : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// `recording` must be loaded. It and `theme` must outlive this object.
-    TimeBar(RecordedCluster &recording, const Theme &theme, QWidget *parent = nullptr);
+    /// Both must outlive this object.
+    TimeBar(Timeline &timeline, const Theme &theme, QWidget *parent = nullptr);
 
     /// The actions with their shortcuts, for a menu of the window.
     const QList<QAction *> &timeActions() const { return m_actions; }
@@ -45,7 +46,7 @@ private:
     void refresh();
     void restyle();
 
-    RecordedCluster &m_recording;
+    Timeline &m_timeline;
     const Theme &m_theme;
     QList<QAction *> m_actions;
     QList<QToolButton *> m_buttons;
@@ -58,6 +59,7 @@ private:
     WrappedLabel *m_moment = nullptr;
     QLabel *m_progress = nullptr;
     QComboBox *m_speed = nullptr;
+    QToolButton *m_live = nullptr; ///< null for a recording
 };
 
 } // namespace rollcall

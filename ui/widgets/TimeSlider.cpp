@@ -31,7 +31,7 @@ constexpr std::array Steps{10 * Second, 30 * Second, Minute,  2 * Minute, 5 * Mi
 TimeSlider::TimeSlider(const Theme &theme, QWidget *parent) : QSlider(Qt::Horizontal, parent), m_theme(theme)
 {
     setObjectName(QStringLiteral("timeSlider"));
-    setAccessibleName(tr("Moment of the recording"));
+    setAccessibleName(tr("Time"));
     setFocusPolicy(Qt::StrongFocus);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setCursor(Qt::PointingHandCursor);
@@ -56,7 +56,7 @@ void TimeSlider::setOutline(const RecordingOutline &outline)
     // A key press moves by about one round of probes, a page by up to an hour.
     setSingleStep(static_cast<int>(std::clamp<qint64>(seconds / 60, 1, 15)));
     setPageStep(static_cast<int>(std::clamp<qint64>(seconds / 24, 1, 3600)));
-    setMoment(outline.begin);
+    update();
 }
 
 void TimeSlider::setReadTo(const QDateTime &utc, bool isWhole)
@@ -71,9 +71,15 @@ void TimeSlider::setReadTo(const QDateTime &utc, bool isWhole)
 void TimeSlider::setMoment(const QDateTime &utc)
 {
     m_moment = utc;
-    setAccessibleDescription(tr("%1, %2").arg(words::fullMoment(utc), words::stateWord(stateAt(utc))));
+    setAccessibleDescription(textAt(utc));
     setValue(static_cast<int>(m_outline.begin.secsTo(utc)));
     update();
+}
+
+QString TimeSlider::textAt(const QDateTime &utc) const
+{
+    return tr("%1, %2").arg(words::fullMoment(utc),
+                            m_outline.gapAt(utc) ? tr("not recorded") : words::stateWord(stateAt(utc)));
 }
 
 State TimeSlider::stateAt(const QDateTime &utc) const
@@ -190,7 +196,8 @@ void TimeSlider::paintChanges(QPainter &painter) const
     const int lift = m_theme.unit(0.5);
     const std::vector<RecordedChange> &changes = m_outline.changes;
     // Symbols repeat the information of the colours. Where several would overlap, only the most severe one is shown.
-    for (auto change = changes.begin(); change != changes.end();) {
+    for (auto change = std::ranges::lower_bound(changes, m_outline.begin, {}, &RecordedChange::utc);
+         change != changes.end();) {
         const RecordedChange *worst = &*change;
         const int from = placeOf(change->utc);
         for (; change != changes.end() && std::abs(placeOf(change->utc) - from) < size + 2; ++change) {
@@ -304,8 +311,7 @@ bool TimeSlider::event(QEvent *event)
     if (event->type() == QEvent::ToolTip && m_outline.begin.isValid()) {
         const auto *help = static_cast<QHelpEvent *>(event); // NOLINT: the event type guarantees this class
         const QDateTime utc = momentAt(help->pos().x());
-        QToolTip::showText(help->globalPos(), tr("%1, %2").arg(words::fullMoment(utc), words::stateWord(stateAt(utc))),
-                           this);
+        QToolTip::showText(help->globalPos(), textAt(utc), this);
         return true;
     }
     return QSlider::event(event);

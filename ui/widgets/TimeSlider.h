@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "history/RecordingOutline.h"
 #include "ui/theme/Theme.h"
-#include "watch/RecordingReader.h"
 
 #include <QSlider>
 
@@ -43,6 +43,7 @@ protected:
 
 private:
     QDateTime momentAt(int x) const;
+    QString textAt(const QDateTime &utc) const;
     State stateAt(const QDateTime &utc) const;
     /// The area of the timeline itself.
     QRect line() const;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/WrappedLabel.h"
 
+#include <QEvent>
 #include <QPainter>
 #include <QTextLayout>
 
@@ -27,8 +28,11 @@ void WrappedLabel::setSentence(const QString &sentence)
 QStringList WrappedLabel::lines(int width) const
 {
     QStringList result;
-    const QString whole = text();
+    const QString whole = text().replace(u'\n', QChar::LineSeparator);
     QTextLayout layout(whole, font());
+    QTextOption option;
+    option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    layout.setTextOption(option);
     layout.beginLayout();
     for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
         line.setLineWidth(std::max(1, width));
@@ -49,7 +53,7 @@ int WrappedLabel::heightForWidth(int width) const
 
 QSize WrappedLabel::sizeHint() const
 {
-    return QSize(320, fontMetrics().lineSpacing());
+    return QSize(m_mostLines == 1 ? 220 : 320, fontMetrics().lineSpacing());
 }
 
 QSize WrappedLabel::minimumSizeHint() const
@@ -64,6 +68,13 @@ void WrappedLabel::resizeEvent(QResizeEvent *event)
     setMinimumHeight(heightForWidth(width()));
 }
 
+void WrappedLabel::changeEvent(QEvent *event)
+{
+    QLabel::changeEvent(event);
+    if (event->type() == QEvent::FontChange)
+        setMinimumHeight(heightForWidth(width()));
+}
+
 void WrappedLabel::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
@@ -72,9 +83,11 @@ void WrappedLabel::paintEvent(QPaintEvent *)
     const QStringList all = lines(width());
     int y = std::max(0, (height() - static_cast<int>(all.size()) * fontMetrics().lineSpacing()) / 2);
     bool isCut = false;
-    for (const QString &line : all) {
-        const QString shown = fontMetrics().elidedText(line.trimmed(), Qt::ElideRight, width() + 1);
-        isCut = isCut || shown != line.trimmed();
+    for (QString line : all) {
+        while (!line.isEmpty() && line.back().isSpace())
+            line.chop(1);
+        const QString shown = fontMetrics().elidedText(line, Qt::ElideRight, width() + 1);
+        isCut = isCut || shown != line;
         painter.drawText(QRect(0, y, width(), fontMetrics().lineSpacing()),
                          Qt::AlignVCenter | Qt::TextSingleLine | (isRightToLeft() ? Qt::AlignRight : Qt::AlignLeft),
                          shown);

@@ -3,6 +3,7 @@
 # The figures of the window: apart from the others, which link no Gui.
 set(support ${CMAKE_SOURCE_DIR}/tests/support)
 add_executable(window_figures main.cpp ${support}/StateFixtures.cpp ${support}/FixtureClusters.cpp
-                              ${support}/FixtureClusters.h ${support}/FakeClock.cpp ${support}/ScriptedPrompts.h)
-target_include_directories(window_figures PRIVATE ${CMAKE_SOURCE_DIR}/tests)
+                              ${support}/FixtureClusters.h ${support}/FakeClock.cpp ${support}/ScriptedPrompts.h
+                              ${support}/FakeHttp.cpp ${support}/RecordingMaker.cpp)
+target_include_directories(window_figures PRIVATE ${CMAKE_SOURCE_DIR}/tests ${CMAKE_BINARY_DIR}/tests/places)
 target_link_libraries(window_figures PRIVATE rollcall_ui rollcall_flags)

@@ -4,6 +4,7 @@
 // frame. A program of its own, because the others link no Gui. `--first-frame bare|board` is one start, for itself.
 #include "support/FixtureClusters.h"
 #include "support/ScriptedPrompts.h"
+#include "support/WholeWindow.h"
 #include "ui/MainWindow.h"
 #include "ui/charts/TimeChart.h"
 #include "ui/pages/BoardPage.h"
@@ -218,6 +219,39 @@ bool storedTrends(TimedApplication &application)
     return areReached;
 }
 
+/// From a move of the time strip to the painted board, anywhere in a day of 20 nodes.
+bool timeStrip()
+{
+    using namespace std::chrono_literals;
+    const QTemporaryDir scratch;
+    QSettings settings(scratch.filePath(u"s.ini"_s), QSettings::IniFormat);
+    Theme theme(*qApp, settings);
+    WholeWindow whole(theme, settings, 20);
+    for (int hour = 0; hour < 24; ++hour) {
+        whole.run(40min);
+        whole.maker.breakDown(hour % 20);
+        whole.run(20min);
+        whole.maker.mend(hour % 20);
+    }
+    Timeline &timeline = whole.open().timeline();
+    std::vector<double> boards;
+    std::vector<double> answers;
+    for (int i = 1; i <= 41; ++i) {
+        const QDateTime to = timeline.end().addSecs(-(i * 31'013 % 86'000));
+        QElapsedTimer timer;
+        timer.start();
+        timeline.setMoment(to);
+        waitFor([&] { return timeline.shownMoment() == to; });
+        whole.window->repaint();
+        boards.push_back(static_cast<double>(timer.elapsed()));
+        whole.settle();
+        answers.push_back(static_cast<double>(timer.elapsed()));
+    }
+    const bool isQuick = show(u"time strip, 20 nodes: the board of a moment, median"_s, percentile(boards, 0.5),
+                              u"ms"_s, 100, u"worst: %1 ms"_s.arg(percentile(boards, 1)));
+    return show(u"time strip, 20 nodes: its raw answers, median"_s, percentile(answers, 0.5), u"ms"_s, 2000) && isQuick;
+}
+
 /// One start up to the first painted frame; prints the milliseconds since this process began.
 int firstFrame(const QString &what)
 {
@@ -327,7 +361,7 @@ int main(int argc, char **argv)
     const QStringList arguments = QCoreApplication::arguments();
     if (arguments.size() == 3 && arguments[1] == u"--first-frame"_s)
         return firstFrame(arguments[2]);
-    // Without arguments all; else those of `frame`, `scroll`, `changes`, `charts`, `stored` that are named.
+    // Without arguments all; else those of `frame`, `scroll`, `changes`, `charts`, `stored`, `strip` that are named.
     const auto isWanted = [&arguments](const QString &name) {
         return arguments.size() == 1 || arguments.contains(name);
     };
@@ -342,5 +376,7 @@ int main(int argc, char **argv)
         areReached &= drawing();
     if (isWanted(u"stored"_s))
         areReached &= storedTrends(application);
+    if (isWanted(u"strip"_s))
+        areReached &= timeStrip();
     return areReached ? 0 : 1;
 }

@@ -5,8 +5,7 @@
 #include "notify/DesktopNotices.h"
 #include "notify/NotifySettings.h"
 #include "ui/theme/Theme.h"
-
-#include <QDialog>
+#include <QWidget>
 
 class QCheckBox;
 class QComboBox;
@@ -19,8 +18,9 @@ namespace rollcall {
 
 class Notifications;
 
-/// Settings for notifications, command and tray. Shows what the desktop supports, and can send a test notification.
-class NotificationSettings final : public QDialog
+/// Settings for notifications, command and tray; each applies at once. Shows what the desktop supports, and can send a
+/// test notification.
+class NotificationSettings final : public QWidget
 {
     Q_OBJECT
 

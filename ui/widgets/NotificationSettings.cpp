@@ -1,12 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/dialogs/NotificationSettings.h"
+#include "ui/widgets/NotificationSettings.h"
 
 #include "ui/Notifications.h"
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -20,30 +19,29 @@ namespace rollcall {
 using namespace Qt::StringLiterals;
 
 NotificationSettings::NotificationSettings(const Theme &theme, Notifications &notifications, QWidget *parent)
-    : QDialog(parent), m_theme(theme), m_notifications(notifications)
+    : QWidget(parent), m_theme(theme), m_notifications(notifications)
 {
     setObjectName(u"notifications"_s);
-    setWindowTitle(tr("Notifications"));
-    setAttribute(Qt::WA_DeleteOnClose);
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(theme.unit(3), theme.unit(2), theme.unit(3), theme.unit(2));
-    layout->setSpacing(theme.unit(2));
-    auto *form = new QFormLayout;
+    auto *form = new QFormLayout(this);
+    form->setContentsMargins(0, 0, 0, 0);
+    form->setRowWrapPolicy(QFormLayout::WrapLongRows);
+    form->setFieldGrowthPolicy(QFormLayout::ExpandingFieldsGrow);
     form->setHorizontalSpacing(theme.unit(2));
     form->setVerticalSpacing(theme.unit());
     addNotices(form);
     addCommandAndTray(form);
-    layout->addLayout(form);
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
-    connect(buttons, &QDialogButtonBox::accepted, this, [this] {
-        m_notifications.setChoices(chosen());
-        accept();
-    });
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    layout->addWidget(buttons);
     fill(notifications.choices());
-    for (QCheckBox *box : {m_on, m_quiet, m_commandOn})
-        connect(box, &QCheckBox::toggled, this, &NotificationSettings::refresh);
+    const auto apply = [this] {
+        m_notifications.setChoices(chosen());
+        refresh();
+    };
+    for (QCheckBox *box : {m_on, m_quiet, m_total, m_commandOn, m_tray})
+        connect(box, &QCheckBox::toggled, this, apply);
+    for (QTimeEdit *edit : {m_from, m_to})
+        connect(edit, &QTimeEdit::timeChanged, this, apply);
+    connect(m_reminder, &QComboBox::currentIndexChanged, this, apply);
+    // Not while typing: half a command must never run.
+    connect(m_command, &QLineEdit::editingFinished, this, apply);
     connect(&notifications.desktop(), &DesktopNotices::availabilityChanged, this, &NotificationSettings::refresh);
     connect(&notifications.tray(), &Tray::availabilityChanged, this, &NotificationSettings::refresh);
     connect(&notifications, &Notifications::testFate, this, &NotificationSettings::onTestFate);
@@ -55,18 +53,18 @@ QLabel *NotificationSettings::addHint(QFormLayout *form, const QString &name)
     auto *label = new QLabel(this);
     label->setObjectName(name);
     label->setTextFormat(Qt::PlainText);
+    label->setForegroundRole(QPalette::PlaceholderText);
+    label->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
     label->setWordWrap(true);
-    label->setFont(m_theme.font(Theme::Text::Caption));
-    label->setMinimumWidth(m_theme.unit(48));
     form->addRow(QString(), label);
     return label;
 }
 
 void NotificationSettings::addNotices(QFormLayout *form)
 {
-    m_on = new QCheckBox(tr("Show desktop &notifications for problems that last"), this);
+    m_on = new QCheckBox(tr("&Notify about problems that last"), this);
     m_on->setObjectName(u"on"_s);
-    form->addRow(tr("Notifications:"), m_on);
+    form->addRow(tr("Desktop:"), m_on);
     m_service = addHint(form, u"service"_s);
     auto *button = new QPushButton(tr("Send a &Test Notification"), this);
     button->setObjectName(u"test"_s);
@@ -74,6 +72,7 @@ void NotificationSettings::addNotices(QFormLayout *form)
     connect(button, &QPushButton::clicked, this, &NotificationSettings::test);
     form->addRow(QString(), button);
     m_result = addHint(form, u"result"_s);
+    m_result->hide();
 
     m_reminder = new QComboBox(this);
     m_reminder->setObjectName(u"reminder"_s);
@@ -97,10 +96,12 @@ void NotificationSettings::addNotices(QFormLayout *form)
     m_to->setAccessibleName(tr("End of the quiet hours"));
     hours->addWidget(m_to);
     hours->addStretch();
-    for (QTimeEdit *edit : {m_from, m_to})
-        edit->setDisplayFormat(QLocale().timeFormat(QLocale::ShortFormat));
+    for (QTimeEdit *edit : {m_from, m_to}) {
+        edit->setDisplayFormat(u"HH:mm"_s); // some locales' short format has seconds
+        edit->setMinimumWidth(m_theme.unit(10));
+    }
     form->addRow(tr("Quiet hours:"), hours);
-    m_total = new QCheckBox(tr("Hold back &critical problems too, until the quiet hours end"), this);
+    m_total = new QCheckBox(tr("Hold back &critical problems too"), this);
     m_total->setObjectName(u"total"_s);
     form->addRow(QString(), m_total);
 }
@@ -116,7 +117,7 @@ void NotificationSettings::addCommandAndTray(QFormLayout *form)
     m_command->setPlaceholderText(uR"(/usr/local/bin/page --to "on call")"_s);
     form->addRow(QString(), m_command);
     addHint(form, u"commandHint"_s)->setText(tr("Runs without a shell, with the report as JSON on standard input."));
-    m_tray = new QCheckBox(tr("&Keep watching in the tray when the window is closed"), this);
+    m_tray = new QCheckBox(tr("&Keep watching when the window is closed"), this);
     m_tray->setObjectName(u"tray"_s);
     form->addRow(tr("Tray:"), m_tray);
     m_trayHint = addHint(form, u"trayHint"_s);
@@ -182,6 +183,7 @@ void NotificationSettings::test()
     m_result->setText(m_notifications.desktop().isAvailable()
                           ? tr("Sent…")
                           : tr("No notification service is running. The notification is shown when one starts."));
+    m_result->show();
     m_notifications.sendTest();
 }
 

@@ -1,0 +1,76 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/models/Headline.h"
+
+#include "health/Causes.h"
+#include "ui/models/Silence.h"
+#include "ui/models/Words.h"
+
+namespace rollcall {
+
+namespace {
+
+/// The time of the latest result of any probe, answered or not.
+std::optional<TimePoint> lastAsked(const ClusterState &state)
+{
+    std::optional<TimePoint> latest;
+    for (const TargetStatePtr &target : state.targets) {
+        if (target->hasAnswered)
+            latest = std::max(latest, std::optional(target->updatedAt));
+        if (target->facts.reachability.isLive())
+            continue;
+        for (const auto &[probe, outcome] : target->facts.outcomes)
+            latest = std::max(latest, std::optional(outcome.at));
+    }
+    return latest;
+}
+
+} // namespace
+
+Headline Headline::of(const Timeline &clusters, ClusterKey cluster)
+{
+    Headline line;
+    const std::vector<ClusterKey> keys = cluster.isValid() ? std::vector{cluster} : clusters.worstFirst();
+    if (keys.empty())
+        return line;
+    const ClusterStatePtr worst = clusters.state(keys.front());
+    const QString name = Wording::plain(worst->file->name, 60);
+    line.state = stableOf(worst)->isOffline ? State::Unknown : stableOf(worst)->state;
+    line.isGrey = stableOf(worst)->isOffline || worst->isPaused;
+    line.verdict = words::wording().verdict(*worst);
+    int nodes = 0;
+    bool areAllWell = true;
+    std::optional<TimePoint> asked;
+    for (const ClusterKey key : keys) {
+        const ClusterStatePtr state = clusters.state(key);
+        nodes += static_cast<int>(state->file->nodes.size());
+        areAllWell = areAllWell && !state->isPaused &&
+                     std::ranges::none_of(stableOf(*state).findings, [](const Finding &finding) {
+                         return finding.isPlanned || isWaived(finding);
+                     });
+        if (const auto last = lastAsked(*state); last && (!asked || *last < *asked))
+            asked = last;
+        for (const QString &phrase : Silence::of(clusters, key).phrases)
+            line.silences << (keys.size() == 1 ? phrase
+                                               : tr("%1: %2").arg(Wording::plain(state->file->name, 40), phrase));
+    }
+    if (keys.size() > 1) {
+        line.verdict = line.state != State::Ok ? tr("%1: %2").arg(name, line.verdict)
+                       : areAllWell ? tr("All %1 nodes in %2 clusters are healthy.").arg(nodes).arg(keys.size())
+                                    : tr("No alarms in %1 clusters.").arg(keys.size());
+    }
+    line.facts << (keys.size() > 1 ? tr("All clusters") : name) << tr("%n node(s)", nullptr, nodes);
+    if (const RecordingGap *gap = clusters.isRewound() ? clusters.outline().gapAt(clusters.shownMoment()) : nullptr) {
+        const QDate day = clusters.shownMoment().toLocalTime().date();
+        line.verdict = gap->begin <= clusters.outline().begin
+                           ? tr("Nothing was recorded before %1.").arg(words::moment(gap->end, day))
+                           : tr("Nothing was recorded from %1 to %2.")
+                                 .arg(words::moment(gap->begin, day), words::moment(gap->end, day));
+    } else if (asked) {
+        const QString age = words::age(std::chrono::duration_cast<Milliseconds>(clusters.now() - *asked));
+        line.facts << (clusters.isRecorded() ? tr("asked %1 earlier").arg(age) : tr("asked %1 ago").arg(age));
+    }
+    return line;
+}
+
+} // namespace rollcall

@@ -1,0 +1,217 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/models/LiveTimeline.h"
+
+#include "history/FlightRecorder.h"
+#include "history/StoredHistory.h"
+#include "watch/MomentReader.h"
+#include "watch/StoredBoard.h"
+
+#include <array>
+
+namespace rollcall {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// The timeline grows with the recording, so that its first minutes are wider than a pixel.
+constexpr std::array<std::chrono::seconds, 4> Lengths{15min, 1h, 6h, 24h};
+
+} // namespace
+
+LiveTimeline::LiveTimeline(OpenClusters &live, Clock &clock, QObject *parent) : Timeline(clock, parent), m_live(live)
+{
+    connect(&live, &OpenClusters::opened, this, &OpenClusters::opened);
+    connect(&live, &OpenClusters::closed, this, [this](ClusterKey key) {
+        if (key == m_cluster) {
+            // Listeners must hear that it is closed before they hear anything else.
+            const QSignalBlocker quiet(this);
+            select({});
+        }
+        Q_EMIT closed(key);
+        Q_EMIT playingChanged();
+        Q_EMIT readOn();
+    });
+    connect(&live, &OpenClusters::changed, this, [this](ClusterKey key) {
+        if (key == m_cluster && m_history)
+            follow();
+        if (!isPast(key))
+            Q_EMIT changed(key);
+    });
+    connect(this, &LiveTimeline::answersWanted, this, &LiveTimeline::readDetails, Qt::QueuedConnection);
+}
+
+LiveTimeline::~LiveTimeline() = default;
+
+void LiveTimeline::select(ClusterKey cluster)
+{
+    if (cluster == m_cluster)
+        return;
+    toEnd();
+    m_cluster = cluster;
+    m_history = cluster.isValid() ? m_live.history(cluster) : nullptr;
+    m_outlineContext = std::make_unique<QObject>();
+    m_isReadingOutline = false;
+    m_outline = {};
+    m_moment = m_shown = m_readTo = m_end = {};
+    if (!m_history) {
+        Q_EMIT readOn();
+        return;
+    }
+    connect(&m_history->recorder(), &FlightRecorder::changed, m_outlineContext.get(), [this] { readOutline(); });
+    extendTo(m_history->utc());
+    readOutline();
+}
+
+Milliseconds LiveTimeline::shortestGap() const
+{
+    return std::max<Milliseconds>(RecordingReader::ShortestGap, 2 * m_live.state(m_cluster)->file->interval);
+}
+
+/// Only reads the recording again if a gap may have begun or ended.
+void LiveTimeline::follow()
+{
+    const QDateTime now = m_history->utc();
+    const bool isPaused = m_live.state(m_cluster)->isPaused;
+    const bool isWriting = m_history->recorder().trouble() == StoreTrouble::None;
+    const bool endsInGap = !m_outline.gaps.empty() && m_outline.gaps.back().end >= m_end;
+    const bool isNewMinute = now.toSecsSinceEpoch() / 60 != m_end.toSecsSinceEpoch() / 60;
+    if (std::exchange(m_wasPaused, isPaused) != isPaused || now < m_end || m_end.msecsTo(now) > shortestGap().count() ||
+        ((isPaused || !isWriting) ? isNewMinute : endsInGap))
+        readOutline();
+    extendTo(now);
+}
+
+void LiveTimeline::readOutline()
+{
+    m_isOutlineOld = std::exchange(m_isReadingOutline, true);
+    if (m_isOutlineOld)
+        return;
+    const QDateTime now = m_history->utc();
+    // One second more, so that a gap at the start includes the first moment.
+    m_history->recorder().readOutline(now.addSecs(-Lengths.back().count() - 1), now, shortestGap(),
+                                      m_outlineContext.get(), [this](RecordingOutline &&outline) {
+                                          m_isReadingOutline = false;
+                                          m_outline = std::move(outline);
+                                          extendTo(m_history->utc());
+                                          if (m_isOutlineOld)
+                                              readOutline();
+                                      });
+}
+
+void LiveTimeline::extendTo(const QDateTime &now)
+{
+    const RecordingGap *before = m_outline.gapAt(now.addSecs(-Lengths.back().count()));
+    const QDateTime first = !before ? QDateTime() : m_reader ? std::min(before->end, m_moment) : before->end;
+    const auto length = std::ranges::find_if(
+        Lengths, [&](std::chrono::seconds each) { return first.isValid() && first.secsTo(now) <= each.count(); });
+    m_outline.begin = now.addSecs(-(length == Lengths.end() ? Lengths.back() : *length).count());
+    m_outline.end = m_readTo = m_end = now;
+    if (m_reader && m_moment >= now) // the clock was set back
+        returnToPresent();
+    if (!m_reader)
+        m_moment = m_shown = now;
+    Q_EMIT readOn();
+}
+
+void LiveTimeline::seek()
+{
+    if (m_moment >= m_end || !m_history) {
+        returnToPresent();
+        return;
+    }
+    if (!m_reader)
+        m_reader = std::make_unique<MomentReader>(storedhistory::recordingIn(m_history->folder()));
+    m_reader->cancel();
+    m_isPending = true;
+    if (!m_isReadingBoard)
+        readBoard();
+}
+
+/// One request at a time, so that a drag skips moments instead of queueing them.
+void LiveTimeline::readBoard()
+{
+    m_isReadingBoard = true;
+    storedboard::read(*m_history, m_live.state(m_cluster), m_moment, m_reader.get(), [this](ClusterStatePtr board) {
+        const QDateTime moment = board->utc;
+        m_isReadingBoard = false;
+        m_stored = m_outline.gapAt(moment) ? storedboard::unknown(*m_live.state(m_cluster), moment) : std::move(board);
+        if (moment != m_moment)
+            readBoard();
+        else
+            readDetails();
+        // During playback the details follow at once, and pages would flicker without them.
+        if (isPlaying() && m_past && m_isPending)
+            return;
+        m_answersOf = {};
+        show(m_stored, moment);
+    });
+}
+
+void LiveTimeline::readDetails()
+{
+    if (!m_reader || m_isReadingBoard)
+        return;
+    m_isPending = m_outline.gapAt(m_moment) == nullptr;
+    if (!m_isPending)
+        return;
+    m_reader->read(m_moment, m_target, [this](Result<RecordedMoment> &&read) {
+        m_isPending = false;
+        m_fault = read ? QString() : read.error().message;
+        if (!read || !read.value().state)
+            return show(m_stored, m_moment);
+        m_answersOf = read.value().target;
+        m_answers = read.value().answers;
+        show(storedboard::completed(*read.value().state, m_stored), m_moment);
+    });
+}
+
+void LiveTimeline::show(ClusterStatePtr state, const QDateTime &moment)
+{
+    m_past = std::move(state);
+    m_shown = moment;
+    Q_EMIT changed(m_cluster);
+    Q_EMIT shown();
+}
+
+void LiveTimeline::returnToPresent()
+{
+    m_reader.reset();
+    m_isReadingBoard = m_isPending = false;
+    m_stored.reset();
+    m_fault.clear();
+    m_answers = {};
+    m_target = m_answersOf = {};
+    show(nullptr, m_end);
+}
+
+TimePoint LiveTimeline::now() const
+{
+    return m_past ? m_past->at + Milliseconds(m_past->utc.msecsTo(m_shown)) : m_live.now();
+}
+
+QString LiveTimeline::notice(ClusterKey key) const
+{
+    return isPast(key) && !m_fault.isEmpty() ? tr("The answers of this moment cannot be read: %1").arg(m_fault)
+                                             : m_live.notice(key);
+}
+
+QString LiveTimeline::whyNotAsked(ClusterKey key) const
+{
+    return isPast(key) ? tr("You are looking at the past. Press End to return to the present.")
+                       : m_live.whyNotAsked(key);
+}
+
+std::vector<ShownAnswer> LiveTimeline::lastAnswers(ClusterKey key, TargetId target) const
+{
+    if (!isPast(key))
+        return m_live.lastAnswers(key, target);
+    if (std::exchange(m_target, target) != target) {
+        m_isPending = true;
+        Q_EMIT answersWanted();
+    }
+    return target == m_answersOf ? m_answers : std::vector<ShownAnswer>();
+}
+
+} // namespace rollcall

@@ -1,0 +1,327 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/pages/SettingsPage.h"
+
+#include "base/Duration.h"
+#include "health/Wording.h"
+#include "ui/Languages.h"
+#include "ui/widgets/NotificationSettings.h"
+#include "ui/widgets/PageHead.h"
+#include "ui/widgets/WrapLayout.h"
+
+#include <QAction>
+#include <QComboBox>
+#include <QFormLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QScrollArea>
+#include <QTimeEdit>
+#include <QToolButton>
+#include <set>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::array Tiers{&Retention::raw, &Retention::minute, &Retention::hour};
+constexpr qint64 Day = 86'400'000;
+
+/// Everything that can be read in a section.
+QString textOf(const QWidget &section)
+{
+    QStringList texts;
+    for (const QLabel *label : section.findChildren<QLabel *>())
+        texts << label->text();
+    for (const QAbstractButton *button : section.findChildren<QAbstractButton *>())
+        texts << button->text();
+    for (const QComboBox *choice : section.findChildren<QComboBox *>()) {
+        for (int i = 0; i < choice->count(); ++i)
+            texts << choice->itemText(i);
+    }
+    return texts.join(u' ').remove(u'&');
+}
+
+/// Scrolling the page must not change the setting that passes under the pointer.
+class WheelGuard final : public QObject
+{
+public:
+    using QObject::QObject;
+    bool eventFilter(QObject *, QEvent *event) override
+    {
+        if (event->type() == QEvent::Wheel)
+            event->ignore();
+        return event->type() == QEvent::Wheel;
+    }
+};
+
+} // namespace
+
+SettingsPage::SettingsPage(const PageContext &context, Notifications *notifications, Languages *languages,
+                           const QList<QAction *> &clusterActions, QAction *keys, QWidget *parent)
+    : Page(context, parent)
+{
+    m_sections.push_back({tr("Appearance"), tr("theme, dark mode, light, contrast, colours, text size, font, zoom"),
+                          [this] { return makeAppearance(); }});
+    if (notifications)
+        m_sections.push_back({tr("Notifications"),
+                              tr("mute, silence, quiet hours, do not disturb, alerts, reminders, tray, command"),
+                              [this, notifications] { return new NotificationSettings(m_theme, *notifications); }});
+    if (languages)
+        m_sections.push_back({tr("Language"), tr("language, translation, locale, English, German"),
+                              [this, languages] { return makeLanguage(*languages); }});
+    if (!m_clusters.isRecorded()) {
+        m_sections.push_back(
+            {tr("Retention"), tr("history, keep, disk space, storage, days"), [this] { return makeRetention(); }});
+        m_sections.push_back({tr("Cluster"), tr("nodes, token, interval, timeout"),
+                              [this, clusterActions] { return makeButtons(clusterActions); }});
+    }
+    m_sections.push_back({tr("Keyboard"), tr("keys, shortcuts"), [this, keys] { return makeButtons({keys}); }});
+}
+
+void SettingsPage::build()
+{
+    QVBoxLayout *body = makeBody(1, 0);
+    PageHead *head = makeHead(u"settingsBack"_s, u"settingsHeading"_s);
+    head->setTitle(title());
+    m_search = new QLineEdit(this);
+    m_search->setObjectName(u"settingsSearch"_s);
+    m_search->setAccessibleName(tr("Search the settings"));
+    m_search->setPlaceholderText(tr("Search the settings"));
+    m_search->setClearButtonEnabled(true);
+    m_search->setMinimumWidth(m_theme.unit(32));
+    connect(m_search, &QLineEdit::textChanged, this, &SettingsPage::filter);
+    head->addAction(m_search);
+    body->addWidget(head);
+
+    auto *sheet = new QWidget;
+    auto *column = new QVBoxLayout(sheet);
+    column->setContentsMargins(0, 0, m_theme.unit(), m_theme.unit());
+    column->setSpacing(m_theme.unit());
+    for (Section &section : m_sections) {
+        auto *card = new QFrame(sheet);
+        card->setFrameShape(QFrame::StyledPanel);
+        card->setBackgroundRole(QPalette::Base);
+        card->setAutoFillBackground(true);
+        card->setAccessibleName(section.title);
+        auto *heading = new QLabel(section.title, card);
+        QFont bold;
+        bold.setWeight(QFont::DemiBold); // the size is inherited
+        heading->setFont(bold);
+        auto *inner = new QVBoxLayout(card);
+        inner->setContentsMargins(m_theme.unit(2), m_theme.unit(1.5), m_theme.unit(2), m_theme.unit(1.5));
+        inner->addWidget(heading);
+        inner->addWidget(section.make());
+        column->addWidget(card);
+        section.widget = card;
+    }
+    m_nothing = new QLabel(tr("No setting matches. Escape shows all again."), sheet);
+    m_nothing->setObjectName(u"noSetting"_s);
+    m_nothing->hide();
+    column->addWidget(m_nothing);
+    column->addStretch(1);
+    auto *guard = new WheelGuard(this);
+    for (QWidget *control : sheet->findChildren<QWidget *>()) {
+        if (qobject_cast<QComboBox *>(control) || qobject_cast<QTimeEdit *>(control))
+            control->installEventFilter(guard);
+    }
+    auto *area = new QScrollArea(this);
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setWidgetResizable(true);
+    area->setWidget(sheet);
+    body->addWidget(area, 1);
+}
+
+QFormLayout *SettingsPage::makeForm()
+{
+    auto *form = new QFormLayout(new QWidget(this));
+    form->setContentsMargins(0, 0, 0, 0);
+    form->setHorizontalSpacing(m_theme.unit(2));
+    form->setVerticalSpacing(m_theme.unit());
+    form->setFieldGrowthPolicy(QFormLayout::ExpandingFieldsGrow);
+    return form;
+}
+
+QComboBox *SettingsPage::addChoice(QFormLayout &form, const QString &label, const QString &name)
+{
+    auto *choice = new QComboBox(form.parentWidget());
+    choice->setObjectName(name);
+    choice->setAccessibleName(QString(label).remove(u':'));
+    choice->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    choice->setMinimumContentsLength(16);
+    form.addRow(label, choice);
+    return choice;
+}
+
+QWidget *SettingsPage::makeAppearance()
+{
+    QFormLayout *form = makeForm();
+    QComboBox *theme = addChoice(*form, tr("Theme:"), u"theme"_s);
+    theme->addItems({tr("Like the desktop"), tr("Light"), tr("Dark"), tr("High contrast")}); // as in Theme::Choice
+    QComboBox *size = addChoice(*form, tr("Text size:"), u"textSize"_s);
+    for (int percent = 100; percent <= 200; percent += 10)
+        size->addItem(tr("%1 %").arg(percent), percent);
+    const auto show = [this, theme, size] {
+        theme->setCurrentIndex(static_cast<int>(m_theme.choice()));
+        size->setCurrentIndex(size->findData(qRound(m_theme.textScale() * 100)));
+    };
+    show();
+    connect(&m_theme, &Theme::changed, this, show);
+    connect(theme, &QComboBox::activated, this,
+            [this](int index) { m_theme.setChoice(static_cast<Theme::Choice>(index)); });
+    connect(size, &QComboBox::activated, this,
+            [this, size] { m_theme.setTextScale(size->currentData().toDouble() / 100); });
+    return form->parentWidget();
+}
+
+QWidget *SettingsPage::makeLanguage(Languages &languages)
+{
+    QFormLayout *form = makeForm();
+    QComboBox *choice = addChoice(*form, tr("Language:"), u"language"_s);
+    choice->addItem(tr("Like the desktop"));
+    for (const QString &code : Languages::available())
+        choice->addItem(Languages::nameOf(code), code);
+    choice->setCurrentIndex(std::max(0, choice->findData(languages.choice())));
+    connect(choice, &QComboBox::activated, this,
+            [&languages, choice] { languages.setChoice(choice->currentData().toString()); });
+    return form->parentWidget();
+}
+
+QWidget *SettingsPage::makeRetention()
+{
+    QFormLayout *form = makeForm();
+    m_retentionHint = new QLabel(form->parentWidget());
+    m_retentionHint->setTextFormat(Qt::PlainText);
+    m_retentionHint->setWordWrap(true);
+    m_retentionHint->setForegroundRole(QPalette::PlaceholderText);
+    form->addRow(m_retentionHint);
+    m_retention = {addChoice(*form, tr("Every sample:"), u"keepRaw"_s),
+                   addChoice(*form, tr("By minute:"), u"keepMinutes"_s),
+                   addChoice(*form, tr("By hour, and incidents:"), u"keepHours"_s)};
+    for (std::size_t tier = 0; tier < Tiers.size(); ++tier)
+        connect(m_retention[tier], &QComboBox::activated, this, [this, tier] { changeRetention(tier); });
+    connect(&m_clusters, &OpenClusters::changed, this, [this](ClusterKey key) {
+        if (key == m_cluster && m_clusters.state(key)->file != m_file)
+            showRetention();
+    });
+    return form->parentWidget();
+}
+
+QWidget *SettingsPage::makeButtons(const QList<QAction *> &actions)
+{
+    auto *row = new QWidget(this);
+    auto *line = new WrapLayout(row);
+    line->setContentsMargins(0, 0, 0, 0);
+    line->setSpacing(m_theme.unit());
+    for (QAction *action : actions) {
+        auto *button = new QToolButton(row);
+        button->setDefaultAction(action);
+        line->addWidget(button);
+    }
+    return row;
+}
+
+void SettingsPage::showRetention()
+{
+    if (!m_retentionHint)
+        return;
+    m_file = m_clusters.contains(m_cluster) ? m_clusters.state(m_cluster)->file : nullptr;
+    m_retentionHint->setText(
+        m_file
+            ? tr("How long the history of %1 is kept. Saved in its cluster file.").arg(Wording::plain(m_file->name, 60))
+            : tr("Each cluster has its own retention. Open one to change it."));
+    const Retention retention = m_file ? m_file->retention : Retention{};
+    for (std::size_t tier = 0; tier < Tiers.size(); ++tier) {
+        const qint64 current = (retention.*Tiers[tier]).count();
+        QComboBox *choice = m_retention[tier];
+        choice->clear();
+        for (const qint64 length :
+             std::set{current, Day, 7 * Day, 14 * Day, 30 * Day, 90 * Day, 365 * Day, 730 * Day, 1825 * Day})
+            choice->addItem(length % Day == 0 ? tr("%n day(s)", nullptr, static_cast<int>(length / Day))
+                                              : formatDuration(Milliseconds(length)),
+                            length);
+        choice->setCurrentIndex(choice->findData(current));
+        choice->setEnabled(m_file != nullptr);
+    }
+}
+
+void SettingsPage::changeRetention(std::size_t tier)
+{
+    const Milliseconds length(m_retention[tier]->currentData().toLongLong());
+    const QString lengthText = m_retention[tier]->currentText();
+    Retention wanted = m_file->retention;
+    const bool isShorter = length < wanted.*Tiers[tier];
+    // Finer data is never kept for longer than coarser data.
+    for (std::size_t each = 0; each < Tiers.size(); ++each) {
+        Milliseconds &kept = wanted.*Tiers[each];
+        kept = each == tier ? length : each < tier ? std::min(kept, length) : std::max(kept, length);
+    }
+    if (wanted == m_file->retention)
+        return;
+    showRetention(); // the old values, until the cluster has the new ones
+    const auto apply = [this, cluster = m_cluster, wanted] {
+        const Result<void> done =
+            m_clusters.contains(cluster) ? m_clusters.setRetention(cluster, wanted) : Result<void>();
+        if (!done)
+            m_prompts.showError(this, tr("The retention was not changed"), done.error().message, {});
+    };
+    if (!isShorter)
+        return apply();
+    m_prompts.confirm(
+        this,
+        {tr("Keep less history"),
+         tr("Data of this kind that is older than %1 will be deleted. This cannot be undone.").arg(lengthText),
+         tr("Delete Older Data"),
+         m_file->environment == ClusterFile::Environment::Production ? m_file->name : QString()},
+        apply);
+}
+
+void SettingsPage::filter()
+{
+    const QStringList words = m_search->text().split(u' ', Qt::SkipEmptyParts);
+    const bool isTitle = std::ranges::count(m_sections, m_search->text(), &Section::title) > 0;
+    bool isAnyShown = false;
+    for (const Section &section : m_sections) {
+        const QString text = isTitle ? section.title : QString(section.keywords + u' ' + textOf(*section.widget));
+        const bool matches = std::ranges::all_of(
+            words, [&text](const QString &word) { return text.contains(word, Qt::CaseInsensitive); });
+        section.widget->setVisible(matches);
+        isAnyShown = isAnyShown || matches;
+    }
+    m_nothing->setVisible(!isAnyShown);
+}
+
+void SettingsPage::showCluster(ClusterKey cluster)
+{
+    m_cluster = cluster;
+    if (!m_search)
+        build();
+    showRetention();
+}
+
+void SettingsPage::entered()
+{
+    m_search->setFocus();
+}
+
+void SettingsPage::reveal(const Link &link)
+{
+    m_search->setText(link.search);
+    m_search->selectAll();
+}
+
+bool SettingsPage::takeEscape()
+{
+    const bool isFiltered = !m_search->text().isEmpty();
+    m_search->clear();
+    return isFiltered;
+}
+
+QWidget *SettingsPage::filterField()
+{
+    return m_search;
+}
+
+} // namespace rollcall

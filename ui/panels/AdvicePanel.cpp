@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/panels/AdvicePanel.h"
+
+#include "health/Causes.h"
+#include "history/ClusterHistory.h"
+#include "history/IncidentFinding.h"
+#include "ui/dialogs/AcknowledgeDialog.h"
+#include "ui/models/Words.h"
+#include "ui/widgets/StepsView.h"
+#include "ui/widgets/WrappedLabel.h"
+
+#include <QAbstractButton>
+#include <QBoxLayout>
+#include <QClipboard>
+#include <QGuiApplication>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+AdvicePanel::AdvicePanel(const PageContext &context, QWidget *parent)
+    : Panel(context, u"doThisNow"_s, tr("Do this now"), parent),
+      m_subject(new WrappedLabel(2, this)),
+      m_steps(new StepsView(m_theme, this)),
+      m_next(addButton({}, u"next"_s)),
+      m_acknowledge(addButton(tr("Acknowledge…"), u"acknowledge"_s)),
+      m_bundle(addLink(tr("Bundle"), u"bundle"_s))
+{
+    m_subject->setForegroundRole(QPalette::PlaceholderText);
+    m_steps->setObjectName(u"boardSteps"_s);
+    m_next->setToolTip(tr("Show the steps for the next problem"));
+    m_body->addWidget(m_subject);
+    m_body->addWidget(m_steps, 1);
+    connect(m_steps, &StepsView::copyWanted, this, [this](const QString &command) {
+        QGuiApplication::clipboard()->setText(command);
+        Q_EMIT announced(tr("Copied the command."));
+    });
+    connect(m_next, &QAbstractButton::clicked, this, [this] {
+        ++m_chosen;
+        refresh(m_cluster);
+    });
+    connect(m_acknowledge, &QAbstractButton::clicked, this, [this] {
+        if (const std::optional<Incident> open = incident())
+            AcknowledgeDialog::ask(m_theme, *m_clusters.history(m_cluster), *open, window());
+    });
+}
+
+std::optional<Incident> AdvicePanel::incident() const
+{
+    const ClusterHistory *history = m_clusters.history(m_cluster);
+    if (!history || !m_finding || m_clusters.isRecorded())
+        return std::nullopt;
+    for (const Incident &open : history->openIncidents()) {
+        const auto finding =
+            open.code == m_finding->code ? findingOf(*m_clusters.state(m_cluster)->file, open) : std::nullopt;
+        if (finding && finding->targets == m_finding->targets && subjectOf(*finding) == subjectOf(*m_finding) &&
+            !open.isAcknowledged(history->utc()))
+            return open;
+    }
+    return std::nullopt;
+}
+
+void AdvicePanel::refresh(ClusterKey cluster)
+{
+    m_cluster = cluster;
+    const ClusterStatePtr state = stableOf(m_clusters.state(cluster));
+    const Causes explained(state->findings);
+    std::vector<const Finding *> causes = causesFirst(state->findings);
+    std::erase_if(causes, [&explained](const Finding *each) {
+        return each->severity == Severity::Info || each->isPlanned || explained.explain(*each);
+    });
+    if (std::exchange(m_causes, causes.size()) != causes.size() || m_chosen >= causes.size())
+        m_chosen = 0;
+    m_finding = causes.empty() ? std::nullopt : std::optional(*causes[m_chosen]);
+    setTitle(m_clusters.isRecorded() ? tr("What there was to do") : tr("Do this now"));
+    if (m_finding) {
+        m_subject->setSentence(words::wording().message(*state->file, *m_finding));
+        m_steps->setSteps(words::wording().advice(*state->file, *m_finding));
+    } else {
+        m_subject->setSentence(state->state == State::Ok ? tr("Nothing to do.")
+                                                         : tr("The next steps appear here once a problem is certain."));
+    }
+    m_subject->setVisible(causes.size() != 1); // the header says the same
+    m_steps->setVisible(m_finding.has_value());
+    m_next->setVisible(causes.size() > 1);
+    m_next->setText(tr("%1 of %2 ›").arg(m_chosen + 1).arg(causes.size()));
+    m_acknowledge->setVisible(incident().has_value());
+    m_bundle->setVisible(m_finding && !m_clusters.isRecorded());
+}
+
+} // namespace rollcall

@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/panels/MembershipPanel.h"
+
+#include "ui/models/Timeline.h"
+#include "ui/models/Words.h"
+#include "ui/widgets/BeliefMatrixView.h"
+#include "ui/widgets/WrappedLabel.h"
+
+#include <QBoxLayout>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+MembershipPanel::MembershipPanel(const PageContext &context, QWidget *parent)
+    : Panel(context, u"whoSeesWhom"_s, tr("Who sees whom"), parent),
+      m_matrix(new BeliefMatrixView(m_model, m_theme, this)),
+      m_sentence(new WrappedLabel(5, this))
+{
+    addLink(tr("Gossip"), u"gossip"_s);
+    m_matrix->setObjectName(u"boardMatrix"_s);
+    m_matrix->setAccessibleName(tr("Who sees whom"));
+    auto *line = new QHBoxLayout;
+    line->setSpacing(m_theme.unit(2));
+    line->addWidget(m_matrix, 0, Qt::AlignVCenter);
+    line->addWidget(m_sentence, 1);
+    m_body->addLayout(line, 1);
+    connect(m_matrix, &BeliefMatrixView::nodeWanted, this, [this](TargetId target) {
+        Q_EMIT wanted({u"node"_s, {}, target});
+    });
+}
+
+void MembershipPanel::refresh(ClusterKey cluster)
+{
+    constexpr std::size_t MostRows = 6;
+    const ClusterStatePtr state = m_clusters.state(cluster);
+    const std::vector<BeliefBlock> blocks = beliefBlocks(*state);
+    const bool isSmall = !blocks.empty() && blocks.front().nodes.size() <= MostRows;
+    auto matrix =
+        std::make_shared<const BeliefMatrix>(isSmall ? BeliefMatrix::make(*state, blocks.front()) : BeliefMatrix{});
+    if (*matrix != m_model.matrix()) {
+        m_model.setView(matrix->possible(BeliefView::Both));
+        m_model.setMatrix(std::move(matrix), m_clusters.now());
+        fit();
+    }
+    std::vector<BeliefLine> lines =
+        blocks.empty() ? std::vector<BeliefLine>() : words::wording().beliefs(*state, blocks.front());
+    if (lines.empty())
+        lines = words::wording().beliefGaps(*state, listingNodes(*state));
+    const auto *timeline = qobject_cast<const Timeline *>(&m_clusters);
+    if (blocks.empty() && timeline && timeline->isPending() && !m_sentence->text().isEmpty())
+        m_sentence->setSentence(tr("Reading the member lists of this moment…"));
+    else
+        m_sentence->setSentence(lines.empty() || state->file->nodes.size() < 2 ? QString() : lines.front().text);
+}
+
+bool MembershipPanel::hasMatrix() const
+{
+    return m_model.rowCount() > 0;
+}
+
+int MembershipPanel::leastHeight() const
+{
+    return m_sentence->text().isEmpty() ? 0 : heightOfLines(hasMatrix() ? 3 + 1.3 * m_model.rowCount() : 3);
+}
+
+void MembershipPanel::fit()
+{
+    m_matrix->setVisible(hasMatrix());
+    m_matrix->fit({width() * 3 / 5, height() - heightOfLines(0)});
+}
+
+void MembershipPanel::resizeEvent(QResizeEvent *)
+{
+    fit();
+}
+
+} // namespace rollcall

@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/Page.h"
+
+class QAbstractButton;
+class QHBoxLayout;
+class QLabel;
+
+namespace rollcall {
+
+/// A card below the board's tiles that sums up one subject of a cluster, and leads to its page.
+class Panel : public QWidget
+{
+    Q_OBJECT
+public:
+    Panel(const PageContext &context, const QString &name, const QString &title, QWidget *parent);
+
+    /// Updates the content. `cluster` must be open.
+    virtual void refresh(ClusterKey cluster) = 0;
+    /// The height below which it is not worth showing; 0 if it has nothing to show.
+    virtual int leastHeight() const = 0;
+    /// Its share of spare height.
+    virtual int stretch() const { return 1; }
+
+Q_SIGNALS:
+    void wanted(const rollcall::Link &link);
+    void announced(const QString &text);
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
+    void setTitle(const QString &title);
+    /// Adds a button beside the title.
+    QAbstractButton *addButton(const QString &text, const QString &name);
+    /// Adds one that leads to a page.
+    QAbstractButton *addLink(const QString &text, const QString &page);
+    /// The height of the card with that many lines of text below its title.
+    int heightOfLines(double lines) const;
+
+    OpenClusters &m_clusters;
+    const Theme &m_theme;
+    QVBoxLayout *m_body;
+
+private:
+    QHBoxLayout *m_head;
+    QLabel *m_title;
+};
+
+} // namespace rollcall

@@ -1,0 +1,31 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/models/TrendsModel.h"
+#include "ui/panels/Panel.h"
+
+namespace rollcall {
+
+class TimeChart;
+
+/// The last hour of all nodes' goroutines, with threshold and forecast. Other products show their first chart.
+class TrendPanel final : public Panel
+{
+    Q_OBJECT
+public:
+    TrendPanel(const PageContext &context, QWidget *parent);
+
+    void refresh(ClusterKey cluster) override;
+    int leastHeight() const override { return m_model.stage() == TrendsModel::Stage::NoStore ? 0 : heightOfLines(7); }
+    int stretch() const override { return 4; }
+
+private:
+    void showChart();
+
+    TrendsModel m_model;
+    QLabel *m_empty;
+    TimeChart *m_chart = nullptr; ///< created with the first data, to keep the start quick
+};
+
+} // namespace rollcall

@@ -1,0 +1,56 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/Page.h"
+
+class QLabel;
+class QMenu;
+class QSpacerItem;
+
+namespace rollcall {
+
+class RailButton;
+
+/// The left edge of the window: which cluster, and which page.
+class Rail final : public QWidget
+{
+    Q_OBJECT
+public:
+    Rail(const OpenClusters &clusters, const Theme &theme, QWidget *parent = nullptr);
+
+    void addPage(Page &page);
+    void addSeparator();
+    /// What can be done with a cluster, below the clusters in the chooser's menu.
+    void setClusterActions(const QList<QAction *> &actions) { m_actions = actions; }
+    /// `cluster` invalid: all of them.
+    void refresh(ClusterKey cluster, const QString &page);
+    /// Shrinks to icons if the names would leave too little of that width.
+    void fitInto(int width);
+    bool isNarrow() const { return m_isNarrow; }
+
+Q_SIGNALS:
+    void pageWanted(const QString &id);
+    /// Invalid: all clusters.
+    void clusterWanted(rollcall::ClusterKey cluster);
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
+
+private:
+    void showChooser();
+
+    const OpenClusters &m_clusters;
+    const Theme &m_theme;
+    ClusterKey m_cluster;
+    bool m_isNarrow = false;
+    QList<QAction *> m_actions;
+    QVBoxLayout *m_column;
+    RailButton *m_chooser;
+    QLabel *m_environment;
+    QMenu *m_menu = nullptr;
+    std::vector<std::pair<Page *, RailButton *>> m_pages;
+    std::vector<QSpacerItem *> m_separators;
+};
+
+} // namespace rollcall

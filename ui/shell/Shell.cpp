@@ -1,0 +1,327 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/Shell.h"
+
+#include "health/Causes.h"
+#include "history/ClusterHistory.h"
+#include "ui/Notifications.h"
+#include "ui/models/Words.h"
+#include "ui/shell/Header.h"
+#include "ui/shell/Rail.h"
+#include "ui/shell/TabOrder.h"
+#include "ui/widgets/GuideBand.h"
+#include "ui/widgets/NoticeBar.h"
+#include "ui/widgets/ProductionFrame.h"
+#include "ui/widgets/TimeBar.h"
+
+#include <QBoxLayout>
+#include <QScrollArea>
+#include <QStackedWidget>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool isAmong(const Finding &finding, const ClusterStatePtr &state)
+{
+    return state && std::ranges::any_of(state->findings, [&finding](const Finding &known) {
+               return known.code == finding.code && known.severity == finding.severity &&
+                      known.targets == finding.targets && known.since == finding.since;
+           });
+}
+
+} // namespace
+
+Shell::Shell(OpenClusters &live, Timeline &timeline, const Theme &theme, GuideSessions *guide,
+             const Notifications *notifications, QWidget *parent)
+    : QWidget(parent),
+      m_live(live),
+      m_timeline(timeline),
+      m_notifications(notifications),
+      m_stack(new QStackedWidget),
+      m_rail(new Rail(live, theme)),
+      m_header(new Header(theme)),
+      m_past(new NoticeBar(theme)),
+      m_alert(new NoticeBar(theme)),
+      m_band(new GuideBand(live, theme, guide, m_stack)),
+      m_time(new TimeBar(timeline, theme))
+{
+    const auto flush = [](QBoxLayout *layout) {
+        layout->setContentsMargins(0, 0, 0, 0);
+        layout->setSpacing(0);
+        return layout;
+    };
+    auto *content = new QWidget;
+    m_frame = new ProductionFrame(theme, content, this);
+    flush(new QVBoxLayout(this))->addWidget(m_frame);
+    QBoxLayout *line = flush(new QHBoxLayout(content));
+    QBoxLayout *column = flush(new QVBoxLayout);
+    line->addWidget(m_rail);
+    line->addLayout(column, 1);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_past, m_header, m_alert, m_band, m_time})
+        column->addWidget(part, part == m_band ? 1 : 0);
+    m_past->setObjectName(u"past"_s);
+    m_alert->setObjectName(u"alert"_s);
+    m_alert->setAlarming(true);
+
+    connect(m_rail, &Rail::pageWanted, this, [this](const QString &id) { go({id}); });
+    connect(m_rail, &Rail::clusterWanted, this, &Shell::showCluster);
+    connect(m_header, &Header::findWanted, this, &Shell::findWanted);
+    connect(m_band, &GuideBand::guideWanted, this, [this](ClusterKey cluster) { go({u"guide"_s, cluster}); });
+    connect(m_alert, &NoticeBar::actionWanted, this,
+            [this] { go({.page = u"board"_s, .cluster = m_alerted, .moment = Link::present()}); });
+    connect(&theme, &Theme::changed, this, &Shell::fit);
+    if (guide)
+        connect(guide, &GuideSessions::changed, this, &Shell::refresh);
+}
+
+void Shell::addPage(Page *page)
+{
+    // Scrolls only if the window is too small, so that no page makes it larger than the screen.
+    auto *area = new QScrollArea(m_stack);
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setWidgetResizable(true);
+    area->setWidget(page);
+    page->setObjectName(page->id());
+    m_stack->addWidget(area);
+    m_pages.push_back(page);
+    connect(page, &Page::wanted, this, &Shell::go);
+    connect(page, &Page::nodeWanted, this, [this](ClusterKey cluster, TargetId target) {
+        go({u"node"_s, cluster, target});
+    });
+    connect(page, &Page::backWanted, this, &Shell::goBack);
+}
+
+/// Connects after the pages, so that they know of a change before they are asked about it.
+void Shell::start()
+{
+    for (const ClusterKey cluster : m_live.keys())
+        follow(cluster);
+    connect(&m_live, &OpenClusters::opened, this, [this](ClusterKey cluster) {
+        follow(cluster);
+        showCluster(cluster);
+    });
+    connect(&m_live, &OpenClusters::closed, this, &Shell::leave);
+    connect(&m_live, &OpenClusters::changed, this, &Shell::refresh);
+    connect(&m_timeline, &Timeline::shown, this, [this] {
+        if (m_timeline.isRewound() && !m_cluster.isValid()) // only one cluster can be rewound
+            showCluster(currentCluster());
+        refresh();
+    });
+    reset();
+    fit();
+}
+
+void Shell::reset()
+{
+    m_visits.clear();
+    enter({m_pages.front()->id()});
+}
+
+void Shell::follow(ClusterKey cluster)
+{
+    if (const ClusterHistory *history = m_live.history(cluster)) {
+        connect(history, &ClusterHistory::incidentsChanged, this, &Shell::tick, Qt::UniqueConnection);
+        connect(history, &ClusterHistory::maintenanceChanged, this, &Shell::tick, Qt::UniqueConnection);
+    }
+}
+
+void Shell::leave(ClusterKey closed)
+{
+    std::erase_if(m_visits, [closed](const Visit &visit) { return visit.place.cluster == closed; });
+    if (closed == m_cluster || !m_cluster.isValid())
+        enter({currentPage()->id() == u"node" ? m_pages.front()->id() : currentPage()->id()});
+    refresh();
+}
+
+Page *Shell::currentPage() const
+{
+    return m_pages[static_cast<std::size_t>(m_stack->currentIndex())];
+}
+
+ClusterKey Shell::currentCluster() const
+{
+    for (const ClusterKey key : {m_cluster, m_pages.front()->cluster()}) {
+        if (m_live.contains(key))
+            return key;
+    }
+    const std::vector<ClusterKey> keys = m_live.worstFirst();
+    return keys.empty() ? ClusterKey{} : keys.front();
+}
+
+void Shell::showCluster(ClusterKey cluster)
+{
+    if (cluster == m_cluster)
+        return;
+    if (m_live.keys().size() > 1)
+        remember(m_cluster.isValid());
+    enter(
+        {!cluster.isValid() || currentPage()->id() == u"node" ? m_pages.front()->id() : currentPage()->id(), cluster});
+}
+
+void Shell::go(const Link &link)
+{
+    Link place = link;
+    if (!place.cluster.isValid())
+        place.cluster = m_cluster;
+    else if (!m_live.contains(place.cluster))
+        return;
+    if (std::ranges::find(m_pages, place.page, &Page::id) == m_pages.end())
+        return;
+    if (place.page != currentPage()->id() || place.cluster != m_cluster ||
+        (place.target.isValid() && place.target != currentPage()->target()))
+        remember(place.moment.isValid() || place.cluster != m_cluster);
+    enter(place);
+}
+
+void Shell::remember(bool isLeavingItsTime)
+{
+    constexpr std::size_t Most = 50;
+    if (m_visits.size() == Most)
+        m_visits.pop_front();
+    const QDateTime moment = !isLeavingItsTime         ? QDateTime()
+                             : m_timeline.isRecorded() ? m_timeline.moment()
+                                                       : Link::present();
+    m_visits.push_back(
+        {{currentPage()->id(), m_cluster, currentPage()->target(), moment}, ViewState(*m_stack->currentWidget())});
+}
+
+void Shell::goBack()
+{
+    if (!m_visits.empty()) {
+        const Visit visit = std::move(m_visits.back());
+        m_visits.pop_back();
+        enter(visit.place);
+        visit.view.restore();
+    } else if (currentPage() != m_pages.front()) {
+        enter({m_pages.front()->id(), m_cluster});
+    } else if (m_timeline.isRewound()) {
+        m_timeline.toEnd();
+    }
+}
+
+void Shell::enter(const Link &place)
+{
+    const auto found = std::ranges::find(m_pages, place.page, &Page::id);
+    const bool canShowAll = found == m_pages.begin() && m_live.keys().size() > 1;
+    m_cluster = m_live.contains(place.cluster) ? place.cluster : canShowAll ? ClusterKey{} : currentCluster();
+    if (!m_cluster.isValid() && m_timeline.endsLive())
+        m_timeline.toEnd();
+    m_timeline.select(currentCluster());
+    if (place.moment.isValid())
+        m_timeline.setMoment(place.moment);
+    Page *page = *found;
+    page->showCluster(m_cluster);
+    m_stack->setCurrentIndex(static_cast<int>(found - m_pages.begin()));
+    page->entered();
+    page->reveal(place);
+    refresh();
+}
+
+void Shell::setWall(bool isWall)
+{
+    m_isWall = isWall;
+    if (isWall)
+        go({m_pages.front()->id()});
+    m_rail->setVisible(!isWall);
+    for (Page *page : m_pages)
+        page->setWall(isWall);
+    fit();
+    refresh();
+}
+
+void Shell::tick()
+{
+    currentPage()->tick();
+    refresh();
+}
+
+void Shell::refresh()
+{
+    if (m_pages.empty() || (m_cluster.isValid() && !m_live.contains(m_cluster)))
+        return; // leave() follows
+    const ClusterKey current = currentCluster();
+    m_timeline.select(current);
+    const QString page = currentPage()->id();
+    m_rail->refresh(m_cluster, page == u"node" ? m_pages.front()->id() : page);
+    m_band->setShownPage(page == u"guide" ? m_cluster : ClusterKey{});
+    m_header->setVisible(current.isValid());
+    m_time->setVisible(m_timeline.end().isValid() && (!m_isWall || m_timeline.isRecorded()));
+    bool isProduction = false;
+    for (const ClusterKey key : m_cluster.isValid() ? std::vector{m_cluster} : m_live.keys())
+        isProduction = isProduction || m_live.state(key)->file->environment == ClusterFile::Environment::Production;
+    // The frame warns of irreversible actions. A recording cannot be changed, so it needs none.
+    m_frame->setProduction(isProduction && m_timeline.endsLive());
+    m_frame->setPast(m_timeline.isRewound());
+    if (current.isValid()) {
+        const ClusterStatePtr state = m_timeline.state(current);
+        const QDateTime now =
+            state->utc.addMSecs(std::chrono::duration_cast<Milliseconds>(m_timeline.now() - state->at).count());
+        Headline headline = Headline::of(m_timeline, m_cluster);
+        if (m_notifications && !m_timeline.isRecorded()) {
+            const auto &notices = m_notifications->choices().notices;
+            if (!notices.isOn)
+                headline.silences << tr("notifications are off");
+            else if (notices.quiet.holds(now.toLocalTime()))
+                headline.silences << tr("quiet hours until %1").arg(notices.quiet.to.toString(u"HH:mm"_s));
+        }
+        m_header->setHeadline(headline, now);
+    }
+    showAlerts();
+    Q_EMIT changed();
+}
+
+/// Says what would otherwise be out of sight: that this is the past, and what is critical now or in another cluster.
+void Shell::showAlerts()
+{
+    std::vector<NoticeBar::Notice> past;
+    std::vector<NoticeBar::Notice> alerts;
+    if (m_timeline.isRewound() && m_cluster.isValid()) {
+        const QString moment = words::fullMoment(m_timeline.shownMoment());
+        past.push_back(
+            {currentPage()->followsTime()
+                 ? tr("You are looking at the past: %1").arg(moment)
+                 : tr("The verdict is from the past (%1). The page below it shows the present.").arg(moment)});
+        const ClusterStatePtr now = stableOf(m_live.state(m_cluster));
+        for (const Finding *finding : causesFirst(now->findings)) {
+            if (finding->severity == Severity::Critical && alerts.empty() && !isAmong(*finding, m_lastLive)) {
+                alerts.push_back(
+                    {tr("New, right now: %1").arg(words::wording().message(*now->file, *finding)), tr("Show")});
+                m_alerted = m_cluster;
+            }
+        }
+    } else if (const ClusterKey current = currentCluster(); current.isValid()) {
+        m_lastLive = stableOf(m_live.state(current));
+    }
+    for (const ClusterKey key : m_cluster.isValid() ? m_live.keys() : std::vector<ClusterKey>()) {
+        const ClusterStatePtr state = stableOf(m_live.state(key));
+        if (key != m_cluster && state->state == State::Critical && alerts.empty()) {
+            alerts.push_back(
+                {tr("Another cluster is critical: %1").arg(Wording::plain(state->file->name, 60)), tr("Show")});
+            m_alerted = key;
+        }
+    }
+    m_past->setNotices(past);
+    m_alert->setNotices(alerts);
+}
+
+void Shell::fit()
+{
+    m_rail->fitInto(width());
+    m_header->fitInto(size(), m_isWall);
+}
+
+void Shell::resizeEvent(QResizeEvent *)
+{
+    fit();
+}
+
+bool Shell::focusNextPrevChild(bool next)
+{
+    return moveFocus(*this, next);
+}
+
+} // namespace rollcall

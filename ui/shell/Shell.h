@@ -1,0 +1,100 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/Page.h"
+#include "ui/models/Timeline.h"
+#include "ui/shell/ViewState.h"
+
+#include <deque>
+
+class QStackedWidget;
+
+namespace rollcall {
+
+class GuideBand;
+class GuideSessions;
+class Header;
+class Notifications;
+class ProductionFrame;
+class Rail;
+class TimeBar;
+
+/// Rail, header and time strip around the current page. Decides which cluster, page and moment are shown, and remembers
+/// the way back.
+class Shell final : public QWidget
+{
+    Q_OBJECT
+public:
+    /// All must outlive this object. `live` and `timeline` are the same for a recording. The pointers may be null.
+    Shell(OpenClusters &live, Timeline &timeline, const Theme &theme, GuideSessions *guide,
+          const Notifications *notifications, QWidget *parent = nullptr);
+
+    /// Takes ownership. The first page is the board: the only one that can show all clusters.
+    void addPage(Page *page);
+    /// Call after the last addPage().
+    void start();
+    const std::vector<Page *> &pages() const { return m_pages; }
+    Page *currentPage() const;
+    Rail &rail() { return *m_rail; }
+    TimeBar &timeBar() { return *m_time; }
+
+    /// The cluster that is shown. Of all clusters, that of the selected node, or else the worst. Invalid if none is
+    /// open.
+    ClusterKey currentCluster() const;
+    /// Shows the current page for another cluster; invalid: the board of all.
+    void showCluster(ClusterKey cluster);
+    /// Shows the board of all clusters, and forgets the way back.
+    void reset();
+    void go(const Link &link);
+    /// Returns to the previous page, cluster and moment; finally to the board and the present.
+    void goBack();
+    void setWall(bool isWall);
+    /// Updates the ages. Call every second.
+    void tick();
+
+Q_SIGNALS:
+    /// The page, the cluster or its state has changed.
+    void changed();
+    void findWanted();
+
+protected:
+    bool focusNextPrevChild(bool next) override;
+    void resizeEvent(QResizeEvent *event) override;
+
+private:
+    struct Visit
+    {
+        Link place; ///< an invalid cluster: all
+        ViewState view;
+    };
+
+    void remember(bool isLeavingItsTime);
+    void enter(const Link &place);
+    void follow(ClusterKey cluster);
+    void leave(ClusterKey closed);
+    void refresh();
+    void showAlerts();
+    void fit();
+
+    OpenClusters &m_live;
+    Timeline &m_timeline;
+    const Notifications *m_notifications;
+    ClusterKey m_cluster; ///< invalid: all
+    std::vector<Page *> m_pages;
+    std::deque<Visit> m_visits;
+    bool m_isWall = false;
+    ClusterStatePtr m_lastLive; ///< what the user saw before leaving the present
+    ClusterKey m_alerted;       ///< where the alert leads
+
+    QStackedWidget *m_stack;
+    Rail *m_rail;
+    Header *m_header;
+    NoticeBar *m_past;
+    NoticeBar *m_alert;
+    GuideBand *m_band;
+    TimeBar *m_time;
+    ProductionFrame *m_frame = nullptr;
+};
+
+} // namespace rollcall

@@ -1,0 +1,23 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/models/BoardModel.h"
+#include "ui/tiles/BoardLayout.h"
+#include "ui/tiles/TilePainter.h"
+
+namespace rollcall {
+
+/// The sizes of tiles that suit a board's room, and their layout. Healthy nodes shrink first.
+struct BoardFit
+{
+    TilePainter large; ///< also paints the headers
+    TilePainter small;
+    BoardLayout layout;
+
+    /// `density` is the user's choice. On the wall, everything fits into `room`; otherwise healthy nodes become small
+    /// if large ones do not fit.
+    static BoardFit make(const Theme &theme, const BoardModel &model, Density density, const QSize &room);
+};
+
+} // namespace rollcall
