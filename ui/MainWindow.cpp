@@ -65,6 +65,7 @@ MainWindow::MainWindow(Parts parts, QWidget *parent) : QMainWindow(parent), m_pa
         if (isVisible() && !isMinimized())
             m_shell->tick();
     });
+    tick->setTimerType(Qt::VeryCoarseTimer); // on whole seconds, like the timers of the watches
     tick->start(std::chrono::seconds(1));
 
     setWindowIcon(appIcon());

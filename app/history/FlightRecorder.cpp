@@ -16,6 +16,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::size_t MostQueued = 20000;
+constexpr std::size_t MostWaiting = 64;
 /// In milliseconds.
 constexpr qint64 GapIsTold = 3'600'000;
 constexpr qint64 BetweenGaps = 60'000;
@@ -28,6 +29,7 @@ struct FlightRecorder::Queue
     QMutex mutex;
     std::vector<RecordedItem> items;
     qint64 bytes = 0;
+    bool isDue = false; ///< the worker has been woken
 };
 
 /// Lives on the recorder's thread.
@@ -45,6 +47,7 @@ public:
             const QMutexLocker lock(&m_queue->mutex);
             items.swap(m_queue->items);
             m_queue->bytes = 0;
+            m_queue->isDue = false;
         }
         const bool isWritten = m_file.write(items);
         say(); // report the cause before the losses
@@ -196,7 +199,10 @@ void FlightRecorder::push(RecordedItem &&item)
     {
         const QMutexLocker lock(&m_queue->mutex);
         isLost = m_queue->items.size() >= MostQueued || m_queue->bytes > MostQueuedBytes;
-        wakes = !isLost && m_queue->items.empty();
+        // A few answers can wait for the snapshot that follows them.
+        const bool isWorthIt =
+            item.state || m_queue->items.size() >= MostWaiting || m_queue->bytes > MostQueuedBytes / 16;
+        wakes = isWorthIt && !std::exchange(m_queue->isDue, true);
         if (isLost) {
             lostAt = item.utc();
         } else {

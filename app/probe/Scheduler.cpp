@@ -27,6 +27,12 @@ constexpr Milliseconds ShortestSleep{500};
 constexpr int LongestStretch = 1024;
 constexpr Milliseconds LongestRest = std::chrono::minutes(5);
 
+/// Timers that are aligned like this wake the processor together.
+TimePoint nextMultiple(TimePoint after, Milliseconds step)
+{
+    return after - after.time_since_epoch() % step + step;
+}
+
 class IntervalScheduler final : public Scheduler
 {
 public:
@@ -215,7 +221,7 @@ void IntervalScheduler::resume()
 
 void IntervalScheduler::beat()
 {
-    m_heartbeat->startAt(m_clock.now() + HeartbeatInterval);
+    m_heartbeat->startAt(nextMultiple(m_clock.now(), HeartbeatInterval));
     const Milliseconds suspended = m_clock.suspended();
     const bool hasSlept = suspended - m_suspended >= ShortestSleep;
     m_suspended = suspended;
@@ -283,6 +289,8 @@ void IntervalScheduler::placeRun(Entry &entry, TimePoint after, std::int64_t ear
     entry.run = run;
     entry.due = entry.origin + interval * run +
                 std::chrono::duration_cast<TimePoint::duration>(std::chrono::duration<double>(interval) * tremble);
+    if (m_options.batch.count() > 0 && interval >= 3 * m_options.batch)
+        entry.due = nextMultiple(entry.origin + interval * run, m_options.batch);
 }
 
 int IntervalScheduler::stretchOf(const Entry &entry) const

@@ -26,6 +26,9 @@ public:
         int maxInFlightPerTarget = 8;
         double jitter = 0.1; ///< fraction of the interval by which the time between two runs may vary
         unsigned seed = 0;   ///< 0: random
+        /// Regular runs start together at multiples of this, without jitter, so that the processor can sleep in
+        /// between. Only for intervals of at least three times as much. 0: never.
+        Milliseconds batch{0};
         /// The longest interval during back-off, while a target is unhealthy or limits the rate (429, Retry-After).
         Milliseconds longestBackOff{120000};
         bool recordsLateness = false; ///< enables takeLateness()

@@ -43,6 +43,8 @@ public:
         bool isOneRound = false;
         /// Ids of on-demand probes that a single round runs as well, such as `config` for an audit.
         QStringList alsoAsked = {};
+        /// See Scheduler::Options::batch. A snapshot then waits briefly for the other answers of its batch.
+        Milliseconds batch{0};
         bool retries = true;                ///< false with `--no-retry`
         Milliseconds shortestSnapshot{100}; ///< minimum time between two stateChanged()
         /// Runs only the probes for which it returns true; for the benchmark. Empty: all.

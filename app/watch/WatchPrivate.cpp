@@ -215,6 +215,7 @@ void Watch::Private::begin()
     if (!isReload) {
         Scheduler::Options options;
         options.seed = m_options.seed;
+        options.batch = m_options.batch;
         options.recordsLateness = m_options.recordsLateness;
         options.woke = [this] { resumeAfterSuspend(); };
         const auto count = static_cast<int>(m_targets.size());
@@ -452,7 +453,7 @@ void Watch::Private::requestSnapshot()
 {
     if (m_options.isOneRound || m_isBuilding || m_snapshotTimer->isActive() || !m_snapshots->isOutdated())
         return;
-    TimePoint when = m_clock.now();
+    TimePoint when = m_clock.now() + std::min(m_options.batch, m_options.shortestSnapshot);
     if (m_snapshotAt != TimePoint::min())
         when = std::max(when, m_snapshotAt + m_snapshotGap);
     m_snapshotTimer->startAt(when);

@@ -44,6 +44,14 @@ QString uniquePath(const QString &path)
     return canonical.isEmpty() ? QFileInfo(path).absoluteFilePath() : canonical;
 }
 
+/// The window stays open all day on a laptop. Large clusters are still asked evenly, which keeps each event short.
+Milliseconds batchFor(const ClusterFile &file)
+{
+    constexpr int MostTargets = 24;
+    const auto third = std::chrono::floor<std::chrono::seconds>(file.interval / 3);
+    return file.targetCount() <= MostTargets ? std::min(third, std::chrono::seconds(5)) : Milliseconds(0);
+}
+
 } // namespace
 
 Watches::Watches(Clock &clock, HttpClient &http, SecretStores secrets, const QString &historyFolder,
@@ -104,6 +112,7 @@ int Watches::insert(ClusterFile file, const QString &path, const QString &notice
     entry->notice = notice;
     Watch::Options options;
     options.agreements = d->agreements;
+    options.batch = batchFor(file);
     if (!d->historyFolder.isEmpty()) {
         const QString folder = path.isEmpty() ? d->passing.filePath(QString::number(d->passed++))
                                               : historyfolders::ofFile(d->historyFolder, file.name, path);

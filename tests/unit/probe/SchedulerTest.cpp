@@ -44,6 +44,28 @@ TEST_F(SchedulerTest, AShortIntervalHasAShorterSweep)
         EXPECT_THAT(starts(i, u"ping"_s), testing::Not(IsEmpty())) << i;
 }
 
+TEST_F(SchedulerTest, BatchesKeepTheIntervalAndShareTheirMoments)
+{
+    Scheduler::Options options;
+    options.batch = 5s;
+    make(options);
+    std::vector<ProbeSpecPtr> probes;
+    for (int i = 0; i < 20; ++i)
+        probes.push_back(makeProbe(i, u"ping"_s, {.interval = 15s}));
+    m_scheduler->setProbes(probes);
+    m_scheduler->start();
+    m_clock.advance(150s);
+    std::set<Milliseconds> moments;
+    for (int target = 0; target < 20; ++target) {
+        const std::vector<Milliseconds> times = starts(target, u"ping"_s);
+        ASSERT_THAT(times, SizeIs(Ge(10U)));
+        moments.insert(times.begin() + 1, times.end());
+        for (std::size_t i = 2; i < times.size(); ++i)
+            EXPECT_EQ(times[i] - times[i - 1], 15s);
+    }
+    EXPECT_THAT(moments, SizeIs(Le(30U)));
+}
+
 TEST_F(SchedulerTest, KeepsTheIntervalWithinTheJitter)
 {
     make();
