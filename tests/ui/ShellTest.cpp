@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The whole window over a real watch and history: rail, header, panels, the time strip and the ways between pages.
 #include "support/PrintTo.h"
+#include "support/StrictMessages.h"
 #include "support/WholeWindow.h"
 #include "ui/CommandPalette.h"
 #include "ui/charts/TimeChart.h"
@@ -354,6 +355,7 @@ TEST_F(ShellTest, AllClustersAreCountedAndTheWorstComesFirst)
     QTest::mouseClick(view().viewport(), Qt::LeftButton, {}, view().visualRect(tiles().index(4)).center());
     EXPECT_EQ(tiles().only(), whole.key);
     EXPECT_EQ(text("alert"), "Another cluster is critical: lab");
+    const ExpectWarning noGrab(u"does not support grabbing the keyboard"_s); // offscreen, for any menu
     click("rail.clusters");
     child<QMenu>("clusterMenu").actions().front()->trigger();
     EXPECT_EQ(tiles().sections().size(), 2U);

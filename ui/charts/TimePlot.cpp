@@ -78,7 +78,7 @@ void TimePlot::layOut()
     // All charts have the same margins, so that the same time is at the same position in each.
     const double left = caption.horizontalAdvance(u"000.0 MiB"_s) + m_theme.unit(1.5);
     const double right = std::min(m_size.width() / 5, caption.horizontalAdvance(u"application-10"_s) + m_theme.unit(2));
-    const double top = title.height() + m_theme.unit(m_content.title.isEmpty() ? 0.75 : 2.75);
+    const double top = title.height() + m_theme.unit(m_content.title.isEmpty() ? 2 : 2.75);
     const double bottom = caption.height() + m_theme.unit(1.6);
     m_plot = QRectF(left, top, std::max(10.0, m_size.width() - left - right),
                     std::max(10.0, m_size.height() - top - bottom));
@@ -197,8 +197,10 @@ void TimePlot::paint(QPainter *painter, const QStyleOptionGraphicsItem *, QWidge
 
 std::vector<qint64> TimePlot::timeTicks() const
 {
+    constexpr qint64 Day = 86'400'000;
     const QFontMetricsF metrics(m_theme.font(Theme::Text::Caption));
-    const double width = metrics.horizontalAdvance(u"00 MMM 0000"_s);
+    const double width =
+        metrics.horizontalAdvance(m_content.to - m_content.from < 2 * Day ? u"00:00:00"_s : u"00 MMM 0000"_s);
     const int most = std::max(2, static_cast<int>(m_plot.width() / (width * 1.4)));
     return trends::timeTicks(m_content.from, m_content.to, most);
 }

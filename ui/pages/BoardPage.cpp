@@ -92,9 +92,11 @@ QWidget *BoardPage::makeTools()
     m_filter = new QLineEdit(tools);
     m_filter->setObjectName(u"filter"_s);
     m_filter->setAccessibleName(tr("Filter"));
-    m_filter->setPlaceholderText(tr("Filter ( / )   !word inverts"));
+    m_filter->setPlaceholderText(tr("Filter ( / )"));
+    m_filter->setToolTip(tr("Name, version, state or reason. !word leaves out what matches."));
     m_filter->setClearButtonEnabled(true);
     m_filter->setMinimumWidth(m_theme.unit(12));
+    // Takes what the row leaves, instead of pushing the view switch into a second row.
     m_filter->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_filter->setMaximumWidth(m_theme.unit(40));
     connect(m_filter, &QLineEdit::textChanged, &m_model, &BoardModel::setFilter);

@@ -74,7 +74,7 @@ void Rail::refresh(ClusterKey cluster, const QString &page)
 
 void Rail::fitInto(int width)
 {
-    int wide = m_theme.unit(10.5) + 12 * QFontMetrics(m_theme.font(Theme::Text::Body)).averageCharWidth();
+    int wide = m_theme.unit(9.5) + 16 * QFontMetrics(m_theme.font(Theme::Text::Body)).averageCharWidth();
     for (const auto &[page, button] : m_pages)
         wide = std::max(wide, button->sizeHint().width());
     m_isNarrow = width - wide < m_theme.unit(104);

@@ -12,7 +12,8 @@ namespace {
 
 bool canGrow(const QLayoutItem &item)
 {
-    return item.expandingDirections().testFlag(Qt::Horizontal);
+    return item.expandingDirections().testFlag(Qt::Horizontal) ||
+           (item.widget() && item.widget()->sizePolicy().horizontalPolicy() == QSizePolicy::Ignored);
 }
 
 /// The width at which it is placed before the row wraps.
