@@ -189,7 +189,8 @@ Result<ArchiveSummary> writeArchive(Staging &staging, const ManifestHead &head, 
         return written.error().code == u"bundle.unwritable"_s ? unwritable(wanted, written.error().message)
                                                               : written.error();
     if (isEncrypted) {
-        const QString plain = std::exchange(file, file + u".gpg"_s);
+        const QString plain = file;
+        file += u".gpg"_s;
         if (Result<void> done = encryptFile(plain, file, key.value(), isCancelled); !done)
             return done.error();
     }

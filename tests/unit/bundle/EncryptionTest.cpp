@@ -3,7 +3,9 @@
 #include "bundle/archive/Encryption.h"
 #include "ArchiveFixture.h"
 
+#include <QDir>
 #include <QProcess>
+#include <QScopeGuard>
 #include <csignal>
 #include <sys/resource.h>
 
@@ -49,6 +51,8 @@ protected:
 
 TEST_F(EncryptionTest, WritesOnlyAnEncryptedArchive)
 {
+    const auto back = qScopeGuard([before = QDir::currentPath()] { QDir::setCurrent(before); });
+    QDir::setCurrent(u"/proc"_s); // nothing can be written there
     options.encryptTo = u"support@example.org"_s;
     const Result<ArchiveSummary> written = write();
     ASSERT_TRUE(written.ok()) << qPrintable(written.error().message);
