@@ -26,9 +26,9 @@ struct NodeStory
     QDateTime startedAt;
     QDateTime now;
     QByteArray token; ///< of the administrator; servers write it down when it is used in a URL
-    std::vector<Chapter> troubles;
+    std::vector<Chapter> troubles = {};
     /// Peers that do not answer any more, and since when.
-    std::vector<std::pair<QByteArray, QDateTime>> lostPeers;
+    std::vector<std::pair<QByteArray, QDateTime>> lostPeers = {};
     qint64 leastBytes = 0; ///< filled with requests up to this size
     unsigned seed = 0;
 };

@@ -249,7 +249,7 @@ ProxyMisses ProxyDistribution::missesOf(TargetId node, ProxyConnectionFact::Over
         if (entry.at <= since || !entry.isOfNode())
             continue;
         if (entry.node == node) {
-            misses = ProxyMisses{.wasReached = true};
+            misses = ProxyMisses{.counts = {}, .wasReached = true};
         } else if (entry.node.isValid()) {
             ++misses.known;
             ++misses.counts[entry.node];

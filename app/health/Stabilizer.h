@@ -38,11 +38,11 @@ private:
     {
         Finding finding; ///< as people are told of it; otherwise the newest
         bool isTold = false;
-        bool isThere = false;         ///< in the newest state
-        TimePoint since;              ///< start of the current period without a cause that explains it
-        bool isOther = false;         ///< told of, but by now it is gone or differs
-        std::optional<Finding> other; ///< how it differs; absent: it is gone
-        TimePoint otherSince;
+        bool isThere = false;              ///< in the newest state
+        TimePoint since;                   ///< start of the current period without a cause that explains it
+        bool isOther = false;              ///< told of, but by now it is gone or differs
+        std::optional<Finding> other = {}; ///< how it differs; absent: it is gone
+        TimePoint otherSince = {};
         bool isEffect = false;     ///< in the newest state, another finding explains it
         bool hasReturned = false;  ///< it was gone for a moment while it was told of
         Milliseconds endsAfter{0}; ///< how long it has to be gone
