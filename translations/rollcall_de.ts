@@ -8165,10 +8165,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Filter</translation>
     </message>
     <message>
-        <source>Filter ( / )   !word inverts</source>
-        <translation>Filter ( / )   !Wort kehrt um</translation>
-    </message>
-    <message>
         <source>Tiles</source>
         <translation>Kacheln</translation>
     </message>
@@ -8206,6 +8202,14 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>overview, home, dashboard, nodes, what to do, do this now</source>
         <translation>Übersicht, Start, Dashboard, Knoten, was tun, jetzt zu tun</translation>
+    </message>
+    <message>
+        <source>Filter ( / )</source>
+        <translation>Filter ( / )</translation>
+    </message>
+    <message>
+        <source>Name, version, state or reason. !word leaves out what matches.</source>
+        <translation>Name, Version, Zustand oder Grund. !Wort schließt Treffer aus.</translation>
     </message>
 </context>
 <context>
