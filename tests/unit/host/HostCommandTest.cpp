@@ -76,7 +76,8 @@ public:
         for (const QString &tool : Tools) {
             QFile file(m_tools.filePath(tool));
             EXPECT_TRUE(file.open(QFile::WriteOnly));
-            file.write("#!/bin/sh\n{ printf '%s' \"${0##*/}\"; for a; do printf '\\037%s' \"$a\"; done; echo; } >> " +
+            // One write for each call, because the tools of a pipeline run at the same time.
+            file.write("#!/bin/sh\nl=${0##*/}; for a; do l=\"$l\037$a\"; done; printf '%s\\n' \"$l\" >> " +
                        m_log.filePath(u"calls"_s).toUtf8() + '\n' +
                        (tool == u"sudo" ? "shift; exec \"$@\"\n" : "echo 7\n"));
             file.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
