@@ -142,6 +142,7 @@ QByteArray logOf(const NodeStory &story)
 {
     Writer log(story);
     writeStart(log, story);
+    const qsizetype start = log.text().size();
     for (qint64 at = 600; at < story.startedAt.secsTo(story.now); at += 3600)
         log.write(story.startedAt.addSecs(at), "info", "jobs/base_workers.go:70", "SimpleWorker: Job is complete",
                   R"("worker":"ExpiryNotify")");
@@ -158,8 +159,8 @@ QByteArray logOf(const NodeStory &story)
                   "memberlist: Marking " + peer + " as failed, suspect timeout reached (1 peer confirmations)");
     }
     const QByteArray own = log.text();
-    // The everyday comes first: what matters is at the end, where a long log is cut last.
-    return story.leastBytes > own.size() ? requests(story) + own : own;
+    // The everyday follows the start: what matters is at the end, where a long log is cut last.
+    return story.leastBytes > own.size() ? QByteArray(own.first(start) + requests(story) + own.sliced(start)) : own;
 }
 
 } // namespace rollcall::demo

@@ -17,6 +17,7 @@ namespace {
 constexpr qsizetype Step = qsizetype{1} << 16;
 constexpr qsizetype Before = 100; ///< how far a key may begin before its value
 constexpr qsizetype LongestWord = 1024;
+constexpr QByteArrayView PublicKey = "MFkwEwYHKoZIzj0CAQ";
 
 enum Kind : uchar { None, Lower, Upper, Digit, Sign };
 
@@ -64,7 +65,7 @@ bool isRandom(QByteArrayView word)
     constexpr qsizetype Shortest = 24;
     constexpr double LeastEntropy = 3.8; // bits a character; English has about 3.5 in so short a text
     // A digest in a web page, and a public key for elliptic curves, which every Mattermost server gives to anybody.
-    if (word.size() < Shortest || word.startsWith("sha256-") || word.startsWith("MFkwEwYHKoZIzj0CAQ"))
+    if (word.size() < Shortest || word.startsWith("sha256-") || word.startsWith(PublicKey))
         return false;
     const Shape shape = shapeOf(word);
     if (shape.count[Lower] < 4 || shape.count[Upper] < 4 || shape.count[Digit] < 1 ||
@@ -85,7 +86,7 @@ bool isRandom(QByteArrayView word)
 bool isLikeAPassword(QByteArrayView word)
 {
     constexpr qsizetype Shortest = 8;
-    if (word.size() < Shortest || word.contains('/'))
+    if (word.size() < Shortest || word.contains('/') || word.startsWith(PublicKey))
         return false;
     const Shape shape = shapeOf(word);
     return shape.count[Digit] > 0 && shape.count[Lower] > 0 && shape.count[Upper] > 0 && shape.changes >= 4;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The command `bundle` against the built-in cluster, both as programs of their own.
 #include "bundle/archive/ArchiveReader.h"
+#include "bundle/archive/SuspiciousText.h"
 #include "live/commands/Program.h"
 
 #include <QDir>
@@ -188,4 +189,13 @@ TEST_F(BundleTest, HidesATokenThatNoRequestNeeds)
     cluster.close();
     ASSERT_EQ(bundle({cluster.fileName()}), 1) << errors.toStdString();
     expectNowhere("zq9secretzq9secret");
+}
+
+TEST_F(BundleTest, RaisesNoFalseAlarmOnAHealthyCluster)
+{
+    DemoProgram demo({u"--log-size"_s, u"100k"_s});
+    ASSERT_EQ(bundle({demo.file(), u"--trust"_s}), 0) << errors.toStdString();
+    EXPECT_FALSE(content(u"README.txt"_s).contains("goroutines of"));
+    EXPECT_FALSE(content(u"README.txt"_s).contains("as if killed"));
+    EXPECT_EQ(suspiciousFiles(*archive, false), QStringList());
 }
