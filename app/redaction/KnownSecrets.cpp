@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <bit>
+#include <string_view>
 
 namespace rollcall {
 
@@ -110,22 +111,8 @@ Q_NEVER_INLINE qsizetype nextCandidate(QByteArrayView text, qsizetype at, quint6
 /// The start of the next three dots, or the end of the text.
 qsizetype nextDots(QByteArrayView text, qsizetype at)
 {
-    constexpr qsizetype Step = 32;
-    const auto areDots = [bytes = text.data()](qsizetype i) {
-        return int(bytes[i] == '.') & int(bytes[i + 1] == '.') & int(bytes[i + 2] == '.');
-    };
-    for (; at + Step + 2 <= text.size(); at += Step) { // becomes vector instructions
-        uchar count = 0;
-        for (qsizetype i = 0; i < Step; ++i)
-            count = uchar(count + areDots(at + i));
-        if (count != 0)
-            break;
-    }
-    for (; at + 2 < text.size(); ++at) {
-        if (areDots(at) != 0)
-            return at;
-    }
-    return text.size();
+    const std::string_view all(text.data(), static_cast<std::size_t>(text.size()));
+    return static_cast<qsizetype>(std::min(all.find("...", static_cast<std::size_t>(at)), all.size()));
 }
 
 } // namespace
