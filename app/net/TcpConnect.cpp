@@ -65,12 +65,12 @@ public:
             m_socket->setReadBufferSize(ReadBuffer);
         // Queued, because with a numeric address connectToHost() itself can emit the error.
         QObject::connect(
-            m_socket.get(), &QTcpSocket::connected, m_socket.get(), [this] { connected(); }, Qt::QueuedConnection);
+            m_socket.get(), &QTcpSocket::connected, &m_context, [this] { connected(); }, Qt::QueuedConnection);
         QObject::connect(
-            m_socket.get(), &QTcpSocket::errorOccurred, m_socket.get(),
+            m_socket.get(), &QTcpSocket::errorOccurred, &m_context,
             [this](QAbstractSocket::SocketError error) { failed(error); }, Qt::QueuedConnection);
         QObject::connect(
-            m_socket.get(), &QTcpSocket::readyRead, m_socket.get(), [this] { read(); }, Qt::QueuedConnection);
+            m_socket.get(), &QTcpSocket::readyRead, &m_context, [this] { read(); }, Qt::QueuedConnection);
         m_socket->connectToHost(request.host, request.port);
     }
 
@@ -236,6 +236,7 @@ private:
     QString m_proxy;
     std::unique_ptr<QTcpSocket> m_socket;
     std::unique_ptr<Timer> m_deadline;
+    QObject m_context; ///< takes queued signals with it; the socket may outlive this object
     TcpResult m_result;
     Milliseconds m_timeout{0};
     bool m_isEnding = false;

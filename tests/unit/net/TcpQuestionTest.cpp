@@ -89,6 +89,22 @@ protected:
 
 } // namespace
 
+TEST_F(TcpQuestionTest, MayBeDroppedBetweenAnyTwoEvents)
+{
+    answerAndClose("world");
+    for (int events = 0; events < 12; ++events) {
+        received.clear();
+        auto call = start();
+        for (int i = 0; i < events; ++i)
+            QCoreApplication::processEvents();
+        call.reset();
+        results.clear();
+        for (int i = 0; i < 12; ++i)
+            QCoreApplication::processEvents();
+        EXPECT_TRUE(results.empty());
+    }
+}
+
 TEST_F(TcpQuestionTest, TheAnswerIsAllThatComesUntilThePeerCloses)
 {
     answerAndClose("world");
