@@ -28,7 +28,7 @@ Result<SeriesAnswer> trends(const QString &folder, qint64 from, qint64 to, int c
     const auto file = SampleFile::open(samplesIn(folder), {}, {}, Database::Mode::ReadOnly);
     if (!file)
         return file.error();
-    SeriesQuery query{.from = from, .to = to, .columns = columns};
+    SeriesQuery query{.keys = {}, .from = from, .to = to, .columns = columns};
     for (const SeriesInfo &series : file.value()->catalogue())
         query.keys.push_back(series.key);
     return file.value()->read(query, {}, {});

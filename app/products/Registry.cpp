@@ -64,7 +64,8 @@ std::vector<CollectRequest> Product::collection(const ClusterFile &file, TargetI
         requests.push_back({{.target = id,
                              .name = spec->id,
                              .path = u"metrics.txt"_s,
-                             .ways = std::vector(1 + spec->fallbacks.size(), way)},
+                             .ways = std::vector(1 + spec->fallbacks.size(), way),
+                             .origin = {}},
                             spec});
     }
     return requests;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Figures.h"
 #include "base/SavedFile.h"
+#include "places.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Figures.h"
+#include "places.h"
 #include "support/FakeClock.h"
 #include "support/FakeHttp.h"
 #include "watch/Watch.h"

@@ -129,13 +129,16 @@ std::optional<ProxyConnectionFact> spreadOf(const HttpResult &http)
         // Other failures, such as a refused connection, mean that there is no proxy at all.
         const bool isSilence = http.failure == NetFailure::Timeout || http.failure == NetFailure::Closed ||
                                http.failure == NetFailure::Reset;
-        return isSilence ? std::optional(ProxyConnectionFact{.end = End::Silence}) : std::nullopt;
+        return isSilence ? std::optional(ProxyConnectionFact{.hints = {}, .identity = {}, .end = End::Silence})
+                         : std::nullopt;
     }
     const std::optional<IdentityFact> identity = parseVersionId(http.header(VersionHeader));
     if (!identity) {
         // From the proxy or another server, unless the proxy removes the header of an unhealthy node's ping.
         const bool isError = http.status >= 500 && readPing(http.body, http.status).kind != Outcome::Kind::Answered;
-        return isError ? std::optional(ProxyConnectionFact{.end = End::Error, .status = http.status}) : std::nullopt;
+        return isError ? std::optional(
+                             ProxyConnectionFact{.hints = {}, .identity = {}, .end = End::Error, .status = http.status})
+                       : std::nullopt;
     }
     ProxyConnectionFact fact;
     fact.identity = identity;

@@ -128,8 +128,12 @@ public:
         for (const TargetState *node : input.nodes()) {
             const int port = node->settings.gossip ? node->settings.gossip->port : GossipSettings{}.port;
             const HostFacts *host = input.host(*node);
-            const std::optional<bool> tcp = host ? listens(*host, port, false) : std::nullopt;
-            const std::optional<bool> udp = host ? listens(*host, port, true) : std::nullopt;
+            std::optional<bool> tcp;
+            std::optional<bool> udp;
+            if (host) {
+                tcp = listens(*host, port, false);
+                udp = listens(*host, port, true);
+            }
             const GossipFact *gossip = current(node->facts.gossip);
             const bool isOpen = gossip && gossip->access != GossipFact::Access::Silent;
             const auto outcome =
@@ -138,9 +142,9 @@ public:
                                    outcome->second.failure == NetFailure::Refused;
             // Only TCP can be tested from here, and a firewall may block this computer but not the nodes.
             Grade result = isOpen ? Grade::Pass : Grade::Unknown;
-            if (isRefused || tcp == false || udp == false)
+            if (isRefused || !tcp.value_or(true) || !udp.value_or(true))
                 result = Grade::Fail;
-            else if (tcp == true && udp == true)
+            else if (tcp.has_value() && udp.has_value())
                 result = Grade::Pass;
             tally.add(*node, result, {}, port);
         }

@@ -49,7 +49,9 @@ public:
         for (const TargetState *node : input.nodes()) {
             const HostFacts *host = input.host(*node);
             std::optional<qint64> limit = host ? host->openFileLimit : std::nullopt;
-            std::optional<qint64> open = host ? host->openFiles : std::nullopt;
+            std::optional<qint64> open;
+            if (host && host->openFiles)
+                open = *host->openFiles;
             if (const MetricsFact *metrics = current(node->facts.metrics)) {
                 const auto take = [metrics](std::optional<qint64> &value, const QString &name) {
                     const auto figure = metrics->series.find(name);
@@ -63,14 +65,15 @@ public:
                 tally.add(*node, Grade::Unknown);
                 continue;
             }
-            const bool isNearlyFull = open && *limit != HostFacts::Unlimited && *open > *limit / 5 * 4;
+            const qint64 used = open.value_or(0);
+            const bool isNearlyFull = *limit != HostFacts::Unlimited && used > *limit / 5 * 4;
             tally.add(*node,
                       isNearlyFull      ? Grade::Fail
                       : *limit < Wanted ? Grade::Warn
                                         : Grade::Pass,
                       isNearlyFull
                           ? input.phrases().say({QT_TR_NOOP("{open} of {limit}")},
-                                                {{"open", figure(input, *open)}, {"limit", figure(input, *limit)}})
+                                                {{"open", figure(input, used)}, {"limit", figure(input, *limit)}})
                           : figure(input, *limit));
         }
         return tally.verdict({.pass = {QT_TR_NOOP("the limit on open files is high enough on every node")},
