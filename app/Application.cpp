@@ -24,6 +24,7 @@
 #include "ui/models/SavedSession.h"
 #include "ui/models/WatchedClusters.h"
 #include "ui/models/Words.h"
+#include "ui/pages/SettingsPage.h"
 #include "ui/shell/Shell.h"
 #include "watch/HostAgreement.h"
 #include "watch/RehearsalClient.h"
@@ -209,8 +210,7 @@ void Application::Private::serveDemo()
 void Application::Private::joinRehearsal(const QString &release, bool isStarted)
 {
     RehearsalClient::Options options;
-    if (!release.isEmpty())
-        options.arguments = {u"--release"_s, release};
+    options.release = release;
     rehearsal = std::make_unique<RehearsalClient>(clock, options);
     QObject::connect(rehearsal.get(), &RehearsalClient::opened, &context, [this] {
         constexpr qint64 Largest = 1024 * 1024;
@@ -467,8 +467,9 @@ void Application::Private::changeLanguage()
     const std::unique_ptr<MainWindow> old = std::move(window);
     makeWindow();
     window->restoreGeometry(old->saveGeometry());
-    window->shell().go({old->currentPage()->id(), old->currentCluster()});
     window->show();
+    window->shell().go(
+        {.page = u"settings"_s, .cluster = old->currentCluster(), .search = SettingsPage::tr("Language")});
 }
 
 Application::Application(QApplication &application, const Invocation &invocation)

@@ -1938,6 +1938,13 @@
         <source>asked %1 ago</source>
         <translation>vor %1 abgefragt</translation>
     </message>
+    <message numerus="yes">
+        <source>%n problem(s) not confirmed yet</source>
+        <translation>
+            <numerusform>%n Problem noch nicht bestätigt</numerusform>
+            <numerusform>%n Probleme noch nicht bestätigt</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>IncidentTimeline</name>
@@ -10632,6 +10639,10 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>C&amp;ompare (%1)</source>
         <translation>Ver&amp;gleich (%1)</translation>
+    </message>
+    <message>
+        <source>This node is not in the cluster file at this time.</source>
+        <translation>Dieser Knoten steht zu diesem Zeitpunkt nicht in der Clusterdatei.</translation>
     </message>
 </context>
 <context>

@@ -30,6 +30,13 @@
             <numerusform>%n nodes</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n problem(s) not confirmed yet</source>
+        <translation>
+            <numerusform>%n problem not confirmed yet</numerusform>
+            <numerusform>%n problems not confirmed yet</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>IncidentTimeline</name>

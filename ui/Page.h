@@ -76,6 +76,8 @@ public:
     virtual ClusterKey cluster() const { return {}; }
     /// The node it shows; invalid if it shows none.
     virtual TargetId target() const { return {}; }
+    /// The Link::search that leads back to what it shows.
+    virtual QString subject() const { return {}; }
     /// Called before entered(), with the cluster chosen in the rail; invalid if none is open, or if the board shows
     /// all.
     virtual void showCluster(ClusterKey) {}

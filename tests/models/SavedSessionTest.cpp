@@ -70,6 +70,15 @@ TEST_F(SavedSessionTest, WhatWasOpenComesBackAndWhatWasClosedDoesNot)
     EXPECT_TRUE(start.session.wasEmptied());
 }
 
+TEST_F(SavedSessionTest, ALookAtAnotherFileLosesNoCluster)
+{
+    Start{*this}.open();
+    const QString production = std::exchange(path, folder.filePath(u"other.json"_s));
+    ASSERT_TRUE(file.save(path).ok());
+    Start{*this}.open();
+    EXPECT_EQ(Start{*this}.session.restore().open, (QStringList{path, production}));
+}
+
 TEST_F(SavedSessionTest, AFileThatStoppedTheProgramStaysClosed)
 {
     Start{*this}.open();

@@ -109,13 +109,13 @@ TEST_F(BoardPageTest, ArrowsMoveBetweenTilesAndSkipHeaders)
     press(Qt::Key_Left);
     press(Qt::Key_Left);
     EXPECT_EQ(currentTile(), u"app1"_s);
-    press(Qt::Key_Down); // ten columns at this width
-    EXPECT_EQ(currentTile(), u"app11"_s);
+    press(Qt::Key_Down); // eleven columns at this width
+    EXPECT_EQ(currentTile(), u"app12"_s);
     press(Qt::Key_Down); // over the header of the next cluster
     EXPECT_EQ(currentTile(), u"app1"_s);
     EXPECT_EQ(model().cluster(view().currentIndex().row()), clusters.keys()[1]);
     press(Qt::Key_Up);
-    EXPECT_EQ(currentTile(), u"app11"_s);
+    EXPECT_EQ(currentTile(), u"app12"_s);
     press(Qt::Key_End);
     EXPECT_EQ(currentTile(), u"Proxy"_s);
     press(Qt::Key_Home);

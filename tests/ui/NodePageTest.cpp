@@ -159,13 +159,14 @@ TEST_F(NodePageTest, TheSelectedProbeAndTheReadersPlaceSurviveANewSnapshot)
     EXPECT_EQ(probes().model()->index(0, 4).data().toString(), u"55 ms"_s);
 }
 
-TEST_F(NodePageTest, LeavesWhenItsNodeIsGone)
+TEST_F(NodePageTest, SaysWhenItsNodeIsGoneAndLeavesWithItsCluster)
 {
     const ClusterKey key = clusters.add(nodes(3));
     window().showNode(key, {2});
     clusters.fixture(key) = nodes(2);
     clusters.publish(key);
-    EXPECT_EQ(window().currentPage(), &board());
+    EXPECT_EQ(child<QLabel>("nodeVerdict").text(), u"This node is not in the cluster file at this time."_s);
+    EXPECT_FALSE(probes().isVisible());
     window().showNode(key, {1});
     clusters.close(key);
     EXPECT_EQ(window().currentPage(), &board());

@@ -331,6 +331,31 @@ TEST_F(ShellTest, AnIncidentLeadsToItsNodeItsProbeAndItsChartAndBack)
     EXPECT_FALSE(window().timeline().isRewound());
 }
 
+TEST_F(ShellTest, AnIncidentThatHasJustHealedLeadsToItsTime)
+{
+    crash();
+    whole.maker.mend(1);
+    while (whole.maker.history().openIncidents().at(0).course.back().severity)
+        whole.run(5s);
+    click("rail.incidents");
+    press(Qt::Key_Return);
+    EXPECT_EQ(text("nodeName"), "app2 – Critical");
+    click("rail.settings");
+    press(Qt::Key_End);
+    EXPECT_FALSE(window().timeline().isRewound());
+}
+
+TEST_F(ShellTest, BackFindsANodeByItsName)
+{
+    window().showNode(whole.key, {1});
+    click("rail.trends");
+    ClusterFixture &fixture = whole.clusters.fixture(whole.key);
+    std::swap(fixture.target(0).settings.name, fixture.target(1).settings.name);
+    whole.clusters.publish(whole.key);
+    press(Qt::Key_Escape);
+    EXPECT_EQ(text("nodeName"), "app2 – Ok");
+}
+
 TEST_F(ShellTest, BackRestoresSelectionAndScrollPositionAcrossClusters)
 {
     window();
@@ -350,6 +375,8 @@ TEST_F(ShellTest, AllClustersAreCountedAndTheWorstComesFirst)
     EXPECT_EQ(text("verdict"), "All 5 nodes in 2 clusters are healthy.");
     whole.clusters.fixture(lab).breakDown(0);
     whole.clusters.publish(lab);
+    QEvent leave(QEvent::Leave); // nothing moves under the pointer, wherever an earlier test left it
+    QApplication::sendEvent(view().viewport(), &leave);
     whole.settle();
     EXPECT_EQ(tiles().section(0).name, u"lab"_s);
     QTest::mouseClick(view().viewport(), Qt::LeftButton, {}, view().visualRect(tiles().index(4)).center());
@@ -359,6 +386,7 @@ TEST_F(ShellTest, AllClustersAreCountedAndTheWorstComesFirst)
     click("rail.clusters");
     child<QMenu>("clusterMenu").actions().front()->trigger();
     EXPECT_EQ(tiles().sections().size(), 2U);
+    EXPECT_EQ(text("stripCluster"), "lab");
 }
 
 TEST_F(ShellTest, SickNodesStayLargeAndTheWallNeverScrolls)

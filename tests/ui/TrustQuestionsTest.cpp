@@ -3,6 +3,7 @@
 #include "WindowFixture.h"
 #include "watch/Agreements.h"
 
+#include "ui/shell/Shell.h"
 #include "ui/widgets/NoticeBar.h"
 
 #include <QAbstractButton>
@@ -169,6 +170,7 @@ TEST_F(TrustDialogTest, SeveralClustersAreOneQuestionAfterTheOther)
     EXPECT_THAT(dialogs(), IsEmpty());
     titles.removeDuplicates();
     EXPECT_EQ(titles.size(), 3);
+    window().shell().showCluster({});
     EXPECT_THAT(reviewButtons(), SizeIs(3));
 }
 

@@ -39,11 +39,15 @@ Headline Headline::of(const Timeline &clusters, ClusterKey cluster)
     line.isGrey = stableOf(worst)->isOffline || worst->isPaused;
     line.verdict = words::wording().verdict(*worst);
     int nodes = 0;
+    int unconfirmed = 0;
     bool areAllWell = true;
     std::optional<TimePoint> asked;
     for (const ClusterKey key : keys) {
         const ClusterStatePtr state = clusters.state(key);
         nodes += static_cast<int>(state->file->nodes.size());
+        // Tiles show every finding at once, the verdict only what is certain.
+        for (const TargetStatePtr &target : state->targets)
+            unconfirmed += target->state >= State::Warning && target->state > stableOf(*state).state ? 1 : 0;
         areAllWell = areAllWell && !state->isPaused &&
                      std::ranges::none_of(stableOf(*state).findings, [](const Finding &finding) {
                          return finding.isPlanned || isWaived(finding);
@@ -70,6 +74,8 @@ Headline Headline::of(const Timeline &clusters, ClusterKey cluster)
         const QString age = words::age(std::chrono::duration_cast<Milliseconds>(clusters.now() - *asked));
         line.facts << (clusters.isRecorded() ? tr("asked %1 earlier").arg(age) : tr("asked %1 ago").arg(age));
     }
+    if (unconfirmed > 0)
+        line.facts << tr("%n problem(s) not confirmed yet", nullptr, unconfirmed);
     return line;
 }
 

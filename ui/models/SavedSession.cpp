@@ -21,7 +21,7 @@ constexpr auto EmptiedKey = "session/emptied"_L1;
 } // namespace
 
 SavedSession::SavedSession(OpenClusters &clusters, QSettings &settings, QObject *parent)
-    : QObject(parent), m_clusters(clusters), m_settings(settings)
+    : QObject(parent), m_clusters(clusters), m_settings(settings), m_others(lastOpen())
 {
     connect(&clusters, &OpenClusters::opened, this, [this] { m_settings.remove(EmptiedKey); });
     connect(&clusters, &OpenClusters::changed, this, [this] { save(false); });
@@ -59,7 +59,7 @@ SavedSession::Files SavedSession::restore()
         return there;
     };
     m_restored = runWithTimeout(findThere, AtOnce).value_or(paths);
-    m_isOwner = true;
+    m_others.clear();
     m_settings.setValue(OpenKey, m_restored);
     m_settings.setValue(StartingKey, m_restored);
     m_settings.sync();
@@ -71,21 +71,23 @@ SavedSession::Files SavedSession::restore()
 void SavedSession::save(bool isEnd)
 {
     QStringList open;
-    QStringList starting;
+    QStringList starting = m_settings.value(StartingKey).toStringList();
+    starting.removeIf([this](const QString &path) { return !m_others.contains(path); });
     for (const ClusterKey key : m_clusters.keys()) {
         const QString path = m_clusters.path(key);
         if (path.isEmpty())
             continue;
-        m_isOwner = true;
+        m_others.removeAll(path);
         const bool isStarting = !isEnd && m_clusters.state(key)->isFirstSweep;
         if (!isStarting || m_restored.contains(path))
             open.append(path);
         if (isStarting)
             starting.append(path);
     }
-    if (m_isOwner && lastOpen() != open)
+    open += m_others;
+    if (lastOpen() != open)
         m_settings.setValue(OpenKey, open);
-    if (m_isOwner && m_settings.value(StartingKey).toStringList() != starting)
+    if (m_settings.value(StartingKey).toStringList() != starting)
         m_settings.setValue(StartingKey, starting);
 }
 

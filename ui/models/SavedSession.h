@@ -8,8 +8,8 @@ class QSettings;
 
 namespace rollcall {
 
-/// Remembers which cluster files are open, for the next start. A run that opens no file leaves the last session as it
-/// is.
+/// Remembers which cluster files are open, for the next start. A file is only forgotten when it is closed, so a run
+/// with other files loses none.
 class SavedSession final : public QObject
 {
     Q_OBJECT
@@ -37,7 +37,7 @@ private:
     OpenClusters &m_clusters;
     QSettings &m_settings;
     QStringList m_restored;
-    bool m_isOwner = false; ///< the stored session is that of this run
+    QStringList m_others; ///< of the last session, and not opened in this run
 };
 
 } // namespace rollcall

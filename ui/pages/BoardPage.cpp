@@ -152,7 +152,11 @@ Badge BoardPage::badge(const std::vector<ClusterKey> &clusters) const
 
 void BoardPage::showCluster(ClusterKey cluster)
 {
+    if (cluster == m_model.only())
+        return;
     m_model.showOnly(cluster);
+    // The selection decides which of all clusters the pages and the time strip are about, so it starts at the worst.
+    m_view->setCurrentIndex(m_model.index(1));
 }
 
 void BoardPage::entered()
@@ -216,6 +220,11 @@ void BoardPage::setDensity(Density density)
     Q_EMIT densityChanged(density);
 }
 
+void BoardPage::resizeEvent(QResizeEvent *)
+{
+    refresh();
+}
+
 void BoardPage::showCounts()
 {
     std::vector<State> shown;
@@ -273,8 +282,11 @@ void BoardPage::refresh()
     m_area->refresh();
 
     const StateCounts counts = m_model.counts();
-    for (CountButton *button : std::as_const(m_counts))
+    const bool isNarrow = width() < 100 * fontMetrics().averageCharWidth();
+    for (CountButton *button : std::as_const(m_counts)) {
         button->setCount(counts.of(button->state()));
+        button->setVisible(!isNarrow || button->isChecked() || counts.of(button->state()) > 0);
+    }
     const bool isNothing = m_model.isFiltered() && m_model.tileCount() == 0;
     m_nothingFound->setVisible(isNothing);
     if (isNothing)

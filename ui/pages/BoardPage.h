@@ -55,6 +55,9 @@ Q_SIGNALS:
     /// The user wants to see what the cluster's file would send.
     void agreementWanted(rollcall::ClusterKey cluster);
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
     void refresh();
     void showCounts();

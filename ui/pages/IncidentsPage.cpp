@@ -211,8 +211,10 @@ void IncidentsPage::openSelected()
     constexpr qint64 Certain = 45'000;
     const auto gone = std::ranges::find_if(incident.course, [](const IncidentTurn &turn) { return !turn.severity; });
     const qint64 lasted = incident.openedAt.msecsTo(gone == incident.course.end() ? incident.closedAt : gone->at);
-    Q_EMIT wanted(Link::at(
-        incident.isOpen() ? Link::present() : incident.openedAt.addMSecs(std::min(Certain, lasted / 2)), now, place));
+    // An incident stays open for a while after its finding is gone.
+    const bool isOngoing = incident.isOpen() && (incident.course.empty() || incident.course.back().severity);
+    Q_EMIT wanted(
+        Link::at(isOngoing ? Link::present() : incident.openedAt.addMSecs(std::min(Certain, lasted / 2)), now, place));
 }
 
 void IncidentsPage::tick()

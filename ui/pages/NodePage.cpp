@@ -36,7 +36,9 @@ NodePage::NodePage(const PageContext &context, QWidget *parent) : Page(context, 
     QVBoxLayout *body = makeBody(1, 1);
     body->addWidget(makeHeader());
     body->addWidget(makeReasons());
-    body->addWidget(makeLower(), 1);
+    m_lower = makeLower();
+    body->addWidget(m_lower, 1);
+    body->addStretch();
 
     connect(&m_clusters, &OpenClusters::changed, this, [this](ClusterKey key) {
         if (key == m_cluster && isVisible())
@@ -255,8 +257,14 @@ void NodePage::refresh()
     const ClusterStatePtr state = m_clusters.state(m_cluster);
     const auto named = std::ranges::find_if(
         state->targets, [this](const TargetStatePtr &each) { return each->settings.name == m_targetName; });
-    if (named == state->targets.end()) { // removed from the file
-        Q_EMIT backWanted();
+    m_lower->setVisible(named != state->targets.end());
+    if (named == state->targets.end()) {
+        m_target = {};
+        m_mark->setState(State::Unknown, true);
+        m_head->setTitle(Wording::plain(m_targetName, 120));
+        m_subtitle->setSentence({});
+        m_verdict->setSentence(tr("This node is not in the cluster file at this time."));
+        m_reasonsView->hide();
         return;
     }
     const QScopedValueRollback selecting(m_isSelecting, true);

@@ -33,6 +33,7 @@ public:
     QString title() const override;
     ClusterKey cluster() const override { return m_cluster; }
     TargetId target() const override { return m_target; }
+    QString subject() const override { return m_targetName; }
     void entered() override;
     void tick() override;
 
@@ -78,6 +79,7 @@ private:
     QDateTime m_shownAt;
 
     StateMark *m_mark = nullptr;
+    QWidget *m_lower = nullptr;
     PageHead *m_head = nullptr;
     QPushButton *m_probe = nullptr;
     QPushButton *m_curl = nullptr;

@@ -5,6 +5,7 @@
 #include "base/Duration.h"
 #include "health/Wording.h"
 #include "ui/Languages.h"
+#include "ui/shell/TabOrder.h"
 #include "ui/widgets/NotificationSettings.h"
 #include "ui/widgets/PageHead.h"
 #include "ui/widgets/WrapLayout.h"
@@ -310,6 +311,8 @@ void SettingsPage::reveal(const Link &link)
 {
     m_search->setText(link.search);
     m_search->selectAll();
+    if (const auto section = std::ranges::find(m_sections, link.search, &Section::title); section != m_sections.end())
+        moveFocus(*section->widget, true);
 }
 
 bool SettingsPage::takeEscape()

@@ -79,7 +79,7 @@ void BoardArea::refresh()
     const int margin = m_theme.unit(2);
     const QRect room = rect().adjusted(margin, m_view->contentHeight(), -margin, -m_theme.unit(1.5));
     const bool hasPanels =
-        m_clusters.contains(m_model.only()) && m_view->density() != Density::Wall && room.height() >= m_theme.unit(14);
+        m_clusters.contains(m_model.only()) && m_view->density() != Density::Wall && room.height() >= m_theme.unit(10);
     m_view->resize(width(), hasPanels ? room.top() : height());
     for (Panel *panel : m_panels) {
         if (hasPanels)
@@ -101,6 +101,12 @@ void BoardArea::placePanels(const QRect &room)
         // Words on the left, pictures on the right.
         const bool isPicture = panel == m_panels[1] || panel == m_panels[2];
         panel->setVisible((isWide && isPicture && right.take(panel, gap)) || left.take(panel, gap));
+    }
+    if (left.stretch == 0 && right.panels.size() > 1) { // or the left half would stay empty
+        const std::vector<Panel *> pictures = std::exchange(right, Column{.spare = room.height()}).panels;
+        if (!left.take(pictures.front(), gap))
+            right.take(pictures.front(), gap);
+        right.take(pictures.back(), gap);
     }
     const int half = right.panels.empty() ? 0 : (room.width() + gap) / 2;
     left.place(room.adjusted(0, 0, -half, 0), gap);

@@ -32,8 +32,14 @@ HistoryPanel::HistoryPanel(const PageContext &context, QWidget *parent)
 void HistoryPanel::refresh(ClusterKey cluster)
 {
     ClusterHistory *history = m_clusters.history(cluster);
-    if (history == m_history)
+    const qint64 until = m_clusters.isRecorded() ? m_clusters.state(cluster)->utc.toMSecsSinceEpoch()
+                                                 : std::numeric_limits<qint64>::max();
+    const bool isOtherMoment = std::exchange(m_until, until) != until;
+    if (history == m_history) {
+        if (history && isOtherMoment)
+            read();
         return;
+    }
     m_history = history;
     disconnect(m_listening);
     m_model.setChanges({}, {});
@@ -46,11 +52,17 @@ void HistoryPanel::refresh(ClusterKey cluster)
 void HistoryPanel::read()
 {
     constexpr int Most = 30;
-    m_history->recorder().readChanges(0, std::numeric_limits<qint64>::max(), Most, this,
-                                      [this, asked = m_history](std::vector<StateChange> &&changes) {
-                                          if (asked && asked == m_history)
-                                              m_model.setChanges(std::move(changes), m_history->utc());
-                                      });
+    m_history->recorder().readChanges(
+        0, m_until, Most, this, [this, asked = m_history](std::vector<StateChange> &&changes) {
+            if (!asked || asked != m_history)
+                return;
+            // Consequences come and go without changing the sentence. Its first time is kept.
+            const auto isSame = [](const StateChange &earlier, const StateChange &later) {
+                return earlier.verdict == later.verdict;
+            };
+            changes.erase(changes.begin(), std::unique(changes.rbegin(), changes.rend(), isSame).base());
+            m_model.setChanges(std::move(changes), m_history->utc());
+        });
 }
 
 } // namespace rollcall

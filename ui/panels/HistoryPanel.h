@@ -26,6 +26,7 @@ private:
 
     QPointer<ClusterHistory> m_history;
     QMetaObject::Connection m_listening;
+    qint64 m_until = 0; ///< the moment shown, in UTC milliseconds
     ChangesModel m_model;
     TextTableView *m_table;
 };

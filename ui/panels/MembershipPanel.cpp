@@ -13,6 +13,10 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+constexpr int MatrixUnits = 38; // the most width that the matrix takes
+} // namespace
+
 MembershipPanel::MembershipPanel(const PageContext &context, QWidget *parent)
     : Panel(context, u"whoSeesWhom"_s, tr("Who sees whom"), parent),
       m_matrix(new BeliefMatrixView(m_model, m_theme, this)),
@@ -51,24 +55,35 @@ void MembershipPanel::refresh(ClusterKey cluster)
     const auto *timeline = qobject_cast<const Timeline *>(&m_clusters);
     if (blocks.empty() && timeline && timeline->isPending() && !m_sentence->text().isEmpty())
         m_sentence->setSentence(tr("Reading the member lists of this moment…"));
+    else if (timeline && timeline->isRewound() && timeline->outline().gapAt(timeline->shownMoment()))
+        m_sentence->setSentence({});
     else
         m_sentence->setSentence(lines.empty() || state->file->nodes.size() < 2 ? QString() : lines.front().text);
 }
 
 bool MembershipPanel::hasMatrix() const
 {
-    return m_model.rowCount() > 0;
+    // Long names of unknown members are left to the gossip page.
+    return m_model.rowCount() > 0 && matrixSize().height() <= heightOfLines(9);
+}
+
+QSize MembershipPanel::matrixSize() const
+{
+    return BeliefGeometry::make(m_matrix->needs(), {m_theme.unit(MatrixUnits), 0})
+        .size(m_model.rowCount(), m_model.columnCount());
 }
 
 int MembershipPanel::leastHeight() const
 {
-    return m_sentence->text().isEmpty() ? 0 : heightOfLines(hasMatrix() ? 3 + 1.3 * m_model.rowCount() : 3);
+    return m_sentence->text().isEmpty() ? 0
+           : hasMatrix()                ? heightOfLines(0.5) + matrixSize().height()
+                                        : heightOfLines(3);
 }
 
 void MembershipPanel::fit()
 {
     m_matrix->setVisible(hasMatrix());
-    m_matrix->fit({width() * 3 / 5, height() - heightOfLines(0)});
+    m_matrix->fit({m_theme.unit(MatrixUnits), height() - heightOfLines(0)});
 }
 
 void MembershipPanel::resizeEvent(QResizeEvent *)

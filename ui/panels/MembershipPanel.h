@@ -26,6 +26,8 @@ protected:
 
 private:
     bool hasMatrix() const;
+    /// The least size that shows the whole matrix.
+    QSize matrixSize() const;
     void fit();
 
     BeliefModel m_model{BeliefView::Both};

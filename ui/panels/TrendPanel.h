@@ -17,7 +17,7 @@ public:
     TrendPanel(const PageContext &context, QWidget *parent);
 
     void refresh(ClusterKey cluster) override;
-    int leastHeight() const override { return m_model.stage() == TrendsModel::Stage::NoStore ? 0 : heightOfLines(7); }
+    int leastHeight() const override { return m_model.stage() == TrendsModel::Stage::NoStore ? 0 : heightOfLines(7.5); }
     int stretch() const override { return 4; }
 
 private:

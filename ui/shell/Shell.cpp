@@ -14,7 +14,10 @@
 #include "ui/widgets/ProductionFrame.h"
 #include "ui/widgets/TimeBar.h"
 
+#include <QApplication>
 #include <QBoxLayout>
+#include <QKeyEvent>
+#include <QLineEdit>
 #include <QScrollArea>
 #include <QStackedWidget>
 
@@ -39,6 +42,7 @@ Shell::Shell(OpenClusters &live, Timeline &timeline, const Theme &theme, GuideSe
     : QWidget(parent),
       m_live(live),
       m_timeline(timeline),
+      m_theme(theme),
       m_notifications(notifications),
       m_stack(new QStackedWidget),
       m_rail(new Rail(live, theme)),
@@ -73,8 +77,17 @@ Shell::Shell(OpenClusters &live, Timeline &timeline, const Theme &theme, GuideSe
     connect(m_alert, &NoticeBar::actionWanted, this,
             [this] { go({.page = u"board"_s, .cluster = m_alerted, .moment = Link::present()}); });
     connect(&theme, &Theme::changed, this, &Shell::fit);
+    connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, QWidget *now) {
+        if (qobject_cast<QLineEdit *>(now) && isAncestorOf(now))
+            now->installEventFilter(this);
+    });
     if (guide)
         connect(guide, &GuideSessions::changed, this, &Shell::refresh);
+}
+
+Shell::~Shell()
+{
+    qApp->disconnect(this); // the focus still moves while the pages are destroyed
 }
 
 void Shell::addPage(Page *page)
@@ -185,8 +198,10 @@ void Shell::remember(bool isLeavingItsTime)
     const QDateTime moment = !isLeavingItsTime         ? QDateTime()
                              : m_timeline.isRecorded() ? m_timeline.moment()
                                                        : Link::present();
+    // Nodes go by name, because their ids change with the cluster file.
     m_visits.push_back(
-        {{currentPage()->id(), m_cluster, currentPage()->target(), moment}, ViewState(*m_stack->currentWidget())});
+        {{.page = currentPage()->id(), .cluster = m_cluster, .moment = moment, .search = currentPage()->subject()},
+         ViewState(*m_stack->currentWidget())});
 }
 
 void Shell::goBack()
@@ -225,7 +240,7 @@ void Shell::setWall(bool isWall)
 {
     m_isWall = isWall;
     if (isWall)
-        go({m_pages.front()->id()});
+        go({.page = m_pages.front()->id(), .moment = m_timeline.endsLive() ? Link::present() : QDateTime()});
     m_rail->setVisible(!isWall);
     for (Page *page : m_pages)
         page->setWall(isWall);
@@ -269,6 +284,7 @@ void Shell::refresh()
                 headline.silences << tr("quiet hours until %1").arg(notices.quiet.to.toString(u"HH:mm"_s));
         }
         m_header->setHeadline(headline, now);
+        m_time->setCaption(m_cluster.isValid() ? QString() : Wording::plain(state->file->name, 24));
     }
     showAlerts();
     Q_EMIT changed();
@@ -312,11 +328,20 @@ void Shell::fit()
 {
     m_rail->fitInto(width());
     m_header->fitInto(size(), m_isWall);
+    for (NoticeBar *bar : {m_past, m_alert})
+        bar->setFont(m_theme.font(Theme::Text::Body, true, m_isWall ? 2.4 / m_theme.textScale() : 1));
 }
 
 void Shell::resizeEvent(QResizeEvent *)
 {
     fit();
+}
+
+/// An empty field has no use for End, which leads back to the present.
+bool Shell::eventFilter(QObject *watched, QEvent *event)
+{
+    const auto *field = event->type() == QEvent::ShortcutOverride ? qobject_cast<QLineEdit *>(watched) : nullptr;
+    return field && field->text().isEmpty() && static_cast<QKeyEvent *>(event)->key() == Qt::Key_End;
 }
 
 bool Shell::focusNextPrevChild(bool next)

@@ -30,6 +30,8 @@ public:
     Shell(OpenClusters &live, Timeline &timeline, const Theme &theme, GuideSessions *guide,
           const Notifications *notifications, QWidget *parent = nullptr);
 
+    ~Shell() override;
+
     /// Takes ownership. The first page is the board: the only one that can show all clusters.
     void addPage(Page *page);
     /// Call after the last addPage().
@@ -59,6 +61,7 @@ Q_SIGNALS:
     void findWanted();
 
 protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
     bool focusNextPrevChild(bool next) override;
     void resizeEvent(QResizeEvent *event) override;
 
@@ -79,6 +82,7 @@ private:
 
     OpenClusters &m_live;
     Timeline &m_timeline;
+    const Theme &m_theme;
     const Notifications *m_notifications;
     ClusterKey m_cluster; ///< invalid: all
     std::vector<Page *> m_pages;

@@ -64,6 +64,11 @@ TimeBar::TimeBar(Timeline &timeline, const Theme &theme, QWidget *parent)
     auto *layout = new QBoxLayout(isLive ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom, this);
     layout->setContentsMargins(0, theme.unit(0.5), 0, theme.unit(isLive ? 0 : 1));
     layout->setSpacing(theme.unit(0.5));
+    m_caption = new QLabel(this);
+    m_caption->setObjectName(u"stripCluster"_s);
+    m_caption->setTextFormat(Qt::PlainText);
+    m_caption->setIndent(theme.unit(2));
+    layout->addWidget(m_caption);
     m_slider = new TimeSlider(theme, this);
     layout->addWidget(m_slider, 1);
 
@@ -158,6 +163,12 @@ void TimeBar::makeActions()
     step(m_next, [this] { m_timeline.toNextChange(); });
     step(m_first, [this] { m_timeline.setMoment(m_timeline.outline().begin); });
     step(m_last, [this] { m_timeline.setMoment(m_timeline.end()); });
+}
+
+void TimeBar::setCaption(const QString &name)
+{
+    m_caption->setText(name);
+    m_caption->setVisible(!name.isEmpty());
 }
 
 void TimeBar::refresh()

@@ -30,6 +30,8 @@ public:
 
     /// The actions with their shortcuts, for a menu of the window.
     const QList<QAction *> &timeActions() const { return m_actions; }
+    /// Names the cluster, where several are shown; empty: no name.
+    void setCaption(const QString &name);
     TimeSlider &slider() { return *m_slider; }
 
 Q_SIGNALS:
@@ -57,6 +59,7 @@ private:
     QAction *m_last = nullptr;
     TimeSlider *m_slider = nullptr;
     WrappedLabel *m_moment = nullptr;
+    QLabel *m_caption = nullptr;
     QLabel *m_progress = nullptr;
     QComboBox *m_speed = nullptr;
     QToolButton *m_live = nullptr; ///< null for a recording
