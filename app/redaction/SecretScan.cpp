@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redaction/SecretScan.h"
 
+#include "redaction/Logins.h"
 #include "redaction/SecretNames.h"
 #include "redaction/SecretTokens.h"
 #include "redaction/TextKinds.h"
@@ -146,6 +147,10 @@ inline void SecretScan::takeWord(qsizetype begin)
     const char next = charAt(m_at);
     if (isToken(word)) {
         hideFrom(begin, Hiding::Token, HiddenBy::Pattern);
+    } else if (const qsizetype netrc = equals(word, "password") ? netrcPasswordAfter(m_text, begin, m_at) : -1;
+               netrc >= 0) {
+        m_isNamed = false;
+        takeValue(netrc, false, Hiding::ToBlank);
     } else if (m_names != nullptr && takeIdentities(begin)) {
         return;
     } else if (next == ' ') {
@@ -418,13 +423,9 @@ qsizetype SecretScan::backslashesBefore(qsizetype at) const
     return at - begin;
 }
 
-/// Whether a quote stands in the middle of a word, such as a password in a data source.
 bool SecretScan::isInWord(qsizetype begin, qsizetype end) const
 {
-    const auto isOfWord = [](char c) {
-        return c != '\0' && !is(c, Blank | EndsValue) && c != ':' && c != '=' && c != '[' && c != ']';
-    };
-    return isOfWord(charAt(begin - 1)) && isOfWord(charAt(end));
+    return isQuoteInWord(m_text, begin, end);
 }
 
 inline void SecretScan::takeQuote()
@@ -518,12 +519,16 @@ void SecretScan::takeTagEnd()
 /// Handles an `@` after `scheme://user:password`, or in `user:password@tcp(host)`.
 void SecretScan::takeLogin()
 {
-    if (m_login >= 0)
+    if (m_login >= 0) {
         hide(m_login, m_at, HiddenBy::Pattern);
-    else if (m_password >= 0 && stands("oracle:", m_password)) // jdbc:oracle:thin:user/password@host
+    } else if (m_password >= 0 && stands("oracle:", m_password)) { // jdbc:oracle:thin:user/password@host
         hide(m_password + QByteArrayView("oracle:").size(), m_at, HiddenBy::Pattern);
-    else if (m_password >= 0 && (stands("tcp(", m_at + 1) || stands("unix(", m_at + 1) || stands("(", m_at + 1)))
-        hide(m_password, m_at, HiddenBy::Pattern);
+    } else if (isDataSourceAddress(m_text, m_at)) {
+        for (const qsizetype password : {dataSourcePasswordBefore(m_text, m_at), m_password}) {
+            if (password >= 0)
+                hide(password, m_at, HiddenBy::Pattern);
+        }
+    }
 }
 
 } // namespace rollcall

@@ -73,6 +73,12 @@ const std::vector<QByteArray> Texts{
     R"({'password': 'zq9secret', 'ok': 'yes'})",
     R"(--token zq9secret -Djavax.net.ssl.keyStorePassword=zq9secret -storepass zq9secret)",
     R"(DB_PASS=zq9secret)",
+    R"(open mm:zq9secret and zq9secret@tcp(db:3306)/mm)",
+    R"({"dsn":"mm:zq9secret a:b@c zq9secret @unix(/run/db)/mm"})",
+    R"(machine h login u password zq9secret)",
+    R"(machine h password zq9secret login u)",
+    R"(machine h login CORP\tom account a password "a zq9secret")",
+    "machine h\r\n\tlogin u\r\n\tpassword\tzq9secret\ndefault login u password zq9secret",
     R"(postgres://mm:zq9secret%40%20%21@db/mm postgres://mm:zq9secret\u0026\u00e4@db/mm)",
     R"(mm:zq9secret\u0026a@tcp(db)/mm mm:zq9secret@(db:3306)/mm postgres://mm:zq9secret'(@db/mm)",
     R"({"args":["--password", "zq9secret"],"webhook_url":"https://x/zq9secret"})",
@@ -153,6 +159,11 @@ TEST(SecretScan, TakesNoSentenceForAValue)
              R"(unexpected token "}" in line 3)",
              R"({"SessionLengthInDays":30,"bypass":"yes"})",
              "a: 1\nkeyboard: us\n",
+             "2026-12-17T10:11:12Z sql/store.go:12 error: no answer for root@tcp(db:3306)/mm",
+             R"({"a":"b:c d","dsn":"root@tcp(db:3306)/mm"})",
+             "invalid password for user joe",
+             "machine app1 login failed: invalid password for user joe",
+             "the default login and password are set; machine account password changed",
          })
         EXPECT_TRUE(findSecretText(text).empty()) << text << ": " << findSecretText(text).front().begin;
 }

@@ -1,0 +1,23 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QByteArrayView>
+
+// Passwords that are recognised by looking back at the text before them.
+
+namespace rollcall {
+
+/// Whether a quote stands in the middle of a word, such as a password in a data source.
+bool isQuoteInWord(QByteArrayView text, qsizetype begin, qsizetype end);
+
+/// Whether the address of a MySQL data source starts there: `@tcp(`, `@unix(` or `@(`.
+bool isDataSourceAddress(QByteArrayView text, qsizetype at);
+
+/// The start of the password in `user:password` before that address, even if it contains blanks; -1: none.
+qsizetype dataSourcePasswordBefore(QByteArrayView text, qsizetype address);
+
+/// The start of the value, if the word `password` from `begin` to `end` is part of a netrc entry; otherwise -1.
+qsizetype netrcPasswordAfter(QByteArrayView text, qsizetype begin, qsizetype end);
+
+} // namespace rollcall
