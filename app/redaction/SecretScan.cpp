@@ -145,7 +145,10 @@ inline void SecretScan::takeWord(qsizetype begin)
     m_hasEscapes = false;
     const QByteArrayView word = between(begin, m_at);
     const char next = charAt(m_at);
-    if (isToken(word)) {
+    const qsizetype token = word.size() >= ShortestToken ? tokenIn(word) : -1;
+    if (token > 0) // the word may still be a name or contain an identity
+        hide(begin + token, m_at, HiddenBy::Pattern);
+    if (token == 0) {
         hideFrom(begin, Hiding::Token, HiddenBy::Pattern);
     } else if (const qsizetype netrc = equals(word, "password") ? netrcPasswordAfter(m_text, begin, m_at) : -1;
                netrc >= 0) {
@@ -288,7 +291,9 @@ void SecretScan::takeEscaped(char sign, qsizetype escape)
     if (is(sign, Word)) { // a name may be escaped, too
         escape -= backslashesBefore(escape);
         const bool isJoined = m_isNamed && m_name.end == escape;
-        m_at = endOf(Word, m_text, m_at);
+        const qsizetype rest = std::exchange(m_at, endOf(Word, m_text, m_at));
+        if (const qsizetype token = tokenIn(between(rest, m_at)); token >= 0)
+            hide(rest + token, m_at, HiddenBy::Pattern);
         m_name = {isJoined ? m_name.begin : escape, m_at};
         m_isNamed = m_hasEscapes = true;
         return;

@@ -6,6 +6,7 @@
 #include "redaction/WordComparison.h"
 
 #include <algorithm>
+#include <bit>
 
 namespace rollcall {
 
@@ -67,12 +68,18 @@ constexpr std::array Makes{
     Make{"rk_live_", 20},
 };
 
-constexpr std::array<bool, 256> BeginsMake = [] {
-    std::array<bool, 256> begins{};
-    for (const Make &make : Makes)
-        begins[static_cast<uchar>(make.beginning.front())] = true;
-    return begins;
-}();
+/// One bit for each make with that byte at this position.
+constexpr std::array<quint64, 256> makesByByte(std::size_t position)
+{
+    static_assert(Makes.size() <= 64);
+    std::array<quint64, 256> bits{};
+    for (std::size_t i = 0; i < Makes.size(); ++i)
+        bits[static_cast<uchar>(Makes[i].beginning[position])] |= quint64{1} << i;
+    return bits;
+}
+
+constexpr auto ByFirstByte = makesByByte(0);
+constexpr auto ByThirdByte = makesByByte(2);
 
 bool isUpper(char c)
 {
@@ -92,21 +99,43 @@ qsizetype endOfSegment(QByteArrayView path, qsizetype at)
     return at;
 }
 
+/// Tells the random part of a token from the rest of a name such as `run_npm_install_in_the_folder`.
+bool looksRandom(QByteArrayView text)
+{
+    constexpr qsizetype Enough = 16;
+    const QByteArrayView start = text.first(std::min(Enough, text.size()));
+    return std::any_of(start.begin(), start.end(), isUpper) || endOf(Letter, start, 0) == Enough;
+}
+
+bool isOfMake(QByteArrayView word, qsizetype at, const Make &make)
+{
+    const QByteArrayView rest = word.sliced(at);
+    if (rest.size() < make.shortest || !beginsWith(rest, make.beginning))
+        return false;
+    if (make.isUpperCase)
+        return std::all_of(rest.begin(), rest.begin() + make.shortest, isUpper);
+    return at == 0 || looksRandom(rest.sliced(qsizetype(make.beginning.size())));
+}
+
 } // namespace
 
-bool isToken(QByteArrayView word)
+qsizetype tokenIn(QByteArrayView word)
 {
-    constexpr qsizetype Shortest = 13; // most words need no further look
-    if (word.size() < Shortest)
-        return false;
-    if (beginsWith(word, "eyJ")) // a JSON web token has three parts
-        return word.size() >= 15 && std::count(word.begin(), word.end(), '.') >= 2;
-    return BeginsMake[static_cast<uchar>(word.front())] && std::any_of(Makes.begin(), Makes.end(), [word](auto &make) {
-               return word[1] == make.beginning[1] && word.size() >= make.shortest &&
-                      word.startsWith(
-                          QByteArrayView(make.beginning.data(), static_cast<qsizetype>(make.beginning.size()))) &&
-                      (!make.isUpperCase || std::all_of(word.begin(), word.end(), isUpper));
-           });
+    bool mayBeWebToken = true; // the dots are counted only once
+    const QByteArrayView starts = word.chopped(std::min(word.size(), ShortestToken - 1));
+    for (qsizetype at = 0; at < starts.size(); at = endOf(Letter | Digit, starts, at) + 1) {
+        const QByteArrayView rest = word.sliced(at);
+        if (mayBeWebToken && beginsWith(rest, "eyJ")) { // a JSON web token has three parts
+            if (rest.size() >= 15 && std::count(rest.begin(), rest.end(), '.') >= 2)
+                return at;
+            mayBeWebToken = false;
+        }
+        for (quint64 left = ByFirstByte[uchar(rest[0])] & ByThirdByte[uchar(rest[2])]; left != 0; left &= left - 1) {
+            if (isOfMake(word, at, Makes[static_cast<std::size_t>(std::countr_zero(left))]))
+                return at;
+        }
+    }
+    return -1;
 }
 
 bool isCredential(QByteArrayView word)

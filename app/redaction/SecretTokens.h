@@ -6,8 +6,11 @@
 
 namespace rollcall {
 
-/// Whether a word is a token in a well-known format: GitLab, GitHub, AWS, Slack and others, and JSON web tokens.
-bool isToken(QByteArrayView word);
+inline constexpr qsizetype ShortestToken = 13;
+
+/// The position of a token at the start of a word or after a `_`, `-` or `.` in it; -1: none. Knows the formats of
+/// GitLab, GitHub, AWS, Slack and others, and JSON web tokens.
+qsizetype tokenIn(QByteArrayView word);
 
 /// Whether a word after `Bearer` or `Basic` is a value, and not the next word of a sentence.
 bool isCredential(QByteArrayView word);

@@ -125,6 +125,8 @@ inline std::vector<QByteArray> hostileTexts(qsizetype size)
                              "\"token: invalid ",
                              "\"token=a&b=",
                              "token=abc ",
+                             "_npm",
+                             "x_eyJ",
                              "a:b c@tcp(",
                              "login a password ",
                              "token=a,b",
