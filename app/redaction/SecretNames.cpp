@@ -84,6 +84,24 @@ constexpr std::array Endings{
 /// These indicate a secret only as a word of their own: `DB_PASS`, `smtpPass`, but not `bypass`.
 constexpr std::array<std::string_view, 3> Words{"pass", "auth", "sig"};
 
+/// These say which of several secrets is meant: `db_password_old`, `apiKeyProd`.
+constexpr std::string_view Qualifiers[]{"prod",      "production", "stage",   "staging",  "dev",     "test",
+                                        "qa",        "old",        "new",     "previous", "current", "primary",
+                                        "secondary", "backup",     "replica", "admin",    "value",   "plain"};
+
+/// These make a variable a setting or a message about a secret: `PASSWORD_MIN_LENGTH`, `TOKEN_EXPIRED`.
+constexpr std::string_view Properties[]{
+    "AGE",      "ALGORITHM", "ATTEMPTS", "AUDIENCE", "COUNT",      "DAYS",     "DIR",      "DISABLED",
+    "ENABLE",   "ENABLED",   "ENDPOINT", "ERROR",    "EXPIRATION", "EXPIRED",  "EXPIRES",  "EXPIRY",
+    "FAILED",   "FILE",      "FORMAT",   "FOUND",    "HEADER",     "HOST",     "HOURS",    "ID",
+    "INTERVAL", "INVALID",   "ISSUER",   "LEN",      "LENGTH",     "LIFETIME", "LIMIT",    "MAX",
+    "METHOD",   "MIN",       "MINUTES",  "MISSING",  "MODE",       "NAME",     "PATH",     "POLICY",
+    "PORT",     "PREFIX",    "PROVIDER", "REQUIRED", "RESET",      "SCOPE",    "SECONDS",  "SIZE",
+    "TIME",     "TIMEOUT",   "TTL",      "TYPE",     "URI",        "URL",      "USERNAME", "VERSION"};
+
+/// Within a name, these usually name a group of settings: `LDAP_AUTH_FILTER`.
+constexpr std::string_view Groups[]{"AUTH", "AUTHORIZATION", "SIG", "TOKENS", "SECRETS"};
+
 constexpr std::size_t LongestEnding =
     std::max_element(Endings.begin(), Endings.end(), [](auto &a, auto &b) { return a.word.size() < b.word.size(); })
         -> word.size();
@@ -99,6 +117,8 @@ constexpr std::array<bool, LettersCount *LettersCount> Lasts = [] {
     for (const Ending &ending : Endings)
         add(ending.word);
     for (const std::string_view word : Words)
+        add(word);
+    for (const std::string_view word : Qualifiers)
         add(word);
     return lasts;
 }();
@@ -117,34 +137,46 @@ char lower(char c)
     return static_cast<char>(c | 0x20);
 }
 
+bool isUpper(char c)
+{
+    return c >= 'A' && c <= 'Z';
+}
+
 bool endsWith(std::string_view text, std::string_view ending)
 {
     return text.size() >= ending.size() && text.substr(text.size() - ending.size()) == ending;
 }
 
-bool endsWithWord(QByteArrayView name, std::string_view word)
+inline bool endsWithWord(QByteArrayView name, std::string_view word)
 {
     const qsizetype first = name.size() - static_cast<qsizetype>(word.size());
     if (first < 0 ||
         !std::equal(word.begin(), word.end(), name.begin() + first, [](char a, char b) { return a == lower(b); }))
         return false;
-    const auto isUpper = [](char c) { return c >= 'A' && c <= 'Z'; };
     return first == 0 || !is(name[first - 1], Letter) || (isUpper(name[first]) && !isUpper(name[first - 1]));
 }
 
-} // namespace
-
-bool namesSecret(QByteArrayView name, NamePlace place)
+inline QByteArrayView upToLastLetter(QByteArrayView name)
 {
     while (!name.isEmpty() && !is(name.back(), Letter))
         name.chop(1);
+    return name;
+}
+
+/// A quick check that rules out most names. The name must end in a letter.
+inline bool hasKnownLastLetters(QByteArrayView name)
+{
     if (name.size() < 2)
         return false;
     const char beforeLast = name[name.size() - 2];
-    if (is(beforeLast, Letter) && !Lasts[static_cast<std::size_t>(lower(beforeLast) - 'a') * LettersCount +
-                                         static_cast<std::size_t>(lower(name.back()) - 'a')])
-        return false;
+    return !is(beforeLast, Letter) || Lasts[static_cast<std::size_t>(lower(beforeLast) - 'a') * LettersCount +
+                                            static_cast<std::size_t>(lower(name.back()) - 'a')];
+}
 
+bool endsInSecret(QByteArrayView name, NamePlace place)
+{
+    if (!hasKnownLastLetters(name))
+        return false;
     std::array<char, LongestEnding> letters{};
     std::size_t first = letters.size(); // filled from the back, because only the end matters
     for (qsizetype i = name.size(); i > 0 && first > 0; --i) {
@@ -164,6 +196,42 @@ bool namesSecret(QByteArrayView name, NamePlace place)
             return true;
     }
     return std::any_of(Words.begin(), Words.end(), [name](std::string_view word) { return endsWithWord(name, word); });
+}
+
+bool endsInQualifiedSecret(QByteArrayView name)
+{
+    return std::ranges::any_of(Qualifiers, [name](std::string_view word) {
+        return lower(name.back()) == word.back() && endsWithWord(name, word) &&
+               endsInSecret(upToLastLetter(name.chopped(qsizetype(word.size()))), NamePlace::Text);
+    });
+}
+
+/// In an environment variable, any words but properties may follow the secret: `SMTP_PASSWORD_EU_WEST`.
+bool isSecretVariable(QByteArrayView name)
+{
+    constexpr int MostWords = 4;
+    for (int i = 0; i <= MostWords && !name.isEmpty(); ++i) {
+        const qsizetype underscore = name.lastIndexOf('_');
+        const auto isLastWord = [word = name.sliced(underscore + 1)](std::string_view other) {
+            return word.startsWith(other.front()) && equals(word, other);
+        };
+        if (i > 0 && endsInSecret(name, NamePlace::Text) && std::ranges::none_of(Groups, isLastWord))
+            return true;
+        if (underscore < 0 || std::ranges::any_of(Properties, isLastWord))
+            break;
+        name = upToLastLetter(name.first(underscore));
+    }
+    return false;
+}
+
+} // namespace
+
+bool namesSecret(QByteArrayView name, NamePlace place)
+{
+    name = upToLastLetter(name);
+    if (hasKnownLastLetters(name) && (endsInSecret(name, place) || endsInQualifiedSecret(name)))
+        return true;
+    return !name.isEmpty() && isUpper(name.back()) && isSecretVariable(name);
 }
 
 } // namespace rollcall

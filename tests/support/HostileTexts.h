@@ -125,6 +125,7 @@ inline std::vector<QByteArray> hostileTexts(qsizetype size)
                              "\"token: invalid ",
                              "\"token=a&b=",
                              "token=abc ",
+                             "A_B=",
                              "_npm",
                              "x_eyJ",
                              "a:b c@tcp(",
