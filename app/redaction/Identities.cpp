@@ -102,6 +102,13 @@ bool isOfVersion(QByteArrayView text, qsizetype at)
     return endsWith("version") || endsWith("build") || endsWith("release");
 }
 
+/// Whether the version of a browser starts there: `Chrome/120.0.0.0`.
+bool isOfBrowser(QByteArrayView text, qsizetype at)
+{
+    static constexpr std::string_view Browsers[]{"Chrome/", "Chromium/", "Edg/", "EdgA/", "OPR/"};
+    return std::ranges::any_of(Browsers, [=](std::string_view name) { return hasEnding(text.first(at), name); });
+}
+
 /// The end of an IPv4 address; 0: none. Loopback and unspecified addresses and masks identify nobody.
 qsizetype endOfIp4(QByteArrayView text, qsizetype begin, qsizetype end)
 {
@@ -118,9 +125,8 @@ qsizetype endOfIp4(QByteArrayView text, qsizetype begin, qsizetype end)
             return 0;
     }
     const bool isLonger = (charIn(text, at) == '.' && isOfLabel(charIn(text, at + 1))) || isOfLabel(charIn(text, at));
-    const bool isNetwork = charIn(text, at) == '/' && is(charIn(text, at + 1), Digit);
-    const bool isSpecial = parts[0] == 0 || parts[0] == 127 || parts[0] == 255 || (parts[3] == 0 && !isNetwork);
-    return isLonger || isSpecial || isOfVersion(text, begin) ? 0 : at;
+    const bool isSpecial = parts[0] == 0 || parts[0] == 127 || parts[0] == 255;
+    return isLonger || isSpecial || isOfVersion(text, begin) || (parts[3] == 0 && isOfBrowser(text, begin)) ? 0 : at;
 }
 
 /// An IPv6 or MAC address in groups of hexadecimal digits.

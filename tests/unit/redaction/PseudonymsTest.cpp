@@ -48,6 +48,7 @@ TEST(Pseudonyms, ReplaceWhatIdentifiesAPersonOrAComputer)
              {R"({"SMTPUsername":"john","login_id":"jane"})", R"({"SMTPUsername":"user-1","login_id":"user-2"})"},
              {R"({"OverrideHostname":"zeus","EnableSignInWithUsername":"true"})",
               R"({"OverrideHostname":"host-1","EnableSignInWithUsername":"true"})"},
+             {"from 10.244.1.0:8065 via gw/172.16.0.0", "from ip-1:8065 via gw/ip-2"},
              {"on DB8.ACME.COM", "on host-1"},
              {"john%40corp.example.com", "user-1@example.invalid"},
          }) {
@@ -61,7 +62,7 @@ TEST(Pseudonyms, KeepWhatIdentifiesNobody)
     Pseudonyms pseudonyms;
     for (const char *text : {
              "http://127.0.0.1:8065 http://localhost 0.0.0.0:80 [::]:8074 [::1]:80 255.255.255.0",
-             "Version: 10.11.2.7, version 10.11.2.7, v10.11.2.7, 10.11.2.0, 5.35.4.5.35.4.abc.true",
+             "Version: 10.11.2.7, version 10.11.2.7, v10.11.2.0, Chrome/120.0.0.0, 5.35.4.5.35.4.abc.true",
              "2026-12-17T10:11:12.123Z 10:11:12 std::vector a::b",
              "github.com/mattermost/mattermost-server/v5/store.(*X).Get mlog/log.go:247 app.log",
              "user@1000.service java.io.IOException x@v1.2.3 logo@2x.png",
