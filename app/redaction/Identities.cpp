@@ -4,6 +4,7 @@
 
 #include "redaction/TextKinds.h"
 #include "redaction/WordComparison.h"
+#include "redaction/WordSet.h"
 
 #include <algorithm>
 
@@ -23,7 +24,7 @@ constexpr std::array PublicDomains{
 };
 
 /// Endings of host names outside of URLs. Not those that are common in names of files, packages and settings.
-constexpr std::string_view Domains[]{
+constexpr WordSet Domains{
     "com", "net",      "org",      "edu",  "gov",         "mil",     "io",     "eu",      "de",     "at",
     "ch",  "fr",       "nl",       "uk",   "es",          "pl",      "cz",     "se",      "dk",     "ca",
     "au",  "nz",       "jp",       "cn",   "br",          "ru",      "us",     "biz",     "online", "local",
@@ -33,20 +34,11 @@ constexpr std::string_view Domains[]{
 };
 
 /// As Windows and Kerberos write them.
-constexpr std::string_view UpperCaseDomains[]{"COM", "NET", "ORG", "DE", "LOCAL", "LAN", "CORP"};
+constexpr WordSet UpperCaseDomains{"COM", "NET", "ORG", "DE", "LOCAL", "LAN", "CORP"};
 
 /// What follows an `@` in the names of files and systemd's units.
-constexpr std::string_view NoMailDomains[]{"service", "slice", "socket", "timer", "mount", "target", "scope",
-                                           "device",  "conf",  "png",    "jpg",   "svg",   "js",     "css"};
-
-template <class Words>
-bool isOneOf(QByteArrayView word, const Words &words)
-{
-    const std::string_view text(word.data(), static_cast<std::size_t>(word.size()));
-    return std::ranges::any_of(words, [text](std::string_view other) {
-        return text.size() == other.size() && text[0] == other[0] && text == other;
-    });
-}
+constexpr WordSet NoMailDomains{"service", "slice", "socket", "timer", "mount", "target", "scope",
+                                "device",  "conf",  "png",    "jpg",   "svg",   "js",     "css"};
 
 uchar lower(char c)
 {
@@ -63,9 +55,10 @@ bool isHex(char c)
     return is(c, Digit) || (lower(c) >= 'a' && lower(c) <= 'f');
 }
 
-std::size_t startOf(QByteArrayView text, qsizetype at)
+inline std::size_t startOf(QByteArrayView text, qsizetype at)
 {
-    return std::size_t{lower(text[at])} << 8 | lower(charIn(text, at + 1));
+    constexpr std::size_t CaseBits = 0x2020;
+    return std::size_t{uchar(text[at])} << 8 | uchar(charIn(text, at + 1)) | CaseBits;
 }
 
 /// A word without the dots and dashes that end a sentence.
@@ -213,7 +206,7 @@ std::optional<Identity> mailAt(QByteArrayView text, qsizetype begin, qsizetype e
     const qsizetype last = endOfName(text, domain, endOf(Word, text, domain));
     const QByteArrayView name = text.sliced(domain, last - domain);
     const QByteArrayView ending = lastLabel(name);
-    if (name.size() > LongestHost || !name.contains('.') || !isOfLetters(ending) || isOneOf(ending, NoMailDomains))
+    if (name.size() > LongestHost || !name.contains('.') || !isOfLetters(ending) || NoMailDomains.contains(ending))
         return {};
     return Identity{{begin, last}, Kind::Mail};
 }
@@ -240,7 +233,7 @@ bool endsInDomain(QByteArrayView name)
     while (begin > 0 && is(name[begin - 1], Letter))
         --begin;
     const QByteArrayView label = name.sliced(begin);
-    return charIn(name, begin - 1) == '.' && (isOneOf(label, Domains) || isOneOf(label, UpperCaseDomains));
+    return charIn(name, begin - 1) == '.' && (Domains.contains(label) || UpperCaseDomains.contains(label));
 }
 
 bool isHostName(QByteArrayView name, IdentityPlace place)
@@ -252,6 +245,21 @@ bool isHostName(QByteArrayView name, IdentityPlace place)
         name.contains(".."))
         return false;
     return std::any_of(name.begin(), name.end(), [](char c) { return is(c, Letter); });
+}
+
+/// Rarely needed. Not inlined, so that the check before it can be.
+template <class Names>
+Q_NEVER_INLINE LearntNames::Found longestName(QByteArrayView text, std::size_t start, const Names &learnt,
+                                              const std::set<QByteArray> &kept)
+{
+    LearntNames::Found found;
+    for (const auto &[name, kind] : learnt.at(start)) {
+        const qsizetype size = name.size();
+        if (size > found.size && size <= text.size() && !isOfLabel(charIn(text, size)) &&
+            text.first(size).compare(name, Qt::CaseInsensitive) == 0 && kept.count(name) == 0)
+            found = {size, kind};
+    }
+    return found;
 }
 
 } // namespace
@@ -272,16 +280,8 @@ void LearntNames::learn(Kind kind, const QByteArray &name)
 
 LearntNames::Found LearntNames::at(QByteArrayView text, qsizetype at) const
 {
-    Found found;
-    if (!m_starts.test(startOf(text, at)))
-        return found;
-    for (const auto &[name, kind] : m_learnt.at(startOf(text, at))) {
-        const qsizetype size = name.size();
-        if (size > found.size && size <= text.size() - at && !isOfLabel(charIn(text, at + size)) &&
-            text.sliced(at, size).compare(name, Qt::CaseInsensitive) == 0 && m_kept.count(name) == 0)
-            found = {size, kind};
-    }
-    return found;
+    const std::size_t start = startOf(text, at);
+    return m_starts[start] ? longestName(text.sliced(at), start, m_learnt, m_kept) : Found();
 }
 
 bool LearntNames::keeps(QByteArrayView name) const
@@ -298,8 +298,29 @@ bool LearntNames::keeps(QByteArrayView name) const
 
 // --- Identities
 
-std::optional<Identity> identityIn(QByteArrayView text, qsizetype begin, qsizetype end, IdentityPlace place,
-                                   const LearntNames &names)
+namespace {
+
+/// A quick check that rules out most words of plain text. It must accept everything that findIdentity() finds.
+bool mayContainIdentity(QByteArrayView text, qsizetype begin, qsizetype end, const LearntNames &names)
+{
+    const char next = charIn(text, end);
+    if (next == '@' || next == '+' || next == '%' || (next == ':' && end - begin <= 4))
+        return true;
+    const char before = charIn(text, begin - 1);
+    if (before == ' ' || before == '(' ? isBehindHostWord(text, begin, end) : isBehindUserWord(text, begin))
+        return true;
+    const QByteArrayView word = text.sliced(begin, end - begin);
+    int labels = 0;
+    for (qsizetype at = 0; at < word.size(); at = endOf(Letter | Digit, word, at) + 1) {
+        constexpr int LabelsOfAddress = 4;
+        if (++labels == LabelsOfAddress || names.at(text, begin + at).size > 0)
+            return true;
+    }
+    return labels > 1 && endsInDomain(word.first(endOfName(word, 0, word.size())));
+}
+
+Q_NEVER_INLINE std::optional<Identity> findIdentity(QByteArrayView text, qsizetype begin, qsizetype end,
+                                                    IdentityPlace place, const LearntNames &names)
 {
     const char next = charIn(text, end);
     if (place != IdentityPlace::Login && (next == '@' || next == '+' || next == '%')) {
@@ -335,13 +356,24 @@ std::optional<Identity> identityIn(QByteArrayView text, qsizetype begin, qsizety
     return {};
 }
 
+} // namespace
+
+// Flattened, because it runs for every word and the calls would cost more than the checks.
+[[gnu::flatten]] std::optional<Identity> identityIn(QByteArrayView text, qsizetype begin, qsizetype end,
+                                                    IdentityPlace place, const LearntNames &names)
+{
+    if (place == IdentityPlace::Text && !mayContainIdentity(text, begin, end, names))
+        return std::nullopt;
+    return findIdentity(text, begin, end, place, names);
+}
+
 std::optional<Kind> identityNamed(QByteArrayView name)
 {
     constexpr qsizetype Longest = 16;
     // Most names are told from those below by their last two letters.
-    static constexpr std::string_view Ends[]{"st", "me", "dn", "de", "er", "in", "id"};
+    static constexpr WordSet Ends{"st", "me", "dn", "de", "er", "in", "id"};
     const char end[]{char(lower(charIn(name, name.size() - 2))), char(lower(charIn(name, name.size() - 1)))};
-    if (!isOneOf(QByteArrayView(end, 2), Ends))
+    if (!Ends.contains(QByteArrayView(end, 2)))
         return {};
     if (name.size() > Longest)
         name = name.last(Longest);
@@ -352,16 +384,16 @@ std::optional<Kind> identityNamed(QByteArrayView name)
             letters[size++] = static_cast<char>(lower(c));
     }
     const QByteArrayView word(letters.data(), static_cast<qsizetype>(size));
-    static constexpr std::string_view Hosts[]{"host",       "hostname",   "servername", "fqdn",       "nodename",
-                                              "remotehost", "servernode", "smtpserver", "ldapserver", "dbhost"};
-    static constexpr std::string_view Users[]{"user",      "username", "login",    "loginname",   "nickname",
-                                              "firstname", "lastname", "fullname", "displayname", "remoteuser",
-                                              "loginid",   "dbuser",   "metauser", "sendername",  "authorname"};
+    static constexpr WordSet Hosts{"host",       "hostname",   "servername", "fqdn",       "nodename",
+                                   "remotehost", "servernode", "smtpserver", "ldapserver", "dbhost"};
+    static constexpr WordSet Users{"user",      "username", "login",    "loginname",   "nickname",
+                                   "firstname", "lastname", "fullname", "displayname", "remoteuser",
+                                   "loginid",   "dbuser",   "metauser", "sendername",  "authorname"};
     if (hasEnding(word, "username"))
         return Kind::User;
-    if (isOneOf(word, Hosts) || hasEnding(word, "hostname"))
+    if (Hosts.contains(word) || hasEnding(word, "hostname"))
         return Kind::Host;
-    return isOneOf(word, Users) ? std::optional(Kind::User) : std::nullopt;
+    return Users.contains(word) ? std::optional(Kind::User) : std::nullopt;
 }
 
 } // namespace rollcall

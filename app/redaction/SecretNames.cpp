@@ -4,6 +4,7 @@
 
 #include "redaction/TextKinds.h"
 #include "redaction/WordComparison.h"
+#include "redaction/WordSet.h"
 
 #include <algorithm>
 #include <bit>
@@ -90,17 +91,17 @@ constexpr std::string_view Qualifiers[]{"prod",      "production", "stage",   "s
                                         "secondary", "backup",     "replica", "admin",    "value",   "plain"};
 
 /// These make a variable a setting or a message about a secret: `PASSWORD_MIN_LENGTH`, `TOKEN_EXPIRED`.
-constexpr std::string_view Properties[]{
-    "AGE",      "ALGORITHM", "ATTEMPTS", "AUDIENCE", "COUNT",      "DAYS",     "DIR",      "DISABLED",
-    "ENABLE",   "ENABLED",   "ENDPOINT", "ERROR",    "EXPIRATION", "EXPIRED",  "EXPIRES",  "EXPIRY",
-    "FAILED",   "FILE",      "FORMAT",   "FOUND",    "HEADER",     "HOST",     "HOURS",    "ID",
-    "INTERVAL", "INVALID",   "ISSUER",   "LEN",      "LENGTH",     "LIFETIME", "LIMIT",    "MAX",
-    "METHOD",   "MIN",       "MINUTES",  "MISSING",  "MODE",       "NAME",     "PATH",     "POLICY",
-    "PORT",     "PREFIX",    "PROVIDER", "REQUIRED", "RESET",      "SCOPE",    "SECONDS",  "SIZE",
-    "TIME",     "TIMEOUT",   "TTL",      "TYPE",     "URI",        "URL",      "USERNAME", "VERSION"};
+constexpr WordSet Properties{"AGE",      "ALGORITHM", "ATTEMPTS", "AUDIENCE", "COUNT",   "DAYS",       "DIR",
+                             "DISABLED", "ENABLE",    "ENABLED",  "ENDPOINT", "ERROR",   "EXPIRATION", "EXPIRED",
+                             "EXPIRES",  "EXPIRY",    "FAILED",   "FILE",     "FORMAT",  "FOUND",      "HEADER",
+                             "HOST",     "HOURS",     "ID",       "INTERVAL", "INVALID", "ISSUER",     "LEN",
+                             "LENGTH",   "LIFETIME",  "LIMIT",    "MAX",      "METHOD",  "MIN",        "MINUTES",
+                             "MISSING",  "MODE",      "NAME",     "PATH",     "POLICY",  "PORT",       "PREFIX",
+                             "PROVIDER", "REQUIRED",  "RESET",    "SCOPE",    "SECONDS", "SIZE",       "TIME",
+                             "TIMEOUT",  "TTL",       "TYPE",     "URI",      "URL",     "USERNAME",   "VERSION"};
 
 /// Within a name, these usually name a group of settings: `LDAP_AUTH_FILTER`.
-constexpr std::string_view Groups[]{"AUTH", "AUTHORIZATION", "SIG", "TOKENS", "SECRETS"};
+constexpr WordSet Groups{"AUTH", "AUTHORIZATION", "SIG", "TOKENS", "SECRETS"};
 
 constexpr std::size_t LongestEnding =
     std::max_element(Endings.begin(), Endings.end(), [](auto &a, auto &b) { return a.word.size() < b.word.size(); })
@@ -212,12 +213,10 @@ bool isSecretVariable(QByteArrayView name)
     constexpr int MostWords = 4;
     for (int i = 0; i <= MostWords && !name.isEmpty(); ++i) {
         const qsizetype underscore = name.lastIndexOf('_');
-        const auto isLastWord = [word = name.sliced(underscore + 1)](std::string_view other) {
-            return word.startsWith(other.front()) && equals(word, other);
-        };
-        if (i > 0 && endsInSecret(name, NamePlace::Text) && std::ranges::none_of(Groups, isLastWord))
+        const QByteArrayView word = name.sliced(underscore + 1);
+        if (i > 0 && endsInSecret(name, NamePlace::Text) && !Groups.contains(word))
             return true;
-        if (underscore < 0 || std::ranges::any_of(Properties, isLastWord))
+        if (underscore < 0 || Properties.contains(word))
             break;
         name = upToLastLetter(name.first(underscore));
     }
