@@ -114,11 +114,14 @@ void SecretScan::run(QByteArrayView text, qsizetype limit, bool isLast, std::vec
             continue;
         }
         const qsizetype begin = m_at;
-        m_at = endOf(Word, m_text, begin);
-        if (m_at > begin)
+        if (text[begin] == '"') { // the most frequent sign by far
+            takeQuote();
+        } else if (is(text[begin], Word)) {
+            m_at = endOf(Word, text, begin + 1);
             takeWord(begin);
-        else
+        } else {
             takeSign();
+        }
     }
 }
 
@@ -135,7 +138,7 @@ void SecretScan::move(qsizetype size)
 
 // --- Words
 
-inline void SecretScan::takeWord(qsizetype begin)
+Q_ALWAYS_INLINE void SecretScan::takeWord(qsizetype begin)
 {
     const char before = charAt(begin - 1);
     if ((before == '\\' || before == '%') && takeEscape(begin))
@@ -177,7 +180,7 @@ inline void SecretScan::takeWord(qsizetype begin)
 }
 
 /// Returns whether an identity reaches beyond the word.
-inline bool SecretScan::takeIdentities(qsizetype begin)
+Q_ALWAYS_INLINE bool SecretScan::takeIdentities(qsizetype begin)
 {
     IdentityPlace place = m_login >= 0 ? IdentityPlace::Login : IdentityPlace::Text;
     if (m_isInHost && (begin == m_login || charAt(begin - 1) == '@'))
@@ -326,7 +329,7 @@ void SecretScan::takeEscaped(char sign, qsizetype escape)
 
 // --- Signs
 
-inline void SecretScan::takeSign()
+Q_ALWAYS_INLINE void SecretScan::takeSign()
 {
     const char sign = m_text[m_at];
     switch (sign) {
@@ -338,9 +341,6 @@ inline void SecretScan::takeSign()
         return;
     case '\\':
         m_at = endOfBackslashes(m_text, m_at);
-        return;
-    case '"':
-        takeQuote();
         return;
     case ':':
     case '=':
@@ -433,7 +433,7 @@ bool SecretScan::isInWord(qsizetype begin, qsizetype end) const
     return isQuoteInWord(m_text, begin, end);
 }
 
-inline void SecretScan::takeQuote()
+Q_ALWAYS_INLINE void SecretScan::takeQuote()
 {
     const qsizetype backslashes = backslashesBefore(m_at);
     const uint bit = 1U << std::min(std::countr_one(static_cast<quint64>(backslashes)), 31);
@@ -448,23 +448,24 @@ void SecretScan::takeEntity()
 {
     struct Entity
     {
-        const char *text;
+        std::string_view text;
         char sign;
     };
-    constexpr std::array Entities{Entity{"&quot;", '"'}, Entity{"&#34;", '"'}, Entity{"&#39;", '\''},
-                                  Entity{"&lt;", '<'},   Entity{"&gt;", '>'},  Entity{"&#61;", '='}};
-    const auto entity =
-        std::find_if(Entities.begin(), Entities.end(), [this](const Entity &e) { return stands(e.text, m_at); });
+    static constexpr std::array Entities{Entity{"&quot;", '"'}, Entity{"&#34;", '"'}, Entity{"&#39;", '\''},
+                                         Entity{"&lt;", '<'},   Entity{"&gt;", '>'},  Entity{"&#61;", '='}};
+    const auto entity = std::find_if(Entities.begin(), Entities.end(), [this](const Entity &e) {
+        return charAt(m_at + 1) == e.text[1] && beginsWith(m_text.sliced(m_at), e.text);
+    });
     if (entity == Entities.end()) {
         m_isNamed = false;
         ++m_at;
         return;
     }
-    m_at += static_cast<qsizetype>(std::string_view(entity->text).size());
+    m_at += static_cast<qsizetype>(entity->text.size());
     takeEscaped(entity->sign, m_at);
 }
 
-inline void SecretScan::takeSeparator(char sign)
+Q_ALWAYS_INLINE void SecretScan::takeSeparator(char sign)
 {
     if (sign == ':') {
         if (const qsizetype host = behindSlashes(m_at)) {
@@ -484,7 +485,7 @@ inline void SecretScan::takeSeparator(char sign)
 }
 
 /// The start of a URL's host after the colon, even if JSON escapes the slashes; 0: no URL.
-qsizetype SecretScan::behindSlashes(qsizetype at) const
+inline qsizetype SecretScan::behindSlashes(qsizetype at) const
 {
     for (int slashes = 0; slashes < 2; ++slashes) {
         while (charAt(at) == '\\')

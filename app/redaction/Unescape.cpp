@@ -23,6 +23,8 @@ struct Escape
 
 qsizetype nextEscape(QByteArrayView text, qsizetype at)
 {
+    if (is(charIn(text, at), Escaping))
+        return at;
     // Sixteen bytes at a time, in a form that compilers turn into vector instructions.
     constexpr qsizetype Step = 16;
     for (; at + Step <= text.size(); at += Step) {
