@@ -286,12 +286,13 @@ LearntNames::Found LearntNames::at(QByteArrayView text, qsizetype at) const
 
 bool LearntNames::keeps(QByteArrayView name) const
 {
-    QByteArray rest = name.toByteArray().toLower();
-    while (m_kept.count(rest) == 0) {
+    const QByteArray lowerCase = QByteArray::fromRawData(name.data(), name.size()).toLower();
+    QByteArrayView rest = lowerCase;
+    while (m_kept.count(QByteArray::fromRawData(rest.data(), rest.size())) == 0) {
         const qsizetype dot = rest.indexOf('.');
         if (dot < 0)
             return false;
-        rest.remove(0, dot + 1);
+        rest = rest.sliced(dot + 1);
     }
     return true;
 }

@@ -55,10 +55,12 @@ std::shared_ptr<const LearntNames> Pseudonyms::names() const
 
 QByteArray Pseudonyms::of(Kind kind, QByteArrayView text)
 {
+    const QByteArray lowerCase = QByteArray::fromRawData(text.data(), text.size()).toLower();
     const std::scoped_lock lock(d->mutex);
-    QByteArray &name = d->pseudonyms[{kind, text.toByteArray().toLower()}];
-    if (!name.isNull())
-        return name;
+    if (const auto known = d->pseudonyms.find({kind, lowerCase}); known != d->pseudonyms.end())
+        return known->second;
+    // A deep copy, because lowerCase may point into the caller's text.
+    QByteArray &name = d->pseudonyms[{kind, QByteArray(lowerCase.constData(), lowerCase.size())}];
     const QByteArray number = QByteArray::number(++d->counts[kind]);
     switch (kind) {
     case Kind::Mail:

@@ -250,7 +250,15 @@ QByteArray Redaction::mark(QByteArrayView secret) const
     QCryptographicHash digest(QCryptographicHash::Blake2s_256);
     digest.addData(m_key);
     digest.addData(secret);
-    return MarkBegin.toByteArray() + digest.result().toHex().first(MarkDigits) + MarkEnd.toByteArray();
+    QByteArray text(MarkBegin.size() + MarkDigits + MarkEnd.size(), Qt::Uninitialized);
+    char *to = std::copy(MarkBegin.begin(), MarkBegin.end(), text.data());
+    for (const char byte : digest.resultView().first(MarkDigits / 2)) {
+        constexpr std::string_view Digits = "0123456789abcdef";
+        *to++ = Digits[uchar(byte) / 16];
+        *to++ = Digits[uchar(byte) % 16];
+    }
+    std::copy(MarkEnd.begin(), MarkEnd.end(), to);
+    return text;
 }
 
 } // namespace rollcall

@@ -38,8 +38,9 @@ struct RedactionStream::Private
     RedactionCounts counts;
     SecretScan scan;
     QByteArray block;
-    qsizetype done = 0;            ///< size of the part that was returned before
-    std::optional<bool> isOfBytes; ///< binary: only known secrets are hidden
+    qsizetype done = 0;              ///< size of the part that was returned before
+    std::optional<bool> isOfBytes;   ///< binary: only known secrets are hidden
+    std::vector<HiddenRange> ranges; ///< of the current block; a member to reuse its memory
 
     void redactBlock(bool isLast, QByteArray &out);
     void count(HiddenBy by);
@@ -48,7 +49,7 @@ struct RedactionStream::Private
 void RedactionStream::Private::redactBlock(bool isLast, QByteArray &out)
 {
     const QByteArrayView text = block;
-    std::vector<HiddenRange> ranges;
+    ranges.clear();
     const std::shared_ptr<const LearntNames> names = pseudonyms != nullptr ? pseudonyms->names() : nullptr;
     scan.setNames(names.get());
     const qsizetype limit = isLast ? text.size() : endOfPart(text, done);
@@ -72,6 +73,8 @@ void RedactionStream::Private::redactBlock(bool isLast, QByteArray &out)
     scan.skipTo(end);
     sortAndJoin(ranges);
 
+    if (out.isEmpty())
+        out.reserve(text.size());
     qsizetype at = done;
     for (const HiddenRange &range : ranges) {
         if (range.end <= at)
@@ -116,7 +119,7 @@ void RedactionStream::Private::count(HiddenBy by)
 }
 
 RedactionStream::RedactionStream(const Redaction &redaction, Pseudonyms *pseudonyms)
-    : d(std::make_unique<Private>(Private{redaction, pseudonyms, {}, {}, {}, 0, {}}))
+    : d(std::make_unique<Private>(Private{redaction, pseudonyms, {}, {}, {}, 0, {}, {}}))
 {}
 
 RedactionStream::~RedactionStream() = default;
