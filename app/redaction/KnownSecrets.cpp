@@ -84,6 +84,20 @@ bool isCutAt(QByteArrayView text, qsizetype at)
            rest.startsWith("…");
 }
 
+/// The search skips this many bytes at a time, unless the last four letters could continue to a head within them.
+constexpr qsizetype Stride = 4;
+constexpr std::size_t WordsPerHead = Stride + 1; ///< of the filter, one for each bit that is set
+static_assert(qsizetype(sizeof(quint32)) + Stride <= KnownSecrets::FewestLetters);
+
+/// Adds a head, and each group of four letters that ends up to a stride before its end.
+void addToFilter(quint64 head, std::vector<quint64> &filter, int shift)
+{
+    for (qsizetype missing = 0; missing <= Stride; ++missing) {
+        const quint64 bit = hashOf(missing == 0 ? head : static_cast<quint32>(head >> 8 * missing)) >> shift;
+        filter[bit / 64] |= quint64(1) << bit % 64;
+    }
+}
+
 /// The next position at which the last letters pass the filter. Not inlined, so that its state stays in registers.
 Q_NEVER_INLINE qsizetype nextCandidate(QByteArrayView text, qsizetype at, quint64 &letters, const quint64 *filter,
                                        int shift)
@@ -96,12 +110,19 @@ Q_NEVER_INLINE qsizetype nextCandidate(QByteArrayView text, qsizetype at, quint6
         return widths;
     }();
     quint64 last = letters;
-#pragma GCC unroll 4
+    const auto append = [&last](uchar byte) { last = last << Widths[byte] | Letters[byte]; };
+    const auto passes = [filter, shift](quint64 value) {
+        const quint64 bit = hashOf(value) >> shift;
+        return (filter[bit / 64] >> bit % 64 & 1) != 0;
+    };
     for (; at < text.size(); ++at) {
-        const auto byte = static_cast<uchar>(text[at]);
-        last = last << Widths[byte] | Letters[byte];
-        const quint64 bit = hashOf(last) >> shift;
-        if ((filter[bit / 64] >> bit % 64 & 1) != 0)
+        for (; at + Stride < text.size() && !passes(static_cast<quint32>(last)); at += Stride) {
+#pragma GCC unroll 4
+            for (qsizetype i = 0; i < Stride; ++i)
+                append(static_cast<uchar>(text[at + i]));
+        }
+        append(static_cast<uchar>(text[at]));
+        if (passes(last))
             break;
     }
     letters = last;
@@ -188,10 +209,9 @@ bool KnownSecrets::learn(const Secret &secret)
         m_hasShortOnes = m_hasShortOnes || letters.reveal().size() < EnoughLetters;
         const qsizetype open = letters == plain ? openBeginning(letters.reveal()) : 0;
         forms.insert(place, {std::move(letters), open});
-        if (++m_inFilter > m_filter.size())
+        if (++m_inFilter * WordsPerHead > m_filter.size())
             fillFilter();
-        const quint64 bit = hashOf(head) >> m_shift;
-        m_filter[bit / 64] |= quint64(1) << bit % 64;
+        addToFilter(head, m_filter, m_shift);
     }
     return true;
 }
@@ -232,15 +252,13 @@ void KnownSecrets::forget(const Secret &secret)
 /// At most one bit in 64 is set, so that only one text in thousands needs a second look by chance.
 void KnownSecrets::fillFilter()
 {
-    constexpr std::size_t Fewest = 128;
-    const std::size_t words = std::bit_ceil(std::max(Fewest, 2 * m_forms.size()));
+    constexpr std::size_t Fewest = 1024;
+    const std::size_t words = std::bit_ceil(std::max(Fewest, 2 * WordsPerHead * m_forms.size()));
     m_filter.assign(words, 0);
     m_shift = 64 - std::countr_zero(words * 64);
     m_inFilter = m_forms.size();
-    for (const auto &[head, forms] : m_forms) {
-        const quint64 bit = hashOf(head) >> m_shift;
-        m_filter[bit / 64] |= quint64(1) << bit % 64;
-    }
+    for (const auto &[head, forms] : m_forms)
+        addToFilter(head, m_filter, m_shift);
 }
 
 // --- Finding
