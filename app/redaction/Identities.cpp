@@ -4,6 +4,7 @@
 
 #include "redaction/TextKinds.h"
 #include "redaction/WordComparison.h"
+#include "redaction/WordEnds.h"
 #include "redaction/WordSet.h"
 
 #include <algorithm>
@@ -278,7 +279,7 @@ void LearntNames::learn(Kind kind, const QByteArray &name)
     m_starts.set(startOf(name, 0));
 }
 
-LearntNames::Found LearntNames::at(QByteArrayView text, qsizetype at) const
+inline LearntNames::Found LearntNames::at(QByteArrayView text, qsizetype at) const
 {
     const std::size_t start = startOf(text, at);
     return m_starts[start] ? longestName(text.sliced(at), start, m_learnt, m_kept) : Found();
@@ -312,9 +313,9 @@ bool mayContainIdentity(QByteArrayView text, qsizetype begin, qsizetype end, con
         return true;
     const QByteArrayView word = text.sliced(begin, end - begin);
     int labels = 0;
-    for (qsizetype at = 0; at < word.size(); at = endOf(Letter | Digit, word, at) + 1) {
+    for (qsizetype at = begin; at < end; at = quickEndOf<Letter | Digit>(text, at) + 1) {
         constexpr int LabelsOfAddress = 4;
-        if (++labels == LabelsOfAddress || names.at(text, begin + at).size > 0)
+        if (++labels == LabelsOfAddress || names.at(text, at).size > 0)
             return true;
     }
     return labels > 1 && endsInDomain(word.first(endOfName(word, 0, word.size())));

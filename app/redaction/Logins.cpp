@@ -102,14 +102,6 @@ bool endsInDefault(QByteArrayView text)
 
 } // namespace
 
-bool isQuoteInWord(QByteArrayView text, qsizetype begin, qsizetype end)
-{
-    const auto isOfWord = [](char c) {
-        return c != '\0' && !is(c, Blank | EndsValue) && c != ':' && c != '=' && c != '[' && c != ']';
-    };
-    return isOfWord(charIn(text, begin - 1)) && isOfWord(charIn(text, end));
-}
-
 bool isDataSourceAddress(QByteArrayView text, qsizetype at)
 {
     const QByteArrayView rest = text.sliced(at);

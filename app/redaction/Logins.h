@@ -2,14 +2,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QByteArrayView>
+#include "redaction/TextKinds.h"
 
 // Passwords that are recognised by looking back at the text before them.
 
 namespace rollcall {
 
 /// Whether a quote stands in the middle of a word, such as a password in a data source.
-bool isQuoteInWord(QByteArrayView text, qsizetype begin, qsizetype end);
+inline bool isQuoteInWord(QByteArrayView text, qsizetype begin, qsizetype end)
+{
+    const auto isOfWord = [](char c) {
+        return c != '\0' && !is(c, Blank | EndsValue) && c != ':' && c != '=' && c != '[' && c != ']';
+    };
+    return isOfWord(charIn(text, begin - 1)) && isOfWord(charIn(text, end));
+}
 
 /// Whether the address of a MySQL data source starts there: `@tcp(`, `@unix(` or `@(`.
 bool isDataSourceAddress(QByteArrayView text, qsizetype at);

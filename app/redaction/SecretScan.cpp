@@ -7,6 +7,7 @@
 #include "redaction/SecretTokens.h"
 #include "redaction/TextKinds.h"
 #include "redaction/WordComparison.h"
+#include "redaction/WordEnds.h"
 
 #include <algorithm>
 #include <bit>
@@ -117,7 +118,7 @@ void SecretScan::run(QByteArrayView text, qsizetype limit, bool isLast, std::vec
         if (text[begin] == '"') { // the most frequent sign by far
             takeQuote();
         } else if (is(text[begin], Word)) {
-            m_at = endOf(Word, text, begin + 1);
+            m_at = quickEndOf<Word>(text, begin + 1);
             takeWord(begin);
         } else {
             takeSign();
@@ -428,14 +429,14 @@ qsizetype SecretScan::backslashesBefore(qsizetype at) const
     return at - begin;
 }
 
-bool SecretScan::isInWord(qsizetype begin, qsizetype end) const
+inline bool SecretScan::isInWord(qsizetype begin, qsizetype end) const
 {
     return isQuoteInWord(m_text, begin, end);
 }
 
 Q_ALWAYS_INLINE void SecretScan::takeQuote()
 {
-    const qsizetype backslashes = backslashesBefore(m_at);
+    const qsizetype backslashes = charAt(m_at - 1) == '\\' ? backslashesBefore(m_at) : 0;
     const uint bit = 1U << std::min(std::countr_one(static_cast<quint64>(backslashes)), 31);
     const bool isOpen = (m_open & bit) != 0;
     m_open = (m_open & (bit - 1)) | (isOpen ? 0 : bit);

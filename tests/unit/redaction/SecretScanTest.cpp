@@ -4,6 +4,7 @@
 
 #include "places.h"
 #include "redaction/Redaction.h"
+#include "redaction/WordEnds.h"
 
 #include <QDirIterator>
 #include <QFile>
@@ -118,6 +119,18 @@ TEST(SecretScan, FindsSecretsInEveryNotationBelowAnyLayersOfJson)
                 continue;
             const QJsonObject json = QJsonDocument::fromJson(left).object();
             EXPECT_EQ(json.value("ok"_L1), u"fine"_s) << layer << ": " << left.toStdString();
+        }
+    }
+}
+
+TEST(SecretScan, EndsWordsAtTheSameByteWithAndWithoutVectors)
+{
+    for (int byte = 0; byte < 256; ++byte) {
+        for (qsizetype at = 0; at < 36; ++at) {
+            QByteArray text(36, 'a');
+            text[at] = static_cast<char>(byte);
+            ASSERT_EQ(quickEndOf<Word>(text, 0), endOf(Word, text, 0)) << byte;
+            ASSERT_EQ(quickEndOf<Letter | Digit>(text, 0), endOf(Letter | Digit, text, 0)) << byte;
         }
     }
 }
