@@ -6,7 +6,9 @@
 #include "redaction/Identities.h"
 #include "redaction/Redaction.h"
 
+#include <QHashFunctions>
 #include <algorithm>
+#include <array>
 #include <optional>
 
 namespace rollcall {
@@ -28,6 +30,35 @@ qsizetype endOfPart(QByteArrayView text, qsizetype from)
     const qsizetype line = text.first(end).lastIndexOf('\n');
     return line > from ? line + 1 : end;
 }
+
+/// Caches the marks and pseudonyms of one block. Logs repeat their values, and each costs a digest or a lock.
+class Replacements
+{
+public:
+    Replacements(const Redaction &redaction, Pseudonyms *pseudonyms) : m_redaction(redaction), m_pseudonyms(pseudonyms)
+    {}
+
+    /// The pseudonym of that kind, or without a kind the mark. The value must outlive this object.
+    const QByteArray &of(QByteArrayView value, std::optional<Pseudonyms::Kind> kind = {})
+    {
+        Entry &entry = m_entries[qHash(value) % m_entries.size()];
+        if (entry.replacement.isNull() || entry.value != value || entry.kind != kind)
+            entry = {value, kind, kind ? m_pseudonyms->of(*kind, value) : m_redaction.mark(value)};
+        return entry.replacement;
+    }
+
+private:
+    struct Entry
+    {
+        QByteArrayView value;
+        std::optional<Pseudonyms::Kind> kind;
+        QByteArray replacement;
+    };
+
+    const Redaction &m_redaction;
+    Pseudonyms *m_pseudonyms;
+    std::array<Entry, 256> m_entries;
+};
 
 } // namespace
 
@@ -75,6 +106,7 @@ void RedactionStream::Private::redactBlock(bool isLast, QByteArray &out)
 
     if (out.isEmpty())
         out.reserve(text.size());
+    Replacements replacements(redaction, pseudonyms);
     qsizetype at = done;
     for (const HiddenRange &range : ranges) {
         if (range.end <= at)
@@ -82,11 +114,11 @@ void RedactionStream::Private::redactBlock(bool isLast, QByteArray &out)
         const qsizetype begin = std::max(at, range.begin);
         out += text.sliced(at, begin - at);
         if (range.by == HiddenBy::Identity) {
-            out += pseudonyms->of(range.kind, text.sliced(begin, range.end - begin));
+            out += replacements.of(text.sliced(begin, range.end - begin), range.kind);
             count(range.by);
         } else if (!range.isRest) {
             out += range.quote;
-            out += redaction.mark(text.sliced(begin, range.end - begin));
+            out += replacements.of(text.sliced(begin, range.end - begin));
             out += range.quote;
             count(range.by);
         }
