@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redaction/Identities.h"
 
+#include "redaction/IdentityFilter.h"
 #include "redaction/TextKinds.h"
 #include "redaction/WordComparison.h"
-#include "redaction/WordEnds.h"
 #include "redaction/WordSet.h"
 
 #include <algorithm>
@@ -234,7 +234,7 @@ bool endsInDomain(QByteArrayView name)
     while (begin > 0 && is(name[begin - 1], Letter))
         --begin;
     const QByteArrayView label = name.sliced(begin);
-    return charIn(name, begin - 1) == '.' && (Domains.contains(label) || UpperCaseDomains.contains(label));
+    return charIn(name, begin - 1) == '.' && isTopLevelDomain(label);
 }
 
 bool isHostName(QByteArrayView name, IdentityPlace place)
@@ -243,12 +243,12 @@ bool isHostName(QByteArrayView name, IdentityPlace place)
         return false;
     if (name.size() > LongestHost ||
         !std::all_of(name.begin(), name.end(), [](char c) { return isOfLabel(c) || c == '.' || c == '-'; }) ||
-        name.contains(".."))
+        std::adjacent_find(name.begin(), name.end(), [](char a, char b) { return a == '.' && b == '.'; }) != name.end())
         return false;
     return std::any_of(name.begin(), name.end(), [](char c) { return is(c, Letter); });
 }
 
-/// Rarely needed. Not inlined, so that the check before it can be.
+/// Rarely needed. Not inlined, so that the check before it stays cheap.
 template <class Names>
 Q_NEVER_INLINE LearntNames::Found longestName(QByteArrayView text, std::size_t start, const Names &learnt,
                                               const std::set<QByteArray> &kept)
@@ -279,7 +279,7 @@ void LearntNames::learn(Kind kind, const QByteArray &name)
     m_starts.set(startOf(name, 0));
 }
 
-inline LearntNames::Found LearntNames::at(QByteArrayView text, qsizetype at) const
+LearntNames::Found LearntNames::at(QByteArrayView text, qsizetype at) const
 {
     const std::size_t start = startOf(text, at);
     return m_starts[start] ? longestName(text.sliced(at), start, m_learnt, m_kept) : Found();
@@ -291,7 +291,7 @@ bool LearntNames::keeps(QByteArrayView name) const
     QByteArrayView rest = lowerCase;
     while (m_kept.count(QByteArray::fromRawData(rest.data(), rest.size())) == 0) {
         const qsizetype dot = rest.indexOf('.');
-        if (dot < 0)
+        if (dot < 0 || endBefore(Letter, rest, dot) == rest.size()) // an address has no domain
             return false;
         rest = rest.sliced(dot + 1);
     }
@@ -300,28 +300,13 @@ bool LearntNames::keeps(QByteArrayView name) const
 
 // --- Identities
 
-namespace {
-
-/// A quick check that rules out most words of plain text. It must accept everything that findIdentity() finds.
-bool mayContainIdentity(QByteArrayView text, qsizetype begin, qsizetype end, const LearntNames &names)
+bool isTopLevelDomain(QByteArrayView label)
 {
-    const char next = charIn(text, end);
-    if (next == '@' || next == '+' || next == '%' || (next == ':' && end - begin <= 4))
-        return true;
-    const char before = charIn(text, begin - 1);
-    if (before == ' ' || before == '(' ? isBehindHostWord(text, begin, end) : isBehindUserWord(text, begin))
-        return true;
-    const QByteArrayView word = text.sliced(begin, end - begin);
-    int labels = 0;
-    for (qsizetype at = begin; at < end; at = quickEndOf<Letter | Digit>(text, at) + 1) {
-        constexpr int LabelsOfAddress = 4;
-        if (++labels == LabelsOfAddress || names.at(text, at).size > 0)
-            return true;
-    }
-    return labels > 1 && endsInDomain(word.first(endOfName(word, 0, word.size())));
+    return Domains.contains(label) || UpperCaseDomains.contains(label);
 }
 
-Q_NEVER_INLINE std::optional<Identity> findIdentity(QByteArrayView text, qsizetype begin, qsizetype end,
+// A new rule must also pass mayContainIdentity().
+[[gnu::flatten]] std::optional<Identity> identityIn(QByteArrayView text, qsizetype begin, qsizetype end,
                                                     IdentityPlace place, const LearntNames &names)
 {
     const char next = charIn(text, end);
@@ -356,17 +341,6 @@ Q_NEVER_INLINE std::optional<Identity> findIdentity(QByteArrayView text, qsizety
         }
     }
     return {};
-}
-
-} // namespace
-
-// Flattened, because it runs for every word and the calls would cost more than the checks.
-[[gnu::flatten]] std::optional<Identity> identityIn(QByteArrayView text, qsizetype begin, qsizetype end,
-                                                    IdentityPlace place, const LearntNames &names)
-{
-    if (place == IdentityPlace::Text && !mayContainIdentity(text, begin, end, names))
-        return std::nullopt;
-    return findIdentity(text, begin, end, place, names);
 }
 
 std::optional<Kind> identityNamed(QByteArrayView name)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redaction/SecretScan.h"
 
+#include "redaction/IdentityFilter.h"
 #include "redaction/Logins.h"
 #include "redaction/SecretNames.h"
 #include "redaction/SecretTokens.h"
@@ -183,6 +184,8 @@ Q_ALWAYS_INLINE void SecretScan::takeWord(qsizetype begin)
 /// Returns whether an identity reaches beyond the word.
 Q_ALWAYS_INLINE bool SecretScan::takeIdentities(qsizetype begin)
 {
+    if (!m_isInHost && !mayContainIdentity(m_text, begin, m_at, *m_names))
+        return false;
     IdentityPlace place = m_login >= 0 ? IdentityPlace::Login : IdentityPlace::Text;
     if (m_isInHost && (begin == m_login || charAt(begin - 1) == '@'))
         place = IdentityPlace::Host;
