@@ -103,20 +103,28 @@ Q_NEVER_INLINE qsizetype nextCandidate(QByteArrayView text, qsizetype at, quint6
                                        int shift)
 {
     // Without a branch for ignored bytes, which no processor could predict.
-    static constexpr std::array<uchar, 256> Widths = [] {
+    struct Tables
+    {
+        std::array<quint64, 256> wideLetters{};
         std::array<uchar, 256> widths{};
-        for (std::size_t i = 0; i < widths.size(); ++i)
-            widths[i] = Letters[i] != 0 ? 8 : 0;
-        return widths;
+    };
+    static constexpr Tables ByByte = [] {
+        Tables tables;
+        for (std::size_t i = 0; i < Letters.size(); ++i) {
+            tables.wideLetters[i] = Letters[i];
+            tables.widths[i] = Letters[i] != 0 ? 8 : 0;
+        }
+        return tables;
     }();
     quint64 last = letters;
-    const auto append = [&last](uchar byte) { last = last << Widths[byte] | Letters[byte]; };
+    const auto append = [&last](uchar byte) { last = last << ByByte.widths[byte] | ByByte.wideLetters[byte]; };
     const auto passes = [filter, shift](quint64 value) {
         const quint64 bit = hashOf(value) >> shift;
         return (filter[bit / 64] >> bit % 64 & 1) != 0;
     };
     for (; at < text.size(); ++at) {
-        for (; at + Stride < text.size() && !passes(static_cast<quint32>(last)); at += Stride) {
+        for (const qsizetype end = text.size() - Stride; at < end && !passes(static_cast<quint32>(last));
+             at += Stride) {
 #pragma GCC unroll 4
             for (qsizetype i = 0; i < Stride; ++i)
                 append(static_cast<uchar>(text[at + i]));
@@ -129,11 +137,11 @@ Q_NEVER_INLINE qsizetype nextCandidate(QByteArrayView text, qsizetype at, quint6
     return at;
 }
 
-/// The start of the next three dots, or the end of the text.
-qsizetype nextDots(QByteArrayView text, qsizetype at)
+/// The start of the next `sign`, or the end of the text. Much faster than Qt's search.
+qsizetype nextOf(std::string_view sign, QByteArrayView text, qsizetype at)
 {
     const std::string_view all(text.data(), static_cast<std::size_t>(text.size()));
-    return static_cast<qsizetype>(std::min(all.find("...", static_cast<std::size_t>(at)), all.size()));
+    return static_cast<qsizetype>(std::min(all.find(sign, static_cast<std::size_t>(at)), all.size()));
 }
 
 } // namespace
@@ -310,13 +318,12 @@ void KnownSecrets::scan(QByteArrayView text, std::vector<TextRange> &found) cons
     if (!m_hasShortOnes)
         return;
     findCutOff(text, text.size(), found);
-    for (qsizetype at = nextDots(text, 0); at < text.size(); at = nextDots(text, at)) {
+    for (qsizetype at = nextOf("...", text, 0); at < text.size(); at = nextOf("...", text, at)) {
         findCutOff(text, at, found);
         while (at < text.size() && text[at] == '.')
             ++at;
     }
-    constexpr QByteArrayView Ellipsis = "…";
-    for (qsizetype at = text.indexOf(Ellipsis); at >= 0; at = text.indexOf(Ellipsis, at + Ellipsis.size()))
+    for (qsizetype at = nextOf("…", text, 0); at < text.size(); at = nextOf("…", text, at + 1))
         findCutOff(text, at, found);
 }
 

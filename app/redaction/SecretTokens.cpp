@@ -4,6 +4,7 @@
 
 #include "redaction/TextKinds.h"
 #include "redaction/WordComparison.h"
+#include "redaction/WordEnds.h"
 
 #include <algorithm>
 #include <bit>
@@ -122,8 +123,7 @@ bool isOfMake(QByteArrayView word, qsizetype at, const Make &make)
 qsizetype tokenIn(QByteArrayView word)
 {
     bool mayBeWebToken = true; // the dots are counted only once
-    const QByteArrayView starts = word.chopped(std::min(word.size(), ShortestToken - 1));
-    for (qsizetype at = 0; at < starts.size(); at = endOf(Letter | Digit, starts, at) + 1) {
+    for (qsizetype at = 0; at + ShortestToken <= word.size(); at = quickEndOf<Letter | Digit>(word, at) + 1) {
         const QByteArrayView rest = word.sliced(at);
         if (mayBeWebToken && beginsWith(rest, "eyJ")) { // a JSON web token has three parts
             if (rest.size() >= 15 && std::count(rest.begin(), rest.end(), '.') >= 2)

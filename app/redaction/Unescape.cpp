@@ -3,6 +3,7 @@
 #include "redaction/Unescape.h"
 
 #include "redaction/TextKinds.h"
+#include "redaction/WordEnds.h"
 
 #include <QString>
 #include <algorithm>
@@ -25,18 +26,8 @@ qsizetype nextEscape(QByteArrayView text, qsizetype at)
 {
     if (is(charIn(text, at), Escaping))
         return at;
-    // Sixteen bytes at a time, in a form that compilers turn into vector instructions.
-    constexpr qsizetype Step = 16;
-    for (; at + Step <= text.size(); at += Step) {
-        const char *bytes = text.data() + at;
-        uchar count = 0;
-#pragma GCC unroll 1
-        for (qsizetype i = 0; i < Step; ++i)
-            count = uchar(count + (bytes[i] == '\\') + (bytes[i] == '%') + (bytes[i] == '&'));
-        if (count != 0)
-            break;
-    }
-    return endBefore(Escaping, text, at);
+    const auto isEscaping = [](ByteVector bytes) { return (bytes == '\\') | (bytes == '%') | (bytes == '&'); };
+    return skipUntil(text, at, isEscaping) ? at : endBefore(Escaping, text, at);
 }
 
 Escape byteOf(int value, qsizetype length)
