@@ -22,11 +22,11 @@ class BundleTest : public testing::Test
 {
 protected:
     /// Returns the exit status.
-    int bundle(const QStringList &arguments)
+    int bundle(const QStringList &arguments, std::chrono::milliseconds limit = ProgramTimeout)
     {
         Program program(QStringList{u"bundle"_s, u"-o"_s, output, u"--json"_s, u"--no-retry"_s} + arguments,
                         {u"XDG_DATA_HOME="_s + folder.filePath(u"data"_s), u"ROLLCALL_UNSENT=zq9secretzq9secret"_s});
-        const int status = program.status();
+        const int status = program.status(limit);
         json = program.json();
         errors = program.errors;
         archive.reset();
@@ -141,7 +141,9 @@ TEST_F(BundleTest, IsMadeWithADeadASlowALyingAndAForbiddenNode)
 TEST_F(BundleTest, OfALogWithoutEndTheNewestPartIsKept)
 {
     DemoProgram demo({u"--fault"_s, u"endless-log:node3"_s});
-    ASSERT_EQ(bundle({demo.file(), u"--trust"_s, u"--max-size=5M"_s}), 1) << errors.toStdString();
+    // The program reads up to 2 GiB or for two minutes, and only then writes the archive.
+    constexpr std::chrono::minutes Limit{5};
+    ASSERT_EQ(bundle({demo.file(), u"--trust"_s, u"--max-size=5M"_s}, Limit), 1) << errors.toStdString();
     ASSERT_TRUE(archive);
     EXPECT_EQ(file(u"nodes/node3/mattermost.log"_s).status, Status::Partial);
     EXPECT_LT(file(u"nodes/node3/mattermost.log"_s).size, 5'000'000);

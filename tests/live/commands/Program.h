@@ -22,8 +22,10 @@
 
 namespace rollcall::test {
 
+inline constexpr std::chrono::seconds ProgramTimeout{60};
+
 /// waitFor() with patience for whole programs.
-inline bool waitUntil(const std::function<bool()> &holds, std::chrono::milliseconds limit = std::chrono::seconds(60))
+inline bool waitUntil(const std::function<bool()> &holds, std::chrono::milliseconds limit = ProgramTimeout)
 {
     return waitFor(holds, limit);
 }
@@ -89,9 +91,9 @@ public:
 
     bool isFinished() const { return process.state() == QProcess::NotRunning; }
     /// The exit status; -1 when it did not end by itself in time, or crashed.
-    int status()
+    int status(std::chrono::milliseconds limit = ProgramTimeout)
     {
-        if (!waitUntil([this] { return isFinished(); }) || process.exitStatus() != QProcess::NormalExit)
+        if (!waitUntil([this] { return isFinished(); }, limit) || process.exitStatus() != QProcess::NormalExit)
             return -1;
         out += process.readAllStandardOutput();
         errors += process.readAllStandardError();
