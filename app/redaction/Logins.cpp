@@ -120,11 +120,13 @@ qsizetype dataSourcePasswordBefore(QByteArrayView text, qsizetype address)
         if (sign != ':')
             continue;
         const QByteArrayView user = lastWord(before);
-        if (!isLogin(user, text.sliced(at + 1)))
+        const char opening = charIn(text, at - user.size() - 1);
+        const bool isOfEarlierUrl = password >= 0 && (opening == '/' || opening == '@');
+        if (isOfEarlierUrl || !isLogin(user, text.sliced(at + 1)))
             continue;
         password = at + 1;
         // Unless a value clearly starts here, this colon may itself be part of the password.
-        if (const char opening = charIn(text, at - user.size() - 1); opening == '=' || is(opening, Quote))
+        if (opening == '=' || is(opening, Quote))
             break;
     }
     return password;

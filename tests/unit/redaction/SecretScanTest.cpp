@@ -146,6 +146,7 @@ TEST(SecretScan, KeepsWhatStandsAroundThem)
              {R"({"log":"{\"password\":12345678,\"tokens\":12}"})", R"({"log":"{\"password\":\"#\",\"tokens\":12}"})"},
              {R"({"a":"password=","b":"x"})", R"({"a":"password=","b":"x"})"},
              {R"({"a":"token=abcd\nnext line"})", R"({"a":"token=#\nnext line"})"},
+             {"http://a:b@c:80/x mm:d e@tcp(db)", "http://#@c:80/x mm:#@tcp(db)"},
              {"token=, err=x", "token=, err=x"},
              {"token=abcd: refused", "token=#: refused"},
              {R"("auth": "token", "password": { "env": "DB" })", R"("auth": "token", "password": { "env": "DB" })"},
