@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Stands between libFuzzer and every target (by the linker's --wrap): an input that takes more processor time than its
 // size explains is a finding. What is quadratic shows at 64 KiB, where nothing hangs yet.
+#include "fuzz/Limit.h"
+
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
@@ -15,10 +17,11 @@ extern "C" int __wrap_LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size
     constexpr double Start = 0.1;        // seconds
     constexpr double ForEachByte = 5e-6; // with sanitizers most take a hundredth of that
     static bool isFirst = true;          // it makes what the others share
+    rollcall::fuzz::processedBytes = size;
     const std::clock_t begun = std::clock();
     const int result = __real_LLVMFuzzerTestOneInput(data, size);
     const double spent = static_cast<double>(std::clock() - begun) / CLOCKS_PER_SEC;
-    if (!isFirst && spent > Start + ForEachByte * static_cast<double>(size)) {
+    if (!isFirst && spent > Start + ForEachByte * static_cast<double>(rollcall::fuzz::processedBytes)) {
         std::fprintf(stderr, "ERROR: %zu bytes took %.2f s of processor time\n", size, spent);
         std::abort();
     }

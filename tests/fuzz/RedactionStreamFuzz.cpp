@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "fuzz/Fuzzing.h"
+#include "fuzz/Limit.h"
 #include "redaction/Pseudonyms.h"
 #include "redaction/Redaction.h"
 #include "redaction/RedactionStream.h"
@@ -15,6 +16,7 @@ namespace {
 QByteArray redacted(const Redaction &redaction, Pseudonyms *pseudonyms, const QByteArray &text, qsizetype chunk)
 {
     RedactionStream stream(redaction, pseudonyms);
+    processedBytes += static_cast<std::size_t>(text.size());
     QByteArray out;
     for (qsizetype at = 0; at < text.size(); at += chunk)
         out += stream.take(QByteArrayView(text).sliced(at, std::min(chunk, text.size() - at)));
