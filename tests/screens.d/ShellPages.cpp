@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "screens.d/Stage.h"
+#include "support/ScriptedBundle.h"
 #include "support/WholeWindow.h"
 
 namespace rollcall::test {
@@ -25,6 +26,7 @@ void shellPages(const MakeStage &make)
         stage->theme().setChoice(look.theme);
         stage->theme().setTextScale(look.text);
         WholeWindow whole(stage->theme(), stage->settings(), look.nodes);
+        whole.makeBundle = [](const BundleOptions &options) { return std::make_unique<ScriptedBundle>(options); };
         whole.run(look.nodes <= 3 ? 40min : 5min);
         const QDateTime before = whole.maker.utc();
         whole.maker.breakDown(0);

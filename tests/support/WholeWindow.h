@@ -4,7 +4,6 @@
 
 #include "support/FixtureClusters.h"
 #include "support/RecordingMaker.h"
-#include "support/ScriptedBundle.h"
 #include "support/ScriptedPrompts.h"
 #include "support/WaitFor.h"
 #include "ui/MainWindow.h"
@@ -76,9 +75,10 @@ struct WholeWindow
     GuideSessions guide{clusters,
                         maker.clock(),
                         {folder.filePath(QStringLiteral("journals")), folder.filePath(QStringLiteral("work"))}};
+    std::function<std::unique_ptr<BundleJob>(const BundleOptions &)> makeBundle; ///< empty: none can be collected
     BundleSessions bundles{
         clusters,
-        [](ClusterKey, const BundleOptions &options) { return std::make_unique<ScriptedBundle>(options); },
+        [this](ClusterKey, const BundleOptions &options) { return makeBundle ? makeBundle(options) : nullptr; },
         {}};
     std::unique_ptr<MainWindow> window;
 };

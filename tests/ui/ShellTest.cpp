@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The whole window over a real watch and history: rail, header, panels, the time strip and the ways between pages.
 #include "support/PrintTo.h"
+#include "support/ScriptedBundle.h"
 #include "support/StrictMessages.h"
 #include "support/WholeWindow.h"
 #include "ui/CommandPalette.h"
 #include "ui/charts/TimeChart.h"
+#include "ui/charts/TimePlot.h"
 #include "ui/pages/BoardPage.h"
 #include "ui/pages/TrendsPage.h"
 #include "ui/shell/Rail.h"
@@ -29,7 +31,11 @@ namespace {
 class ShellTest : public testing::Test
 {
 protected:
-    ShellTest() { whole.run(1min); }
+    ShellTest()
+    {
+        whole.makeBundle = [](const BundleOptions &options) { return std::make_unique<ScriptedBundle>(options); };
+        whole.run(1min);
+    }
     ~ShellTest() override { theme.setTextScale(1); }
 
     MainWindow &window() { return whole.window ? *whole.window : whole.open(); }
@@ -197,6 +203,20 @@ TEST_F(ShellTest, TheBoardsChartHasThresholdAndForecast)
     ASSERT_EQ(content.forecasts.size(), 1U);
     EXPECT_GT(content.forecasts[0].to, content.forecasts[0].from);
     EXPECT_GT(content.to, content.forecasts[0].at);
+}
+
+TEST_F(ShellTest, TheAxesFollowAChartThatShrinks)
+{
+    const TimeChart &chart = *child("boardTrend").findChild<TimeChart *>();
+    window().resize(1280, 780);
+    whole.settle();
+    double lowest = 0;
+    for (const QGraphicsItem *item : chart.scene()->items()) {
+        const auto *line = qgraphicsitem_cast<const QGraphicsLineItem *>(item);
+        if (line && line->isVisible() && line->line().dx() > 100)
+            lowest = std::max(lowest, line->line().y1());
+    }
+    EXPECT_NEAR(lowest, chart.plot().plot().bottom(), 1);
 }
 
 TEST_F(ShellTest, SilenceShowsInTheHeaderAndOnItsTilesUntilItEnds)

@@ -6,6 +6,7 @@
 
 #include <QCategoryAxis>
 #include <QChart>
+#include <QGraphicsLayout>
 #include <QLineSeries>
 #include <algorithm>
 #include <span>
@@ -61,7 +62,10 @@ ChartSeries::ChartSeries(QChart &chart, const Theme &theme)
 
 void ChartSeries::update(const TimePlot &plot)
 {
-    m_chart.setPlotArea(plot.plot());
+    if (m_chart.plotArea() != plot.plot()) {
+        m_chart.setPlotArea(plot.plot());
+        m_chart.layout()->invalidate(); // or the axes would stay where they were until their ticks change
+    }
     updateAxes(plot);
     m_used = 0;
     const std::vector<ChartLine> &lines = plot.content().lines;

@@ -449,7 +449,6 @@ void NodePage::restyle()
     QFont fixed = QFontDatabase::systemFont(QFontDatabase::FixedFont);
     fixed.setPointSizeF(m_theme.font(Theme::Text::Caption).pointSizeF());
     m_answer->setFont(fixed);
-    m_json->setFont(fixed);
     QPalette faint = palette();
     faint.setColor(QPalette::WindowText, m_theme.colours().secondary);
     for (QLabel *label : {static_cast<QLabel *>(m_subtitle), m_answerTitle})

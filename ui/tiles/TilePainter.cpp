@@ -137,7 +137,11 @@ void TilePainter::paint(QPainter &painter, const QRect &rect, const TileContent 
         const int third = std::max(1, bar.width() / 3);
         painter.fillRect(bar.adjusted(third, 0, third - bar.width() + third, 0), card);
     }
-    paintShape(painter, QRectF(at(layout.shape)), shapeOf(tile.state), state, card);
+    const double ratio = painter.device()->devicePixelRatio();
+    QPixmap &shape = m_shapes[{tile.state, isGrey, ratio}];
+    if (shape.isNull())
+        shape = shapePixmap(shapeOf(tile.state), state, card, layout.shape.width(), ratio);
+    painter.drawPixmap(at(layout.shape).topLeft(), shape);
 
     if (!tile.silence.isEmpty()) {
         const int stripe = std::max(2, m_metrics.unit / 2);

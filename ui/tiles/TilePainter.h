@@ -8,6 +8,8 @@
 
 #include <QFont>
 #include <QFontMetrics>
+#include <QPixmap>
+#include <map>
 
 class QPainter;
 
@@ -57,6 +59,8 @@ private:
     Face m_bodyBold;
     Face m_title;
     TileMetrics m_metrics;
+    /// A board repeats a few shapes hundreds of times. By state, whether grey, and the screen's pixel ratio.
+    mutable std::map<std::tuple<State, bool, double>, QPixmap> m_shapes;
 };
 
 } // namespace rollcall
