@@ -15,6 +15,7 @@
 #include "demo/FaultGroups.h"
 #include "guide/rollout/JournalFolder.h"
 #include "host/SshAccess.h"
+#include "secrets/SecretVault.h"
 #include "ui/Languages.h"
 #include "ui/MainWindow.h"
 #include "ui/NotificationLink.h"
@@ -101,7 +102,7 @@ struct Application::Private
     QApplication &application;
     SystemClock clock;
     std::unique_ptr<HttpClient> http = HttpClient::make(clock);
-    std::unique_ptr<SecretStore> keychain = makeKeychainStore();
+    std::unique_ptr<SecretVault> keychain = std::make_unique<SecretVault>(makeWritableKeychain());
     std::unique_ptr<SecretStore> environment = makeEnvironmentStore();
     std::unique_ptr<SecretStore> files = makeFileStore();
     std::unique_ptr<DemoCluster> demo;          ///< with `rehearsal` it serves nothing, but knows the faults
@@ -457,7 +458,8 @@ void Application::Private::makeWindow()
         .openRecording = [this](const QString &path, MainWindow *asker) { recordings.open(path, asker); },
         .guide = &guide,
         .bundles = &bundles,
-        .languages = &languages});
+        .languages = &languages,
+        .secrets = keychain.get()});
     link = std::make_unique<NotificationLink>(clusters, notifications, *window);
 }
 

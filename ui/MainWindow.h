@@ -22,6 +22,7 @@ class BundleSessions;
 class GuideSessions;
 class Languages;
 class Notifications;
+class SecretVault;
 class Shell;
 class WindowActions;
 
@@ -62,6 +63,8 @@ public:
         Languages *languages = nullptr;
         /// For playback and announcements. Null: the system's.
         Clock *clock = nullptr;
+        /// Null: secrets cannot be entered or changed here.
+        SecretVault *secrets = nullptr;
     };
 
     explicit MainWindow(Parts parts, QWidget *parent = nullptr);

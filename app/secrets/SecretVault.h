@@ -1,0 +1,51 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "secrets/WritableStore.h"
+
+#include <QObject>
+#include <map>
+
+namespace rollcall {
+
+/// The keychain as the window uses it. Where there is none, secrets stay in memory until the program ends. Callbacks
+/// run as in SecretStore::read(); a caller that may be destroyed before the vault has to guard them.
+class SecretVault final : public QObject, public SecretStore
+{
+    Q_OBJECT
+
+public:
+    enum class Place { Keychain, Memory };
+
+    /// Without `keychain` it behaves as on a desktop that has none.
+    explicit SecretVault(std::unique_ptr<WritableStore> keychain = nullptr);
+
+    /// Looks in memory first.
+    void read(const QString &name, std::function<void(Result<Secret>)> done) override;
+    /// Creates or replaces an entry, in memory if there is no keychain. One that is locked, denies access or does not
+    /// answer is an error (see WritableStore); the caller may then offer keepInMemory().
+    void write(const QString &name, const Secret &secret, std::function<void(Result<Place>)> done);
+    void keepInMemory(const QString &name, const Secret &secret);
+    bool isInMemory(const QString &name) const { return m_memory.contains(name); }
+    /// Succeeds if there is no such entry.
+    void remove(const QString &name, WritableStore::Done done);
+    /// The first half of renaming; remove `from` once nothing refers to it. Fails with `secret.exists` rather than
+    /// replace another secret.
+    void copy(const QString &from, const QString &to, WritableStore::Done done);
+
+Q_SIGNALS:
+    /// The entry was written or removed.
+    void changed(const QString &name);
+    /// read() failed because there is no keychain, so only the user can supply this secret.
+    void wanted(const QString &name);
+
+private:
+    void find(const QString &name, std::function<void(Result<Secret>)> done);
+    void later(std::function<void()> call);
+
+    std::unique_ptr<WritableStore> m_keychain;
+    std::map<QString, Secret> m_memory;
+};
+
+} // namespace rollcall
