@@ -25,6 +25,7 @@ class Notifications;
 class SecretVault;
 class Shell;
 class WindowActions;
+struct SetupMeans;
 
 /// The main window: menus, the shell with its pages, and recent clusters. Created by Application:
 ///
@@ -65,6 +66,8 @@ public:
         Clock *clock = nullptr;
         /// Null: secrets cannot be entered or changed here.
         SecretVault *secrets = nullptr;
+        /// For discovery and connection tests. Null: the window offers neither.
+        const SetupMeans *setup = nullptr;
     };
 
     explicit MainWindow(Parts parts, QWidget *parent = nullptr);
