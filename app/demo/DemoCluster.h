@@ -64,8 +64,9 @@ public:
     explicit DemoCluster(const Options &options, QObject *parent = nullptr);
     ~DemoCluster() override;
 
-    /// Listens; an unknown product, version or gossip mode is an error that lists the known. The ports are the system's
-    /// choice. A fault put on before has then been there for a while: a node that crashed is in nobody's list any more.
+    /// Listens; an unknown product, version or gossip mode is an error that lists the known. Mattermost nodes take the
+    /// real ports if those are free; other ports are the system's choice. A fault put on before has then been there for
+    /// a while: a node that crashed is in nobody's list any more.
     Result<void> start();
     /// The cluster file to reach it, valid while it runs. Its token is in a file of mode 0600 beside it.
     QByteArray clusterFile() const;

@@ -3,6 +3,8 @@
 // The process of a Mattermost node: how it starts, stops, breaks and is replaced by another version.
 #include "demo/DemoNode.h"
 
+#include <QLocalServer>
+
 namespace rollcall::demo {
 
 using namespace Qt::StringLiterals;
@@ -12,8 +14,15 @@ using Process = NodeState::Process;
 bool DemoNode::listen()
 {
     const QHostAddress own(QHostAddress(u"127.0.0.1"_s).toIPv4Address() + 1 + static_cast<quint32>(m_index));
-    for (const QHostAddress &address : {own, QHostAddress(QHostAddress::LocalHost)}) {
-        if (m_api.listen(address) && m_metrics.listen(address) && (!m_world.gossip || m_gossip.listen(address))) {
+    // The claim outlasts a crash of the node, so that another built-in cluster does not take its ports meanwhile.
+    auto *claim = new QLocalServer(&m_gossip);
+    claim->setSocketOptions(QLocalServer::AbstractNamespaceOption);
+    const bool isClaimed = claim->listen(u"rollcall-demo-"_s + own.toString());
+    const QHostAddress shared(QHostAddress::LocalHost);
+    for (const auto &[address, isUsual] :
+         {std::pair(own, isClaimed), std::pair(own, false), std::pair(shared, false)}) {
+        if (m_api.listen(address, isUsual ? 8065 : 0) && m_metrics.listen(address, isUsual ? 8067 : 0) &&
+            (!m_world.gossip || m_gossip.listen(address, isUsual ? 8074 : 0))) {
             // The port had to be found first, so that it is known where nobody answers.
             if (has(Trouble::GossipSilent))
                 m_gossip.shutDown();
