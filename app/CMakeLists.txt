@@ -46,6 +46,7 @@ add_library(rollcall_core INTERFACE)
 target_link_libraries(rollcall_core INTERFACE rollcall_watch rollcall_guide)
 
 if(NOT ROLLCALL_FUZZ)
+  rollcall_room(setup setup DEPENDS rollcall_core)
   rollcall_room(demo demo DEPENDS rollcall_base Qt6::Network OpenSSL::SSL)
   target_link_libraries(rollcall_demo PRIVATE PkgConfig::ROLLCALL_ZIP ZLIB::ZLIB)
   target_sources(rollcall_demo PRIVATE demo/answers.qrc)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "health/Wording.h"
 #include "watch/Watch.h"
 
 #include <QDir>
@@ -18,6 +19,7 @@ struct SetupMeans
     QString sshProgram = QStringLiteral("ssh");
     /// Only read, to suggest jump hosts.
     QString sshConfiguration = QDir::homePath() + QStringLiteral("/.ssh/config");
+    Wording::Language language = Wording().language();
 };
 
 } // namespace rollcall

@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QCoreApplication>
+#include <QString>
+
+namespace rollcall {
+
+/// How to get the smallest credential that suffices for a product.
+struct AccessHelp
+{
+    bool needsUser = false; ///< a user and a password rather than a token
+    QString purpose;        ///< empty: the product takes no credential
+    QString steps;
+    QString commands;
+    QString grant; ///< what to do if the credential lacks a right
+    QString grantCommand;
+
+    static AccessHelp of(const QString &product);
+    /// What a probe reads with a credential. Empty if its answer proves nothing about the credential.
+    static QString subjectOf(const QString &probe);
+
+    Q_DECLARE_TR_FUNCTIONS(AccessHelp)
+};
+
+} // namespace rollcall

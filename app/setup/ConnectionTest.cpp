@@ -1,0 +1,209 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "setup/ConnectionTest.h"
+
+#include "base/PlainText.h"
+#include "net/SystemProxy.h"
+#include "probe/ProbeRun.h"
+#include "setup/AccessHelp.h"
+#include "watch/AgreementWording.h"
+#include "watch/Agreements.h"
+#include "watch/SecretGate.h"
+
+#include <QTimer>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+using TestStep = ConnectionReport::Step;
+using Mark = ConnectionReport::Mark;
+
+struct ConnectionTest::Private
+{
+    explicit Private(const SetupMeans &setup)
+        : agreements(setup.agreements ? *setup.agreements : Agreements()),
+          sockets(WebSocketClient::make(setup.clock)),
+          means{setup.clock, setup.http, *sockets, {}, [] { return 0.0; }},
+          wording(Wording(setup.language))
+    {}
+
+    Agreements agreements; ///< a copy, so that what is agreed for the test does not outlast it
+    std::unique_ptr<WebSocketClient> sockets;
+    ProbeRun::Means means;
+    AgreementWording wording;
+    std::shared_ptr<const ClusterFile> file;
+    TargetId target;
+    TargetSettings settings;
+    QString proxy;
+    std::unique_ptr<SecretGate> gate;
+    std::vector<ProbeSpecPtr> rights; ///< still to be asked
+    QStringList readable;
+    QStringList forbidden;
+    QStringList unanswered;
+    std::unique_ptr<ProbeRun> run;
+};
+
+ConnectionTest::ConnectionTest(const SetupMeans &means, const ClusterFile &file, TargetId target,
+                               const JumpRoute &route, bool isAgreed)
+    : d(std::make_unique<Private>(means))
+{
+    d->settings = file.settings(target);
+    // Other nodes' secrets are not even read, and nothing that could change something is run.
+    ClusterFile alone = file;
+    alone.probes.clear();
+    alone.canary.reset();
+    d->target = target;
+    if (d->settings.isProxy) {
+        d->proxy = proxyFor(d->settings.url, file.httpProxy);
+    } else {
+        alone.nodes = {file.nodes[target.index()]};
+        alone.nodes[0].gossip = GossipSettings{.enabled = false};
+        alone.publicUrl.clear();
+        d->target = TargetId{0};
+        d->proxy = route.proxyTo(d->settings.url, file.httpProxy);
+        m_report = route.failure();
+    }
+    if (m_report.hasFailed()) {
+        QTimer::singleShot(0, this, &ConnectionTest::finish);
+        return;
+    }
+    if (isAgreed)
+        d->agreements.agreeForThisRun(agreementsFor(alone));
+    d->file = std::make_shared<const ClusterFile>(std::move(alone));
+    d->gate = std::make_unique<SecretGate>(d->file, &d->agreements, means.secrets, [this] { begin(); });
+    d->gate->start();
+    QTimer::singleShot(0, this, &ConnectionTest::begin);
+}
+
+ConnectionTest::~ConnectionTest() = default;
+
+void ConnectionTest::begin()
+{
+    if (d->run || m_isFinished || !d->gate->isComplete())
+        return;
+    std::shared_ptr<ProbeSpec> first;
+    for (const ProbeSpecPtr &probe : d->gate->probes(d->target, d->proxy)) {
+        if (probe->isPrimary && !probe->isThorough && !probe->isWebSocket() && !first)
+            first = std::make_shared<ProbeSpec>(*probe);
+        if (probe->isHttp() && (probe->session || !probe->http().secretHeaders.empty()) &&
+            !AccessHelp::subjectOf(probe->id).isEmpty())
+            d->rights.push_back(probe);
+    }
+    if (!first) {
+        reportMissingSecret();
+        return finish();
+    }
+    if (first->isHttp()) {
+        auto request = std::make_shared<HttpRequest>(first->http());
+        request->freshConnection = true;
+        d->settings.url = request->url;
+        d->settings.connectTo = request->connectTo;
+        first->request = std::shared_ptr<const HttpRequest>(request);
+    } else {
+        d->settings.url.setScheme(u"tcp"_s);
+        d->settings.url.setPort(first->tcp().port);
+        d->proxy = first->tcp().proxy;
+    }
+    d->run = std::make_unique<ProbeRun>();
+    d->run->begin(d->means, first, [this](ProbeResult &&result, bool) {
+        HttpResult answer;
+        if (const auto *tcp = std::get_if<TcpResult>(&result)) {
+            answer.failure = tcp->failure;
+            answer.detail = tcp->detail;
+            answer.peerAddress = tcp->peerAddress;
+            answer.timings.nameLookup = tcp->total; // not measured separately
+        } else {
+            answer = std::get<HttpResult>(std::move(result));
+        }
+        reached(answer);
+    });
+}
+
+void ConnectionTest::reached(const HttpResult &result)
+{
+    m_report = ConnectionReport::of(d->settings, d->proxy, result);
+    if (result.tlsFault.reason == TlsReason::ClientCertificateWanted && !d->gate->missing(d->target).empty())
+        m_report.lines.pop_back(); // the cause is the key that was held back
+    if (m_report.hasFailed() || reportMissingSecret())
+        return finish();
+    if (d->rights.empty()) {
+        m_report.add(TestStep::Token, tr("None was tested"), Mark::Skipped);
+        return finish();
+    }
+    askNextRight();
+    Q_EMIT changed();
+}
+
+bool ConnectionTest::reportMissingSecret()
+{
+    if (const std::vector<Agreement> awaited = d->gate->awaited(); !awaited.empty()) {
+        const AgreementWording &wording = d->wording;
+        m_report.fail(TestStep::Token, tr("Not sent yet"),
+                      tr("A secret is only sent to an address that you have agreed to."),
+                      ConnectionReport::Remedy::SendSecret);
+        for (const AgreementGroup &group : d->agreements.grouped(awaited)) {
+            m_report.details.emplace_back(tr("Secret"), wording.things(group));
+            m_report.details.emplace_back(tr("Goes to"), wording.servers(group).join(u'\n'));
+        }
+    } else if (!d->gate->problems().isEmpty()) {
+        m_report.fail(TestStep::Token, tr("The secret cannot be read"), plainText(d->gate->problems().first(), 400));
+    }
+    return m_report.hasFailed();
+}
+
+/// One at a time, so that a wrong password counts as one failed login.
+void ConnectionTest::askNextRight()
+{
+    if (d->rights.empty())
+        return reportRights();
+    const ProbeSpecPtr probe = d->rights.front();
+    d->rights.erase(d->rights.begin());
+    d->run = std::make_unique<ProbeRun>();
+    d->run->begin(d->means, probe, [this, probe](ProbeResult &&result, bool) {
+        const HttpResult &answer = std::get<HttpResult>(result);
+        if (isTls(answer.failure)) { // on another port than the first request
+            d->settings.url = probe->http().url;
+            d->settings.connectTo = probe->http().connectTo;
+            return reached(answer);
+        }
+        if (answer.status == 401) {
+            m_report.fail(TestStep::Token, tr("The node rejects the credentials"),
+                          tr("They may be mistyped, expired or revoked. Use the token itself, not its ID."));
+            return finish();
+        }
+        const bool isRead = answer.answered() && answer.status == 200;
+        if (answer.status != 404 && answer.status != 501) // older versions lack some endpoints
+            (isRead                 ? d->readable
+             : answer.status == 403 ? d->forbidden
+                                    : d->unanswered) += AccessHelp::subjectOf(probe->id);
+        askNextRight();
+    });
+}
+
+void ConnectionTest::reportRights()
+{
+    if (d->readable.isEmpty() && d->forbidden.isEmpty())
+        m_report.add(TestStep::Token, tr("Neither accepted nor rejected"), Mark::Warning);
+    else
+        m_report.add(TestStep::Token, tr("Accepted"));
+    if (!d->readable.isEmpty())
+        m_report.add(TestStep::Rights, tr("May read: %1").arg(d->readable.join(u", ")));
+    if (!d->unanswered.isEmpty())
+        m_report.add(TestStep::Rights, tr("No usable answer for: %1").arg(d->unanswered.join(u", ")), Mark::Warning);
+    if (!d->forbidden.isEmpty()) {
+        const AccessHelp help = AccessHelp::of(d->settings.product);
+        m_report.fail(TestStep::Rights, tr("Not allowed, and will stay unknown: %1").arg(d->forbidden.join(u", ")),
+                      help.grant);
+        m_report.command = help.grantCommand;
+    }
+    finish();
+}
+
+void ConnectionTest::finish()
+{
+    m_isFinished = true;
+    Q_EMIT changed();
+}
+
+} // namespace rollcall

@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "setup/ConnectionTest.h"
+#include "setup/MemberLookup.h"
+
+namespace rollcall {
+
+class SecretVault;
+
+/// A node or load balancer that was pasted or found.
+struct FoundServer
+{
+    enum class Source { Pasted, Gossip, MemberList, Balancer };
+    Node node; ///< `product` is empty until it is recognised
+    Source source = Source::Pasted;
+    ConnectionReport report;
+    bool isBalancer = false;
+    bool isChosen = false;
+    bool isBusy = true;
+    bool isDuplicate = false; ///< it is also listed under its own address
+};
+
+/// Turns pasted addresses into a cluster file: recognises the product, tells load balancers from nodes and finds the
+/// other nodes. Saves nothing, and sends no secret except in tryCredential().
+class Discovery final : public QObject
+{
+    Q_OBJECT
+
+public:
+    explicit Discovery(SetupMeans means);
+    ~Discovery() override;
+
+    /// Asks the servers in the text; see readPastedNodes(). False if it names none.
+    bool add(const QString &text);
+    /// Servers keep their index.
+    int count() const { return static_cast<int>(m_entries.size()); }
+    const FoundServer &at(int index) const;
+    bool isBusy() const;
+    void choose(int index, bool isChosen);
+    /// Corrects the guess whether a server is the load balancer.
+    void setBalancer(int index, bool isBalancer);
+
+    /// Each of these asks the servers again.
+    void retry();
+    void setRoute(const QString &jumpHost, const QString &httpProxy);
+    void setCaFile(const QString &path);
+    /// Takes the remedy that the server's report offers: pins the key, uses the certified name or accepts the host key.
+    Result<void> accept(int index);
+
+    /// Tests a credential on the servers that are chosen now; those it reveals do not get it. A Mattermost login is
+    /// only used to read the member list. Does nothing while busy.
+    void tryCredential(const TypedCredential &credential);
+    /// Whether destroying this object now could leave a session open.
+    bool isLookingUp() const { return m_lookup && !m_lookup->isFinished(); }
+
+    QString product() const;
+    /// The chosen servers, with a suggested name and without credentials.
+    ClusterFile file() const;
+
+Q_SIGNALS:
+    void changed();
+    /// The outcome of reading the member list.
+    void lookedUp(const QString &message, bool needsCode);
+
+private:
+    struct Entry;
+    Entry &entryAt(int index) const { return *m_entries[static_cast<std::size_t>(index)]; }
+    Entry *insert(const PastedNode &address, FoundServer::Source source);
+    std::vector<Entry *> follow(const Entry &from, const std::vector<PastedNode> &named, FoundServer::Source source);
+    HttpRequest requestTo(const Entry &entry, const QString &path = {}) const;
+    void start(Entry &entry);
+    void tryNextUrl(Entry &entry);
+    void askNextPath(Entry &entry);
+    void answered(Entry &entry, const HttpResult &result);
+    bool useSiteName(Entry &entry, const HttpResult &result);
+    void explore(Entry &entry, const HttpResult &result);
+    void sampleBalancer(Entry &entry, int times);
+    void askGossip(Entry &entry);
+    void finish(Entry &entry);
+
+    SetupMeans m_means;
+    ClusterFile m_shared; ///< route and CA
+    std::unique_ptr<SecretVault> m_typed;
+    std::unique_ptr<JumpRoute> m_route;
+    std::vector<std::unique_ptr<Entry>> m_entries;
+    std::unique_ptr<MemberLookup> m_lookup;
+};
+
+/// Refers to a keychain entry: as the password of `user`, or else as the token.
+void setKeychainCredential(ClusterFile &file, const QString &entry, const QString &user);
+
+} // namespace rollcall

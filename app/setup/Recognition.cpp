@@ -1,0 +1,122 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "setup/Recognition.h"
+
+#include <QHostAddress>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+#include <QtEndian>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+QList<QUrl> urlsToTry(const PastedNode &node, const QUrl &sibling)
+{
+    QList<QUrl> urls;
+    const auto add = [&](const QString &scheme, int port) {
+        // An address from the browser has a path, of which only the first part can be the installation's.
+        for (const QString &path : {sibling.path(), node.path.size() > 1 ? node.path.section(u'/', 0, 1) : QString()}) {
+            QUrl url;
+            url.setScheme(scheme);
+            url.setHost(node.host);
+            url.setPort(port > 0 ? port : -1);
+            url.setPath(path);
+            if (!urls.contains(url))
+                urls.append(url);
+        }
+    };
+    const QString http = u"http"_s;
+    const QString https = u"https"_s;
+    if (node.port == 8290 || node.port == 9164) // Micro Integrator reports its health on another port
+        add(http, 9201);
+    if (!node.scheme.isEmpty()) {
+        add(node.scheme, node.port);
+    } else if (node.port > 0) {
+        const bool isPlain =
+            QList{80, 3000, 8065, 8290, 9191, 9201, 9763}.contains(node.port) || sibling.scheme() == http;
+        add(isPlain ? http : https, node.port);
+        add(isPlain ? https : http, node.port);
+    } else if (!sibling.isEmpty()) {
+        add(sibling.scheme(), sibling.port());
+    } else {
+        add(https, 0);
+        add(http, 8065);
+        add(http, 0);
+    }
+    return urls;
+}
+
+QStringList recognitionPaths(int port)
+{
+    QStringList paths{u"/api/v4/system/ping"_s, u"/-/readiness"_s, u"/api/v1/_ping"_s, u"/services/Version"_s,
+                      u"/healthz"_s};
+    paths.move(port == 3000 ? 2 : port == 9443 || port == 9763 ? 3 : port == 9201 || port == 9191 ? 4 : 0, 0);
+    return paths;
+}
+
+QString recognisedProduct(const HttpResult &answer)
+{
+    const QByteArray body = answer.body.left(qsizetype{64} * 1024);
+    const QJsonObject json = QJsonDocument::fromJson(body).object();
+    if (json.contains(u"status") && !answer.header("X-Version-Id").isEmpty())
+        return u"mattermost"_s;
+    if (!answer.header("X-Gitlab-Meta").isEmpty() || json.contains(u"master_check") || json.contains(u"db_check") ||
+        json == QJsonObject{{u"error"_s, u"404 Not Found"_s}})
+        return u"gitlab"_s;
+    if (answer.header("Access-Control-Allow-Headers").toLower().contains("portus-auth"))
+        return u"portus"_s;
+    if (body.contains("return>WSO2 API Manager"))
+        return u"wso2-apim"_s;
+    if (json.contains(u"update_level") || json.contains(u"Faulty CAPPs") ||
+        (json.size() == 2 && json[u"status"].toString() == u"ready" && json[u"version"].toString() == u"4.0.0"))
+        return u"wso2-mi"_s;
+    return {};
+}
+
+bool showsBalancer(const HttpResult &answer, bool isProxied)
+{
+    static const QRegularExpression cookie(uR"(^set-cookie: *(SERVERID|BIGipServer|AWSALB|INGRESSCOOKIE))"_s,
+                                           QRegularExpression::CaseInsensitiveOption |
+                                               QRegularExpression::MultilineOption);
+    if (QString::fromLatin1(answer.head).contains(cookie))
+        return true;
+    const QString product = recognisedProduct(answer);
+    // Mattermost itself sends no Server header, whereas GitLab brings its own nginx.
+    if (product == u"mattermost" && !answer.header("Server").isEmpty())
+        return true;
+    if (isProxied)
+        return false;
+    const bool isRewritten = answer.httpVersion < 20 && answer.head.contains("x-version-id:"); // by HAProxy
+    return isRewritten || !answer.header("Via").isEmpty() ||
+           (product.isEmpty() && answer.status >= 502 && answer.status <= 504);
+}
+
+std::vector<PastedNode> nodesBehind(const HttpResult &answer)
+{
+    static const QRegularExpression bigIp(uR"(\bBIGipServer[^=\s]{0,100}=(\d{1,10})\.(\d{1,5})\.0000)"_s);
+    std::vector<PastedNode> nodes;
+    for (const char *name : {"X-Upstream", "X-Upstream-Addr", "X-Backend-Server"}) {
+        for (const QByteArray &word : answer.header(name).left(2000).split(',')) {
+            // Without a port it is the name of the pool.
+            if (const auto node = readPastedAddress(QString::fromLatin1(word.trimmed())); node && node->port > 0)
+                nodes.push_back({.host = node->host, .port = node->port});
+        }
+    }
+    if (const auto match = bigIp.match(QString::fromLatin1(answer.head)); match.hasMatch())
+        nodes.push_back({.host = QHostAddress(qbswap(match.captured(1).toUInt())).toString(),
+                         .port = qbswap(match.captured(2).toUShort())});
+    return nodes;
+}
+
+bool mayFollow(const QString &source, const QString &named)
+{
+    const auto isOwn = [](const QString &host) {
+        return QHostAddress(host).isLoopback() || host.split(u'.').contains(u"localhost");
+    };
+    const QHostAddress address(named);
+    return isOwn(named) ? isOwn(source) : address.isNull() || address.isGlobal();
+}
+
+} // namespace rollcall
