@@ -16,6 +16,7 @@
 #include "guide/rollout/JournalFolder.h"
 #include "host/SshAccess.h"
 #include "secrets/SecretVault.h"
+#include "setup/SetupMeans.h"
 #include "ui/Languages.h"
 #include "ui/MainWindow.h"
 #include "ui/NotificationLink.h"
@@ -113,6 +114,11 @@ struct Application::Private
     Watches watches{clock, *http, SecretStores{keychain.get(), environment.get(), files.get()},
                     QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) + u"/history"_s,
                     &agreements};
+    SetupMeans setup{.clock = clock,
+                     .http = *http,
+                     .secrets = {keychain.get(), environment.get(), files.get()},
+                     .agreements = &agreements,
+                     .language = words::wording().language()};
     QSettings settings;
     Languages languages{settings};
     WatchedClusters clusters{watches};
@@ -217,11 +223,10 @@ void Application::Private::joinRehearsal(const QString &release, bool isStarted)
         constexpr qint64 Largest = 1024 * 1024;
         const Result<QByteArray> file = NamedFile::readPatiently(rehearsal->clusterFile(), Largest);
         settings.setValue(RehearsalKey, true);
-        watchDemo(
-            file ? file.value() : QByteArray(),
-            QCoreApplication::translate(
-                "Application",
-                "This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide."));
+        watchDemo(file ? file.value() : QByteArray(),
+                  QCoreApplication::translate(
+                      "Application", "This is a demonstration. Break something in the Faults menu, or rehearse an "
+                                     "upgrade in the Guide. To watch your own, choose File > New Cluster."));
     });
     // Queued, because the client cannot be deleted by its own signal.
     QObject::connect(
@@ -459,7 +464,8 @@ void Application::Private::makeWindow()
         .guide = &guide,
         .bundles = &bundles,
         .languages = &languages,
-        .secrets = keychain.get()});
+        .secrets = keychain.get(),
+        .setup = &setup});
     link = std::make_unique<NotificationLink>(clusters, notifications, *window);
 }
 

@@ -44,7 +44,7 @@ foreach(room cluster secrets net host probe gossip)
     rollcall_test(unit_${room} unit/${room} LABEL unit LIBRARIES rollcall_${room} rollcall_test_net)
   endif()
 endforeach()
-foreach(room health history guide bundle notify products watch commands)
+foreach(room health history guide bundle notify products watch setup commands)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/unit/${room})
     rollcall_test(unit_${room} unit/${room} LABEL unit PRECOMPILED rollcall_test_health
                   LIBRARIES rollcall_${room} rollcall_test_health rollcall_test_net)
@@ -118,6 +118,9 @@ if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/live/desktop)
   rollcall_test(live_desktop live/desktop LABEL live GUI
                 LIBRARIES rollcall_ui rollcall_test_state rollcall_test_desktop Qt6::Test)
 endif()
+# The setup dialogs against the built-in cluster, and against nginx behind sshd and proxies.
+rollcall_test(live_setup live/setup LABEL live GUI LIBRARIES rollcall_ui rollcall_demo rollcall_test_net)
+target_sources(live_setup PRIVATE live/gossip/Namespace.cpp live/gossip/SerfCluster.cpp)
 foreach(subject gossip history commands guide bundle)
   if(TARGET live_${subject})
     add_dependencies(live_${subject} rollcall)

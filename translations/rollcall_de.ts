@@ -2,6 +2,87 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="de" sourcelanguage="en">
 <context>
+    <name>AccessHelp</name>
+    <message>
+        <source>Ask the administrator to give this user read access.</source>
+        <translation>Bitten Sie den Administrator um Leserechte für diesen Benutzer.</translation>
+    </message>
+    <message>
+        <source>Health checks need no token. With one, Rollcall also compares the nodes&apos; member lists, configuration, schema and plugins.</source>
+        <translation>Zustandsprüfungen brauchen kein Token. Mit einem vergleicht Rollcall auch Mitgliederlisten, Konfiguration, Schema und Plugins der Knoten.</translation>
+    </message>
+    <message>
+        <source>Add the account to the Viewer role in System Console &gt; User Management &gt; Delegated Granular Administration (System Roles before version 10). This needs an Enterprise licence.</source>
+        <translation>Fügen Sie das Konto unter System Console &gt; User Management &gt; Delegated Granular Administration (vor Version 10 System Roles) der Rolle Viewer hinzu. Dafür ist eine Enterprise-Lizenz nötig.</translation>
+    </message>
+    <message>
+        <source>1. Enable System Console &gt; Integrations &gt; Bot Accounts.
+2. In a team, add the bot &quot;rollcall&quot; under Integrations &gt; Bot Accounts and copy its token.
+3. %1
+Or, after mmctl auth login:</source>
+        <translation>1. Aktivieren Sie System Console &gt; Integrations &gt; Bot Accounts.
+2. Legen Sie in einem Team unter Integrations &gt; Bot Accounts den Bot „rollcall“ an und kopieren Sie sein Token.
+3. %1
+Oder nach mmctl auth login:</translation>
+    </message>
+    <message>
+        <source>Health checks need no credentials. With them, Rollcall also compares the nodes&apos; versions.</source>
+        <translation>Zustandsprüfungen brauchen keine Zugangsdaten. Mit ihnen vergleicht Rollcall auch die Versionen der Knoten.</translation>
+    </message>
+    <message>
+        <source>As a user without projects, open Edit profile &gt; Access tokens and add a token with only the scope read_user.</source>
+        <translation>Öffnen Sie als Benutzer ohne Projekte Edit profile &gt; Access tokens und legen Sie ein Token nur mit dem Scope read_user an.</translation>
+    </message>
+    <message>
+        <source>As a user in no team, create an application token in the profile. Enter it as the password.</source>
+        <translation>Legen Sie als Benutzer ohne Team im Profil ein Anwendungstoken an. Geben Sie es als Passwort ein.</translation>
+    </message>
+    <message>
+        <source>Only the start-up check of versions before 4.3 needs a user.</source>
+        <translation>Nur die Startprüfung von Versionen vor 4.3 braucht einen Benutzer.</translation>
+    </message>
+    <message>
+        <source>In the Carbon console, add a user under Users and Roles, with only the role Internal/everyone.</source>
+        <translation>Legen Sie in der Carbon-Konsole unter Users and Roles einen Benutzer nur mit der Rolle Internal/everyone an.</translation>
+    </message>
+    <message>
+        <source>Health checks need no credentials. With them, Rollcall also lists the deployed applications.</source>
+        <translation>Zustandsprüfungen brauchen keine Zugangsdaten. Mit ihnen listet Rollcall auch die bereitgestellten Anwendungen auf.</translation>
+    </message>
+    <message>
+        <source>Add this to conf/deployment.toml and restart. Older versions ignore the last setting and let every user write.</source>
+        <translation>Tragen Sie dies in conf/deployment.toml ein und starten Sie neu. Ältere Versionen ignorieren die letzte Einstellung und lassen jeden Benutzer schreiben.</translation>
+    </message>
+    <message>
+        <source>member list</source>
+        <translation>Mitgliederliste</translation>
+    </message>
+    <message>
+        <source>schema version</source>
+        <translation>Schemaversion</translation>
+    </message>
+    <message>
+        <source>plugins</source>
+        <translation>Plugins</translation>
+    </message>
+    <message>
+        <source>configuration</source>
+        <translation>Konfiguration</translation>
+    </message>
+    <message>
+        <source>version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>start-up check</source>
+        <translation>Startprüfung</translation>
+    </message>
+    <message>
+        <source>applications</source>
+        <translation>Anwendungen</translation>
+    </message>
+</context>
+<context>
     <name>Application</name>
     <message>
         <source>The built-in cluster cannot be started</source>
@@ -40,16 +121,16 @@
         <translation>Dies ist eine Vorführung. Im Menü Störungen lösen Sie Fehler aus oder wählen ein anderes Produkt.</translation>
     </message>
     <message>
-        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
-        <translation>Dies ist eine Vorführung. Lösen Sie im Menü Störungen einen Fehler aus, oder proben Sie in der Anleitung ein Upgrade.</translation>
-    </message>
-    <message>
         <source>Restart As</source>
         <translation>Neu starten als</translation>
     </message>
     <message>
         <source>Restarts the built-in cluster as another product or version</source>
         <translation>Startet den eingebauten Cluster als anderes Produkt oder in anderer Version neu</translation>
+    </message>
+    <message>
+        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide. To watch your own, choose File &gt; New Cluster.</source>
+        <translation>Dies ist eine Vorführung. Lösen Sie über das Menü eine Störung aus oder proben Sie ein Upgrade. Ihren eigenen Cluster richten Sie unter Datei &gt; Neuer Cluster ein.</translation>
     </message>
 </context>
 <context>
@@ -706,6 +787,161 @@
     <message>
         <source>not installed</source>
         <translation>nicht installiert</translation>
+    </message>
+</context>
+<context>
+    <name>ConnectionReport</name>
+    <message>
+        <source>Name lookup</source>
+        <translation>Namensauflösung</translation>
+    </message>
+    <message>
+        <source>Route</source>
+        <translation>Route</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>Rights</source>
+        <translation>Rechte</translation>
+    </message>
+    <message>
+        <source>Nothing was sent. Correct the setting and try again.</source>
+        <translation>Es wurde nichts gesendet. Korrigieren Sie die Einstellung und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Not encrypted</source>
+        <translation>Nicht verschlüsselt</translation>
+    </message>
+    <message>
+        <source>Issued by %1</source>
+        <translation>Ausgestellt von %1</translation>
+    </message>
+    <message>
+        <source>The key matches the pin</source>
+        <translation>Der Schlüssel passt zum Pin</translation>
+    </message>
+    <message>
+        <source>Check the address. If it is in a private network, use your VPN, a jump host or a proxy.</source>
+        <translation>Prüfen Sie die Adresse. Liegt sie in einem privaten Netz, nutzen Sie Ihr VPN, einen Jump-Host oder einen Proxy.</translation>
+    </message>
+    <message>
+        <source>This computer cannot resolve %1</source>
+        <translation>Dieser Rechner kann %1 nicht auflösen</translation>
+    </message>
+    <message>
+        <source>Not needed on this computer</source>
+        <translation>Auf diesem Rechner nicht nötig</translation>
+    </message>
+    <message>
+        <source>The proxy asks for a login</source>
+        <translation>Der Proxy verlangt eine Anmeldung</translation>
+    </message>
+    <message>
+        <source>Check the proxy or jump host.</source>
+        <translation>Prüfen Sie den Proxy oder Jump-Host.</translation>
+    </message>
+    <message>
+        <source>No route to %1</source>
+        <translation>Keine Route zu %1</translation>
+    </message>
+    <message>
+        <source>Direct</source>
+        <translation>Direkt</translation>
+    </message>
+    <message>
+        <source>Through the jump host</source>
+        <translation>Über den Jump-Host</translation>
+    </message>
+    <message>
+        <source>Through the proxy %1</source>
+        <translation>Über den Proxy %1</translation>
+    </message>
+    <message>
+        <source>Port %1 refuses the connection</source>
+        <translation>Port %1 lehnt die Verbindung ab</translation>
+    </message>
+    <message>
+        <source>Check the port, and that the service is running.</source>
+        <translation>Prüfen Sie den Port und ob der Dienst läuft.</translation>
+    </message>
+    <message>
+        <source>No answer on port %1</source>
+        <translation>Keine Antwort auf Port %1</translation>
+    </message>
+    <message>
+        <source>Unknown: the answer may be the proxy&apos;s own</source>
+        <translation>Unbekannt: Die Antwort kann vom Proxy selbst stammen</translation>
+    </message>
+    <message>
+        <source>Port %1 is open</source>
+        <translation>Port %1 ist offen</translation>
+    </message>
+    <message>
+        <source>Check whether this port expects http:// or https://.</source>
+        <translation>Prüfen Sie, ob dieser Port http:// oder https:// erwartet.</translation>
+    </message>
+    <message>
+        <source>Issued to</source>
+        <translation>Ausgestellt für</translation>
+    </message>
+    <message>
+        <source>Issued by</source>
+        <translation>Ausgestellt von</translation>
+    </message>
+    <message>
+        <source>Valid until</source>
+        <translation>Gültig bis</translation>
+    </message>
+    <message>
+        <source>The server&apos;s key has changed</source>
+        <translation>Der Schlüssel des Servers hat sich geändert</translation>
+    </message>
+    <message>
+        <source>Nothing was sent. Someone may be intercepting the connection. Change the pin only after the server&apos;s administrator has confirmed the new key.</source>
+        <translation>Es wurde nichts gesendet. Möglicherweise fängt jemand die Verbindung ab. Ändern Sie den Pin erst, wenn der Administrator des Servers den neuen Schlüssel bestätigt hat.</translation>
+    </message>
+    <message>
+        <source>The certificate is for another name</source>
+        <translation>Das Zertifikat gilt für einen anderen Namen</translation>
+    </message>
+    <message>
+        <source>If that name is yours, Rollcall can connect to this address and verify the name.</source>
+        <translation>Wenn das Ihr Name ist, kann Rollcall sich mit dieser Adresse verbinden und den Namen prüfen.</translation>
+    </message>
+    <message>
+        <source>This computer does not trust the certificate</source>
+        <translation>Dieser Rechner vertraut dem Zertifikat nicht</translation>
+    </message>
+    <message>
+        <source>Use your CA&apos;s certificate file, or compare the fingerprint with the server&apos;s and pin its key.</source>
+        <translation>Verwenden Sie die Zertifikatsdatei Ihrer CA, oder vergleichen Sie den Fingerabdruck mit dem des Servers und pinnen Sie seinen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Check the certificates and this computer&apos;s clock.</source>
+        <translation>Prüfen Sie die Zertifikate und die Uhr dieses Rechners.</translation>
+    </message>
+    <message>
+        <source>Answers with status %1</source>
+        <translation>Antwortet mit Status %1</translation>
+    </message>
+    <message>
+        <source>Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
+        <translation>Tragen Sie die Adresse dieses Rechners in gitlab.rb unter gitlab_rails[&apos;monitoring_whitelist&apos;] ein.</translation>
+    </message>
+    <message>
+        <source>Answers in %1 ms</source>
+        <translation>Antwortet in %1 ms</translation>
+    </message>
+    <message>
+        <source>Answers, but not like the expected product</source>
+        <translation>Antwortet, aber nicht wie das erwartete Produkt</translation>
+    </message>
+    <message>
+        <source>Check the address and the product.</source>
+        <translation>Prüfen Sie Adresse und Produkt.</translation>
     </message>
 </context>
 <context>
@@ -1973,6 +2209,45 @@
     </message>
 </context>
 <context>
+    <name>MemberLookup</name>
+    <message>
+        <source>The code is wrong or already used. Enter the next one.</source>
+        <translation>Der Code ist falsch oder schon verbraucht. Geben Sie den nächsten ein.</translation>
+    </message>
+    <message>
+        <source>Enter the code from your authenticator app.</source>
+        <translation>Geben Sie den Code aus Ihrer Authenticator-App ein.</translation>
+    </message>
+    <message>
+        <source>The account is locked after too many attempts.</source>
+        <translation>Das Konto ist nach zu vielen Versuchen gesperrt.</translation>
+    </message>
+    <message>
+        <source>Wrong user or password. Accounts with single sign-on need a token instead.</source>
+        <translation>Benutzer oder Passwort ist falsch. Konten mit Single Sign-on brauchen stattdessen ein Token.</translation>
+    </message>
+    <message>
+        <source>The login failed (%1).</source>
+        <translation>Die Anmeldung ist fehlgeschlagen (%1).</translation>
+    </message>
+    <message>
+        <source>Nodes in the member list: %1.</source>
+        <translation>Knoten in der Mitgliederliste: %1.</translation>
+    </message>
+    <message>
+        <source>The member list cannot be read (%1).</source>
+        <translation>Die Mitgliederliste lässt sich nicht lesen (%1).</translation>
+    </message>
+    <message>
+        <source>You are logged out again.</source>
+        <translation>Sie sind wieder abgemeldet.</translation>
+    </message>
+    <message>
+        <source>Logging out failed. End the session under Profile &gt; Security.</source>
+        <translation>Die Abmeldung ist fehlgeschlagen. Beenden Sie die Sitzung unter Profil &gt; Sicherheit.</translation>
+    </message>
+</context>
+<context>
     <name>NoticeBody</name>
     <message>
         <source>Since %1</source>
@@ -2161,6 +2436,26 @@
     <message>
         <source>%1: no answer yet; what needs it is not asked until then</source>
         <translation>%1: noch keine Antwort; was es braucht, wird bis dahin nicht abgefragt</translation>
+    </message>
+    <message>
+        <source>no keychain answers, so %1 could not be changed (%2)</source>
+        <translation>kein Schlüsselbund antwortet, daher konnte %1 nicht geändert werden (%2)</translation>
+    </message>
+    <message>
+        <source>the keychain reported an error for %1: %2</source>
+        <translation>der Schlüsselbund meldet einen Fehler für %1: %2</translation>
+    </message>
+    <message>
+        <source>the keychain is locked, so %1 could not be changed; unlock it and try again</source>
+        <translation>der Schlüsselbund ist gesperrt, daher konnte %1 nicht geändert werden; entsperren Sie ihn und versuchen Sie es erneut</translation>
+    </message>
+    <message>
+        <source>there is no keychain</source>
+        <translation>es gibt keinen Schlüsselbund</translation>
+    </message>
+    <message>
+        <source>another secret is already named %1</source>
+        <translation>ein anderes Geheimnis heißt bereits %1</translation>
     </message>
 </context>
 <context>
@@ -8068,6 +8363,17 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
 </context>
 <context>
+    <name>rollcall::AddressField</name>
+    <message>
+        <source>Address of a node or of the site</source>
+        <translation>Adresse eines Knotens oder der Website</translation>
+    </message>
+    <message>
+        <source>https://chat.example.com or 10.0.0.5:8065</source>
+        <translation>https://chat.example.com oder 10.0.0.5:8065</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::AdvicePanel</name>
     <message>
         <source>Do this now</source>
@@ -8936,6 +9242,135 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
 </context>
 <context>
+    <name>rollcall::ConnectionReportView</name>
+    <message>
+        <source>a node</source>
+        <translation>einem Knoten</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
+    </message>
+    <message>
+        <source>Pinned key:
+%1</source>
+        <translation>Gepinnter Schlüssel:
+%1</translation>
+    </message>
+    <message>
+        <source>New key:
+%1</source>
+        <translation>Neuer Schlüssel:
+%1</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>Nächster Schritt</translation>
+    </message>
+    <message>
+        <source>Pin This &amp;Key</source>
+        <translation>Diesen Schlüssel pi&amp;nnen</translation>
+    </message>
+    <message>
+        <source>&amp;Verify as %1</source>
+        <translation>Als %1 p&amp;rüfen</translation>
+    </message>
+    <message>
+        <source>Accept Host &amp;Key</source>
+        <translation>Host-Schlüssel a&amp;nnehmen</translation>
+    </message>
+    <message>
+        <source>&amp;Send and Test</source>
+        <translation>&amp;Senden und testen</translation>
+    </message>
+    <message>
+        <source>Choose &amp;CA File…</source>
+        <translation>&amp;CA-Datei wählen…</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ConnectionTest</name>
+    <message>
+        <source>None was tested</source>
+        <translation>Es wurde keines getestet</translation>
+    </message>
+    <message>
+        <source>Not sent yet</source>
+        <translation>Noch nicht gesendet</translation>
+    </message>
+    <message>
+        <source>A secret is only sent to an address that you have agreed to.</source>
+        <translation>Ein Geheimnis geht nur an eine Adresse, der Sie zugestimmt haben.</translation>
+    </message>
+    <message>
+        <source>Secret</source>
+        <translation>Geheimnis</translation>
+    </message>
+    <message>
+        <source>Goes to</source>
+        <translation>Geht an</translation>
+    </message>
+    <message>
+        <source>The secret cannot be read</source>
+        <translation>Das Geheimnis lässt sich nicht lesen</translation>
+    </message>
+    <message>
+        <source>The node rejects the credentials</source>
+        <translation>Der Knoten lehnt die Zugangsdaten ab</translation>
+    </message>
+    <message>
+        <source>They may be mistyped, expired or revoked. Use the token itself, not its ID.</source>
+        <translation>Sie sind vielleicht vertippt, abgelaufen oder widerrufen. Verwenden Sie das Token selbst, nicht seine ID.</translation>
+    </message>
+    <message>
+        <source>Neither accepted nor rejected</source>
+        <translation>Weder angenommen noch abgelehnt</translation>
+    </message>
+    <message>
+        <source>Accepted</source>
+        <translation>Angenommen</translation>
+    </message>
+    <message>
+        <source>May read: %1</source>
+        <translation>Darf lesen: %1</translation>
+    </message>
+    <message>
+        <source>No usable answer for: %1</source>
+        <translation>Keine brauchbare Antwort für: %1</translation>
+    </message>
+    <message>
+        <source>Not allowed, and will stay unknown: %1</source>
+        <translation>Nicht erlaubt und daher unbekannt: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ConnectionTestDialog</name>
+    <message>
+        <source>Connection test</source>
+        <translation>Verbindungstest</translation>
+    </message>
+    <message>
+        <source>Try &amp;Again</source>
+        <translation>Erneut &amp;versuchen</translation>
+    </message>
+    <message>
+        <source>Testing %1…</source>
+        <translation>%1 wird getestet…</translation>
+    </message>
+    <message>
+        <source>If that name is yours, put it in the node&apos;s URL and this address in connectTo.</source>
+        <translation>Wenn das Ihr Name ist, tragen Sie ihn in die URL des Knotens ein und diese Adresse in connectTo.</translation>
+    </message>
+    <message>
+        <source>The test of %1 stopped</source>
+        <translation>Der Test von %1 wurde angehalten</translation>
+    </message>
+    <message>
+        <source>%1 is reachable</source>
+        <translation>%1 ist erreichbar</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::CountButton</name>
     <message>
         <source>%1: %2</source>
@@ -8944,6 +9379,45 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>Show only the nodes in this state (%1)</source>
         <translation>Nur die Knoten in diesem Zustand zeigen (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CredentialForm</name>
+    <message>
+        <source>Log &amp;in instead, only to find the nodes</source>
+        <translation>Nur zur Knotensuche &amp;anmelden</translation>
+    </message>
+    <message>
+        <source>&amp;Send and Test</source>
+        <translation>&amp;Senden und testen</translation>
+    </message>
+    <message>
+        <source>&amp;Token</source>
+        <translation>&amp;Token</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>&amp;Benutzer</translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation>&amp;Passwort</translation>
+    </message>
+    <message>
+        <source>Co&amp;de</source>
+        <translation>Co&amp;de</translation>
+    </message>
+    <message>
+        <source>&amp;How Do I Get One?</source>
+        <translation>Wo&amp;her bekomme ich das?</translation>
+    </message>
+    <message>
+        <source>The secret goes only to the addresses ticked below; to those with http:// it goes unencrypted.</source>
+        <translation>Das Geheimnis geht nur an die unten angehakten Adressen, an solche mit http:// unverschlüsselt.</translation>
+    </message>
+    <message>
+        <source>The secret goes only to the addresses ticked below.</source>
+        <translation>Das Geheimnis geht nur an die unten angehakten Adressen.</translation>
     </message>
 </context>
 <context>
@@ -8964,10 +9438,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Kein Cluster ist geöffnet</translation>
     </message>
     <message>
-        <source>Each node of an open cluster appears here as a tile with its state. One sentence above the tiles says what is wrong.</source>
-        <translation>Jeder Knoten eines geöffneten Clusters steht hier als Kachel, die sagt, wie es ihm geht, und ein Satz darüber sagt, was nicht stimmt.</translation>
-    </message>
-    <message>
         <source>&amp;Try the built-in cluster</source>
         <translation>Eingebauten Cluster &amp;ausprobieren</translation>
     </message>
@@ -8980,16 +9450,20 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Eine JSON-Datei, die einen Cluster beschreibt</translation>
     </message>
     <message>
-        <source>&amp;New cluster…</source>
-        <translation>&amp;Neuer Cluster…</translation>
-    </message>
-    <message>
-        <source>Describe a cluster in a form</source>
-        <translation>Einen Cluster in einem Formular beschreiben</translation>
-    </message>
-    <message>
         <source>A cluster inside Rollcall, with faults to try out</source>
         <translation>Ein Cluster, der in diesem Programm läuft, mit Störungen zum Ausprobieren</translation>
+    </message>
+    <message>
+        <source>Paste the address of any node or of the site. Rollcall recognises the product and looks for the other nodes.</source>
+        <translation>Fügen Sie die Adresse eines Knotens oder der Website ein. Rollcall erkennt das Produkt und sucht die übrigen Knoten.</translation>
+    </message>
+    <message>
+        <source>Find &amp;nodes</source>
+        <translation>K&amp;noten suchen</translation>
+    </message>
+    <message>
+        <source>Shows what it finds before anything is saved</source>
+        <translation>Zeigt das Gefundene, bevor etwas gespeichert wird</translation>
     </message>
 </context>
 <context>
@@ -9349,6 +9823,77 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>Evidence</source>
         <translation>Beleg</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::FoundServersView</name>
+    <message>
+        <source>This is the &amp;load balancer</source>
+        <translation>Dies ist der &amp;Load Balancer</translation>
+    </message>
+    <message>
+        <source>Servers found</source>
+        <translation>Gefundene Server</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>Antwort</translation>
+    </message>
+    <message>
+        <source>Try &amp;Again</source>
+        <translation>Erneut &amp;versuchen</translation>
+    </message>
+    <message>
+        <source>&amp;Jump host or proxy</source>
+        <translation>&amp;Jump-Host oder Proxy</translation>
+    </message>
+    <message>
+        <source>C&amp;onnect Through It</source>
+        <translation>Darüber verb&amp;inden</translation>
+    </message>
+    <message>
+        <source>Use one of these forms: %1</source>
+        <translation>Verwenden Sie eine dieser Formen: %1</translation>
+    </message>
+    <message>
+        <source>Choose your CA&apos;s certificate</source>
+        <translation>Zertifikat Ihrer CA wählen</translation>
+    </message>
+    <message>
+        <source>Pasted</source>
+        <translation>Eingefügt</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>Gossip</translation>
+    </message>
+    <message>
+        <source>Member list</source>
+        <translation>Mitgliederliste</translation>
+    </message>
+    <message>
+        <source>Load balancer</source>
+        <translation>Load Balancer</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>Verbindung wird aufgebaut…</translation>
+    </message>
+    <message>
+        <source>Also listed under its own address</source>
+        <translation>Auch unter seiner eigenen Adresse aufgeführt</translation>
     </message>
 </context>
 <context>
@@ -10198,6 +10743,33 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>%1 more in the raw answer</source>
         <translation>%1 weitere in der Rohantwort</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::JumpRoute</name>
+    <message>
+        <source>The host key of %1 has changed</source>
+        <translation>Der Host-Schlüssel von %1 hat sich geändert</translation>
+    </message>
+    <message>
+        <source>Someone may be intercepting the connection. Ask the host&apos;s administrator before you remove the old key from known_hosts.</source>
+        <translation>Möglicherweise fängt jemand die Verbindung ab. Fragen Sie den Administrator des Hosts, bevor Sie den alten Schlüssel aus known_hosts entfernen.</translation>
+    </message>
+    <message>
+        <source>Check that ssh logs in to this host without a prompt. A key with a passphrase needs ssh-add.</source>
+        <translation>Prüfen Sie, ob ssh sich ohne Rückfrage an diesem Host anmeldet. Ein Schlüssel mit Passphrase braucht ssh-add.</translation>
+    </message>
+    <message>
+        <source>The host key of %1 is not known yet</source>
+        <translation>Der Host-Schlüssel von %1 ist noch unbekannt</translation>
+    </message>
+    <message>
+        <source>Compare the fingerprint with the one from the host&apos;s administrator. Accepting adds the key to %1.</source>
+        <translation>Vergleichen Sie den Fingerabdruck mit dem vom Administrator des Hosts. Beim Annehmen wird der Schlüssel in %1 eingetragen.</translation>
+    </message>
+    <message>
+        <source>Cannot write %1: %2</source>
+        <translation>%1 lässt sich nicht schreiben: %2</translation>
     </message>
 </context>
 <context>
@@ -11200,6 +11772,153 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>preferences, options, configure</source>
         <translation>Optionen, konfigurieren</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SetupDialog</name>
+    <message>
+        <source>New cluster</source>
+        <translation>Neuer Cluster</translation>
+    </message>
+    <message>
+        <source>Paste the address of any node or of the site. You can also paste or drop a list of hosts, an nginx upstream block, Prometheus targets or the output of kubectl get pods -o wide.</source>
+        <translation>Fügen Sie die Adresse eines Knotens oder der Website ein. Sie können auch eine Hostliste, einen upstream-Block von nginx, Prometheus-Ziele oder die Ausgabe von kubectl get pods -o wide einfügen oder hierher ziehen.</translation>
+    </message>
+    <message>
+        <source>&amp;Find Nodes</source>
+        <translation>&amp;Knoten suchen</translation>
+    </message>
+    <message>
+        <source>This file is not a list of addresses.</source>
+        <translation>Diese Datei ist keine Adressliste.</translation>
+    </message>
+    <message>
+        <source>Na&amp;me</source>
+        <translation>Na&amp;me</translation>
+    </message>
+    <message>
+        <source>&amp;Environment</source>
+        <translation>&amp;Umgebung</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>&amp;Datei</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>Produktion</translation>
+    </message>
+    <message>
+        <source>Staging</source>
+        <translation>Vorstufe</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>Test</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Use the &amp;Editor…</source>
+        <translation>&amp;Editor verwenden…</translation>
+    </message>
+    <message>
+        <source>&amp;Keep It in Memory</source>
+        <translation>Im &amp;Arbeitsspeicher halten</translation>
+    </message>
+    <message>
+        <source>&amp;Back</source>
+        <translation>&amp;Zurück</translation>
+    </message>
+    <message>
+        <source>There is no address in this text. For kubectl, add -o wide.</source>
+        <translation>Dieser Text enthält keine Adresse. Ergänzen Sie bei kubectl -o wide.</translation>
+    </message>
+    <message>
+        <source>Find the nodes</source>
+        <translation>Knoten finden</translation>
+    </message>
+    <message>
+        <source>Give Rollcall read access (optional)</source>
+        <translation>Rollcall Lesezugriff geben (optional)</translation>
+    </message>
+    <message>
+        <source>Name the cluster</source>
+        <translation>Cluster benennen</translation>
+    </message>
+    <message>
+        <source>&amp;Save and Watch</source>
+        <translation>&amp;Speichern und überwachen</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>&amp;Weiter</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>Warten auf den Schlüsselbund…</translation>
+    </message>
+    <message>
+        <source>To try it out, use the built-in cluster: %1</source>
+        <translation>Zum Ausprobieren eignet sich der eingebaute Cluster: %1</translation>
+    </message>
+    <message>
+        <source>Asking…</source>
+        <translation>Abfrage läuft…</translation>
+    </message>
+    <message>
+        <source>This looks like a load balancer. Paste the nodes behind it, or use a token to list them.</source>
+        <translation>Das sieht nach einem Load Balancer aus. Fügen Sie die Knoten dahinter ein oder lassen Sie sie mit einem Token auflisten.</translation>
+    </message>
+    <message>
+        <source>This looks like a load balancer. Paste the nodes behind it.</source>
+        <translation>Das sieht nach einem Load Balancer aus. Fügen Sie die Knoten dahinter ein.</translation>
+    </message>
+    <message>
+        <source>No node to watch yet.</source>
+        <translation>Noch kein Knoten zum Überwachen.</translation>
+    </message>
+    <message>
+        <source>No product was recognised. Rollcall will only check that these addresses answer.</source>
+        <translation>Es wurde kein Produkt erkannt. Rollcall prüft nur, ob diese Adressen antworten.</translation>
+    </message>
+    <message>
+        <source>%1 with one node.</source>
+        <translation>%1 mit einem Knoten.</translation>
+    </message>
+    <message>
+        <source>%1 with %2 nodes.</source>
+        <translation>%1 mit %2 Knoten.</translation>
+    </message>
+    <message>
+        <source>Tick those that do not answer if you want to watch them too.</source>
+        <translation>Haken Sie die nicht antwortenden an, um auch sie zu überwachen.</translation>
+    </message>
+    <message>
+        <source>If one is missing, paste it too.</source>
+        <translation>Fehlt einer, fügen Sie ihn ebenfalls ein.</translation>
+    </message>
+    <message>
+        <source>The secret is stored in the keychain, never in the file. Without a keychain, Rollcall asks for it at each start.</source>
+        <translation>Das Geheimnis wird im Schlüsselbund gespeichert, nie in der Datei. Ohne Schlüsselbund fragt Rollcall bei jedem Start danach.</translation>
+    </message>
+    <message>
+        <source>No credentials are stored. You can add them later by editing the cluster.</source>
+        <translation>Es werden keine Zugangsdaten gespeichert. Sie können sie später beim Bearbeiten des Clusters ergänzen.</translation>
+    </message>
+    <message>
+        <source>The load balancer is left out: it cannot be watched through a jump host or with a pin of its own.</source>
+        <translation>Der Load Balancer wird ausgelassen: Über einen Jump-Host oder mit eigenem Pin lässt er sich nicht überwachen.</translation>
+    </message>
+    <message>
+        <source>%1 already exists. Choose another name.</source>
+        <translation>%1 gibt es schon. Wählen Sie einen anderen Namen.</translation>
+    </message>
+    <message>
+        <source>The secret was not stored: %1</source>
+        <translation>Das Geheimnis wurde nicht gespeichert: %1</translation>
     </message>
 </context>
 <context>

@@ -131,7 +131,8 @@ void MainWindow::connectBoard()
     EmptyBoard &empty = m_board->emptyBoard();
     empty.setBuiltInOffered(static_cast<bool>(m_parts.tryBuiltIn));
     connect(&empty, &EmptyBoard::builtInWanted, this, [this] { m_parts.tryBuiltIn(); });
-    connect(&empty, &EmptyBoard::newWanted, this, &MainWindow::newCluster);
+    connect(&empty, &EmptyBoard::newWanted, this, &MainWindow::discoverCluster);
+    connect(&empty, &EmptyBoard::fileDropped, this, &MainWindow::openFile);
 }
 
 void MainWindow::restoreSize()

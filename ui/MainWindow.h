@@ -86,7 +86,9 @@ public:
 
     void askOpenFile();
     void askOpenRecording();
-    void newCluster();
+    void newCluster() { discoverCluster({}); }
+    /// Opens the setup, which starts with the addresses in `pasted`.
+    void discoverCluster(const QString &pasted);
     void editCluster(ClusterKey cluster);
     /// The cluster that "close", "edit" and "pause" apply to; see Shell::currentCluster().
     ClusterKey currentCluster() const;

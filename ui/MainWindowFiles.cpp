@@ -7,6 +7,8 @@
 #include "ui/WindowActions.h"
 #include "ui/dialogs/ClusterEditor.h"
 #include "ui/pages/BoardPage.h"
+#include "ui/setup/SetupDialog.h"
+#include "ui/setup/StartSetup.h"
 #include "ui/shell/Shell.h"
 #include "ui/widgets/Announcer.h"
 #include "watch/Replay.h"
@@ -116,9 +118,14 @@ void MainWindow::askOpenRecording()
     });
 }
 
-void MainWindow::newCluster()
+void MainWindow::discoverCluster(const QString &pasted)
 {
-    showEditor({}, {});
+    SetupDialog *dialog = startSetup(*this);
+    if (!dialog)
+        return showEditor({}, {});
+    connect(dialog, &SetupDialog::editorWanted, this, [this] { showEditor({}, {}); });
+    if (!pasted.isEmpty())
+        dialog->search(pasted);
 }
 
 void MainWindow::editCluster(ClusterKey cluster)

@@ -4,6 +4,7 @@
 
 #include "ui/models/Words.h"
 #include "ui/panels/BoardArea.h"
+#include "ui/setup/AddressField.h"
 #include "ui/tiles/BoardView.h"
 #include "ui/widgets/CountButton.h"
 #include "ui/widgets/NoticeBar.h"
@@ -162,7 +163,7 @@ void BoardPage::showCluster(ClusterKey cluster)
 void BoardPage::entered()
 {
     tick();
-    m_view->setFocus();
+    setFocus();
 }
 
 void BoardPage::tick()
@@ -251,7 +252,7 @@ void BoardPage::refresh()
         m_clusters.contains(m_model.only()) ? std::vector{m_model.only()} : m_clusters.keys();
     m_empty->setVisible(keys.empty());
     m_board->setVisible(!keys.empty());
-    setFocusProxy(keys.empty() ? nullptr : static_cast<QWidget *>(m_view));
+    setFocusProxy(keys.empty() ? m_empty : static_cast<QWidget *>(m_view));
     if (keys.empty())
         return;
 
@@ -300,8 +301,8 @@ EmptyBoard::EmptyBoard(const Theme &theme, QWidget *parent) : QWidget(parent)
     layout->setSpacing(theme.unit(1.5));
     auto *title = new QLabel(tr("No cluster is open"), this);
     title->setAlignment(Qt::AlignHCenter);
-    auto *text = new QLabel(tr("Each node of an open cluster appears here as a tile with its state. One sentence above "
-                               "the tiles says what is wrong."),
+    auto *text = new QLabel(tr("Paste the address of any node or of the site. Rollcall recognises the product and "
+                               "looks for the other nodes."),
                             this);
     text->setWordWrap(true);
     text->setAlignment(Qt::AlignHCenter);
@@ -314,13 +315,22 @@ EmptyBoard::EmptyBoard(const Theme &theme, QWidget *parent) : QWidget(parent)
     };
     m_builtIn = button(tr("&Try the built-in cluster"), u"tryBuiltIn"_s,
                        tr("A cluster inside Rollcall, with faults to try out"));
-    m_builtIn->setDefault(true);
     QPushButton *open = button(tr("&Open a cluster file…"), u"openFile"_s, tr("A JSON file that describes a cluster"));
-    QPushButton *create = button(tr("&New cluster…"), u"newCluster"_s, tr("Describe a cluster in a form"));
+    QPushButton *create =
+        button(tr("Find &nodes"), u"newCluster"_s, tr("Shows what it finds before anything is saved"));
+    create->setDefault(true);
+    auto *address = new AddressField(this);
+    address->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    setFocusProxy(address);
+    auto *entry = new QHBoxLayout;
+    entry->addStretch();
+    entry->addWidget(address);
+    entry->addWidget(create, 0, Qt::AlignTop);
+    entry->addStretch();
     auto *row = new QHBoxLayout;
     row->setSpacing(theme.unit(1));
     row->addStretch();
-    for (QPushButton *each : {m_builtIn, open, create}) {
+    for (QPushButton *each : {m_builtIn, open}) {
         each->setMinimumHeight(theme.unit(4.5));
         each->setMinimumWidth(theme.unit(22));
         row->addWidget(each);
@@ -328,7 +338,8 @@ EmptyBoard::EmptyBoard(const Theme &theme, QWidget *parent) : QWidget(parent)
     row->addStretch();
     layout->addWidget(title);
     layout->addWidget(text, 0, Qt::AlignHCenter);
-    layout->addSpacing(theme.unit(1));
+    layout->addLayout(entry);
+    layout->addSpacing(theme.unit(3));
     layout->addLayout(row);
     outer->addStretch(2);
     outer->addLayout(layout);
@@ -345,7 +356,12 @@ EmptyBoard::EmptyBoard(const Theme &theme, QWidget *parent) : QWidget(parent)
     restyle();
     connect(m_builtIn, &QPushButton::clicked, this, &EmptyBoard::builtInWanted);
     connect(open, &QPushButton::clicked, this, &EmptyBoard::openWanted);
-    connect(create, &QPushButton::clicked, this, &EmptyBoard::newWanted);
+    connect(create, &QPushButton::clicked, this, [this, address] {
+        Q_EMIT newWanted(address->toPlainText());
+        address->clear();
+    });
+    connect(address, &AddressField::submitted, create, &QPushButton::click);
+    connect(address, &AddressField::fileDropped, this, &EmptyBoard::fileDropped);
 }
 
 void EmptyBoard::setBuiltInOffered(bool isOffered)

@@ -92,7 +92,8 @@ public:
 Q_SIGNALS:
     void builtInWanted();
     void openWanted();
-    void newWanted();
+    void newWanted(const QString &pasted);
+    void fileDropped(const QString &path);
 
 private:
     QPushButton *m_builtIn = nullptr;

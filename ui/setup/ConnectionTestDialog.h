@@ -2,12 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "setup/SetupMeans.h"
+#include "setup/ConnectionTest.h"
 #include "ui/theme/Theme.h"
 
 #include <QDialog>
 
 namespace rollcall {
+
+class ConnectionReportView;
+class WrappedLabel;
 
 /// Tests the connection to one node, step by step. Starts at once and deletes itself when closed. It asks before it
 /// sends a secret to a destination that nobody has agreed to; the answer holds for this dialog only.
@@ -23,6 +26,20 @@ public:
 Q_SIGNALS:
     /// The user trusts the node's key. The receiver writes `pin` to the node's `tls.pin`.
     void pinAccepted(const QString &pin);
+
+private:
+    void start();
+    void refresh();
+    void acceptRemedy();
+
+    SetupMeans m_means;
+    ClusterFile m_file;
+    TargetId m_target;
+    WrappedLabel *m_status;
+    ConnectionReportView *m_view;
+    std::unique_ptr<JumpRoute> m_route;
+    std::unique_ptr<ConnectionTest> m_test;
+    bool m_isAgreed = false;
 };
 
 } // namespace rollcall

@@ -1,0 +1,161 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/setup/ConnectionReportView.h"
+
+#include "ui/widgets/CommandBox.h"
+#include "ui/widgets/StateMark.h"
+#include "ui/widgets/WrapLayout.h"
+#include "ui/widgets/WrappedLabel.h"
+
+#include <QClipboard>
+#include <QFontDatabase>
+#include <QGridLayout>
+#include <QGuiApplication>
+#include <QPushButton>
+#include <QScrollArea>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+using Mark = ConnectionReport::Mark;
+using Remedy = ConnectionReport::Remedy;
+using namespace setupParts;
+
+State setupParts::stateOf(Mark mark)
+{
+    return std::array{State::Ok, State::Unknown, State::Warning, State::Critical}[static_cast<std::size_t>(mark)];
+}
+
+WrappedLabel *setupParts::paragraph(const QString &text)
+{
+    auto *label = new WrappedLabel(std::numeric_limits<int>::max());
+    label->setText(text);
+    return label;
+}
+
+QPushButton *setupParts::button(const QString &text, const char *name)
+{
+    auto *made = new QPushButton(text);
+    made->setObjectName(QLatin1StringView(name));
+    made->setAutoDefault(false);
+    return made;
+}
+
+QWidget *setupParts::command(const Theme &theme, const QString &text)
+{
+    auto *box = new CommandBox(theme, ConnectionReportView::tr("a node"), text, ConnectionReportView::tr("Copy"));
+    QObject::connect(box, &CommandBox::copyWanted, box, [text] { QGuiApplication::clipboard()->setText(text); });
+    return box;
+}
+
+QWidget *setupParts::scrolled(QWidget *content)
+{
+    auto *area = new QScrollArea;
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setWidgetResizable(true);
+    area->setWidget(content);
+    return area;
+}
+
+ConnectionReportView::ConnectionReportView(const Theme &theme, bool offersCaFile, QWidget *parent)
+    : QWidget(parent), m_theme(theme), m_offersCaFile(offersCaFile)
+{
+    (new QVBoxLayout(this))->setContentsMargins(0, 0, 0, 0);
+}
+
+void ConnectionReportView::setReport(const ConnectionReport &report)
+{
+    if (std::exchange(m_report, report) != report)
+        rebuild();
+}
+
+void ConnectionReportView::rebuild()
+{
+    if (m_content) {
+        m_content->hide();
+        m_content->deleteLater(); // one of its buttons may be the caller
+    }
+    m_content = new QWidget;
+    auto *grid = new QGridLayout(m_content);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setHorizontalSpacing(m_theme.unit(1));
+    grid->setVerticalSpacing(m_theme.unit(0.5));
+    grid->setColumnStretch(2, 1);
+    const auto addRow = [grid](const QString &title, const QString &text) {
+        const int row = grid->rowCount();
+        auto *label = new QLabel(title);
+        label->setTextFormat(Qt::PlainText);
+        WrappedLabel *value = paragraph(text);
+        grid->addWidget(label, row, 1, Qt::AlignTop);
+        grid->addWidget(value, row, 2);
+        return value;
+    };
+    for (const ConnectionReport::Line &line : m_report.lines) {
+        addRow(ConnectionReport::title(line.step), line.text)
+            ->setFont(m_theme.font(Theme::Text::Body, line.mark == Mark::Failed));
+        auto *mark = new StateMark(m_theme, Theme::Text::Caption, m_content);
+        mark->setState(stateOf(line.mark), false);
+        mark->setHidden(line.mark == Mark::Skipped);
+        grid->addWidget(mark, grid->rowCount() - 1, 0, Qt::AlignTop);
+    }
+    QFont fixed = QFontDatabase::systemFont(QFontDatabase::FixedFont);
+    fixed.setPointSizeF(m_theme.font(Theme::Text::Caption).pointSizeF());
+    for (const auto &[title, text] : m_report.details)
+        addRow(title, text)->setFont(fixed);
+    if (!m_report.formerPin.isEmpty()) {
+        auto *pins = new QHBoxLayout;
+        pins->setSpacing(m_theme.unit(2));
+        for (const QString &text :
+             {tr("Pinned key:\n%1").arg(m_report.formerPin), tr("New key:\n%1").arg(m_report.pin)}) {
+            WrappedLabel *pin = paragraph(text);
+            pin->setFont(fixed);
+            pins->addWidget(pin, 1);
+        }
+        grid->addLayout(pins, grid->rowCount(), 2);
+    }
+    if (!m_report.advice.isEmpty())
+        addRow(tr("Next step"), m_report.advice);
+    if (!m_report.command.isEmpty())
+        grid->addWidget(command(m_theme, m_report.command), grid->rowCount(), 2);
+    addRemedy(*grid);
+    layout()->addWidget(m_content);
+    m_content->show();
+}
+
+void ConnectionReportView::addRemedy(QGridLayout &grid)
+{
+    QString text;
+    switch (m_report.remedy) {
+    case Remedy::None:
+    case Remedy::OtherRoute:
+        return;
+    case Remedy::TrustCertificate:
+        text = tr("Pin This &Key");
+        break;
+    case Remedy::UseCertifiedName:
+        text = tr("&Verify as %1").arg(m_report.certifiedName);
+        break;
+    case Remedy::AcceptHostKey:
+        text = tr("Accept Host &Key");
+        break;
+    case Remedy::SendSecret:
+        text = tr("&Send and Test");
+        break;
+    }
+    auto *row = new WrapLayout;
+    row->setSpacing(m_theme.unit(1));
+    grid.addLayout(row, grid.rowCount(), 2);
+    if (m_offersCaFile && m_report.remedy == Remedy::TrustCertificate) {
+        QPushButton *choose = button(tr("Choose &CA File…"), "caFile");
+        connect(choose, &QPushButton::clicked, this, &ConnectionReportView::caFileWanted);
+        row->addWidget(choose);
+    }
+    QPushButton *accept = button(text, "remedy");
+    connect(accept, &QPushButton::clicked, this, &ConnectionReportView::remedyAccepted);
+    row->addWidget(accept);
+    row->addStretch();
+}
+
+} // namespace rollcall

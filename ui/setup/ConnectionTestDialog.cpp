@@ -1,0 +1,95 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/setup/ConnectionTestDialog.h"
+
+#include "ui/setup/ConnectionReportView.h"
+#include "ui/widgets/WrappedLabel.h"
+
+#include <QDialogButtonBox>
+#include <QPushButton>
+#include <QScreen>
+#include <QVBoxLayout>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+using Remedy = ConnectionReport::Remedy;
+
+ConnectionTestDialog::ConnectionTestDialog(const Theme &theme, const SetupMeans &means, const ClusterFile &file,
+                                           TargetId target, QWidget *parent)
+    : QDialog(parent),
+      m_means(means),
+      m_file(file),
+      m_target(target),
+      m_status(setupParts::paragraph()),
+      m_view(new ConnectionReportView(theme, false))
+{
+    setObjectName(u"connectionTest"_s);
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("Connection test"));
+    m_status->setFont(theme.font(Theme::Text::Title, true));
+    auto *content = new QWidget;
+    auto *column = new QVBoxLayout(content);
+    column->setSpacing(theme.unit(1.5));
+    column->addWidget(m_status);
+    column->addWidget(m_view);
+    column->addStretch(1);
+    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);
+    QPushButton *again = setupParts::button(tr("Try &Again"), "again");
+    buttons->addButton(again, QDialogButtonBox::ActionRole);
+    auto *outer = new QVBoxLayout(this);
+    outer->addWidget(setupParts::scrolled(content));
+    outer->addWidget(buttons);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(again, &QPushButton::clicked, this, &ConnectionTestDialog::start);
+    connect(m_view, &ConnectionReportView::remedyAccepted, this, &ConnectionTestDialog::acceptRemedy);
+    resize(QSize(theme.unit(90), theme.unit(54)).boundedTo(screen()->availableSize() * 0.9));
+    start();
+}
+
+void ConnectionTestDialog::start()
+{
+    m_test.reset();
+    m_view->setReport({});
+    m_status->setSentence(tr("Testing %1…").arg(m_file.targetName(m_target)));
+    m_route = std::make_unique<JumpRoute>(m_means, m_file.isProxy(m_target) ? QString() : m_file.jumpHost);
+    connect(m_route.get(), &JumpRoute::settled, this, [this] {
+        m_test = std::make_unique<ConnectionTest>(m_means, m_file, m_target, *m_route, m_isAgreed);
+        connect(m_test.get(), &ConnectionTest::changed, this, &ConnectionTestDialog::refresh);
+    });
+}
+
+void ConnectionTestDialog::refresh()
+{
+    ConnectionReport report = m_test->report();
+    if (report.remedy == Remedy::UseCertifiedName) {
+        report.remedy = Remedy::None;
+        report.advice = tr("If that name is yours, put it in the node's URL and this address in connectTo.");
+    }
+    m_view->setReport(report);
+    if (m_test->isFinished())
+        m_status->setSentence((report.hasFailed() ? tr("The test of %1 stopped") : tr("%1 is reachable"))
+                                  .arg(m_file.targetName(m_target)));
+}
+
+void ConnectionTestDialog::acceptRemedy()
+{
+    const ConnectionReport report = m_test->report();
+    m_isAgreed = report.remedy == Remedy::SendSecret; // another key is another destination
+    if (report.remedy == Remedy::AcceptHostKey) {
+        if (const Result<void> kept = m_route->acceptHostKey(); !kept)
+            return m_status->setSentence(kept.error().message);
+    } else if (report.remedy == Remedy::TrustCertificate) {
+        TlsSettings tls = m_file.settings(m_target).tls;
+        tls.pin = report.pin;
+        if (m_file.isProxy(m_target))
+            m_file.tls = tls;
+        else
+            m_file.nodes[m_target.index()].tls = tls;
+        Q_EMIT pinAccepted(report.pin);
+    }
+    start();
+}
+
+} // namespace rollcall

@@ -1,0 +1,329 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/setup/SetupDialog.h"
+
+#include "secrets/SecretVault.h"
+#include "ui/models/Words.h"
+#include "ui/setup/AddressField.h"
+#include "ui/setup/ConnectionReportView.h"
+#include "ui/setup/CredentialForm.h"
+#include "ui/setup/FoundServersView.h"
+#include "ui/widgets/WrapLayout.h"
+#include "ui/widgets/WrappedLabel.h"
+
+#include <QComboBox>
+#include <QFormLayout>
+#include <QLineEdit>
+#include <QPointer>
+#include <QPushButton>
+#include <QRandomGenerator>
+#include <QRegularExpression>
+#include <QScreen>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+using namespace setupParts;
+
+namespace {
+
+QString fileNameOf(const QString &name)
+{
+    static const QRegularExpression unsafe(uR"(^\.|[^\p{L}\d._]+)"_s);
+    return name.trimmed().left(60).replace(unsafe, u"-"_s);
+}
+
+int countOf(const Discovery &discovery, bool (*matches)(const FoundServer &))
+{
+    int count = 0;
+    for (int i = 0; i < discovery.count(); ++i)
+        count += matches(discovery.at(i)) ? 1 : 0;
+    return count;
+}
+
+bool hasBalancer(const Discovery &discovery)
+{
+    return countOf(discovery, [](const FoundServer &server) { return server.isBalancer && server.isChosen; }) > 0;
+}
+
+} // namespace
+
+SetupDialog::SetupDialog(const Theme &theme, const SetupMeans &means, SecretVault &vault, QString folder,
+                         QWidget *parent)
+    : QDialog(parent), m_theme(theme), m_vault(vault), m_folder(std::move(folder)), m_discovery(means)
+{
+    setObjectName(u"setup"_s);
+    setWindowTitle(tr("New cluster"));
+    auto *content = new QWidget;
+    m_column = new QVBoxLayout(content);
+    m_column->setSpacing(theme.unit(1.5));
+    m_column->addWidget(m_title = paragraph());
+    m_column->addWidget(m_nodesStep = makeNodesStep());
+    m_column->addWidget(m_saveStep = makeSaveStep());
+    m_column->addWidget(m_summary = paragraph());
+    m_column->addWidget(m_servers = new FoundServersView(theme, m_discovery, means.sshConfiguration));
+    m_column->addStretch(1);
+    auto *outer = new QVBoxLayout(this);
+    outer->addWidget(scrolled(content), 1);
+    outer->addWidget(m_error = paragraph());
+    outer->addLayout(makeButtons());
+    m_title->setFont(theme.font(Theme::Text::Title, true));
+    m_summary->setFont(theme.font(Theme::Text::Body, true));
+    QPalette alarming = palette();
+    alarming.setColor(QPalette::WindowText, theme.colours().critical);
+    m_error->setPalette(alarming);
+
+    connect(m_servers, &FoundServersView::failed, this, &SetupDialog::complain);
+    connect(&m_discovery, &Discovery::changed, this, [this] {
+        if (m_discovery.isBusy())
+            complain({});
+        refresh();
+    });
+    resize(QSize(theme.unit(110), theme.unit(80)).boundedTo(screen()->availableSize() * 0.92));
+    complain({});
+    refresh();
+    m_address->setFocus();
+}
+
+QWidget *SetupDialog::makeNodesStep()
+{
+    auto *step = new QWidget;
+    auto *grid = new QGridLayout(step);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->addWidget(
+        paragraph(tr("Paste the address of any node or of the site. You can also paste or drop a list of "
+                     "hosts, an nginx upstream block, Prometheus targets or the output of kubectl get pods -o wide.")),
+        0, 0, 1, 2);
+    grid->addWidget(m_address = new AddressField, 1, 0);
+    QPushButton *look = button(tr("&Find Nodes"), "find");
+    grid->addWidget(look, 1, 1, Qt::AlignTop);
+    grid->setColumnStretch(0, 1);
+    connect(look, &QPushButton::clicked, this, [this] { search(m_address->toPlainText()); });
+    connect(m_address, &AddressField::submitted, this,
+            [this, look] { (m_address->document()->isEmpty() ? m_next : look)->click(); });
+    connect(m_address, &AddressField::fileDropped, this,
+            [this] { complain(tr("This file is not a list of addresses.")); });
+    return step;
+}
+
+QWidget *SetupDialog::makeSaveStep()
+{
+    auto *step = new QWidget;
+    auto *column = new QVBoxLayout(step);
+    column->setContentsMargins(0, 0, 0, 0);
+    auto *form = new QFormLayout;
+    column->addLayout(form);
+    form->addRow(tr("Na&me"), m_name = new QLineEdit);
+    form->addRow(tr("&Environment"), m_environment = new QComboBox);
+    form->addRow(tr("&File"), m_path = new QLineEdit);
+    column->addWidget(m_notes = paragraph());
+    m_name->setObjectName(u"name"_s);
+    m_name->setMaxLength(200);
+    m_environment->addItems({tr("Production"), tr("Staging"), tr("Test")});
+    connect(m_name, &QLineEdit::textChanged, this, [this](const QString &name) {
+        if (!m_path->isModified())
+            m_path->setText(m_folder + u'/' + fileNameOf(name) + u".json");
+        refresh();
+    });
+    return step;
+}
+
+QLayout *SetupDialog::makeButtons()
+{
+    auto *row = new WrapLayout;
+    row->setSpacing(m_theme.unit(1));
+    QPushButton *cancel = button(tr("Cancel"), "cancel");
+    row->addWidget(m_byHand = button(tr("Use the &Editor…"), "byHand"));
+    row->addWidget(m_inMemory = button(tr("&Keep It in Memory"), "inMemory"));
+    row->addStretch();
+    row->addWidget(cancel);
+    row->addWidget(m_back = button(tr("&Back"), "back"));
+    row->addWidget(m_next = button({}, "next"));
+    m_next->setDefault(true);
+    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
+    connect(m_byHand, &QPushButton::clicked, this, [this] {
+        reject();
+        Q_EMIT editorWanted();
+    });
+    connect(m_inMemory, &QPushButton::clicked, this, [this] { save(true); });
+    connect(m_back, &QPushButton::clicked, this, [this] { turn(false); });
+    connect(m_next, &QPushButton::clicked, this, [this] { m_step == Step::Save ? save(false) : turn(true); });
+    return row;
+}
+
+void SetupDialog::keyPressEvent(QKeyEvent *event)
+{
+    auto *focused = qobject_cast<QPushButton *>(focusWidget());
+    if (focused && (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter))
+        focused->click();
+    else
+        QDialog::keyPressEvent(event);
+}
+
+void SetupDialog::search(const QString &text)
+{
+    const bool isRead = m_discovery.add(text);
+    m_address->setPlainText(isRead ? QString() : text);
+    complain(isRead ? QString() : tr("There is no address in this text. For kubectl, add -o wide."));
+}
+
+void SetupDialog::setBuiltInAddress(const QUrl &url)
+{
+    m_builtIn = url;
+    refresh();
+}
+
+void SetupDialog::turn(bool isForward)
+{
+    if (!m_access || m_access->product() != m_discovery.product()) {
+        delete m_access;
+        m_column->insertWidget(1, m_access = new CredentialForm(m_theme, m_discovery));
+        connect(m_access, &CredentialForm::changed, this, &SetupDialog::refresh);
+    }
+    const bool isAccessNext = m_step != Step::Access && !AccessHelp::of(m_discovery.product()).purpose.isEmpty();
+    m_step = isAccessNext ? Step::Access : isForward ? Step::Save : Step::Nodes;
+    if (!m_name->isModified())
+        m_name->setText(m_discovery.file().name);
+    complain({});
+    refresh();
+    QWidgetList{m_address, m_access, m_name}[static_cast<int>(m_step)]->setFocus(Qt::TabFocusReason);
+}
+
+void SetupDialog::refresh()
+{
+    const ClusterFile file = m_discovery.file();
+    const QStringList titles{tr("Find the nodes"), tr("Give Rollcall read access (optional)"), tr("Name the cluster")};
+    m_title->setSentence(titles[static_cast<int>(m_step)]);
+    m_nodesStep->setVisible(m_step == Step::Nodes);
+    if (m_access)
+        m_access->setVisible(m_step == Step::Access);
+    m_saveStep->setVisible(m_step == Step::Save);
+    m_summary->setSentence(summary(file));
+    m_notes->setSentence(saveNotes(file));
+    m_servers->setVisible(m_discovery.count() > 0);
+    m_servers->setDetailed(m_step != Step::Save);
+    m_byHand->setVisible(m_step == Step::Nodes);
+    m_back->setVisible(m_step != Step::Nodes);
+    for (QWidget *part : QWidgetList{m_back, m_servers, m_saveStep})
+        part->setEnabled(!m_isSaving);
+    m_next->setText(m_step == Step::Save ? tr("&Save and Watch") : tr("&Next"));
+    // Mattermost lists its nodes to a token, so its load balancer is enough to go on.
+    const bool isComplete = m_step == Step::Nodes    ? !file.nodes.empty() || file.product == u"mattermost"
+                            : m_step == Step::Access ? !file.nodes.empty() && !m_access->isIncomplete()
+                                                     : !file.nodes.empty() && !m_name->text().trimmed().isEmpty();
+    m_next->setEnabled(isComplete && !m_isSaving && !m_discovery.isBusy());
+}
+
+QString SetupDialog::summary(const ClusterFile &file) const
+{
+    if (m_isSaving)
+        return tr("Waiting for the keychain…");
+    if (m_discovery.count() == 0)
+        return m_builtIn.isEmpty() ? QString()
+                                   : tr("To try it out, use the built-in cluster: %1").arg(m_builtIn.toString());
+    if (m_discovery.isBusy())
+        return tr("Asking…");
+    if (file.nodes.empty() && hasBalancer(m_discovery))
+        return file.product == u"mattermost"
+                   ? tr("This looks like a load balancer. Paste the nodes behind it, or use a token to list them.")
+                   : tr("This looks like a load balancer. Paste the nodes behind it.");
+    if (file.nodes.empty())
+        return tr("No node to watch yet.");
+    const int nodes = static_cast<int>(file.nodes.size());
+    QStringList sentences{file.product == u"generic"
+                              ? tr("No product was recognised. Rollcall will only check that these addresses answer.")
+                          : nodes == 1 ? tr("%1 with one node.").arg(words::product(file.product))
+                                       : tr("%1 with %2 nodes.").arg(words::product(file.product)).arg(nodes)};
+    if (countOf(m_discovery, [](const FoundServer &server) { return !server.isChosen && server.report.hasFailed(); }) >
+        0)
+        sentences += tr("Tick those that do not answer if you want to watch them too.");
+    else if (m_step == Step::Nodes)
+        sentences += tr("If one is missing, paste it too.");
+    return sentences.join(u' ');
+}
+
+QString SetupDialog::saveNotes(const ClusterFile &file) const
+{
+    QStringList notes;
+    if (m_access && !m_access->toKeep().secret.isEmpty())
+        notes << tr("The secret is stored in the keychain, never in the file. Without a keychain, Rollcall asks for it "
+                    "at each start.")
+              << CredentialForm::destinations(m_discovery);
+    else
+        notes << tr("No credentials are stored. You can add them later by editing the cluster.");
+    if (hasBalancer(m_discovery) && !file.hasProxy())
+        notes << tr(
+            "The load balancer is left out: it cannot be watched through a jump host or with a pin of its own.");
+    return notes.join(u'\n');
+}
+
+void SetupDialog::complain(const QString &message)
+{
+    m_error->setSentence(message);
+    m_error->setVisible(!message.isEmpty());
+    m_inMemory->hide();
+}
+
+void SetupDialog::save(bool isInMemory)
+{
+    ClusterFile file = m_discovery.file();
+    file.name = m_name->text().trimmed();
+    file.environment = static_cast<ClusterFile::Environment>(m_environment->currentIndex());
+    const QString typed = m_path->text().trimmed();
+    const QString path = QDir::cleanPath(typed.startsWith(u"~/") ? QDir::home().filePath(typed.mid(2))
+                                                                 : QDir(m_folder).absoluteFilePath(typed));
+    if (QFileInfo::exists(path))
+        return complain(tr("%1 already exists. Choose another name.").arg(path));
+    complain({});
+    const TypedCredential credential = m_access->toKeep();
+    if (credential.secret.isEmpty())
+        return writeFile(file, path);
+    // Random, so that it never replaces the secret of another cluster with this name.
+    m_entry = fileNameOf(file.name) + u'-' + QString::number(QRandomGenerator::global()->generate(), 36);
+    setKeychainCredential(file, m_entry, credential.user);
+    if (isInMemory) {
+        m_vault.keepInMemory(m_entry, credential.secret);
+        return writeFile(file, path);
+    }
+    m_isSaving = true;
+    refresh();
+    m_vault.write(m_entry, credential.secret,
+                  [self = QPointer(this), vault = &m_vault, entry = m_entry, file,
+                   path](const Result<SecretVault::Place> &place) {
+                      if (!self || !std::exchange(self->m_isSaving, false)) { // cancelled meanwhile
+                          if (place)
+                              vault->remove(entry, [](const Result<void> &) {});
+                          return;
+                      }
+                      self->refresh();
+                      if (place)
+                          return self->writeFile(file, path);
+                      self->complain(tr("The secret was not stored: %1").arg(place.error().message));
+                      self->m_inMemory->show();
+                  });
+}
+
+void SetupDialog::writeFile(const ClusterFile &file, const QString &path)
+{
+    QDir().mkpath(QFileInfo(path).path());
+    if (const Result<void> written = file.save(path); !written) {
+        if (!m_entry.isEmpty())
+            m_vault.remove(std::exchange(m_entry, {}), [](const Result<void> &) {});
+        return complain(written.error().message);
+    }
+    accept();
+    Q_EMIT saved(path);
+}
+
+void SetupDialog::done(int result)
+{
+    m_isSaving = false;
+    QDialog::done(result);
+    if (m_discovery.isLookingUp()) // lets it log out
+        connect(&m_discovery, &Discovery::lookedUp, this, &QObject::deleteLater);
+    else
+        deleteLater();
+}
+
+} // namespace rollcall

@@ -1,0 +1,85 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "setup/Discovery.h"
+#include "ui/theme/Theme.h"
+
+#include <QDialog>
+
+class QComboBox;
+class QLineEdit;
+class QVBoxLayout;
+
+namespace rollcall {
+
+class AddressField;
+class CredentialForm;
+class FoundServersView;
+class WrappedLabel;
+
+/// Leads from a pasted address to a saved cluster file: nodes, access, name. Deletes itself when closed.
+class SetupDialog final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    /// `folder`: where the file is proposed.
+    SetupDialog(const Theme &theme, const SetupMeans &means, SecretVault &vault, QString folder,
+                QWidget *parent = nullptr);
+    /// As if the user had entered this text.
+    void search(const QString &text);
+    /// Mentions an address to try, until one is entered.
+    void setBuiltInAddress(const QUrl &url);
+    Discovery &discovery() { return m_discovery; }
+    void done(int result) override;
+
+Q_SIGNALS:
+    /// The user has seen where the file's secret goes.
+    void saved(const QString &path);
+    void editorWanted();
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    enum class Step { Nodes, Access, Save };
+    QWidget *makeNodesStep();
+    QWidget *makeSaveStep();
+    QLayout *makeButtons();
+    void turn(bool isForward);
+    void refresh();
+    QString summary(const ClusterFile &file) const;
+    QString saveNotes(const ClusterFile &file) const;
+    void complain(const QString &message);
+    void save(bool isInMemory);
+    void writeFile(const ClusterFile &file, const QString &path);
+
+    const Theme &m_theme;
+    SecretVault &m_vault;
+    QString m_folder;
+    QString m_entry; ///< in the keychain; empty: nothing was written
+    QUrl m_builtIn;
+    Discovery m_discovery;
+    Step m_step = Step::Nodes;
+    QVBoxLayout *m_column = nullptr;
+    WrappedLabel *m_title = nullptr;
+    WrappedLabel *m_summary = nullptr;
+    WrappedLabel *m_notes = nullptr;
+    WrappedLabel *m_error = nullptr;
+    QWidget *m_nodesStep = nullptr;
+    CredentialForm *m_access = nullptr;
+    QWidget *m_saveStep = nullptr;
+    FoundServersView *m_servers = nullptr;
+    AddressField *m_address = nullptr;
+    QLineEdit *m_name = nullptr;
+    QLineEdit *m_path = nullptr;
+    QComboBox *m_environment = nullptr;
+    QPushButton *m_byHand = nullptr;
+    QPushButton *m_inMemory = nullptr;
+    QPushButton *m_back = nullptr;
+    QPushButton *m_next = nullptr;
+    bool m_isSaving = false;
+};
+
+} // namespace rollcall
