@@ -11877,10 +11877,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Das sieht nach einem Load Balancer aus. Fügen Sie die Knoten dahinter ein.</translation>
     </message>
     <message>
-        <source>No node to watch yet.</source>
-        <translation>Noch kein Knoten zum Überwachen.</translation>
-    </message>
-    <message>
         <source>No product was recognised. Rollcall will only check that these addresses answer.</source>
         <translation>Es wurde kein Produkt erkannt. Rollcall prüft nur, ob diese Adressen antworten.</translation>
     </message>
@@ -11919,6 +11915,14 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>The secret was not stored: %1</source>
         <translation>Das Geheimnis wurde nicht gespeichert: %1</translation>
+    </message>
+    <message>
+        <source>No node can be reached yet. The next step is shown below.</source>
+        <translation>Noch ist kein Knoten erreichbar. Der nächste Schritt steht unten.</translation>
+    </message>
+    <message>
+        <source>Tick the nodes that you want to watch.</source>
+        <translation>Haken Sie die Knoten an, die Sie überwachen möchten.</translation>
     </message>
 </context>
 <context>

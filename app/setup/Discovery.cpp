@@ -304,6 +304,7 @@ void Discovery::askGossip(Entry &entry)
             if (member.state != gossip::MemberState::Left && !member.address.isEmpty())
                 members.push_back({.host = member.address, .gossipPort = member.port});
         }
+        std::ranges::sort(members, {}, &PastedNode::host);
         entry.members = follow(entry, members, Source::Gossip);
         finish(entry);
     });

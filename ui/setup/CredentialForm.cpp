@@ -84,6 +84,8 @@ QLineEdit *CredentialForm::addField(const QString &label, const char *name, bool
     field->setObjectName(QLatin1StringView(name));
     field->setEchoMode(isSecret ? QLineEdit::Password : QLineEdit::Normal);
     m_form->addRow(label, field);
+    QWidget *caption = m_form->labelForField(field);
+    caption->setMinimumWidth(caption->sizeHint().width() + fontMetrics().averageCharWidth()); // "&T" is not kerned
     connect(field, &QLineEdit::textChanged, this, &CredentialForm::refresh);
     connect(field, &QLineEdit::returnPressed, m_test, &QPushButton::click);
     return field;

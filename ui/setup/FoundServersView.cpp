@@ -34,7 +34,10 @@ FoundServersView::FoundServersView(const Theme &theme, Discovery &discovery, QSt
     m_list->setAccessibleName(tr("Servers found"));
     m_list->setRootIsDecorated(false);
     m_list->setHeaderLabels({tr("Name"), tr("Address"), tr("Source"), tr("Answer")});
-    m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    QPalette soft = m_list->palette(); // keeps the state of the selected row readable
+    soft.setColor(QPalette::Highlight, theme.colours().accentSoft);
+    soft.setColor(QPalette::HighlightedText, theme.colours().text);
+    m_list->setPalette(soft);
     auto *column = new QVBoxLayout(this);
     auto *details = new QVBoxLayout(m_details);
     for (QVBoxLayout *each : {column, details}) {
@@ -48,9 +51,10 @@ FoundServersView::FoundServersView(const Theme &theme, Discovery &discovery, QSt
     auto *row = new WrapLayout;
     details->addLayout(row);
     QPushButton *again = setupParts::button(tr("Try &Again"), "again");
+    row->setSpacing(theme.unit(1.5));
+    row->addWidget(again);
     row->addWidget(m_isBalancer);
     row->addStretch();
-    row->addWidget(again);
 
     connect(again, &QPushButton::clicked, &discovery, &Discovery::retry);
     connect(&discovery, &Discovery::changed, this, &FoundServersView::refresh);
@@ -132,6 +136,10 @@ void FoundServersView::refresh()
         if (wasBusy && m_discovery.at(i).report.hasFailed() && !m_discovery.at(shown).report.hasFailed())
             shown = i;
         showRow(i);
+    }
+    for (int column = 0; column + 1 < m_list->columnCount(); ++column) {
+        m_list->resizeColumnToContents(column);
+        m_list->setColumnWidth(column, m_list->columnWidth(column) + m_theme.unit(1.5));
     }
     m_list->setCurrentItem(m_list->topLevelItem(shown));
     m_list->setFixedHeight(m_list->header()->sizeHint().height() +

@@ -8,6 +8,7 @@
 #include "ui/setup/ConnectionReportView.h"
 #include "ui/setup/CredentialForm.h"
 #include "ui/setup/FoundServersView.h"
+#include "ui/shell/TabOrder.h"
 #include "ui/widgets/WrapLayout.h"
 #include "ui/widgets/WrappedLabel.h"
 
@@ -45,6 +46,12 @@ int countOf(const Discovery &discovery, bool (*matches)(const FoundServer &))
 bool hasBalancer(const Discovery &discovery)
 {
     return countOf(discovery, [](const FoundServer &server) { return server.isBalancer && server.isChosen; }) > 0;
+}
+
+/// Until then the product is unknown, and a saved file would watch the wrong thing.
+bool hasAnswer(const Discovery &discovery)
+{
+    return countOf(discovery, [](const FoundServer &server) { return !server.node.product.isEmpty(); }) > 0;
 }
 
 } // namespace
@@ -134,10 +141,10 @@ QLayout *SetupDialog::makeButtons()
     auto *row = new WrapLayout;
     row->setSpacing(m_theme.unit(1));
     QPushButton *cancel = button(tr("Cancel"), "cancel");
+    row->addWidget(cancel);
     row->addWidget(m_byHand = button(tr("Use the &Editor…"), "byHand"));
     row->addWidget(m_inMemory = button(tr("&Keep It in Memory"), "inMemory"));
     row->addStretch();
-    row->addWidget(cancel);
     row->addWidget(m_back = button(tr("&Back"), "back"));
     row->addWidget(m_next = button({}, "next"));
     m_next->setDefault(true);
@@ -159,6 +166,11 @@ void SetupDialog::keyPressEvent(QKeyEvent *event)
         focused->click();
     else
         QDialog::keyPressEvent(event);
+}
+
+bool SetupDialog::focusNextPrevChild(bool isForward)
+{
+    return moveFocus(*this, isForward);
 }
 
 void SetupDialog::search(const QString &text)
@@ -212,7 +224,7 @@ void SetupDialog::refresh()
     const bool isComplete = m_step == Step::Nodes    ? !file.nodes.empty() || file.product == u"mattermost"
                             : m_step == Step::Access ? !file.nodes.empty() && !m_access->isIncomplete()
                                                      : !file.nodes.empty() && !m_name->text().trimmed().isEmpty();
-    m_next->setEnabled(isComplete && !m_isSaving && !m_discovery.isBusy());
+    m_next->setEnabled(isComplete && hasAnswer(m_discovery) && !m_isSaving && !m_discovery.isBusy());
 }
 
 QString SetupDialog::summary(const ClusterFile &file) const
@@ -228,8 +240,10 @@ QString SetupDialog::summary(const ClusterFile &file) const
         return file.product == u"mattermost"
                    ? tr("This looks like a load balancer. Paste the nodes behind it, or use a token to list them.")
                    : tr("This looks like a load balancer. Paste the nodes behind it.");
+    if (!hasAnswer(m_discovery))
+        return tr("No node can be reached yet. The next step is shown below.");
     if (file.nodes.empty())
-        return tr("No node to watch yet.");
+        return tr("Tick the nodes that you want to watch.");
     const int nodes = static_cast<int>(file.nodes.size());
     QStringList sentences{file.product == u"generic"
                               ? tr("No product was recognised. Rollcall will only check that these addresses answer.")

@@ -40,6 +40,7 @@ Q_SIGNALS:
     void editorWanted();
 
 protected:
+    bool focusNextPrevChild(bool isForward) override;
     void keyPressEvent(QKeyEvent *event) override;
 
 private:

@@ -137,6 +137,7 @@ TEST_F(PrivateNetwork, ThroughAnUnknownJumpHostToNodesWithAPrivateCa)
     open(u"upstream chat { server 10.77.0.2:443; server 10.77.0.3:443; }"_s);
     EXPECT_THAT(text(), HasSubstr("No route to 10.77.0.2"));
     EXPECT_TRUE(ssh.read(u"runs"_s).isEmpty());
+    EXPECT_FALSE(usable<QPushButton>("next"));
     picture("route");
     press("useRoute");
     EXPECT_THAT(text(), HasSubstr(shell(u"ssh-keygen -lf host.pub"_s).split(' ').at(1).toStdString()));
