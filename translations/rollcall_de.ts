@@ -8368,10 +8368,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <source>Address of a node or of the site</source>
         <translation>Adresse eines Knotens oder der Website</translation>
     </message>
-    <message>
-        <source>https://chat.example.com or 10.0.0.5:8065</source>
-        <translation>https://chat.example.com oder 10.0.0.5:8065</translation>
-    </message>
 </context>
 <context>
     <name>rollcall::AdvicePanel</name>

@@ -332,12 +332,11 @@ EmptyBoard::EmptyBoard(const Theme &theme, QWidget *parent) : QWidget(parent)
     row->addStretch();
     for (QPushButton *each : {m_builtIn, open}) {
         each->setMinimumHeight(theme.unit(4.5));
-        each->setMinimumWidth(theme.unit(22));
         row->addWidget(each);
     }
     row->addStretch();
     layout->addWidget(title);
-    layout->addWidget(text, 0, Qt::AlignHCenter);
+    layout->addWidget(text);
     layout->addLayout(entry);
     layout->addSpacing(theme.unit(3));
     layout->addLayout(row);
@@ -349,8 +348,6 @@ EmptyBoard::EmptyBoard(const Theme &theme, QWidget *parent) : QWidget(parent)
         QPalette faint = palette();
         faint.setColor(QPalette::WindowText, theme.colours().secondary);
         text->setPalette(faint);
-        text->setFixedWidth(theme.unit(60));
-        text->setMinimumHeight(text->heightForWidth(text->width()));
     };
     connect(&theme, &Theme::changed, this, restyle);
     restyle();

@@ -15,7 +15,7 @@ AddressField::AddressField(QWidget *parent) : QPlainTextEdit(parent)
 {
     setObjectName(u"address"_s);
     setAccessibleName(tr("Address of a node or of the site"));
-    setPlaceholderText(tr("https://chat.example.com or 10.0.0.5:8065"));
+    setPlaceholderText(u"https://chat.example.com"_s);
     setTabChangesFocus(true);
     setLineWrapMode(NoWrap);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
