@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "secrets/SecretStore.h"
+#include "secrets/SecretVault.h"
 
 #include "support/BusConfiguration.h"
 #include "support/PrintTo.h"
@@ -15,6 +15,7 @@
 #include <QDBusPendingReply>
 #include <QDBusVariant>
 #include <QDir>
+#include <QDirIterator>
 #include <QElapsedTimer>
 #include <QFile>
 #include <QProcess>
@@ -215,6 +216,100 @@ void absentDaemonIsTold()
         << error.message.toStdString();
 }
 
+/// The error code of a call that takes a callback; empty on success.
+template <class Call>
+QString outcome(Call call)
+{
+    std::optional<QString> code;
+    call([&code](const auto &result) { code = result ? QString() : result.error().code; });
+    EXPECT_FALSE(code) << "answered from inside the call";
+    EXPECT_TRUE(waitFor([&code] { return code.has_value(); }));
+    return code.value_or(u"no answer"_s);
+}
+
+QString put(SecretVault &vault, const QString &name, const QByteArray &value)
+{
+    return outcome([&](auto done) { vault.write(name, Secret(value), done); });
+}
+
+QString drop(SecretVault &vault, const QString &name)
+{
+    return outcome([&](auto done) { vault.remove(name, done); });
+}
+
+QByteArray valueIn(SecretStore &store, const QString &name)
+{
+    const Result<Secret> secret = ask(store, name);
+    return secret ? secret.value().reveal() : secret.error().code.toUtf8();
+}
+
+void entriesAreChanged()
+{
+    const Keyring keyring;
+    SecretVault vault(makeWritableKeychain());
+    const auto reader = makeKeychainStore();
+    vault.keepInMemory(u"a"_s, Secret("stopgap"));
+    EXPECT_EQ(put(vault, u"a"_s, "first"), QString());
+    EXPECT_EQ(put(vault, u"a"_s, "hunter2 Ä"), QString());
+    EXPECT_EQ(valueIn(vault, u"a"_s), "hunter2 Ä");
+    EXPECT_EQ(put(vault, u"taken"_s, "other"), QString());
+    EXPECT_EQ(outcome([&](auto done) { vault.copy(u"a"_s, u"taken"_s, done); }), u"secret.exists"_s);
+    EXPECT_EQ(outcome([&](auto done) { vault.copy(u"a"_s, u"b"_s, done); }), QString());
+    EXPECT_EQ(drop(vault, u"a"_s), QString());
+    EXPECT_EQ(drop(vault, u"a"_s), QString());
+    EXPECT_EQ(valueIn(*reader, u"a"_s), "secret.missing");
+    EXPECT_EQ(valueIn(*reader, u"b"_s), "hunter2 Ä");
+    EXPECT_EQ(valueIn(*reader, u"taken"_s), "other");
+}
+
+void expectChangesToFail(const QString &code, std::chrono::milliseconds deadline = 1min)
+{
+    SecretVault vault(makeWritableKeychain(deadline));
+    EXPECT_EQ(put(vault, u"production-token"_s, "hunter2"), code);
+    EXPECT_FALSE(vault.isInMemory(u"production-token"_s));
+    EXPECT_EQ(drop(vault, u"production-token"_s), code);
+}
+
+void lockedKeychainRefusesChanges()
+{
+    const Keyring keyring;
+    store(u"production-token"_s, "hunter2");
+    Keyring::lock();
+    expectChangesToFail(u"keychain.locked"_s);
+}
+
+void changesMeetTheDeadline()
+{
+    Keyring keyring;
+    store(u"other"_s, "hunter2");
+    keyring.hang();
+    expectChangesToFail(u"keychain.timeout"_s, 100ms);
+    keyring.resume();
+    EXPECT_EQ(valueIn(*makeKeychainStore(), u"other"_s), "hunter2");
+}
+
+void denialIsTold()
+{
+    const Keyring keyring;
+    EXPECT_EQ(refusal(u"production-token"_s).code, u"keychain.denied"_s);
+    expectChangesToFail(u"keychain.denied"_s);
+}
+
+void memoryStandsIn()
+{
+    SecretVault vault(makeWritableKeychain());
+    QStringList wanted;
+    QObject::connect(&vault, &SecretVault::wanted, [&wanted](const QString &name) { wanted << name; });
+    EXPECT_EQ(valueIn(vault, u"a"_s), "keychain.absent");
+    EXPECT_EQ(put(vault, u"a"_s, "hunter2"), QString());
+    EXPECT_EQ(valueIn(vault, u"a"_s), "hunter2");
+    EXPECT_EQ(wanted, QStringList{u"a"_s});
+    QDirIterator files(QDir::homePath(), QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
+    EXPECT_FALSE(files.hasNext()) << files.next().toStdString();
+    EXPECT_EQ(drop(vault, u"a"_s), QString());
+    EXPECT_EQ(valueIn(vault, u"a"_s), "keychain.absent");
+}
+
 using Scene = void (*)();
 const std::map<QByteArray, Scene> &scenes()
 {
@@ -223,6 +318,11 @@ const std::map<QByteArray, Scene> &scenes()
                                                  {"locked", lockedKeychainIsToldFromAMissingEntry},
                                                  {"hanging", hangingKeychainMeetsTheDeadline},
                                                  {"destroyed", destroyedStoreStaysSilent},
+                                                 {"changed", entriesAreChanged},
+                                                 {"locked-change", lockedKeychainRefusesChanges},
+                                                 {"hanging-change", changesMeetTheDeadline},
+                                                 {"denied", denialIsTold},
+                                                 {"memory", memoryStandsIn},
                                                  {"no-daemon", absentDaemonIsTold},
                                                  {"no-bus", absentDaemonIsTold}};
     return all;
@@ -263,7 +363,12 @@ protected:
         ASSERT_TRUE(QFile::setPermissions(run, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
         QFile configuration(m_folder.filePath(u"bus.conf"_s));
         ASSERT_TRUE(configuration.open(QFile::WriteOnly));
-        configuration.write(rollcall::test::BusConfiguration);
+        QByteArray rules = rollcall::test::BusConfiguration;
+        if (scene == "denied") // as a sandbox does
+            rules.replace(
+                "</policy>",
+                R"(<deny send_interface="org.freedesktop.Secret.Service" send_type="method_call"/></policy>)");
+        configuration.write(rules);
         configuration.close();
 
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
@@ -329,4 +434,24 @@ TEST_F(Keychain, AnAbsentDaemonIsTold)
 TEST_F(Keychain, AnAbsentBusIsTold)
 {
     play("no-bus");
+}
+TEST_F(Keychain, EntriesAreWrittenRotatedRenamedAndRemoved)
+{
+    play("changed");
+}
+TEST_F(Keychain, ALockedKeychainRefusesChanges)
+{
+    play("locked-change");
+}
+TEST_F(Keychain, ChangesMeetTheDeadline)
+{
+    play("hanging-change");
+}
+TEST_F(Keychain, DeniedAccessIsToldFromAnAbsentKeychain)
+{
+    play("denied");
+}
+TEST_F(Keychain, WithoutAKeychainSecretsStayInMemory)
+{
+    play("memory");
 }
