@@ -11,6 +11,7 @@
 #include "commands/Command.h"
 #include "commands/DemoConsole.h"
 #include "commands/Interrupt.h"
+#include "commands/SingleInstance.h"
 #include "demo/DemoCluster.h"
 #include "demo/FaultGroups.h"
 #include "guide/rollout/JournalFolder.h"
@@ -155,6 +156,7 @@ struct Application::Private
     void restoreSession();
     bool hasDemo() const;
     void open(const Invocation &invocation);
+    void onSecondStart(const Invocation &invocation);
     std::vector<ExtraAction> faultActions();
     ExtraAction faultAction(const DemoCluster::Fault &fault, const QStringList &active);
     ExtraAction toggle(const QString &title, const QString &fault, const QString &node, bool isOn);
@@ -332,6 +334,19 @@ void Application::Private::open(const Invocation &invocation)
     for (const QString &path : invocation.files)
         window->openFile(path);
     window->shell().reset();
+}
+
+void Application::Private::onSecondStart(const Invocation &invocation)
+{
+    const bool isOtherRelease = !invocation.release.isEmpty() && invocation.release != demoRelease;
+    if (invocation.isDemo && (invocation.product != demoProduct || isOtherRelease))
+        changeDemo(invocation.product, invocation.release);
+    if (invocation.isDemo || !invocation.files.isEmpty())
+        open(invocation);
+    window->setWindowState(window->windowState() & ~Qt::WindowMinimized);
+    window->show();
+    window->raise();
+    window->activateWindow();
 }
 
 void Application::Private::restoreSession()
@@ -525,8 +540,15 @@ int Application::run(int argc, char **argv, const Invocation &invocation)
     // Closes the window properly, so that the built-in cluster takes its token file with it.
     Interrupt interrupt;
     QObject::connect(&interrupt, &Interrupt::raised, &application, &QCoreApplication::quit);
-    const Application window(application, invocation);
-    return QApplication::exec();
+    std::unique_ptr<Application> window;
+    SingleInstance instance(QFileInfo(QSettings().fileName()).path(),
+                            {.openWindow = [&] { window = std::make_unique<Application>(application, invocation); },
+                             .handedOver = &QCoreApplication::quit,
+                             .startedAgain = [&](const Invocation &second) { window->d->onSecondStart(second); }});
+    instance.start(invocation);
+    const int status = QApplication::exec();
+    window.reset(); // before the next start may take over its files
+    return status;
 }
 
 } // namespace rollcall

@@ -91,3 +91,18 @@ TEST_F(SessionTest, ANewFileThatTheProgramDidNotSurviveIsNotRemembered)
                   .toStringList(),
               QStringList());
 }
+
+TEST_F(SessionTest, ASecondStartHandsItsFilesToTheFirst)
+{
+    const auto first = start({m_cluster});
+    ASSERT_TRUE(isAsked());
+    const QString other = m_home.filePath(u"other.json"_s);
+    ASSERT_TRUE(QFile::copy(m_cluster, other));
+    Program second;
+    second.process.setWorkingDirectory(m_home.path());
+    second.start({u"other.json"_s}, first->process.processEnvironment().toStringList());
+    EXPECT_EQ(second.status(), 0);
+    EXPECT_TRUE(waitUntil([&] { return stored(u"open"_s) == QStringList{m_cluster, other}; }));
+    EXPECT_EQ(start()->status(), 0);
+    EXPECT_FALSE(first->isFinished());
+}
