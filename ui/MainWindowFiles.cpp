@@ -143,7 +143,7 @@ void MainWindow::editCluster(ClusterKey cluster)
 
 void MainWindow::showEditor(const QString &path, const QByteArray &json)
 {
-    auto *editor = new ClusterEditor(m_parts.theme, m_parts.prompts, path, json, this);
+    auto *editor = new ClusterEditor(m_parts.theme, m_parts.prompts, path, json, this, {.secrets = m_parts.secrets});
     editor->setAttribute(Qt::WA_DeleteOnClose);
     const Result<ClusterFile> known = path.isEmpty() ? Result<ClusterFile>(Error{}) : ClusterFile::load(path);
     const std::optional<ClusterFile> before = known ? std::optional(known.value()) : std::nullopt;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "cluster/FieldReading.h"
+#include "cluster/FilePaths.h"
 
 namespace rollcall {
 
@@ -13,9 +14,6 @@ constexpr qsizetype LargestFile = 8 * 1024 * 1024;
 
 /// Reads all of `probes[]`. The nodes must be read first, because probes refer to them.
 std::vector<GenericProbe> readProbes(FaultList &faults, const JsonAt &at, const ClusterFile &file);
-
-/// Makes the file's relative paths absolute, as seen from `folder`, and notes their original spelling.
-void resolvePaths(ClusterFile &file, const QString &folder);
 
 /// Reads the URL under a key of an object.
 std::optional<QUrl> readUrlAt(const ObjectReading &object, QLatin1StringView key, const QString &product);

@@ -2,8 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/ClusterDraft.h"
 
+#include "cluster/ClusterKeys.h"
+#include "places.h"
 #include "support/PrintTo.h"
+#include "ui/models/ClusterForms.h"
 
+#include <QFile>
 #include <gtest/gtest.h>
 
 using namespace rollcall;
@@ -11,69 +15,126 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QByteArray File = R"({ "schema": 1, "name": "production", "canary": { "team": "ops", "channel": "canary" },
-  "rules": { "slow": "3s" }, "tls": { "pin": "sha256//AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=" },
-  "token": { "env": "ROLLCALL_TOKEN" },
-  "nodes": [ { "name": "app1", "url": "http://10.10.10.2:8065", "portOffset": 3, "ssh": "mm@app1" } ] })";
+const QByteArray File = R"({
+	"name":"prödüction \"}", "schema": 1,
+	"interval": "15000ms",
+	"nodes": [ {"url": "http://10.10.10.2:8065", "name": "app1"} ]
+})";
+
+QByteArray fullFile()
+{
+    QFile file(QStringLiteral(ROLLCALL_TEST_DATA "/cluster/full.json"));
+    EXPECT_TRUE(file.open(QFile::ReadOnly));
+    return file.readAll();
+}
 
 TEST(ClusterDraftTest, ANewOneWantsANameAndAnAddress)
 {
-    const ClusterDraft::Check check = ClusterDraft().check(u"new"_s);
-    EXPECT_FALSE(check.file);
     QStringList paths;
-    for (const FileFault &fault : check.faults)
+    for (const FileFault &fault : ClusterDraft().check(u"new"_s).faults)
         paths << fault.path;
     EXPECT_EQ(paths, QStringList({u"name"_s, u"nodes[0].url"_s}));
 }
 
-TEST(ClusterDraftTest, KeepsWhatItHasNoFieldFor)
+TEST(ClusterDraftTest, OnlyTheEditedBytesChange)
 {
-    ClusterDraft draft = *ClusterDraft::fromJson(File);
-    draft.setText(u"name"_s, u"other"_s);
-    draft.setText(u"interval"_s, u"30s"_s);
-    draft.addNode();
-    draft.setNodeText(1, u"url"_s, u"http://10.10.10.3:8065"_s);
-    draft.setNodeText(0, u"connectTo"_s, u"127.0.0.1:9"_s);
-    const ClusterDraft::Check check = draft.check(u"f"_s);
-    ASSERT_TRUE(check.file) << check.faults.front().message.toStdString();
-    EXPECT_EQ(check.file->name, u"other"_s);
-    EXPECT_EQ(check.file->interval, std::chrono::seconds(30));
-    EXPECT_EQ(check.file->canary->team, u"ops"_s);
-    EXPECT_EQ(check.file->rules.slow, std::chrono::seconds(3));
-    ASSERT_EQ(check.file->nodes.size(), 2U);
-    EXPECT_EQ(check.file->nodes[0].portOffset, 3);
-    EXPECT_EQ(check.file->nodes[0].ssh, u"mm@app1"_s);
-    EXPECT_EQ(check.file->nodes[0].connectTo, u"127.0.0.1:9"_s);
-    EXPECT_EQ(check.file->nodes[1].name, u"app2"_s);
+    ClusterDraft draft(File);
+    draft.setValue(u"name"_s, QJsonValue::Undefined);
+    draft.setValue(u"name"_s, u"x"_s);
+    draft.setValue(u"tls.caFile"_s, u"ca.pem"_s);
+    draft.setValue(u"nodes[0].portOffset"_s, 2);
+    EXPECT_EQ(draft.toJson(), R"({
+	"name":"x", "schema": 1,
+	"interval": "15000ms",
+	"nodes": [ {"url": "http://10.10.10.2:8065", "name": "app1", "portOffset": 2} ],
+	"tls": { "caFile": "ca.pem" }
+})");
+    draft.setValue(u"tls.caFile"_s, QJsonValue::Undefined);
+    draft.setValue(u"nodes[0].portOffset"_s, QJsonValue::Undefined);
+    draft.setValue(u"name"_s, u"prödüction \"}"_s);
+    draft.removeEntry(draft.addNode());
+    draft.removeEntry(draft.addProbe());
+    EXPECT_EQ(draft.toJson(), File);
 }
 
-TEST(ClusterDraftTest, AnEmptiedFieldIsGone)
+TEST(ClusterDraftTest, EveryKeyHasAField)
 {
-    ClusterDraft draft = *ClusterDraft::fromJson(File);
-    EXPECT_EQ(draft.text(u"tls.pin"_s), u"sha256//AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA="_s);
-    draft.setText(u"tls.pin"_s, {});
-    draft.setSecret(u"token"_s, std::nullopt);
-    EXPECT_FALSE(draft.toJson().contains("tls"));
-    EXPECT_FALSE(draft.toJson().contains("token"));
-    draft.setSecret(u"token"_s, SecretReference{SecretReference::Kind::Keychain, u"chat"_s});
-    EXPECT_EQ(draft.secret(u"token"_s), (SecretReference{SecretReference::Kind::Keychain, u"chat"_s}));
+    using enum FileSection;
+    QStringList paths{u"schema."_s};
+    for (const FormPage &page : ClusterForms::pages(ClusterDraft(fullFile()))) {
+        for (const FormField &field : ClusterForms::fields(page.id))
+            paths << QString(field.path + u'.').remove(u"[0]"_s);
+    }
+    const std::map<QString, FileSection> sections{{u""_s, Cluster},
+                                                  {u"login."_s, Login},
+                                                  {u"tls."_s, Tls},
+                                                  {u"metrics."_s, Metrics},
+                                                  {u"gossip."_s, Gossip},
+                                                  {u"install."_s, Install},
+                                                  {u"retention."_s, Retention},
+                                                  {u"rules."_s, Rules},
+                                                  {u"canary."_s, Canary},
+                                                  {u"canary.users."_s, CanarySearch},
+                                                  {u"canary.channels."_s, CanarySearch},
+                                                  {u"nodes."_s, Node},
+                                                  {u"probes."_s, Probe}};
+    for (const auto &[prefix, section] : sections) {
+        for (const QString &key : knownKeys(section)) {
+            const QString wanted = prefix + key + u'.';
+            EXPECT_TRUE(std::ranges::any_of(paths, [&](const QString &path) { return path.startsWith(wanted); }))
+                << wanted.toStdString();
+        }
+    }
 }
 
-TEST(ClusterDraftTest, HalfTypedValuesAreFaultsAtTheirField)
+TEST(ClusterDraftTest, EveryValueSurvivesBeingRemovedAndTypedAgain)
 {
-    ClusterDraft draft = *ClusterDraft::fromJson(File);
-    draft.setText(u"timeout"_s, u"5 apples"_s);
-    const ClusterDraft::Check check = draft.check(u"f"_s);
-    ASSERT_EQ(check.faults.size(), 1U);
-    EXPECT_EQ(check.faults[0].path, u"timeout"_s);
-    EXPECT_FALSE(check.faults[0].message.contains(u"apples"_s));
+    const ClusterDraft original(fullFile());
+    ASSERT_TRUE(original.check({}).file);
+    for (const FormPage &page : ClusterForms::pages(original)) {
+        for (const FormField &field : ClusterForms::fields(page.id)) {
+            if (field.path.isEmpty())
+                continue;
+            SCOPED_TRACE(field.path.toStdString());
+            const QJsonValue value = original.value(field.path);
+            const bool isChosen = field.kind == FormField::Kind::Switch || field.kind == FormField::Kind::Reference;
+            ClusterDraft emptied = original;
+            emptied.setValue(field.path, QJsonValue::Undefined);
+            EXPECT_TRUE(emptied.value(field.path).isUndefined());
+            ClusterDraft draft(emptied.toJson());
+            draft.setValue(field.path, isChosen ? value : field.fromText(field.toText(value)));
+            EXPECT_TRUE(draft.check({}).file == original.check({}).file);
+        }
+    }
 }
 
-TEST(ClusterDraftTest, WhatIsNoObjectIsNoDraft)
+TEST(ClusterDraftTest, ProbesFollowARenamedNodeEvenPastTheNameOfAnother)
 {
-    EXPECT_FALSE(ClusterDraft::fromJson("[]"));
-    EXPECT_FALSE(ClusterDraft::fromJson("{"));
-    EXPECT_FALSE(ClusterDraft::check("{", u"f"_s).faults.empty());
+    ClusterDraft draft(fullFile());
+    draft.setValue(u"nodes[0].name"_s, u"db1"_s);
+    draft.setValue(u"nodes[0].name"_s, u"db10"_s);
+    EXPECT_EQ(draft.value(u"probes[0].node"_s).toString(), u"db10"_s);
+    EXPECT_EQ(draft.value(u"probes[2].node"_s).toString(), u"db1"_s);
+    draft.undo();
+    EXPECT_EQ(draft.toJson(), fullFile());
+}
+
+TEST(ClusterDraftTest, BrokenTextIsLeftAlone)
+{
+    for (const char *text : {"{ \"name\": ", "[]", R"({ "name": "a", "name": "b" })"}) {
+        ClusterDraft draft(text);
+        draft.setValue(u"name"_s, u"x"_s);
+        draft.addNode();
+        EXPECT_FALSE(draft.isModified()) << text;
+    }
+}
+
+TEST(ClusterDraftTest, OnlyReferencesAreKeychainEntries)
+{
+    const ClusterDraft draft(
+        R"({ "token": { "keychain": "a" }, "probes": [ { "expectJson": { "$": { "keychain": "no" } },
+        "headers": { "keychain": "no", "X": { "keychain": "b" }, "Y": { "keychain": "a" } } } ] })");
+    EXPECT_EQ(draft.keychainNames(), QStringList({u"a"_s, u"b"_s}));
 }
 
 } // namespace

@@ -3,11 +3,13 @@
 // Writes a PNG of every page and dialog in one theme. Called by tests/screens once for each theme and scale.
 #include "screens.d/Stage.h"
 
+#include "secrets/SecretVault.h"
 #include "support/StrictMessages.h"
 #include "support/SyntheticSeries.h"
 #include "ui/CommandPalette.h"
 #include "ui/dialogs/ClusterEditor.h"
 #include "ui/dialogs/KeysDialog.h"
+#include "ui/dialogs/SecretDialog.h"
 #include "ui/shell/Shell.h"
 #include "ui/tiles/BoardView.h"
 
@@ -167,6 +169,20 @@ void corners(const MakeStage &make)
 
 void dialogs(const MakeStage &make)
 {
+    for (const bool isLarge : {false, true}) {
+        auto stage = make();
+        const QString look = isLarge ? u"-large"_s : u"-dark"_s;
+        stage->theme().setChoice(isLarge ? Theme::Choice::Light : Theme::Choice::Dark);
+        stage->theme().setTextScale(isLarge ? 2 : 1);
+        SecretVault vault;
+        ClusterEditor editor(stage->theme(), stage->prompts, {}, {}, nullptr, {.secrets = &vault});
+        editor.resize(800, 600);
+        editor.show();
+        stage->take(editor, u"editor-new"_s + look);
+        auto *secret = new SecretDialog(stage->theme(), vault, u"production-token"_s, {}, &editor);
+        secret->show();
+        stage->take(*secret, u"secret"_s + look);
+    }
     {
         auto stage = make();
         ClusterFixture fixture(u"production"_s, 3, stage->clock);
@@ -174,6 +190,8 @@ void dialogs(const MakeStage &make)
                              fixture.file.toJson());
         editor.show();
         stage->take(editor, u"editor"_s);
+        editor.showForm(u"nodes[1]"_s);
+        stage->take(editor, u"editor-node"_s);
         editor.findChild<QTabWidget *>()->setCurrentIndex(1);
         stage->take(editor, u"editor-json"_s);
     }

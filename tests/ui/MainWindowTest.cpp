@@ -17,7 +17,6 @@
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QTabWidget>
-#include <QTableWidget>
 
 using namespace rollcall;
 using namespace rollcall::test;
@@ -219,50 +218,7 @@ TEST_F(MainWindowTest, TextIsEnlargedAndThemesChangeLive)
     EXPECT_EQ(settings.value(u"look/theme"_s).toString(), u"light"_s);
 }
 
-TEST_F(MainWindowTest, TheEditorMakesANewCluster)
-{
-    window().newCluster();
-    settle();
-    ClusterEditor &form = editor();
-    EXPECT_FALSE(in<QPushButton>(form, "save").isEnabled());
-    in<QLineEdit>(form, "name").setText(u"fresh"_s);
-    in<QTableWidget>(form, "nodes").item(0, 1)->setText(u"http://127.0.0.1:8065"_s);
-    in<QLineEdit>(form, "timeout").setText(u"soon"_s);
-    EXPECT_FALSE(in<QPushButton>(form, "save").isEnabled());
-    in<QLineEdit>(form, "timeout").setText(u"3s"_s);
-    in<QComboBox>(form, "tokenKind").setCurrentIndex(1);
-    in<QLineEdit>(form, "token").setText(u"MY_TOKEN"_s);
-    in<QComboBox>(form, "environment").setCurrentIndex(2);
-    EXPECT_TRUE(in<QPushButton>(form, "save").isEnabled()) << in<QLabel>(form, "faults").text().toStdString();
-    const QString path = scratch.filePath(u"fresh.json"_s);
-    prompts.filesToSave.push_back(path);
-    in<QPushButton>(form, "save").click();
-    settle();
-    EXPECT_EQ(prompts.proposals, QStringList{u"fresh.json"_s});
-    const Result<ClusterFile> file = ClusterFile::load(path);
-    ASSERT_TRUE(file) << file.error().message.toStdString();
-    EXPECT_EQ(file.value().name, u"fresh"_s);
-    EXPECT_EQ(file.value().timeout, std::chrono::seconds(3));
-    EXPECT_EQ(file.value().environment, ClusterFile::Environment::Test);
-    EXPECT_EQ(file.value().token, (SecretReference{SecretReference::Kind::Environment, u"MY_TOKEN"_s}));
-    EXPECT_EQ(model().tileCount(), 1); // and it is open now
-}
-
-TEST_F(MainWindowTest, TheEditorShowsFaultsAtTheirFields)
-{
-    window().newCluster();
-    settle();
-    ClusterEditor &form = editor();
-    in<QLineEdit>(form, "interval").setText(u"5 apples"_s);
-    bool isSaid = false;
-    for (const QLabel *label : form.findChildren<QLabel *>())
-        isSaid = isSaid || (label->isVisible() && label->text().startsWith(u"expected a number with ms"_s));
-    EXPECT_TRUE(isSaid);
-    EXPECT_FALSE(in<QTableWidget>(form, "nodes").item(0, 1)->toolTip().isEmpty());
-    form.reject();
-}
-
-TEST_F(MainWindowTest, TheEditorKeepsKeysItHasNoFieldForAndReloads)
+TEST_F(MainWindowTest, TheEditorKeepsOtherKeysAndReloads)
 {
     const QString path = write(u"small.json"_s, smallFile());
     window().openFile(path);
@@ -316,20 +272,6 @@ TEST_F(MainWindowTest, TheJsonTabMarksLinesAndCannotBeLeftBroken)
     tabs.setCurrentIndex(0);
     EXPECT_EQ(tabs.currentIndex(), 0);
     EXPECT_EQ(in<QLineEdit>(editor(), "name").text(), u"typed"_s);
-    editor().reject();
-}
-
-TEST_F(MainWindowTest, WhatCannotBeWrittenIsSaid)
-{
-    window().newCluster();
-    settle();
-    in<QLineEdit>(editor(), "name").setText(u"x"_s);
-    in<QTableWidget>(editor(), "nodes").item(0, 1)->setText(u"http://127.0.0.1:1"_s);
-    prompts.filesToSave.push_back(scratch.filePath(u"no/such/folder/x.json"_s));
-    in<QPushButton>(editor(), "save").click();
-    ASSERT_EQ(prompts.errors.size(), 1U);
-    EXPECT_THAT(prompts.errors[0].text.toStdString(), testing::HasSubstr("x.json"));
-    EXPECT_TRUE(editor().isVisible()); // nothing typed is lost
     editor().reject();
 }
 

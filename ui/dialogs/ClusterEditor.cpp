@@ -2,22 +2,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dialogs/ClusterEditor.h"
 
-#include "ui/models/Words.h"
+#include "base/NamedFile.h"
+#include "base/SavedFile.h"
+#include "cluster/FilePaths.h"
+#include "ui/dialogs/ClusterEditorRow.h"
+#include "ui/dialogs/SecretDialog.h"
+#include "ui/widgets/WrapLayout.h"
+#include "ui/widgets/WrappedLabel.h"
 
-#include <QComboBox>
-#include <QDialogButtonBox>
-#include <QFile>
+#include <QDir>
 #include <QFontDatabase>
 #include <QFormLayout>
-#include <QHeaderView>
-#include <QLabel>
-#include <QLineEdit>
+#include <QKeyEvent>
+#include <QListWidget>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QRegularExpression>
+#include <QScreen>
 #include <QScrollArea>
 #include <QTabWidget>
-#include <QTableWidget>
 #include <QTextBlock>
 #include <QVBoxLayout>
 
@@ -27,256 +29,97 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QStringList &nodeKeys()
+QString described(const FileFault &fault)
 {
-    static const QStringList keys{u"name"_s, u"url"_s, u"connectTo"_s, u"product"_s, u"role"_s};
-    return keys;
-}
-
-void setInk(QLabel *label, const QColor &colour)
-{
-    QPalette palette = label->palette();
-    palette.setColor(QPalette::WindowText, colour);
-    label->setPalette(palette);
+    return fault.path.isEmpty() ? fault.message : QString(fault.path + u": " + fault.message);
 }
 
 } // namespace
 
 ClusterEditor::ClusterEditor(const Theme &theme, Prompts &prompts, const QString &path, const QByteArray &json,
-                             QWidget *parent)
-    : QDialog(parent), m_theme(theme), m_prompts(prompts), m_path(path), m_original(json)
+                             QWidget *parent, EditorServices services)
+    : QDialog(parent),
+      m_theme(theme),
+      m_prompts(prompts),
+      m_services(std::move(services)),
+      m_path(path),
+      m_original(json),
+      m_draft(json)
 {
     setObjectName(u"clusterEditor"_s);
     setWindowTitle(path.isEmpty() ? tr("New cluster") : tr("Edit cluster file – %1").arg(path));
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(theme.unit(2), theme.unit(2), theme.unit(2), theme.unit(2));
-    layout->setSpacing(theme.unit(1.5));
+    auto *column = new QVBoxLayout(this);
+    column->setSpacing(theme.unit(1));
     m_tabs = new QTabWidget(this);
     m_tabs->setDocumentMode(true);
-    m_tabs->addTab(makeForm(), tr("&Form"));
+    m_tabs->addTab(makeForms(), tr("&Form"));
     m_tabs->addTab(makeText(), tr("&JSON"));
-    layout->addWidget(m_tabs, 1);
-    m_summary = new QLabel(this);
+    column->addWidget(m_tabs, 1);
+    m_summary = new WrappedLabel(3, this);
     m_summary->setObjectName(u"faults"_s);
-    m_summary->setAccessibleName(tr("Faults"));
-    m_summary->setTextFormat(Qt::PlainText);
-    m_summary->setWordWrap(true);
-    m_summary->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    layout->addWidget(m_summary);
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    m_save = buttons->addButton(path.isEmpty() ? tr("&Save as…") : tr("&Save"), QDialogButtonBox::ActionRole);
-    m_save->setObjectName(u"save"_s);
+    column->addWidget(m_summary);
+
+    auto *buttons = new WrapLayout;
+    buttons->setSpacing(theme.unit(1));
+    column->addLayout(buttons);
+    m_undo = addButton(buttons, u"undo"_s, tr("Undo"), [this] { travel(&ClusterDraft::undo); });
+    m_undo->setShortcut(QKeySequence::Undo);
+    m_redo = addButton(buttons, u"redo"_s, tr("Redo"), [this] { travel(&ClusterDraft::redo); });
+    m_redo->setShortcut(QKeySequence::Redo);
+    buttons->addStretch();
+    addButton(buttons, u"cancel"_s, tr("Cancel"), [this] { reject(); });
+    m_save = addButton(buttons, u"save"_s, path.isEmpty() ? tr("&Save as…") : tr("&Save"), [this] { save(); });
     m_save->setDefault(true);
-    layout->addWidget(buttons);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_save, &QPushButton::clicked, this, &ClusterEditor::save);
-    connect(m_tabs, &QTabWidget::currentChanged, this, &ClusterEditor::onTabChanged);
-
-    if (!json.isEmpty()) {
-        if (const std::optional<ClusterDraft> draft = ClusterDraft::fromJson(json)) {
-            m_draft = *draft;
-        } else {
-            // Not valid JSON, so only the text can be shown.
-            m_text->setPlainText(QString::fromUtf8(json));
-            m_tabs->setCurrentIndex(1);
-        }
-    }
-    load();
-    refresh();
-    resize(theme.unit(100), theme.unit(92));
+    connect(m_tabs, &QTabWidget::currentChanged, this, &ClusterEditor::loadTab);
+    loadTab();
+    m_list->setFocus();
+    resize(QSize(theme.unit(108), theme.unit(80)).boundedTo(screen()->availableSize() - QSize(16, 48)));
 }
 
-QLabel *ClusterEditor::makeFaultLabel(const QString &path)
+QPushButton *ClusterEditor::addButton(QLayout *row, const QString &name, const QString &title,
+                                      const std::function<void()> &action)
 {
-    auto *label = new QLabel(this);
-    label->setTextFormat(Qt::PlainText);
-    label->setWordWrap(true);
-    label->setFont(m_theme.font(Theme::Text::Caption));
-    setInk(label, m_theme.colours().critical);
-    label->hide();
-    m_faultLabels.insert(path, label);
-    return label;
+    auto *button = new QPushButton(title);
+    button->setObjectName(name);
+    button->setAutoDefault(false);
+    row->addWidget(button);
+    connect(button, &QPushButton::clicked, this, action);
+    return button;
 }
 
-void ClusterEditor::addField(QFormLayout *form, const QString &path, const QString &label, const QString &placeholder)
+QWidget *ClusterEditor::makeForms()
 {
-    auto *edit = new QLineEdit(this);
-    edit->setObjectName(path);
-    edit->setPlaceholderText(placeholder);
-    edit->setAccessibleName(QString(label).remove(u'&'));
-    auto *box = new QVBoxLayout;
-    box->setSpacing(2);
-    box->addWidget(edit);
-    QLabel *fault = makeFaultLabel(path);
-    box->addWidget(fault);
-    auto *caption = new QLabel(label, this);
-    caption->setContentsMargins(2, 0, 2, 0);
-    caption->setBuddy(edit);
-    form->addRow(caption, box);
-    m_fields.insert(path, {edit, fault});
-    connect(edit, &QLineEdit::textChanged, this, [this, path](const QString &text) {
-        if (m_isLoading)
-            return;
-        m_draft.setText(path, text.trimmed());
-        refresh();
+    auto *tab = new QWidget(this);
+    auto *column = new QVBoxLayout(tab);
+    column->setContentsMargins(0, m_theme.unit(1), 0, 0);
+    m_list = new QListWidget(tab);
+    m_list->setAccessibleName(tr("Parts of the cluster file"));
+    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_list->setUniformItemSizes(true);
+    m_scroll = new QScrollArea(tab);
+    m_scroll->setWidgetResizable(true);
+    m_scroll->setFrameShape(QFrame::NoFrame);
+    m_scroll->setFocusPolicy(Qt::NoFocus);
+    auto *sides = new QHBoxLayout;
+    sides->addWidget(m_list, 1);
+    sides->addWidget(m_scroll, 3);
+    column->addLayout(sides, 1);
+    auto *buttons = new WrapLayout;
+    buttons->setSpacing(m_theme.unit(1));
+    column->addLayout(buttons);
+    addButton(buttons, u"addNode"_s, tr("Add &Node"), [this] {
+        showForm(m_draft.addNode());
+        m_rows.at(1)->setFocus(); // its URL
     });
-}
-
-QComboBox *ClusterEditor::addChoice(QFormLayout *form, const QString &path, const QString &label)
-{
-    auto *choice = new QComboBox(this);
-    choice->setObjectName(path);
-    choice->setAccessibleName(QString(label).remove(u'&'));
-    auto *caption = new QLabel(label, this);
-    caption->setContentsMargins(2, 0, 2, 0);
-    caption->setBuddy(choice);
-    auto *box = new QVBoxLayout;
-    box->setSpacing(2);
-    box->addWidget(choice);
-    box->addWidget(makeFaultLabel(path));
-    form->addRow(caption, box);
-    m_choices.insert(path, choice);
-    connect(choice, &QComboBox::currentIndexChanged, this, [this, path, choice] {
-        if (m_isLoading)
-            return;
-        m_draft.setText(path, choice->currentData().toString());
-        refresh();
+    addButton(buttons, u"addProbe"_s, tr("Add &Probe"), [this] { showForm(m_draft.addProbe()); });
+    m_remove = addButton(buttons, u"remove"_s, tr("&Remove"), [this] {
+        m_draft.removeEntry(m_page.id);
+        loadTab();
     });
-    return choice;
-}
-
-void ClusterEditor::addToken(QFormLayout *form)
-{
-    auto *row = new QHBoxLayout;
-    row->setSpacing(m_theme.unit(1));
-    m_tokenKind = new QComboBox(this);
-    m_tokenKind->setObjectName(u"tokenKind"_s);
-    m_tokenKind->setAccessibleName(tr("Where the token is kept"));
-    m_tokenKind->addItem(tr("No token"));
-    m_tokenKind->addItem(tr("Environment variable"), static_cast<int>(SecretReference::Kind::Environment));
-    m_tokenKind->addItem(tr("File (mode 0600)"), static_cast<int>(SecretReference::Kind::File));
-    m_tokenKind->addItem(tr("Keychain entry"), static_cast<int>(SecretReference::Kind::Keychain));
-    m_tokenName = new QLineEdit(this);
-    m_tokenName->setObjectName(u"token"_s);
-    m_tokenName->setAccessibleName(tr("The name of the token, never the token itself"));
-    m_tokenName->setPlaceholderText(tr("its name – never the token itself"));
-    row->addWidget(m_tokenKind);
-    row->addWidget(m_tokenName, 1);
-    auto *box = new QVBoxLayout;
-    box->setSpacing(2);
-    box->addLayout(row);
-    box->addWidget(makeFaultLabel(u"token"_s));
-    auto *caption = new QLabel(tr("To&ken"), this);
-    caption->setContentsMargins(2, 0, 2, 0);
-    caption->setBuddy(m_tokenKind);
-    form->addRow(caption, box);
-    const auto changed = [this] {
-        m_tokenName->setEnabled(m_tokenKind->currentIndex() > 0);
-        if (m_isLoading)
-            return;
-        if (m_tokenKind->currentIndex() == 0)
-            m_draft.setSecret(u"token"_s, std::nullopt);
-        else
-            m_draft.setSecret(u"token"_s,
-                              SecretReference{static_cast<SecretReference::Kind>(m_tokenKind->currentData().toInt()),
-                                              m_tokenName->text().trimmed()});
-        refresh();
-    };
-    connect(m_tokenKind, &QComboBox::currentIndexChanged, this, changed);
-    connect(m_tokenName, &QLineEdit::textChanged, this, changed);
-}
-
-QWidget *ClusterEditor::makeForm()
-{
-    auto *scroll = new QScrollArea(this);
-    scroll->setWidgetResizable(true);
-    scroll->setFrameShape(QFrame::NoFrame);
-    auto *page = new QWidget(scroll);
-    auto *layout = new QVBoxLayout(page);
-    layout->setContentsMargins(0, m_theme.unit(1.5), m_theme.unit(1), 0);
-    layout->setSpacing(m_theme.unit(1.5));
-    auto *form = new QFormLayout;
-    form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
-    form->setLabelAlignment(Qt::AlignRight);
-    form->setHorizontalSpacing(m_theme.unit(1.5));
-    form->setVerticalSpacing(m_theme.unit(1));
-    addField(form, u"name"_s, tr("N&ame"), tr("production"));
-    QComboBox *environment = addChoice(form, u"environment"_s, tr("&Environment"));
-    environment->addItem(words::environment(ClusterFile::Environment::Production), u"production"_s);
-    environment->addItem(words::environment(ClusterFile::Environment::Staging), u"staging"_s);
-    environment->addItem(words::environment(ClusterFile::Environment::Test), u"test"_s);
-    QComboBox *product = addChoice(form, u"product"_s, tr("&Product"));
-    for (const QString &name : ClusterFile::products())
-        product->addItem(words::product(name), name);
-    addField(form, u"publicUrl"_s, tr("Public &URL"), tr("https://chat.example.com – the proxy; optional"));
-    addToken(form);
-    addField(form, u"interval"_s, tr("&Interval"), u"15s"_s);
-    addField(form, u"timeout"_s, tr("Ti&meout"), u"5s"_s);
-    addField(form, u"retryAfter"_s, tr("&Retry after"), u"15s"_s);
-    addField(form, u"tls.caFile"_s, tr("&CA file"), tr("of a private certificate authority; optional"));
-    addField(form, u"tls.pin"_s, tr("P&inned key"), tr("sha256//… ; optional"));
-    layout->addLayout(form);
-    layout->addWidget(makeNodes(), 1);
-    scroll->setWidget(page);
-    return scroll;
-}
-
-QWidget *ClusterEditor::makeNodes()
-{
-    auto *box = new QWidget(this);
-    auto *layout = new QVBoxLayout(box);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(m_theme.unit(0.75));
-    auto *line = new QHBoxLayout;
-    auto *caption = new QLabel(tr("Nodes"), box);
-    caption->setFont(m_theme.font(Theme::Text::Title, true));
-    auto *add = new QPushButton(tr("A&dd node"), box);
-    add->setObjectName(u"addNode"_s);
-    m_removeNode = new QPushButton(tr("Remove n&ode"), box);
-    m_removeNode->setObjectName(u"removeNode"_s);
-    for (QPushButton *button : {add, m_removeNode})
-        button->setAutoDefault(false);
-    line->addWidget(caption);
-    line->addStretch(1);
-    line->addWidget(add);
-    line->addWidget(m_removeNode);
-    m_nodes = new QTableWidget(0, static_cast<int>(nodeKeys().size()), box);
-    m_nodes->setObjectName(u"nodes"_s);
-    m_nodes->setAccessibleName(tr("Nodes"));
-    m_nodes->setHorizontalHeaderLabels({tr("Name"), tr("URL"), tr("Connect to"), tr("Product"), tr("Role")});
-    m_nodes->horizontalHeader()->setSectionResizeMode(QHeaderView::Interactive);
-    m_nodes->horizontalHeader()->setSectionResizeMode(1, QHeaderView::Stretch);
-    m_nodes->horizontalHeader()->setHighlightSections(false);
-    m_nodes->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    m_nodes->horizontalHeader()->resizeSection(0, m_theme.unit(18));
-    m_nodes->horizontalHeader()->resizeSection(2, m_theme.unit(18));
-    m_nodes->horizontalHeader()->resizeSection(3, m_theme.unit(14));
-    m_nodes->horizontalHeader()->resizeSection(4, m_theme.unit(14));
-    m_nodes->verticalHeader()->hide();
-    m_nodes->verticalHeader()->setDefaultSectionSize(QFontMetrics(m_theme.font(Theme::Text::Body)).height() +
-                                                     m_theme.unit(1.25));
-    m_nodes->setSelectionBehavior(QAbstractItemView::SelectRows);
-    m_nodes->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_nodes->setTabKeyNavigation(true);
-    m_nodes->setMinimumHeight(m_theme.unit(16));
-    layout->addLayout(line);
-    layout->addWidget(m_nodes, 1);
-    layout->addWidget(makeFaultLabel(u"nodes"_s));
-    connect(add, &QPushButton::clicked, this, [this] {
-        m_draft.addNode();
-        loadNodes();
-        m_nodes->setCurrentCell(m_nodes->rowCount() - 1, 1);
-        refresh();
-    });
-    connect(m_removeNode, &QPushButton::clicked, this, [this] {
-        if (m_nodes->currentRow() < 0)
-            return;
-        m_draft.removeNode(m_nodes->currentRow());
-        loadNodes();
-        refresh();
-    });
-    connect(m_nodes, &QTableWidget::cellChanged, this, &ClusterEditor::onNodeChanged);
-    return box;
+    buttons->addStretch();
+    m_test = addButton(buttons, u"test"_s, tr("&Test Connection"), [this] { testNode(); });
+    connect(m_list, &QListWidget::currentRowChanged, this, [this](int row) { showForm(m_pages.value(row).id); });
+    return tab;
 }
 
 QWidget *ClusterEditor::makeText()
@@ -284,169 +127,214 @@ QWidget *ClusterEditor::makeText()
     m_text = new QPlainTextEdit(this);
     m_text->setObjectName(u"json"_s);
     m_text->setAccessibleName(tr("The whole file as JSON"));
-    m_text->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
+    QFont fixed = QFontDatabase::systemFont(QFontDatabase::FixedFont);
+    fixed.setPixelSize(fontInfo().pixelSize());
+    m_text->setFont(fixed);
     m_text->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_text->setTabChangesFocus(true);
     connect(m_text, &QPlainTextEdit::textChanged, this, [this] {
-        if (!m_isLoading)
-            refresh();
+        // toPlainText() would replace non-breaking spaces.
+        const QString lineEnd = m_original.contains("\r\n") ? u"\r\n"_s : u"\n"_s;
+        m_draft.setJson(m_text->document()->toRawText().replace(QChar::ParagraphSeparator, lineEnd).toUtf8());
+        refresh();
     });
     return m_text;
 }
 
-void ClusterEditor::load()
+void ClusterEditor::listForms()
 {
-    m_isLoading = true;
-    for (auto it = m_fields.begin(); it != m_fields.end(); ++it)
-        it->edit->setText(m_draft.text(it.key()));
-    for (auto it = m_choices.begin(); it != m_choices.end(); ++it) {
-        const QString text = m_draft.text(it.key());
-        // An absent value means the default, which is the first entry.
-        it.value()->setCurrentIndex(text.isEmpty() ? 0 : it.value()->findData(text));
+    const QSignalBlocker blocker(m_list);
+    m_pages = ClusterForms::pages(m_draft);
+    const int count = static_cast<int>(m_pages.size());
+    int current = std::clamp(m_list->currentRow(), 0, count - 1);
+    while (m_list->count() > count)
+        delete m_list->takeItem(count);
+    for (int row = 0; row < count; ++row) {
+        QListWidgetItem *item = row < m_list->count() ? m_list->item(row) : new QListWidgetItem(m_list);
+        item->setText(m_pages.at(row).title);
+        item->setSizeHint(QSize(0, fontMetrics().height() + m_theme.unit(1.25)));
+        item->setData(Qt::ForegroundRole, {});
+        if (m_pages.at(row).id == m_page.id)
+            current = row;
     }
-    const std::optional<SecretReference> token = m_draft.secret(u"token"_s);
-    m_tokenKind->setCurrentIndex(token ? m_tokenKind->findData(static_cast<int>(token->kind)) : 0);
-    m_tokenName->setText(token ? token->name : QString());
-    m_tokenName->setEnabled(token.has_value());
-    m_isLoading = false;
-    loadNodes();
+    m_page = m_pages.at(current);
+    m_list->setCurrentRow(current);
 }
 
-void ClusterEditor::loadNodes()
+void ClusterEditor::showForm(const QString &id)
 {
-    m_isLoading = true;
-    m_nodes->setRowCount(m_draft.nodeCount());
-    for (int row = 0; row < m_draft.nodeCount(); ++row) {
-        for (int column = 0; column < nodeKeys().size(); ++column) {
-            auto *item = new QTableWidgetItem(m_draft.nodeText(row, nodeKeys().at(column)));
-            m_nodes->setItem(row, column, item);
-        }
-    }
-    m_isLoading = false;
-}
-
-void ClusterEditor::onNodeChanged(int row, int column)
-{
-    if (m_isLoading)
-        return;
-    m_draft.setNodeText(row, nodeKeys().at(column), m_nodes->item(row, column)->text().trimmed());
+    m_page.id = id;
+    listForms();
+    buildForm();
     refresh();
 }
 
-bool ClusterEditor::isTextTab() const
+ClusterEditorRow *ClusterEditor::makeRow(const FormField &field, QWidget *page)
 {
-    return m_tabs->currentIndex() == 1;
-}
-
-QByteArray ClusterEditor::currentJson() const
-{
-    return isTextTab() ? m_text->toPlainText().toUtf8() : m_draft.toJson();
-}
-
-void ClusterEditor::onTabChanged(int tab)
-{
-    if (tab == 1) {
-        // Keeps the file's key order if it is valid; otherwise shows the plain object.
-        const ClusterDraft::Check check = m_draft.check(m_path);
-        m_isLoading = true;
-        m_text->setPlainText(QString::fromUtf8(check.file ? check.file->toJson() : m_draft.toJson()));
-        m_isLoading = false;
+    auto *row = new ClusterEditorRow(m_theme, field, m_draft, m_services.secrets != nullptr, page);
+    connect(row, &ClusterEditorRow::edited, this, [this, row](const QJsonValue &value) {
+        m_draft.setValue(row->field().path, value);
+        for (ClusterEditorRow *other : std::as_const(m_rows)) {
+            if (other != row)
+                other->load(); // a switch and its fields depend on each other
+        }
         refresh();
+    });
+    connect(row, &ClusterEditorRow::secretWanted, this,
+            [this](const QString &name) { (new SecretDialog(m_theme, *m_services.secrets, name, {}, this))->open(); });
+    return row;
+}
+
+void ClusterEditor::buildForm()
+{
+    const QList<FormField> fields = ClusterForms::fields(m_page.id);
+    if (!m_rows.isEmpty() && m_rows.first()->field().path == fields.first().path) {
+        std::ranges::for_each(m_rows, &ClusterEditorRow::load);
         return;
     }
-    takeText();
+    m_rows.clear();
+    auto *page = new QWidget;
+    auto *form = new QFormLayout(page);
+    form->setContentsMargins(m_theme.unit(1), 0, m_theme.unit(1), 0);
+    form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
+    form->setRowWrapPolicy(QFormLayout::WrapLongRows);
+    form->setSpacing(m_theme.unit(1));
+    for (const FormField &field : fields) {
+        auto *label = new QLabel(field.label, page);
+        if (field.kind == FormField::Kind::Heading) {
+            label->setFont(m_theme.font(Theme::Text::Body, true));
+            label->setWordWrap(true);
+            label->setContentsMargins(0, m_theme.unit(1.5), 0, 0);
+            form->addRow(label);
+            continue;
+        }
+        m_rows << makeRow(field, page);
+        m_rows.last()->setMinimumWidth(m_theme.unit(28));
+        label->setContentsMargins(2, 0, 2, 0);
+        label->setBuddy(m_rows.last()->focusProxy());
+        label->setToolTip(field.path);
+        form->addRow(label, m_rows.last());
+    }
+    // The old form may be handling the key that led here.
+    if (QWidget *old = m_scroll->takeWidget())
+        old->deleteLater();
+    m_scroll->setWidget(page);
+    QWidget *previous = m_list;
+    for (const ClusterEditorRow *row : std::as_const(m_rows)) {
+        for (QWidget *control : row->findChildren<QWidget *>(Qt::FindDirectChildrenOnly)) {
+            control->installEventFilter(this);
+            if (control->focusPolicy() != Qt::NoFocus)
+                setTabOrder(std::exchange(previous, control), control);
+        }
+    }
 }
 
-void ClusterEditor::takeText()
+/// Text fields would take the undo keys for their own history.
+bool ClusterEditor::eventFilter(QObject *watched, QEvent *event)
 {
-    const std::optional<ClusterDraft> draft = ClusterDraft::fromJson(m_text->toPlainText().toUtf8());
-    if (!draft) {
-        // The form cannot show invalid JSON, so the text tab stays open until it is fixed.
-        const QSignalBlocker blocker(m_tabs);
-        m_tabs->setCurrentIndex(1);
-        refresh();
-        return;
+    const auto *key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event) : nullptr;
+    if (!key || !(key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo)))
+        return QDialog::eventFilter(watched, event);
+    travel(key->matches(QKeySequence::Undo) ? &ClusterDraft::undo : &ClusterDraft::redo);
+    return true;
+}
+
+/// Undoes or redoes a step, and turns to the form in which it shows.
+void ClusterEditor::travel(void (ClusterDraft::*step)())
+{
+    const ClusterDraft before = m_draft;
+    (m_draft.*step)();
+    const auto differs = [&](const QString &path) {
+        return !path.isEmpty() && before.value(path) != m_draft.value(path);
+    };
+    for (const FormPage &page : ClusterForms::pages(m_draft)) {
+        if (page.isEntry() ? differs(page.id)
+                           : std::ranges::any_of(ClusterForms::fields(page.id), differs, &FormField::path)) {
+            m_page = page;
+            break;
+        }
     }
-    m_draft = *draft;
-    load();
+    loadTab();
+}
+
+void ClusterEditor::loadTab()
+{
+    if (m_draft.isObject() && m_tabs->currentWidget() != m_text)
+        return showForm(m_page.id);
+    // The forms cannot show invalid JSON, so the text stays open until it is fixed.
+    const QSignalBlocker tabsBlocker(m_tabs);
+    const QSignalBlocker textBlocker(m_text);
+    m_tabs->setCurrentWidget(m_text);
+    if (const QString text = QString::fromUtf8(m_draft.toJson()); text != m_text->toPlainText())
+        m_text->setPlainText(text);
     refresh();
 }
 
 void ClusterEditor::refresh()
 {
-    showFaults(ClusterDraft::check(currentJson(), m_path), isTextTab());
-}
-
-void ClusterEditor::showFaults(const ClusterDraft::Check &check, bool isText)
-{
-    for (QLabel *label : std::as_const(m_faultLabels)) {
-        label->clear();
-        label->hide();
-    }
-    m_isLoading = true;
-    for (int row = 0; row < m_nodes->rowCount(); ++row) {
-        for (int column = 0; column < m_nodes->columnCount(); ++column) {
-            m_nodes->item(row, column)->setBackground(QBrush());
-            m_nodes->item(row, column)->setToolTip({});
-        }
-    }
-    m_isLoading = false;
-
-    QStringList lines;
-    for (const FileFault &fault : check.faults) {
-        QString where = fault.path.isEmpty() ? QString() : QString(fault.path + u": "_s);
-        if (isText && fault.line > 0)
-            where.prepend(tr("line %1, column %2: ").arg(fault.line).arg(fault.column));
-        lines << where + fault.message;
-        if (isText)
-            continue;
-        markNodeFault(fault);
-        QLabel *label = m_faultLabels.value(fault.path);
-        if (label == nullptr)
-            label = m_faultLabels.value(fault.path.section(u'.', 0, 0));
-        if (label != nullptr) {
-            label->setText(fault.message);
-            label->show();
-            lines.removeLast();
-        }
-    }
-    if (isText)
-        markTextLines(check.faults);
-    constexpr qsizetype Most = 4;
-    const qsizetype more = lines.size() - Most;
-    if (more > 0)
-        lines = lines.mid(0, Most) << tr("… and %n more", nullptr, static_cast<int>(more));
-    setInk(m_summary, check.faults.empty() ? m_theme.colours().secondary : m_theme.colours().critical);
-    if (check.faults.empty())
-        m_summary->setText(tr("This file can be read: %n node(s).", nullptr,
-                              static_cast<int>(check.file ? check.file->nodes.size() : 0)));
+    const ClusterDraft::Check check = m_draft.check(m_path);
+    if (m_tabs->currentWidget() == m_text)
+        showTextFaults(check.faults);
     else
-        m_summary->setText(lines.isEmpty() ? tr("Some fields need correcting.") : lines.join(u'\n'));
-    m_save->setEnabled(check.faults.empty());
+        showFormFaults(check.faults);
+    if (check.file)
+        summarize({tr("No problems found")}, m_theme.colours().secondary);
+    m_save->setEnabled(check.file.has_value());
+    m_undo->setEnabled(m_draft.canUndo());
+    m_redo->setEnabled(m_draft.canRedo());
+    m_remove->setEnabled(m_page.isEntry());
+    m_test->setVisible(m_services.testNode && m_page.id.startsWith("nodes"_L1));
+    m_test->setEnabled(check.file.has_value());
 }
 
-void ClusterEditor::markNodeFault(const FileFault &fault)
+bool ClusterEditor::isBlank(const QString &path) const
 {
-    static const QRegularExpression pattern(u"^nodes\\[(\\d+)\\](?:\\.(\\w+))?"_s);
-    const QRegularExpressionMatch match = pattern.match(fault.path);
-    if (!match.hasMatch())
-        return;
-    const int row = match.captured(1).toInt();
-    const int column = std::max<int>(0, static_cast<int>(nodeKeys().indexOf(match.captured(2))));
-    if (row >= m_nodes->rowCount())
-        return;
-    m_isLoading = true;
-    m_nodes->item(row, column)->setBackground(m_theme.colours().criticalSoft);
-    m_nodes->item(row, column)->setToolTip(fault.message);
-    m_isLoading = false;
+    const QJsonValue value = m_draft.value(path);
+    const QJsonObject reference = value.toObject();
+    return value.isUndefined() || value == u""_s || (reference.size() == 1 && reference.begin().value() == u""_s);
 }
 
-void ClusterEditor::markTextLines(const std::vector<FileFault> &faults)
+/// A field that has not been filled in yet is not shown as an error.
+void ClusterEditor::showFormFaults(const std::vector<FileFault> &faults)
 {
+    listForms();
+    const Colours &colours = m_theme.colours();
+    QMap<QString, QString> messages;
+    QStringList wrong;
+    QStringList blank;
+    for (const FileFault &fault : faults) {
+        const auto place = ClusterForms::placeOf(fault.path);
+        const auto page = std::ranges::find(m_pages, place ? place->page : QString(), &FormPage::id);
+        if (!place || page == m_pages.end()) {
+            wrong << described(fault);
+            continue;
+        }
+        messages.insert(place->field.path, fault.message);
+        if (isBlank(place->field.path)) {
+            blank << tr("Fill in “%1” under %2").arg(place->field.label, page->title);
+            continue;
+        }
+        wrong << tr("Correct “%1” under %2").arg(place->field.label, page->title);
+        QListWidgetItem *item = m_list->item(static_cast<int>(page - m_pages.begin()));
+        item->setText(u"! "_s + page->title);
+        item->setForeground(colours.critical);
+    }
+    for (ClusterEditorRow *row : std::as_const(m_rows))
+        row->setMessage(messages.value(row->field().path),
+                        isBlank(row->field().path) ? colours.secondary : colours.critical);
+    wrong.removeDuplicates();
+    summarize(wrong.isEmpty() ? blank : wrong, wrong.isEmpty() ? colours.secondary : colours.critical);
+}
+
+void ClusterEditor::showTextFaults(const std::vector<FileFault> &faults)
+{
+    QStringList lines;
     QList<QTextEdit::ExtraSelection> marks;
     for (const FileFault &fault : faults) {
+        lines << described(fault);
         if (fault.line <= 0)
             continue;
+        lines.last().prepend(tr("line %1, column %2: ").arg(fault.line).arg(fault.column));
         QTextEdit::ExtraSelection mark;
         mark.format.setBackground(m_theme.colours().criticalSoft);
         mark.format.setProperty(QTextFormat::FullWidthSelection, true);
@@ -454,39 +342,75 @@ void ClusterEditor::markTextLines(const std::vector<FileFault> &faults)
         marks << mark;
     }
     m_text->setExtraSelections(marks);
+    summarize(lines, m_theme.colours().critical);
+}
+
+void ClusterEditor::summarize(const QStringList &lines, const QColor &ink)
+{
+    if (lines.isEmpty())
+        return;
+    QPalette colours = m_summary->palette();
+    colours.setColor(QPalette::WindowText, ink);
+    m_summary->setPalette(colours);
+    m_summary->setSentence(lines.join(u" · "_s));
+}
+
+void ClusterEditor::testNode()
+{
+    std::optional<ClusterFile> file = m_draft.check(m_path).file;
+    if (!file)
+        return;
+    resolvePaths(*file, m_path.isEmpty() ? QDir::currentPath() : QFileInfo(m_path).absolutePath());
+    m_services.testNode(*file, TargetId{m_page.id.section(u'[', 1).chopped(1).toInt()}, this);
+}
+
+void ClusterEditor::pinKey(TargetId node, const QString &pin)
+{
+    m_draft.setValue(u"nodes[%1].tls.pin"_s.arg(node.index()), pin);
+    loadTab();
+}
+
+void ClusterEditor::reject()
+{
+    if (!m_draft.isModified())
+        return QDialog::reject();
+    m_prompts.confirm(this,
+                      {.title = tr("Discard changes"),
+                       .text = tr("Your changes to the cluster file have not been saved."),
+                       .confirm = tr("Discard"),
+                       .typed = {},
+                       .refuse = tr("Keep Editing")},
+                      [this] { QDialog::reject(); });
 }
 
 void ClusterEditor::save()
 {
-    const ClusterDraft::Check check = ClusterDraft::check(currentJson(), m_path);
+    const ClusterDraft::Check check = m_draft.check(m_path);
     if (!check.file)
         return;
-    const ClusterFile file = *check.file;
     if (m_path.isEmpty()) {
-        m_prompts.askSaveFile(this, tr("Save cluster file"), file.name + u".json"_s, [this, file](const QString &path) {
-            if (!path.isEmpty())
-                write(path, file);
-        });
+        m_prompts.askSaveFile(this, tr("Save cluster file"), check.file->name + u".json"_s,
+                              [this](const QString &path) {
+                                  if (!path.isEmpty())
+                                      write(path);
+                              });
         return;
     }
-    QFile onDisk(m_path);
-    const bool isReadable = onDisk.open(QIODevice::ReadOnly);
-    if (isReadable && onDisk.readAll() != m_original) {
-        m_prompts.confirm(this,
-                          {tr("The file has changed"),
-                           tr("Another program has changed %1 since you opened it here.").arg(m_path),
-                           tr("Overwrite it"), QString()},
-                          [this, file] { write(m_path, file); });
-        return;
-    }
-    write(m_path, file);
+    const Result<QByteArray> onDisk = NamedFile::readPatiently(m_path, m_original.size() + 1);
+    if (onDisk ? onDisk.value() == m_original : onDisk.error().code != "file.too_large"_L1)
+        return write(m_path);
+    m_prompts.confirm(this,
+                      {tr("The file has changed"),
+                       tr("Another program has changed %1 since you opened it here.").arg(m_path), tr("Overwrite it"),
+                       QString()},
+                      [this] { write(m_path); });
 }
 
-void ClusterEditor::write(const QString &path, const ClusterFile &file)
+void ClusterEditor::write(const QString &path)
 {
-    const Result<void> result = file.save(path);
-    if (!result) {
-        m_prompts.showError(this, tr("Cannot save the cluster file"), result.error().message, QString());
+    if (const Result<void> written = saveFile(path, m_draft.toJson()); !written) {
+        m_prompts.showError(this, tr("Cannot save the cluster file"), path + u": " + written.error().message,
+                            QString());
         return;
     }
     Q_EMIT saved(path);

@@ -3,25 +3,34 @@
 #pragma once
 
 #include "ui/Prompts.h"
-#include "ui/models/ClusterDraft.h"
+#include "ui/models/ClusterForms.h"
 #include "ui/theme/Theme.h"
 
 #include <QDialog>
-#include <QMap>
 
-class QComboBox;
-class QFormLayout;
-class QLabel;
-class QLineEdit;
+class QListWidget;
 class QPlainTextEdit;
 class QPushButton;
+class QScrollArea;
 class QTabWidget;
-class QTableWidget;
 
 namespace rollcall {
 
-/// An editor for cluster files: a form for common settings, and the full text for the rest. Validates while typing,
-/// with the same code that reads the file. Keys without a form field are preserved.
+class ClusterEditor;
+class ClusterEditorRow;
+class SecretVault;
+class WrappedLabel;
+
+/// What the editor can do besides editing. It does not offer what is left out.
+struct EditorServices
+{
+    SecretVault *secrets = nullptr;
+    /// Tests the connection to one node of the unsaved file, whose paths are absolute.
+    std::function<void(const ClusterFile &file, TargetId node, ClusterEditor *editor)> testNode = {};
+};
+
+/// An editor for cluster files: forms for every key, and the text itself. Validates while typing, with the same code
+/// that reads the file, and changes only what the user changed.
 class ClusterEditor final : public QDialog
 {
     Q_OBJECT
@@ -29,58 +38,60 @@ class ClusterEditor final : public QDialog
 public:
     /// For a new cluster, `path` is empty and is asked for on saving.
     ClusterEditor(const Theme &theme, Prompts &prompts, const QString &path, const QByteArray &json,
-                  QWidget *parent = nullptr);
+                  QWidget *parent = nullptr, EditorServices services = {});
 
+    /// Selects a form by its FormPage::id.
+    void showForm(const QString &id);
+    /// Sets the node's `tls.pin`, as a step that can be undone.
+    void pinKey(TargetId node, const QString &pin);
     /// Validates and saves the file. saved() follows on success.
     void save();
+    /// Asks before it discards changes.
+    void reject() override;
 
 Q_SIGNALS:
     void saved(const QString &path);
 
-private:
-    struct Field
-    {
-        QLineEdit *edit = nullptr;
-        QLabel *fault = nullptr;
-    };
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
-    QWidget *makeForm();
-    QWidget *makeNodes();
+private:
+    QWidget *makeForms();
     QWidget *makeText();
-    void addField(QFormLayout *form, const QString &path, const QString &label, const QString &placeholder);
-    QComboBox *addChoice(QFormLayout *form, const QString &path, const QString &label);
-    void addToken(QFormLayout *form);
-    QLabel *makeFaultLabel(const QString &path);
-    void load();
-    void loadNodes();
-    void onNodeChanged(int row, int column);
-    void onTabChanged(int tab);
-    void takeText();
+    QPushButton *addButton(QLayout *row, const QString &name, const QString &title,
+                           const std::function<void()> &action);
+    ClusterEditorRow *makeRow(const FormField &field, QWidget *page);
+    void buildForm();
+    void listForms();
+    void travel(void (ClusterDraft::*step)());
+    void loadTab();
     void refresh();
-    void showFaults(const ClusterDraft::Check &check, bool isText);
-    void markNodeFault(const FileFault &fault);
-    void markTextLines(const std::vector<FileFault> &faults);
-    void write(const QString &path, const ClusterFile &file);
-    bool isTextTab() const;
-    QByteArray currentJson() const;
+    bool isBlank(const QString &path) const;
+    void showFormFaults(const std::vector<FileFault> &faults);
+    void showTextFaults(const std::vector<FileFault> &faults);
+    void summarize(const QStringList &lines, const QColor &ink);
+    void testNode();
+    void write(const QString &path);
 
     const Theme &m_theme;
     Prompts &m_prompts;
+    EditorServices m_services;
     QString m_path;
     QByteArray m_original; ///< the file as read, to detect changes by someone else
     ClusterDraft m_draft;
-    bool m_isLoading = true; ///< fields are being filled by the program, not by the user
+    QList<FormPage> m_pages;
+    FormPage m_page;
+    QList<ClusterEditorRow *> m_rows;
 
     QTabWidget *m_tabs = nullptr;
-    QMap<QString, Field> m_fields;
-    QMap<QString, QComboBox *> m_choices;
-    QMap<QString, QLabel *> m_faultLabels;
-    QComboBox *m_tokenKind = nullptr;
-    QLineEdit *m_tokenName = nullptr;
-    QTableWidget *m_nodes = nullptr;
-    QPushButton *m_removeNode = nullptr;
+    QListWidget *m_list = nullptr;
+    QScrollArea *m_scroll = nullptr;
     QPlainTextEdit *m_text = nullptr;
-    QLabel *m_summary = nullptr;
+    WrappedLabel *m_summary = nullptr;
+    QPushButton *m_remove = nullptr;
+    QPushButton *m_test = nullptr;
+    QPushButton *m_undo = nullptr;
+    QPushButton *m_redo = nullptr;
     QPushButton *m_save = nullptr;
 };
 

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/ClusterDraft.h"
 
+#include "cluster/JsonPositions.h"
+#include "ui/models/JsonEditing.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 
@@ -11,146 +14,210 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-void setOrRemove(QJsonObject &object, const QString &key, const QString &text)
+constexpr auto NewCluster = R"({
+  "schema": 1,
+  "name": "",
+  "product": "mattermost",
+  "nodes": [
+    { "name": "app1", "url": "" }
+  ]
+}
+)";
+
+QStringList stepsOf(QString path)
 {
-    if (text.isEmpty())
-        object.remove(key);
-    else
-        object.insert(key, text);
+    return path.remove(u']').replace(u'[', u'.').split(u'.', Qt::SkipEmptyParts);
 }
 
-QString kindKey(SecretReference::Kind kind)
+struct KeychainMention
 {
-    switch (kind) {
-    case SecretReference::Kind::Keychain:
-        return u"keychain"_s;
-    case SecretReference::Kind::Environment:
-        return u"env"_s;
-    case SecretReference::Kind::File:
-        return u"file"_s;
+    qsizetype offset = 0;
+    qsizetype length = 0;
+    QString name = {};
+};
+
+std::vector<KeychainMention> keychainMentions(const QByteArray &text)
+{
+    const JsonPositions index(text);
+    std::vector<KeychainMention> found;
+    std::vector<int> parents{0};
+    while (!parents.empty()) {
+        const int parent = parents.back();
+        parents.pop_back();
+        for (int entry = index.firstChild(parent); entry >= 0; entry = index.nextSibling(entry)) {
+            // Headers and expected values have free-form keys.
+            if (index.key(entry) == "keychain"_L1 && index.key(parent) != "headers"_L1) {
+                const qsizetype offset = index.valueOffset(entry);
+                const qsizetype length = jsonedit::valueEnd(text, offset) - offset;
+                found.push_back(
+                    {offset, length, jsonedit::parsed(QString::fromUtf8(text.mid(offset, length))).toString()});
+            } else if (index.key(entry) != "expectJson"_L1) {
+                parents.push_back(entry);
+            }
+        }
     }
-    return {};
+    std::ranges::sort(found, {}, &KeychainMention::offset);
+    return found;
 }
 
 } // namespace
 
-ClusterDraft::ClusterDraft()
-    : m_object{{u"schema"_s, ClusterFile::Schema},
-               {u"name"_s, u""_s},
-               {u"product"_s, u"mattermost"_s},
-               {u"nodes"_s, QJsonArray{QJsonObject{{u"name"_s, u"app1"_s}, {u"url"_s, u""_s}}}}}
-{}
-
-std::optional<ClusterDraft> ClusterDraft::fromJson(const QByteArray &json)
+ClusterDraft::ClusterDraft(const QByteArray &json) : m_initial(json.isEmpty() ? QByteArray(NewCluster) : json)
 {
-    const QJsonDocument document = QJsonDocument::fromJson(json);
-    if (!document.isObject())
-        return std::nullopt;
-    return ClusterDraft(document.object());
+    adopt(m_initial);
 }
 
-QString ClusterDraft::text(const QString &path) const
+void ClusterDraft::adopt(const QByteArray &text)
 {
-    const qsizetype dot = path.indexOf(u'.');
-    if (dot < 0)
-        return m_object.value(path).toString();
-    return m_object.value(path.left(dot)).toObject().value(path.mid(dot + 1)).toString();
+    m_text = text;
+    m_object.reset();
+    if (const JsonPositions index(text); index.syntaxFault() || !index.duplicates().empty())
+        return;
+    if (const QJsonDocument document = QJsonDocument::fromJson(text); document.isObject())
+        m_object = document.object();
 }
 
-void ClusterDraft::setText(const QString &path, const QString &text)
+/// A continued step starts over from its first text, so a key that is cleared and typed again keeps its place.
+void ClusterDraft::beginStep(const QString &subject)
 {
-    const qsizetype dot = path.indexOf(u'.');
-    if (dot < 0) {
-        // The name is required, so an empty value is kept, and reported at the right place.
-        if (path == u"name")
-            m_object.insert(path, text);
-        else
-            setOrRemove(m_object, path, text);
+    constexpr qsizetype MostSteps = 100;
+    if (!subject.isEmpty() && subject == m_subject)
+        return adopt(m_undo.last());
+    m_subject = subject;
+    m_redo.clear();
+    m_undo << m_text;
+    if (m_undo.size() > MostSteps)
+        m_undo.removeFirst();
+}
+
+void ClusterDraft::undo()
+{
+    if (!canUndo())
+        return;
+    m_subject.clear();
+    m_redo << m_text;
+    adopt(m_undo.takeLast());
+}
+
+void ClusterDraft::redo()
+{
+    if (!canRedo())
+        return;
+    m_undo << m_text;
+    adopt(m_redo.takeLast());
+}
+
+void ClusterDraft::setJson(const QByteArray &json)
+{
+    beginStep(u"$"_s);
+    adopt(json);
+}
+
+QJsonValue ClusterDraft::value(const QString &path) const
+{
+    QJsonValue found = m_object.value_or(QJsonObject());
+    for (const QString &step : stepsOf(path))
+        found = step.front().isDigit() ? std::as_const(found)[step.toInt()] : std::as_const(found)[step];
+    return found;
+}
+
+void ClusterDraft::setValue(const QString &path, const QJsonValue &wanted)
+{
+    if (!isObject() || value(path) == wanted)
+        return;
+    beginStep(path);
+    const QJsonValue old = value(path);
+    if (old == wanted)
+        return;
+    QStringList steps = stepsOf(path);
+    if (wanted.isUndefined()) {
+        // An empty `metrics` or `gossip` still means "on".
+        const auto isKept = [](const QString &step) {
+            return step.front().isDigit() || step == "metrics"_L1 || step == "gossip"_L1;
+        };
+        do {
+            adopt(jsonedit::without(m_text, steps));
+            steps.removeLast();
+        } while (!steps.isEmpty() && !isKept(steps.last()) && value(steps.join(u'.')) == QJsonObject());
         return;
     }
-    QJsonObject inner = m_object.value(path.left(dot)).toObject();
-    setOrRemove(inner, path.mid(dot + 1), text);
-    if (inner.isEmpty())
-        m_object.remove(path.left(dot));
-    else
-        m_object.insert(path.left(dot), inner);
-}
-
-std::optional<SecretReference> ClusterDraft::secret(const QString &key) const
-{
-    const QJsonObject object = m_object.value(key).toObject();
-    for (const auto kind :
-         {SecretReference::Kind::Environment, SecretReference::Kind::File, SecretReference::Kind::Keychain}) {
-        if (object.contains(kindKey(kind)))
-            return SecretReference{kind, object.value(kindKey(kind)).toString()};
+    QByteArray text = jsonedit::with(m_text, steps, wanted);
+    if (steps.first() == "nodes"_L1 && steps.last() == "name"_L1 && old.isString()) {
+        const QJsonArray probes = value(u"probes"_s).toArray();
+        for (qsizetype i = 0; i < probes.size(); ++i) {
+            if (probes.at(i).toObject().value("node"_L1) == old)
+                text = jsonedit::with(text, {u"probes"_s, QString::number(i), u"node"_s}, wanted);
+        }
     }
-    return std::nullopt;
+    adopt(text);
 }
 
-void ClusterDraft::setSecret(const QString &key, const std::optional<SecretReference> &reference)
+QString ClusterDraft::append(const QString &list, const QString &stem, QJsonObject entry)
 {
-    if (!reference)
-        m_object.remove(key);
-    else
-        m_object.insert(key, QJsonObject{{kindKey(reference->kind), reference->name}});
-}
-
-int ClusterDraft::nodeCount() const
-{
-    return static_cast<int>(m_object.value(u"nodes"_s).toArray().size());
-}
-
-QString ClusterDraft::nodeText(int node, const QString &key) const
-{
-    return m_object.value(u"nodes"_s).toArray().at(node).toObject().value(key).toString();
-}
-
-void ClusterDraft::setNodeText(int node, const QString &key, const QString &text)
-{
-    QJsonArray nodes = m_object.value(u"nodes"_s).toArray();
-    QJsonObject object = nodes.at(node).toObject();
-    if (key == u"name" || key == u"url")
-        object.insert(key, text);
-    else
-        setOrRemove(object, key, text);
-    nodes.replace(node, object);
-    m_object.insert(u"nodes"_s, nodes);
-}
-
-void ClusterDraft::addNode()
-{
-    QJsonArray nodes = m_object.value(u"nodes"_s).toArray();
+    if (!isObject())
+        return {};
+    const QJsonArray entries = value(list).toArray();
     QStringList names;
-    for (const QJsonValue node : std::as_const(nodes))
-        names << node.toObject().value(u"name"_s).toString();
-    int number = static_cast<int>(nodes.size()) + 1;
-    while (names.contains(u"app"_s + QString::number(number)))
-        ++number;
-    nodes.append(QJsonObject{{u"name"_s, QString(u"app"_s + QString::number(number))}, {u"url"_s, u""_s}});
-    m_object.insert(u"nodes"_s, nodes);
+    for (const QJsonValue each : entries)
+        names << each["name"_L1].toString();
+    QString name;
+    for (qsizetype number = entries.size() + 1; name.isEmpty() || names.contains(name); ++number)
+        name = stem + QString::number(number);
+    entry.insert("name"_L1, name);
+    beginStep();
+    adopt(entries.isEmpty() ? jsonedit::with(m_text, {list}, QJsonArray{entry})
+                            : jsonedit::with(m_text, {list, QString::number(entries.size())}, entry));
+    return u"%1[%2]"_s.arg(list).arg(entries.size());
 }
 
-void ClusterDraft::removeNode(int node)
+QString ClusterDraft::addNode()
 {
-    QJsonArray nodes = m_object.value(u"nodes"_s).toArray();
-    nodes.removeAt(node);
-    m_object.insert(u"nodes"_s, nodes);
+    return append(u"nodes"_s, u"app"_s, {{u"url"_s, u""_s}});
 }
 
-QByteArray ClusterDraft::toJson() const
+QString ClusterDraft::addProbe()
 {
-    return QJsonDocument(m_object).toJson();
+    return append(u"probes"_s, u"probe"_s, {{u"node"_s, value(u"nodes[0].name"_s).toString()}});
+}
+
+void ClusterDraft::removeEntry(const QString &path)
+{
+    if (path.isEmpty() || value(path).isUndefined())
+        return;
+    beginStep();
+    const bool isLastProbe = path.startsWith("probes"_L1) && value(u"probes"_s).toArray().size() == 1;
+    adopt(jsonedit::without(m_text, stepsOf(isLastProbe ? u"probes"_s : path)));
+}
+
+QStringList ClusterDraft::keychainNames() const
+{
+    QStringList names;
+    if (!isObject())
+        return names;
+    for (const KeychainMention &mention : keychainMentions(m_text))
+        names << mention.name;
+    names.removeDuplicates();
+    return names;
+}
+
+void ClusterDraft::renameKeychainEntry(const QString &from, const QString &to)
+{
+    if (!isObject())
+        return;
+    beginStep();
+    QByteArray text = m_text;
+    const std::vector<KeychainMention> mentions = keychainMentions(text);
+    for (auto it = mentions.rbegin(); it != mentions.rend(); ++it) {
+        if (it->name == from)
+            text.replace(it->offset, it->length, jsonedit::spelled(to));
+    }
+    adopt(text);
 }
 
 ClusterDraft::Check ClusterDraft::check(const QString &fileName) const
 {
-    return check(toJson(), fileName);
-}
-
-ClusterDraft::Check ClusterDraft::check(const QByteArray &json, const QString &fileName)
-{
     Check result;
-    const Result<ClusterFile> parsed = ClusterFile::parse(json, fileName, &result.faults);
+    const Result<ClusterFile> parsed = ClusterFile::parse(m_text, fileName, &result.faults);
     if (parsed)
         result.file = parsed.value();
     else if (result.faults.empty())

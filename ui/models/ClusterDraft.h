@@ -4,51 +4,65 @@
 
 #include "cluster/ClusterFile.h"
 
-#include <QJsonObject>
-#include <QString>
+#include <QJsonValue>
 #include <optional>
 #include <vector>
 
 namespace rollcall {
 
-/// A cluster file while it is being edited. Stored as the JSON object, which preserves keys without a form field and
-/// allows incomplete values. Only ClusterFile::parse() validates it.
+/// A cluster file while it is being edited, with undo. It holds the text and changes only the bytes of the edited
+/// value, so a hand-written file keeps its order, layout and spelled-out defaults. Paths look like those of a
+/// FileFault: `nodes[1].tls.pin`.
 class ClusterDraft
 {
 public:
     struct Check
     {
-        std::optional<ClusterFile> file; ///< set if there are no faults
-        std::vector<FileFault> faults;
+        std::optional<ClusterFile> file = {}; ///< set if there are no faults
+        std::vector<FileFault> faults = {};
     };
 
-    /// A new cluster with the schema, an empty name, and one node without a URL.
-    ClusterDraft();
-    explicit ClusterDraft(QJsonObject object) : m_object(std::move(object)) {}
-    /// Accepts any JSON object; nullopt for other text.
-    static std::optional<ClusterDraft> fromJson(const QByteArray &json);
+    /// Any text. If empty: a new cluster without a name, and one node without a URL.
+    explicit ClusterDraft(const QByteArray &json = {});
 
-    /// The text at `key` or `key.key`; empty if it is absent or not a text.
-    QString text(const QString &path) const;
-    /// An empty text removes the key, and its parent object if that becomes empty.
-    void setText(const QString &path, const QString &text);
-
-    /// A secret reference with kind and name, or nullopt.
-    std::optional<SecretReference> secret(const QString &key) const;
-    void setSecret(const QString &key, const std::optional<SecretReference> &reference);
-
-    int nodeCount() const;
-    QString nodeText(int node, const QString &key) const;
-    void setNodeText(int node, const QString &key, const QString &text);
-    void addNode();
-    void removeNode(int node);
-
-    QByteArray toJson() const;
+    const QByteArray &toJson() const { return m_text; }
+    void setJson(const QByteArray &json);
+    /// Whether the text is a JSON object without duplicate keys. Otherwise no value can be read or set.
+    bool isObject() const { return m_object.has_value(); }
     Check check(const QString &fileName) const;
-    static Check check(const QByteArray &json, const QString &fileName);
+
+    /// Undefined if absent.
+    QJsonValue value(const QString &path) const;
+    /// Undefined removes the key, and parents that become empty. Probes follow a node that is renamed.
+    void setValue(const QString &path, const QJsonValue &wanted);
+    /// These return the path of the new entry.
+    QString addNode();
+    QString addProbe();
+    /// Removes a node or a probe.
+    void removeEntry(const QString &path);
+
+    /// The keychain entries that the file refers to, each once.
+    QStringList keychainNames() const;
+    void renameKeychainEntry(const QString &from, const QString &to);
+
+    bool isModified() const { return m_text != m_initial; }
+    bool canUndo() const { return !m_undo.isEmpty(); }
+    bool canRedo() const { return !m_redo.isEmpty(); }
+    /// Consecutive changes of one value are one step.
+    void undo();
+    void redo();
 
 private:
-    QJsonObject m_object;
+    void beginStep(const QString &subject = {});
+    void adopt(const QByteArray &text);
+    QString append(const QString &list, const QString &stem, QJsonObject entry);
+
+    QByteArray m_initial;
+    QByteArray m_text;
+    std::optional<QJsonObject> m_object;
+    QByteArrayList m_undo;
+    QByteArrayList m_redo;
+    QString m_subject; ///< what the latest step changed, if it can be continued
 };
 
 } // namespace rollcall
