@@ -3,6 +3,7 @@
 #include "ui/WindowActions.h"
 
 #include "ui/MainWindow.h"
+#include "ui/SecretQuestions.h"
 #include "ui/dialogs/RecordingDialog.h"
 #include "ui/models/Words.h"
 #include "ui/pages/IncidentsPage.h"
@@ -62,6 +63,15 @@ void WindowActions::makeFile()
         menu->addSeparator();
         m_edit = add(menu, u"edit"_s, tr("&Edit Cluster File…"), {QKeySequence(Qt::CTRL | Qt::Key_E)});
         connect(m_edit, &QAction::triggered, &m_window, [this] { m_window.editCluster(m_window.currentCluster()); });
+        if (m_window.parts().secrets) {
+            auto *questions = new SecretQuestions(m_window);
+            QAction *manage = add(menu, u"secrets"_s, tr("&Secrets…"), {});
+            QAction *remove = add(menu, u"removeCluster"_s, tr("Remo&ve Cluster…"), {});
+            connect(manage, &QAction::triggered, questions, &SecretQuestions::manage);
+            connect(remove, &QAction::triggered, questions, &SecretQuestions::removeCluster);
+            for (QAction *action : {manage, remove})
+                connect(m_edit, &QAction::enabledChanged, action, &QAction::setEnabled);
+        }
         m_exportRecording = add(menu, u"exportRecordingOf"_s, tr("E&xport Recording…"),
                                 {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_E)});
         connect(m_exportRecording, &QAction::triggered, this, &WindowActions::exportRecording);
@@ -82,8 +92,8 @@ void WindowActions::makeFile()
 QList<QAction *> WindowActions::clusterActions() const
 {
     QList<QAction *> actions;
-    for (const QString &name :
-         {u"edit"_s, u"pause"_s, u"maintenance"_s, u"close"_s, u"new"_s, u"open"_s, u"openRecording"_s}) {
+    for (const QString &name : {u"edit"_s, u"secrets"_s, u"pause"_s, u"maintenance"_s, u"close"_s, u"removeCluster"_s,
+                                u"new"_s, u"open"_s, u"openRecording"_s}) {
         if (const auto found = std::ranges::find(m_all, name, &QAction::objectName); found != m_all.end())
             actions << *found;
     }

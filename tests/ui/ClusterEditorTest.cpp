@@ -1,0 +1,254 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "WindowFixture.h"
+
+#include "base/NamedFile.h"
+#include "base/SavedFile.h"
+#include "secrets/SecretVault.h"
+#include "support/WaitFor.h"
+#include "ui/dialogs/ClusterEditor.h"
+#include "ui/models/WatchedClusters.h"
+#include "watch/Watches.h"
+
+#include <QComboBox>
+#include <QInputDialog>
+#include <QLabel>
+#include <QPushButton>
+#include <QTcpServer>
+#include <QTcpSocket>
+
+using namespace rollcall;
+using namespace rollcall::test;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+template <class T = QLineEdit>
+T &in(QWidget &parent, const char *name)
+{
+    T *found = parent.findChild<T *>(QString::fromLatin1(name));
+    if (!found)
+        throw std::runtime_error(name);
+    return *found;
+}
+
+void click(QWidget &parent, const char *name)
+{
+    in<QPushButton>(parent, name).click();
+}
+
+QByteArray contentOf(const QString &path)
+{
+    const Result<QByteArray> text = NamedFile::readPatiently(path, 100000);
+    return text ? text.value() : QByteArray();
+}
+
+class ClusterEditorTest : public WindowTest
+{
+protected:
+    const QByteArray json = R"({"name":"x","schema":1,"timeout":"5000ms","tls":{"caFile":"ca.pem"},
+  "nodes":[{"name":"a","url":"https://127.0.0.1:1"},{"name":"b","url":"https://127.0.0.1:2"}]})";
+    const QString path = scratch.filePath(u"x.json"_s);
+
+    bool isRed(const QLabel *label) const
+    {
+        return label->isVisible() && label->palette().color(QPalette::WindowText) == theme.colours().critical;
+    }
+};
+
+TEST_F(ClusterEditorTest, StartsWithoutErrorsAndChecksBesideTheField)
+{
+    ClusterEditor editor(theme, prompts, {}, {});
+    editor.show();
+    for (const QLabel *label : editor.findChildren<QLabel *>())
+        EXPECT_FALSE(isRed(label)) << label->text().toStdString();
+    in(editor, "name").setText(u"fresh"_s);
+    in(editor, "timeout").setText(u"soon"_s);
+    EXPECT_TRUE(isRed(&in<QLabel>(editor, "timeoutMessage")));
+    in(editor, "timeout").setText(u"3s"_s);
+    EXPECT_FALSE(isRed(&in<QLabel>(editor, "timeoutMessage")));
+    in<QComboBox>(editor, "tokenKind").setCurrentIndex(2);
+    in(editor, "token").setText(u"MY_TOKEN"_s);
+    EXPECT_EQ(in<QLabel>(editor, "faults").text(), u"Fill in “URL” under Node app1"_s);
+    EXPECT_FALSE(in<QPushButton>(editor, "save").isEnabled());
+    editor.showForm(u"nodes[0]"_s);
+    in(editor, "nodes[0].url").setText(u"http://127.0.0.1:8065"_s);
+    in<QComboBox>(editor, "nodes[0].gossip").setCurrentIndex(2);
+    prompts.filesToSave = {scratch.filePath(u"no/folder/x.json"_s), path};
+    click(editor, "save");
+    EXPECT_EQ(prompts.errors.size(), 1U);
+    EXPECT_TRUE(editor.isVisible());
+    click(editor, "save");
+    const Result<ClusterFile> file = ClusterFile::load(path);
+    ASSERT_TRUE(file);
+    EXPECT_EQ(file.value().timeout, std::chrono::seconds(3));
+    EXPECT_EQ(file.value().token, (SecretReference{SecretReference::Kind::Environment, u"MY_TOKEN"_s}));
+    EXPECT_FALSE(file.value().settings(TargetId{0}).gossip);
+}
+
+TEST_F(ClusterEditorTest, UndoesAcrossFormsAndSavesOnlyWhatChanged)
+{
+    ClusterEditor editor(theme, prompts, path, json);
+    editor.show();
+    in(editor, "name").clear();
+    QTest::keyClicks(&in(editor, "name"), u"new name"_s);
+    for (const FormPage &page : ClusterForms::pages(ClusterDraft(json)))
+        editor.showForm(page.id);
+    click(editor, "remove");
+    QTest::keyClick(&in(editor, "nodes[0].url"), Qt::Key_Z, Qt::ControlModifier);
+    EXPECT_EQ(in(editor, "nodes[1].name").text(), u"b"_s);
+    click(editor, "undo");
+    EXPECT_EQ(in(editor, "name").text(), u"x"_s);
+    click(editor, "redo");
+    click(editor, "save");
+    EXPECT_EQ(contentOf(path), QByteArray(json).replace("\"x\"", "\"new name\""));
+    settle();
+}
+
+TEST_F(ClusterEditorTest, AsksBeforeDiscardingChanges)
+{
+    ClusterEditor editor(theme, prompts, path, json);
+    editor.show();
+    prompts.confirms = false;
+    click(editor, "addProbe");
+    EXPECT_FALSE(editor.close());
+    click(editor, "undo");
+    EXPECT_TRUE(editor.close());
+    EXPECT_EQ(prompts.questions.size(), 1);
+}
+
+TEST_F(ClusterEditorTest, TestsTheUnsavedNodeAndTakesItsPin)
+{
+    const QString pin = u"sha256//AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA="_s;
+    TargetSettings tested;
+    const auto testNode = [&](const ClusterFile &file, TargetId target, ClusterEditor *asker) {
+        tested = file.settings(target);
+        asker->pinKey(target, pin);
+    };
+    ClusterEditor editor(theme, prompts, path, json, nullptr, {.testNode = testNode});
+    editor.showForm(u"nodes[1]"_s);
+    in(editor, "nodes[1].url").setText(u"https://127.0.0.1:3"_s);
+    click(editor, "test");
+    EXPECT_EQ(tested.url.port(), 3);
+    EXPECT_EQ(tested.tls.caFile, scratch.filePath(u"ca.pem"_s));
+    EXPECT_EQ(in(editor, "nodes[1].tls.pin").text(), pin);
+}
+
+/// The window over real watches, on a desktop without a keychain.
+class WindowSecretsTest : public WindowTest
+{
+protected:
+    SystemClock realClock;
+    std::unique_ptr<HttpClient> http = HttpClient::make(realClock);
+    SecretVault vault;
+    Agreements agreements;
+    Watches watches{realClock, *http, SecretStores{&vault, nullptr, nullptr}, {}, &agreements};
+    WatchedClusters watched{watches};
+    MainWindow main{{.clusters = watched,
+                     .theme = theme,
+                     .prompts = prompts,
+                     .settings = settings,
+                     .extraMenus = {},
+                     .tryBuiltIn = {},
+                     .secrets = &vault}};
+    QByteArray received;
+    QTcpServer server;
+
+    void SetUp() override
+    {
+        ASSERT_TRUE(server.listen(QHostAddress::LocalHost));
+        QObject::connect(&server, &QTcpServer::newConnection, [this] {
+            QTcpSocket *socket = server.nextPendingConnection();
+            QObject::connect(socket, &QTcpSocket::readyRead, [this, socket] {
+                received += socket->readAll();
+                socket->write("HTTP/1.1 200 OK\r\nContent-Length: 15\r\n\r\n{\"status\":\"OK\"}");
+            });
+        });
+        main.show();
+    }
+    QString open(const QString &name, bool isAgreed = true)
+    {
+        const QString path = scratch.filePath(name + u".json");
+        const QString text = uR"({"schema":1,"name":"%1","token":{"keychain":"chat"},"metrics":false,"gossip":false,
+            "nodes":[{"name":"a","url":"http://127.0.0.1:%2"}]})"_s;
+        EXPECT_TRUE(saveFile(path, text.arg(name).arg(server.serverPort()).toUtf8()));
+        EXPECT_TRUE(!isAgreed || watched.agreeToOwnChange(path, {}));
+        prompts.confirms = false;
+        main.openFile(path);
+        settle();
+        prompts.confirms = true;
+        return path;
+    }
+    void enter(const QString &value)
+    {
+        ASSERT_TRUE(waitFor([this] { return topLevel<QDialog>(u"secretDialog"_s) != nullptr; }));
+        auto *dialog = topLevel<QDialog>(u"secretDialog"_s);
+        dialog->findChild<QLineEdit *>()->setText(value);
+        click(*dialog, "store");
+    }
+    QString rename(const QString &to)
+    {
+        in<QAction>(main, "secrets").trigger();
+        auto &dialog = in<QDialog>(main, "keychainDialog");
+        click(dialog, "rename");
+        dialog.findChild<QInputDialog *>()->setTextValue(to);
+        dialog.findChild<QInputDialog *>()->accept();
+        EXPECT_TRUE(waitFor([&] { return in<QPushButton>(dialog, "rename").isEnabled(); }));
+        return in<QLabel>(dialog, "status").text();
+    }
+};
+
+TEST_F(WindowSecretsTest, TheTokenIsAskedForRotatedAndRemoved)
+{
+    open(u"one"_s);
+    enter(u"first-value\n"_s);
+    EXPECT_TRUE(waitFor([this] { return received.contains("Bearer first-value\r\n"); }));
+    in<QAction>(main, "secrets").trigger();
+    auto &dialog = in<QDialog>(main, "keychainDialog");
+    click(dialog, "replace");
+    enter(u"second-value"_s);
+    EXPECT_TRUE(waitFor([this] { return received.contains("Bearer second-value\r\n"); }));
+    click(dialog, "remove");
+    EXPECT_TRUE(
+        waitFor([this] { return watched.secretErrors(watched.keys()[0]).join(u' ').contains(u"no keychain"); }));
+    EXPECT_EQ(topLevel<QDialog>(u"secretDialog"_s), nullptr);
+}
+
+TEST_F(WindowSecretsTest, RenamingChangesTheFileAndKeepsTheAgreement)
+{
+    vault.keepInMemory(u"chat"_s, Secret("first-value"));
+    const QString path = open(u"one"_s);
+    QByteArray before = contentOf(path);
+    EXPECT_EQ(rename(u"office"_s), u"The secret was renamed."_s);
+    EXPECT_EQ(contentOf(path), before.replace("chat", "office"));
+    EXPECT_TRUE(vault.isInMemory(u"office"_s));
+    EXPECT_FALSE(vault.isInMemory(u"chat"_s));
+    EXPECT_TRUE(watched.awaited(watched.keys()[0]).agreements.empty());
+}
+
+TEST_F(WindowSecretsTest, RenamingDoesNotAgreeToSomeoneElsesChange)
+{
+    vault.keepInMemory(u"chat"_s, Secret("first-value"));
+    const QString path = open(u"one"_s);
+    ASSERT_TRUE(saveFile(path, contentOf(path).replace("127.0.0.1", "127.0.0.2")));
+    EXPECT_THAT(rename(u"office"_s).toStdString(), testing::HasSubstr("has changed"));
+    EXPECT_FALSE(vault.isInMemory(u"office"_s));
+}
+
+TEST_F(WindowSecretsTest, ASecretGoesWithTheLastClusterThatMayUseIt)
+{
+    vault.keepInMemory(u"chat"_s, Secret("first-value"));
+    auto &remove = in<QAction>(main, "removeCluster");
+    open(u"stranger"_s, false);
+    remove.trigger();
+    open(u"one"_s);
+    open(u"two"_s);
+    remove.trigger();
+    ASSERT_EQ(watched.keys().size(), 1U);
+    EXPECT_TRUE(vault.isInMemory(u"chat"_s));
+    remove.trigger();
+    EXPECT_EQ(prompts.confirmations.back().typed, u"one"_s);
+    EXPECT_FALSE(vault.isInMemory(u"chat"_s));
+}
+
+} // namespace

@@ -1,0 +1,120 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/SecretQuestions.h"
+
+#include "health/Wording.h"
+#include "ui/MainWindow.h"
+#include "ui/dialogs/KeychainDialog.h"
+#include "ui/dialogs/SecretDialog.h"
+
+#include <QPointer>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+SecretQuestions::SecretQuestions(MainWindow &window)
+    : QObject(&window),
+      m_window(window),
+      m_secrets(window.parts().clusters, *window.parts().secrets, [&window] { return window.recentFiles(); })
+{
+    connect(&m_secrets.vault(), &SecretVault::changed, this, [this](const QString &name) { m_settled << name; });
+    connect(&m_secrets.vault(), &SecretVault::wanted, this, [this](const QString &name) {
+        m_waiting << name;
+        askNext();
+    });
+    connect(&m_secrets, &ClusterSecrets::reloadFailed, this, [this](const QString &message) {
+        m_window.parts().prompts.showError(&m_window, tr("Cannot apply the cluster file"),
+                                           tr("The cluster keeps using the old secret until its file is corrected."),
+                                           message);
+    });
+}
+
+void SecretQuestions::askNext()
+{
+    while (!m_isAsking && !m_waiting.isEmpty()) {
+        const QString name = m_waiting.takeFirst();
+        const std::vector<ClusterKey> users = m_secrets.users(name);
+        if (m_settled.contains(name) || users.empty())
+            continue;
+        m_settled << name;
+        m_isAsking = true;
+        const QString reason = tr("%1 needs the secret “%2”, but no keychain is running. Paste it here, and it stays "
+                                  "in memory until Rollcall quits.")
+                                   .arg(Wording::plain(m_window.parts().clusters.state(users.front())->file->name, 60),
+                                        Wording::plain(name, 60));
+        auto *dialog = new SecretDialog(m_window.parts().theme, m_secrets.vault(), name, reason, &m_window);
+        connect(dialog, &QDialog::finished, this, [this](int answer) {
+            if (answer == QDialog::Rejected) // there may be one for each of a hundred nodes
+                m_settled += QSet<QString>(m_waiting.cbegin(), m_waiting.cend());
+            m_isAsking = false;
+            askNext();
+        });
+        dialog->open();
+    }
+}
+
+void SecretQuestions::manage()
+{
+    const MainWindow::Parts &parts = m_window.parts();
+    (new KeychainDialog(parts.theme, parts.prompts, m_secrets, m_window.currentCluster(), &m_window))->open();
+}
+
+void SecretQuestions::removeCluster()
+{
+    const MainWindow::Parts &parts = m_window.parts();
+    const ClusterKey cluster = m_window.currentCluster();
+    if (!parts.clusters.contains(cluster))
+        return;
+    parts.prompts.confirm(&m_window,
+                          {.title = tr("Remove the cluster"),
+                           .text = tr("Rollcall will stop watching %1 and drop it from the recent files. Its cluster "
+                                      "file and history stay on disk.")
+                                       .arg(Wording::plain(parts.clusters.state(cluster)->file->name, 60)),
+                           .confirm = tr("Remove"),
+                           .typed = {},
+                           .refuse = tr("Keep Watching")},
+                          [this, cluster] { forget(cluster); });
+}
+
+void SecretQuestions::forget(ClusterKey cluster)
+{
+    const MainWindow::Parts &parts = m_window.parts();
+    if (!parts.clusters.contains(cluster))
+        return;
+    const auto file = parts.clusters.state(cluster)->file;
+    QStringList names = m_secrets.names(cluster);
+    for (const QString &shared : m_secrets.usedElsewhere(cluster))
+        names.removeAll(shared);
+    QStringList recent = m_window.recentFiles();
+    recent.removeAll(parts.clusters.path(cluster));
+    parts.settings.setValue(u"recent/files"_s, recent);
+    parts.clusters.close(cluster);
+    if (names.isEmpty())
+        return;
+    QStringList lines;
+    for (const QString &name : std::as_const(names))
+        lines << Wording::plain(name, 120);
+    parts.prompts.confirm(&m_window,
+                          {.title = tr("Remove its secrets too?"),
+                           .text = tr("No other open or recent cluster uses these secrets. Removing them cannot be "
+                                      "undone, and does not revoke them on the server."),
+                           .confirm = tr("Remove"),
+                           .typed = file->environment == ClusterFile::Environment::Production ? file->name : QString(),
+                           .sections = {{tr("Keychain entries"), lines}},
+                           .refuse = tr("Keep")},
+                          [this, names] { removeSecrets(names); });
+}
+
+void SecretQuestions::removeSecrets(const QStringList &names)
+{
+    m_secrets.vault().remove(names.first(), [this, alive = QPointer(this), names](const Result<void> &removed) {
+        if (alive && !removed)
+            m_window.parts().prompts.showError(&m_window, tr("These secrets were not removed"), removed.error().message,
+                                               names.join(u'\n'));
+        else if (alive && names.size() > 1)
+            removeSecrets(names.mid(1));
+    });
+}
+
+} // namespace rollcall
