@@ -696,6 +696,377 @@ Oder nach mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>ClusterForms</name>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Environment</source>
+        <translation>Umgebung</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>Produkt</translation>
+    </message>
+    <message>
+        <source>Public URL</source>
+        <translation>Öffentliche URL</translation>
+    </message>
+    <message>
+        <source>The proxy or load balancer, if there is one</source>
+        <translation>Proxy oder Load Balancer, falls vorhanden</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keines</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>For WSO2 and Portus</source>
+        <translation>Für WSO2 und Portus</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>HTTP proxy</source>
+        <translation>HTTP-Proxy</translation>
+    </message>
+    <message>
+        <source>system (default), none, http://… or socks5h://…</source>
+        <translation>system (Standard), none, http://… oder socks5h://…</translation>
+    </message>
+    <message>
+        <source>Jump host</source>
+        <translation>Jump-Host</translation>
+    </message>
+    <message>
+        <source>user@host:port, or a host from your ssh configuration</source>
+        <translation>user@host:port oder ein Host aus Ihrer ssh-Konfiguration</translation>
+    </message>
+    <message>
+        <source>CA file</source>
+        <translation>CA-Datei</translation>
+    </message>
+    <message>
+        <source>Path of a PEM file</source>
+        <translation>Pfad einer PEM-Datei</translation>
+    </message>
+    <message>
+        <source>Pinned key</source>
+        <translation>Gepinnter Schlüssel</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>Client-Zertifikat</translation>
+    </message>
+    <message>
+        <source>Client key</source>
+        <translation>Client-Schlüssel</translation>
+    </message>
+    <message>
+        <source>Interval</source>
+        <translation>Intervall</translation>
+    </message>
+    <message>
+        <source>Timeout</source>
+        <translation>Zeitlimit</translation>
+    </message>
+    <message>
+        <source>Retry after</source>
+        <translation>Wiederholen nach</translation>
+    </message>
+    <message>
+        <source>Time to start up</source>
+        <translation>Zeit zum Starten</translation>
+    </message>
+    <message>
+        <source>Product default</source>
+        <translation>Standard des Produkts</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation>Metriken</translation>
+    </message>
+    <message>
+        <source>Metrics port</source>
+        <translation>Metrik-Port</translation>
+    </message>
+    <message>
+        <source>Metrics path</source>
+        <translation>Metrik-Pfad</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>Gossip</translation>
+    </message>
+    <message>
+        <source>Gossip port</source>
+        <translation>Gossip-Port</translation>
+    </message>
+    <message>
+        <source>Gossip key</source>
+        <translation>Gossip-Schlüssel</translation>
+    </message>
+    <message>
+        <source>Gossip label</source>
+        <translation>Gossip-Label</translation>
+    </message>
+    <message>
+        <source>Clock skew</source>
+        <translation>Uhrabweichung</translation>
+    </message>
+    <message>
+        <source>Slow answer</source>
+        <translation>Langsame Antwort</translation>
+    </message>
+    <message>
+        <source>Goroutine threshold</source>
+        <translation>Goroutinen-Schwelle</translation>
+    </message>
+    <message>
+        <source>Goroutines, times the median</source>
+        <translation>Goroutinen, mal Median</translation>
+    </message>
+    <message>
+        <source>Errors, times the median</source>
+        <translation>Fehler, mal Median</translation>
+    </message>
+    <message>
+        <source>Certificate expiry: warning</source>
+        <translation>Zertifikatsablauf: Warnung</translation>
+    </message>
+    <message>
+        <source>Certificate expiry: critical</source>
+        <translation>Zertifikatsablauf: kritisch</translation>
+    </message>
+    <message>
+        <source>Slow delivery</source>
+        <translation>Langsame Zustellung</translation>
+    </message>
+    <message>
+        <source>Upgrade time limit</source>
+        <translation>Zeitlimit für Upgrades</translation>
+    </message>
+    <message>
+        <source>Severities, one per line</source>
+        <translation>Schweregrade, einer pro Zeile</translation>
+    </message>
+    <message>
+        <source>Keep every sample for</source>
+        <translation>Jeden Messwert aufbewahren</translation>
+    </message>
+    <message>
+        <source>Keep minute values for</source>
+        <translation>Minutenwerte aufbewahren</translation>
+    </message>
+    <message>
+        <source>Keep hourly values for</source>
+        <translation>Stundenwerte aufbewahren</translation>
+    </message>
+    <message>
+        <source>Team</source>
+        <translation>Team</translation>
+    </message>
+    <message>
+        <source>Its name as in URLs</source>
+        <translation>Name wie in URLs</translation>
+    </message>
+    <message>
+        <source>Post test messages in</source>
+        <translation>Testnachrichten senden an</translation>
+    </message>
+    <message>
+        <source>The channel&apos;s name as in URLs</source>
+        <translation>Name des Kanals wie in URLs</translation>
+    </message>
+    <message>
+        <source>Search users for</source>
+        <translation>Benutzer suchen nach</translation>
+    </message>
+    <message>
+        <source>Users expected</source>
+        <translation>Erwartete Benutzer</translation>
+    </message>
+    <message>
+        <source>Search channels for</source>
+        <translation>Kanäle suchen nach</translation>
+    </message>
+    <message>
+        <source>Channels expected</source>
+        <translation>Erwartete Kanäle</translation>
+    </message>
+    <message>
+        <source>Installed as</source>
+        <translation>Installiert als</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>Ordner</translation>
+    </message>
+    <message>
+        <source>Service or container</source>
+        <translation>Dienst oder Container</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>Connect to</source>
+        <translation>Verbinden mit</translation>
+    </message>
+    <message>
+        <source>host:port, if different from the URL</source>
+        <translation>host:port, falls abweichend von der URL</translation>
+    </message>
+    <message>
+        <source>Same as the cluster</source>
+        <translation>Wie der Cluster</translation>
+    </message>
+    <message>
+        <source>Role (WSO2)</source>
+        <translation>Rolle (WSO2)</translation>
+    </message>
+    <message>
+        <source>Port offset</source>
+        <translation>Port-Offset</translation>
+    </message>
+    <message>
+        <source>ssh access</source>
+        <translation>ssh-Zugang</translation>
+    </message>
+    <message>
+        <source>user@host, or true for the URL&apos;s host</source>
+        <translation>user@host oder true für den Host der URL</translation>
+    </message>
+    <message>
+        <source>Health token (GitLab)</source>
+        <translation>Health-Token (GitLab)</translation>
+    </message>
+    <message>
+        <source>Where this node differs from the cluster</source>
+        <translation>Wo dieser Knoten vom Cluster abweicht</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Instead of a node</source>
+        <translation>Anstelle eines Knotens</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Method</source>
+        <translation>Methode</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>Pfad</translation>
+    </message>
+    <message>
+        <source>Paths to try on 404</source>
+        <translation>Ersatzpfade bei 404</translation>
+    </message>
+    <message>
+        <source>Headers, one per line</source>
+        <translation>Header, einer pro Zeile</translation>
+    </message>
+    <message>
+        <source>Credentials</source>
+        <translation>Zugangsdaten</translation>
+    </message>
+    <message>
+        <source>Expected answer</source>
+        <translation>Erwartete Antwort</translation>
+    </message>
+    <message>
+        <source>Status codes</source>
+        <translation>Statuscodes</translation>
+    </message>
+    <message>
+        <source>Content type</source>
+        <translation>Inhaltstyp</translation>
+    </message>
+    <message>
+        <source>Body contains</source>
+        <translation>Inhalt enthält</translation>
+    </message>
+    <message>
+        <source>JSON values, one per line</source>
+        <translation>JSON-Werte, einer pro Zeile</translation>
+    </message>
+    <message>
+        <source>Path to components</source>
+        <translation>Pfad zu Komponenten</translation>
+    </message>
+    <message>
+        <source>Metric</source>
+        <translation>Metrik</translation>
+    </message>
+    <message>
+        <source>Warning threshold</source>
+        <translation>Warnschwelle</translation>
+    </message>
+    <message>
+        <source>Critical threshold</source>
+        <translation>Kritische Schwelle</translation>
+    </message>
+    <message>
+        <source>General</source>
+        <translation>Allgemein</translation>
+    </message>
+    <message>
+        <source>Network and TLS</source>
+        <translation>Netzwerk und TLS</translation>
+    </message>
+    <message>
+        <source>Metrics and gossip</source>
+        <translation>Metriken und Gossip</translation>
+    </message>
+    <message>
+        <source>Thresholds</source>
+        <translation>Schwellenwerte</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>Canary</source>
+        <translation>Canary</translation>
+    </message>
+    <message>
+        <source>Installation</source>
+        <translation>Installation</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>Knoten %1</translation>
+    </message>
+    <message>
+        <source>Probe %1</source>
+        <translation>Probe %1</translation>
+    </message>
+</context>
+<context>
     <name>Comparison</name>
     <message>
         <source>Version</source>
@@ -8990,10 +9361,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>&amp;JSON</translation>
     </message>
     <message>
-        <source>Faults</source>
-        <translation>Fehler</translation>
-    </message>
-    <message>
         <source>&amp;Save as…</source>
         <translation>&amp;Speichern unter…</translation>
     </message>
@@ -9002,142 +9369,12 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>&amp;Speichern</translation>
     </message>
     <message>
-        <source>Where the token is kept</source>
-        <translation>Wo das Token liegt</translation>
-    </message>
-    <message>
-        <source>No token</source>
-        <translation>Kein Token</translation>
-    </message>
-    <message>
-        <source>Environment variable</source>
-        <translation>Umgebungsvariable</translation>
-    </message>
-    <message>
-        <source>File (mode 0600)</source>
-        <translation>Datei (Modus 0600)</translation>
-    </message>
-    <message>
-        <source>Keychain entry</source>
-        <translation>Eintrag im Schlüsselbund</translation>
-    </message>
-    <message>
-        <source>The name of the token, never the token itself</source>
-        <translation>Name des Tokens, niemals das Token selbst</translation>
-    </message>
-    <message>
-        <source>its name – never the token itself</source>
-        <translation>sein Name – niemals das Token selbst</translation>
-    </message>
-    <message>
-        <source>To&amp;ken</source>
-        <translation>To&amp;ken</translation>
-    </message>
-    <message>
-        <source>N&amp;ame</source>
-        <translation>N&amp;ame</translation>
-    </message>
-    <message>
-        <source>production</source>
-        <translation>produktion</translation>
-    </message>
-    <message>
-        <source>&amp;Environment</source>
-        <translation>&amp;Umgebung</translation>
-    </message>
-    <message>
-        <source>&amp;Product</source>
-        <translation>&amp;Produkt</translation>
-    </message>
-    <message>
-        <source>Public &amp;URL</source>
-        <translation>Öffentliche U&amp;RL</translation>
-    </message>
-    <message>
-        <source>https://chat.example.com – the proxy; optional</source>
-        <translation>https://chat.example.com – der Proxy; darf fehlen</translation>
-    </message>
-    <message>
-        <source>&amp;Interval</source>
-        <translation>&amp;Intervall</translation>
-    </message>
-    <message>
-        <source>Ti&amp;meout</source>
-        <translation>&amp;Zeitgrenze</translation>
-    </message>
-    <message>
-        <source>&amp;Retry after</source>
-        <translation>&amp;Wiederholen nach</translation>
-    </message>
-    <message>
-        <source>&amp;CA file</source>
-        <translation>&amp;CA-Datei</translation>
-    </message>
-    <message>
-        <source>of a private certificate authority; optional</source>
-        <translation>einer eigenen Zertifizierungsstelle; darf fehlen</translation>
-    </message>
-    <message>
-        <source>P&amp;inned key</source>
-        <translation>F&amp;estgelegter Schlüssel</translation>
-    </message>
-    <message>
-        <source>sha256//… ; optional</source>
-        <translation>sha256//… ; darf fehlen</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>A&amp;dd node</source>
-        <translation>Knoten &amp;hinzufügen</translation>
-    </message>
-    <message>
-        <source>Remove n&amp;ode</source>
-        <translation>Kn&amp;oten entfernen</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>Name</translation>
-    </message>
-    <message>
-        <source>URL</source>
-        <translation>URL</translation>
-    </message>
-    <message>
-        <source>Connect to</source>
-        <translation>Verbinden mit</translation>
-    </message>
-    <message>
-        <source>Product</source>
-        <translation>Produkt</translation>
-    </message>
-    <message>
         <source>The whole file as JSON</source>
         <translation>Die ganze Datei als JSON</translation>
     </message>
     <message>
         <source>line %1, column %2: </source>
         <translation>Zeile %1, Spalte %2: </translation>
-    </message>
-    <message numerus="yes">
-        <source>… and %n more</source>
-        <translation>
-            <numerusform>… und %n weiterer</numerusform>
-            <numerusform>… und %n weitere</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This file can be read: %n node(s).</source>
-        <translation>
-            <numerusform>Diese Datei ist lesbar: %n Knoten.</numerusform>
-            <numerusform>Diese Datei ist lesbar: %n Knoten.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Some fields need correcting.</source>
-        <translation>Einige Felder stimmen noch nicht.</translation>
     </message>
     <message>
         <source>Save cluster file</source>
@@ -9160,8 +9397,114 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Die Clusterdatei lässt sich nicht speichern</translation>
     </message>
     <message>
-        <source>Role</source>
-        <translation>Rolle</translation>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Wiederholen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Parts of the cluster file</source>
+        <translation>Teile der Cluster-Datei</translation>
+    </message>
+    <message>
+        <source>Add &amp;Node</source>
+        <translation>&amp;Knoten hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add &amp;Probe</source>
+        <translation>&amp;Probe hinzufügen</translation>
+    </message>
+    <message>
+        <source>&amp;Remove</source>
+        <translation>&amp;Entfernen</translation>
+    </message>
+    <message>
+        <source>&amp;Test Connection</source>
+        <translation>Verbindung &amp;testen</translation>
+    </message>
+    <message>
+        <source>No problems found</source>
+        <translation>Keine Probleme gefunden</translation>
+    </message>
+    <message>
+        <source>Fill in “%1” under %2</source>
+        <translation>Füllen Sie „%1“ unter %2 aus</translation>
+    </message>
+    <message>
+        <source>Correct “%1” under %2</source>
+        <translation>Korrigieren Sie „%1“ unter %2</translation>
+    </message>
+    <message>
+        <source>Discard changes</source>
+        <translation>Änderungen verwerfen</translation>
+    </message>
+    <message>
+        <source>Your changes to the cluster file have not been saved.</source>
+        <translation>Ihre Änderungen an der Cluster-Datei sind nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
+    </message>
+    <message>
+        <source>Keep Editing</source>
+        <translation>Weiter bearbeiten</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ClusterEditorRow</name>
+    <message>
+        <source>Its name, not the secret</source>
+        <translation>Der Name, nicht das Geheimnis</translation>
+    </message>
+    <message>
+        <source>Enter…</source>
+        <translation>Eingeben…</translation>
+    </message>
+    <message>
+        <source>Default (%1)</source>
+        <translation>Standard (%1)</translation>
+    </message>
+    <message>
+        <source>On</source>
+        <translation>Ein</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>Aus</translation>
+    </message>
+    <message>
+        <source>%1: where it is kept</source>
+        <translation>%1: Speicherort</translation>
+    </message>
+    <message>
+        <source>Keychain entry</source>
+        <translation>Eintrag im Schlüsselbund</translation>
+    </message>
+    <message>
+        <source>Environment variable</source>
+        <translation>Umgebungsvariable</translation>
+    </message>
+    <message>
+        <source>File (mode 0600)</source>
+        <translation>Datei (Modus 0600)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ClusterSecrets</name>
+    <message>
+        <source>the cluster file has changed; close it and open it again</source>
+        <translation>die Cluster-Datei wurde geändert; schließen Sie sie und öffnen Sie sie erneut</translation>
+    </message>
+    <message>
+        <source>another secret is already named %1</source>
+        <translation>ein anderes Geheimnis heißt bereits %1</translation>
     </message>
 </context>
 <context>
@@ -10769,6 +11112,93 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
 </context>
 <context>
+    <name>rollcall::KeychainDialog</name>
+    <message>
+        <source>Secrets of this cluster</source>
+        <translation>Geheimnisse dieses Clusters</translation>
+    </message>
+    <message>
+        <source>Enter New &amp;Value…</source>
+        <translation>Neuen &amp;Wert eingeben…</translation>
+    </message>
+    <message>
+        <source>Re&amp;name…</source>
+        <translation>&amp;Umbenennen…</translation>
+    </message>
+    <message>
+        <source>&amp;Remove…</source>
+        <translation>&amp;Entfernen…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>This cluster uses no keychain entry that you have agreed to. To add one, edit the cluster file.</source>
+        <translation>Dieser Cluster nutzt keinen Schlüsselbund-Eintrag, dem Sie zugestimmt haben. Bearbeiten Sie die Cluster-Datei, um einen hinzuzufügen.</translation>
+    </message>
+    <message>
+        <source>The cluster file refers to these keychain entries.</source>
+        <translation>Die Cluster-Datei verweist auf diese Schlüsselbund-Einträge.</translation>
+    </message>
+    <message>
+        <source>%1 (in memory until Rollcall quits)</source>
+        <translation>%1 (im Arbeitsspeicher, bis Rollcall beendet wird)</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>Warten auf den Schlüsselbund…</translation>
+    </message>
+    <message>
+        <source>That did not work: %1</source>
+        <translation>Das hat nicht geklappt: %1</translation>
+    </message>
+    <message>
+        <source>The value was replaced.</source>
+        <translation>Der Wert wurde ersetzt.</translation>
+    </message>
+    <message>
+        <source>Rename the secret</source>
+        <translation>Geheimnis umbenennen</translation>
+    </message>
+    <message>
+        <source>New name, also for the cluster file:</source>
+        <translation>Neuer Name, auch für die Cluster-Datei:</translation>
+    </message>
+    <message>
+        <source>The secret was copied to the new name, because another cluster uses the old one.</source>
+        <translation>Das Geheimnis wurde unter den neuen Namen kopiert, weil ein anderer Cluster den alten nutzt.</translation>
+    </message>
+    <message>
+        <source>The secret was renamed.</source>
+        <translation>Das Geheimnis wurde umbenannt.</translation>
+    </message>
+    <message>
+        <source>Remove “%1”? Another cluster uses it too. This cannot be undone, and does not revoke it on the server.</source>
+        <translation>„%1“ entfernen? Ein anderer Cluster nutzt es ebenfalls. Das lässt sich nicht rückgängig machen und widerruft es nicht auf dem Server.</translation>
+    </message>
+    <message>
+        <source>Remove “%1”? This cannot be undone, and does not revoke it on the server.</source>
+        <translation>„%1“ entfernen? Das lässt sich nicht rückgängig machen und widerruft es nicht auf dem Server.</translation>
+    </message>
+    <message>
+        <source>Remove the secret</source>
+        <translation>Geheimnis entfernen</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation>Behalten</translation>
+    </message>
+    <message>
+        <source>The secret was removed. The cluster file still refers to it.</source>
+        <translation>Das Geheimnis wurde entfernt. Die Cluster-Datei verweist weiterhin darauf.</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::KeysDialog</name>
     <message>
         <source>Keys</source>
@@ -11626,6 +12056,84 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>%1 cannot be opened.</source>
         <translation>%1 lässt sich nicht zeigen. Nichts wurde geöffnet.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SecretDialog</name>
+    <message>
+        <source>Enter a secret</source>
+        <translation>Geheimnis eingeben</translation>
+    </message>
+    <message>
+        <source>Paste the value for “%1”. It replaces the one in the keychain right away. Without a keychain, it stays in memory until Rollcall quits.</source>
+        <translation>Fügen Sie den Wert für „%1“ ein. Er ersetzt sofort den im Schlüsselbund. Ohne Schlüsselbund bleibt er im Arbeitsspeicher, bis Rollcall beendet wird.</translation>
+    </message>
+    <message>
+        <source>Token, password or key</source>
+        <translation>Token, Passwort oder Schlüssel</translation>
+    </message>
+    <message>
+        <source>Keep in &amp;Memory</source>
+        <translation>Im Arbeits&amp;speicher halten</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>Warten auf den Schlüsselbund…</translation>
+    </message>
+    <message>
+        <source>Not stored: %1</source>
+        <translation>Nicht gespeichert: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SecretQuestions</name>
+    <message>
+        <source>Cannot apply the cluster file</source>
+        <translation>Die Clusterdatei lässt sich nicht übernehmen</translation>
+    </message>
+    <message>
+        <source>The cluster keeps using the old secret until its file is corrected.</source>
+        <translation>Der Cluster nutzt das alte Geheimnis, bis seine Datei korrigiert ist.</translation>
+    </message>
+    <message>
+        <source>%1 needs the secret “%2”, but no keychain is running. Paste it here, and it stays in memory until Rollcall quits.</source>
+        <translation>%1 braucht das Geheimnis „%2“, aber es läuft kein Schlüsselbund. Fügen Sie es hier ein; es bleibt im Arbeitsspeicher, bis Rollcall beendet wird.</translation>
+    </message>
+    <message>
+        <source>Remove the cluster</source>
+        <translation>Cluster entfernen</translation>
+    </message>
+    <message>
+        <source>Rollcall will stop watching %1 and drop it from the recent files. Its cluster file and history stay on disk.</source>
+        <translation>Rollcall überwacht %1 dann nicht mehr und streicht ihn aus den zuletzt geöffneten Dateien. Cluster-Datei und Verlauf bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Keep Watching</source>
+        <translation>Weiter überwachen</translation>
+    </message>
+    <message>
+        <source>Remove its secrets too?</source>
+        <translation>Auch seine Geheimnisse entfernen?</translation>
+    </message>
+    <message>
+        <source>No other open or recent cluster uses these secrets. Removing them cannot be undone, and does not revoke them on the server.</source>
+        <translation>Kein anderer offener oder zuletzt geöffneter Cluster nutzt diese Geheimnisse. Das Entfernen lässt sich nicht rückgängig machen und widerruft sie nicht auf dem Server.</translation>
+    </message>
+    <message>
+        <source>Keychain entries</source>
+        <translation>Schlüsselbund-Einträge</translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation>Behalten</translation>
+    </message>
+    <message>
+        <source>These secrets were not removed</source>
+        <translation>Diese Geheimnisse wurden nicht entfernt</translation>
     </message>
 </context>
 <context>
@@ -12631,6 +13139,14 @@ Freie Software: GNU General Public License, Version 3 oder später. Kein Konto, 
     <message>
         <source>mute, silence, snooze, downtime, window</source>
         <translation>stumm, Ruhe, Ausfallzeit, Wartungsfenster</translation>
+    </message>
+    <message>
+        <source>&amp;Secrets…</source>
+        <translation>&amp;Geheimnisse…</translation>
+    </message>
+    <message>
+        <source>Remo&amp;ve Cluster…</source>
+        <translation>Cluster ent&amp;fernen…</translation>
     </message>
 </context>
 </TS>

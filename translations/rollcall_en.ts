@@ -195,23 +195,6 @@
     </message>
 </context>
 <context>
-    <name>rollcall::ClusterEditor</name>
-    <message numerus="yes">
-        <source>… and %n more</source>
-        <translation>
-            <numerusform>… and %n more</numerusform>
-            <numerusform>… and %n more</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This file can be read: %n node(s).</source>
-        <translation>
-            <numerusform>This file can be read: %n node.</numerusform>
-            <numerusform>This file can be read: %n nodes.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>rollcall::FactsModel</name>
     <message numerus="yes">
         <source>%n key(s) compared</source>
