@@ -7,6 +7,7 @@
 #include "ui/WindowActions.h"
 #include "ui/dialogs/ClusterEditor.h"
 #include "ui/pages/BoardPage.h"
+#include "ui/setup/ConnectionTestDialog.h"
 #include "ui/setup/SetupDialog.h"
 #include "ui/setup/StartSetup.h"
 #include "ui/shell/Shell.h"
@@ -143,7 +144,16 @@ void MainWindow::editCluster(ClusterKey cluster)
 
 void MainWindow::showEditor(const QString &path, const QByteArray &json)
 {
-    auto *editor = new ClusterEditor(m_parts.theme, m_parts.prompts, path, json, this, {.secrets = m_parts.secrets});
+    EditorServices services{.secrets = m_parts.secrets};
+    if (m_parts.setup) {
+        services.testNode = [this](const ClusterFile &file, TargetId node, ClusterEditor *asker) {
+            auto *test = new ConnectionTestDialog(m_parts.theme, *m_parts.setup, file, node, asker);
+            connect(test, &ConnectionTestDialog::pinAccepted, asker,
+                    [asker, node](const QString &pin) { asker->pinKey(node, pin); });
+            test->open();
+        };
+    }
+    auto *editor = new ClusterEditor(m_parts.theme, m_parts.prompts, path, json, this, services);
     editor->setAttribute(Qt::WA_DeleteOnClose);
     const Result<ClusterFile> known = path.isEmpty() ? Result<ClusterFile>(Error{}) : ClusterFile::load(path);
     const std::optional<ClusterFile> before = known ? std::optional(known.value()) : std::nullopt;
