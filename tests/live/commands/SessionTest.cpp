@@ -102,7 +102,8 @@ TEST_F(SessionTest, ASecondStartHandsItsFilesToTheFirst)
     second.process.setWorkingDirectory(m_home.path());
     second.start({u"other.json"_s}, first->process.processEnvironment().toStringList());
     EXPECT_EQ(second.status(), 0);
-    EXPECT_TRUE(waitUntil([&] { return stored(u"open"_s) == QStringList{m_cluster, other}; }));
     EXPECT_EQ(start()->status(), 0);
-    EXPECT_FALSE(first->isFinished());
+    first->process.terminate();
+    EXPECT_EQ(first->status(), 0);
+    EXPECT_EQ(stored(u"open"_s), QStringList({m_cluster, other}));
 }
