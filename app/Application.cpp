@@ -343,6 +343,10 @@ void Application::Private::onSecondStart(const Invocation &invocation)
         changeDemo(invocation.product, invocation.release);
     if (invocation.isDemo || !invocation.files.isEmpty())
         open(invocation);
+    if (invocation.trusts) {
+        for (int i = 0; i < watches.count(); ++i)
+            watches.at(i).watch->agreementsChanged(); // the file may have been open already
+    }
     window->setWindowState(window->windowState() & ~Qt::WindowMinimized);
     window->show();
     window->raise();
@@ -539,7 +543,10 @@ int Application::run(int argc, char **argv, const Invocation &invocation)
 
     // Closes the window properly, so that the built-in cluster takes its token file with it.
     Interrupt interrupt;
-    QObject::connect(&interrupt, &Interrupt::raised, &application, &QCoreApplication::quit);
+    QObject::connect(&interrupt, &Interrupt::raised, &application, [] {
+        QCoreApplication::quit();
+        QCoreApplication::exit(); // an editor with unsaved changes refuses to close
+    });
     std::unique_ptr<Application> window;
     SingleInstance instance(QFileInfo(QSettings().fileName()).path(),
                             {.openWindow = [&] { window = std::make_unique<Application>(application, invocation); },
