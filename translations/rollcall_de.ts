@@ -9456,6 +9456,14 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <source>Keep Editing</source>
         <translation>Weiter bearbeiten</translation>
     </message>
+    <message>
+        <source>The name is saved in the file, so do not paste the secret here.</source>
+        <translation>Der Name wird in der Datei gespeichert; fügen Sie hier nicht das Geheimnis ein.</translation>
+    </message>
+    <message>
+        <source>Required</source>
+        <translation>Erforderlich</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ClusterEditorRow</name>

@@ -182,6 +182,7 @@ void dialogs(const MakeStage &make)
         auto *secret = new SecretDialog(stage->theme(), vault, u"production-token"_s, {}, &editor);
         secret->show();
         stage->take(*secret, u"secret"_s + look);
+        stage->theme().setTextScale(1);
     }
     {
         auto stage = make();

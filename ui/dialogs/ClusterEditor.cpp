@@ -309,7 +309,7 @@ void ClusterEditor::showFormFaults(const std::vector<FileFault> &faults)
             wrong << described(fault);
             continue;
         }
-        messages.insert(place->field.path, fault.message);
+        messages.insert(place->field.path, m_draft.value(place->field.path) == u""_s ? tr("Required") : fault.message);
         if (isBlank(place->field.path)) {
             blank << tr("Fill in “%1” under %2").arg(place->field.label, page->title);
             continue;
@@ -319,9 +319,14 @@ void ClusterEditor::showFormFaults(const std::vector<FileFault> &faults)
         item->setText(u"! "_s + page->title);
         item->setForeground(colours.critical);
     }
-    for (ClusterEditorRow *row : std::as_const(m_rows))
-        row->setMessage(messages.value(row->field().path),
-                        isBlank(row->field().path) ? colours.secondary : colours.critical);
+    for (ClusterEditorRow *row : std::as_const(m_rows)) {
+        const QString &path = row->field().path;
+        const bool isReference = row->field().kind == FormField::Kind::Reference && !isBlank(path);
+        row->setMessage(messages.value(path, isReference
+                                                 ? tr("The name is saved in the file, so do not paste the secret here.")
+                                                 : QString()),
+                        messages.contains(path) && !isBlank(path) ? colours.critical : colours.secondary);
+    }
     wrong.removeDuplicates();
     summarize(wrong.isEmpty() ? blank : wrong, wrong.isEmpty() ? colours.secondary : colours.critical);
 }
