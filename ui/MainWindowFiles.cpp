@@ -157,8 +157,10 @@ void MainWindow::showEditor(const QString &path, const QByteArray &json)
     editor->setAttribute(Qt::WA_DeleteOnClose);
     const Result<ClusterFile> known = path.isEmpty() ? Result<ClusterFile>(Error{}) : ClusterFile::load(path);
     const std::optional<ClusterFile> before = known ? std::optional(known.value()) : std::nullopt;
-    connect(editor, &ClusterEditor::saved, this, [this, before](const QString &saved) {
-        const Result<void> kept = m_parts.clusters.agreeToOwnChange(saved, before);
+    // Whoever repairs a stranger's broken file has not written the rest of it.
+    const bool isOwn = path.isEmpty() || before;
+    connect(editor, &ClusterEditor::saved, this, [this, before, isOwn](const QString &saved) {
+        const Result<void> kept = isOwn ? m_parts.clusters.agreeToOwnChange(saved, before) : Result<void>();
         Q_UNUSED(kept) // on failure, the user is asked to agree again
         for (const ClusterKey key : m_parts.clusters.keys()) {
             if (m_parts.clusters.path(key) != saved)

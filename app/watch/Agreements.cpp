@@ -212,6 +212,35 @@ std::set<QString> demoFolders(const std::vector<Agreement> &agreements)
     return folders;
 }
 
+/// Every secret that the file refers to, whether or not a probe uses it.
+std::set<SecretReference> mentionedSecrets(const ClusterFile &file)
+{
+    std::set<SecretReference> secrets;
+    const auto add = [&secrets](const std::optional<SecretReference> &secret) {
+        if (secret)
+            secrets.insert(*secret);
+    };
+    const auto addCommon = [&add](const auto &owner, const TlsSettings &tls) {
+        add(owner.token);
+        add(tls.clientKey);
+        add(clientIdentityOf(tls));
+        if (owner.login)
+            add(owner.login->password);
+        if (owner.gossip)
+            add(owner.gossip->key);
+    };
+    addCommon(file, file.tls);
+    for (const Node &node : file.nodes) {
+        addCommon(node, node.tls.value_or(TlsSettings()));
+        add(node.healthToken);
+    }
+    for (const GenericProbe &probe : file.probes) {
+        for (const HeaderValue &value : probe.headers)
+            add(value.secret);
+    }
+    return secrets;
+}
+
 } // namespace
 
 QString Agreements::usualPath()
@@ -345,9 +374,17 @@ void Agreements::agreeToRunningDemo(const std::vector<Agreement> &wanted)
 Result<void> Agreements::agreeToOwnChange(const ClusterFile *before, const ClusterFile &after)
 {
     std::set<std::pair<Agreement::Kind, QString>> waiting;
-    for (const Agreement &agreement : before ? agreementsFor(*before) : std::vector<Agreement>{}) {
-        if (!covers(agreement))
-            waiting.emplace(agreement.kind, agreement.name);
+    if (before) {
+        TrustPlan plan(std::make_shared<const ClusterFile>(*before));
+        // Nobody was asked about a secret that went nowhere, and an unrelated edit can bring it into use.
+        for (const SecretReference &secret : mentionedSecrets(*before))
+            waiting.emplace(plan.thingOf(secret).kind, plan.thingOf(secret).name);
+        for (const Agreement &agreement : plan.agreements())
+            waiting.erase({agreement.kind, agreement.name});
+        for (const Agreement &agreement : plan.agreements()) {
+            if (!covers(agreement))
+                waiting.emplace(agreement.kind, agreement.name);
+        }
     }
     std::vector<Agreement> made = agreementsFor(after);
     std::erase_if(made, [&](const Agreement &agreement) {

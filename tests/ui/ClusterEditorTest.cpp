@@ -198,6 +198,29 @@ protected:
     }
 };
 
+TEST_F(WindowSecretsTest, AnEditDoesNotAgreeToASecretThatAStrangerPlanted)
+{
+    const QString path = open(u"stranger"_s, false);
+    const ClusterKey key = watched.keys()[0];
+    const QByteArray active = watched.state(key)->file->toJson();
+    ClusterFile dormant = *watched.state(key)->file;
+    dormant.product = u"generic"_s;
+    prompts.confirms = false;
+    for (const QByteArray &planted : {dormant.toJson(), QByteArray(active + ',')}) {
+        ASSERT_TRUE(saveFile(path, planted));
+        main.editCluster(key);
+        settle();
+        auto *editor = topLevel<QDialog>(u"clusterEditor"_s);
+        ASSERT_NE(editor, nullptr);
+        editor->findChild<QTabWidget *>()->setCurrentIndex(1);
+        editor->findChild<QPlainTextEdit *>(u"json"_s)->setPlainText(QString::fromUtf8(active));
+        click(*editor, "save");
+        settle();
+        EXPECT_EQ(ClusterFile::load(path).value().toJson(), active);
+        EXPECT_FALSE(watched.awaited(key).agreements.empty()) << planted.constData();
+    }
+}
+
 TEST_F(WindowSecretsTest, TheTokenIsAskedForRotatedAndRemoved)
 {
     open(u"one"_s);

@@ -101,7 +101,12 @@ WritableStore::Done KeychainDialog::awaitKeychain(const QString &success)
 
 void KeychainDialog::replace()
 {
-    auto *dialog = new SecretDialog(m_theme, m_secrets.vault(), selected(), {}, this);
+    const bool isShared = m_secrets.usedElsewhere(m_cluster).contains(selected());
+    const QString warning =
+        isShared ? tr("Paste the value for “%1”. Another cluster uses it too, and gets the new value right away.")
+                       .arg(Wording::plain(selected(), 60))
+                 : QString();
+    auto *dialog = new SecretDialog(m_theme, m_secrets.vault(), selected(), warning, this);
     connect(dialog, &QDialog::accepted, this, [this] {
         m_status->setText(tr("The value was replaced."));
         load();

@@ -5,6 +5,7 @@
 #include "base/NamedFile.h"
 #include "base/SavedFile.h"
 #include "ui/models/ClusterDraft.h"
+#include "watch/TrustPlan.h"
 
 #include <QPointer>
 
@@ -40,7 +41,12 @@ QStringList ClusterSecrets::names(ClusterKey cluster) const
 {
     if (!m_clusters.contains(cluster))
         return {};
-    QStringList all = namesIn(*m_clusters.state(cluster)->file);
+    // Merely naming an entry gives a file no say over it.
+    QStringList all;
+    for (const Agreement &agreement : agreementsFor(*m_clusters.state(cluster)->file)) {
+        if (agreement.kind == Agreement::Kind::Keychain && !all.contains(agreement.name))
+            all += agreement.name;
+    }
     for (const Agreement &agreement : m_clusters.awaited(cluster).agreements) {
         if (agreement.kind == Agreement::Kind::Keychain)
             all.removeAll(agreement.name);
