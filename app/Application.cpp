@@ -333,7 +333,6 @@ void Application::Private::open(const Invocation &invocation)
         restoreSession();
     for (const QString &path : invocation.files)
         window->openFile(path);
-    window->shell().reset();
 }
 
 void Application::Private::onSecondStart(const Invocation &invocation)
@@ -508,6 +507,7 @@ Application::Application(QApplication &application, const Invocation &invocation
         &d->languages, &Languages::changed, &d->context, [p] { p->changeLanguage(); }, Qt::QueuedConnection);
     QObject::connect(&d->notifications, &Notifications::quitWanted, &application, &QCoreApplication::quit);
     d->open(invocation);
+    d->window->shell().reset();
     QObject::connect(&d->watches, &Watches::closed, &d->context, [p] {
         if (!p->hasDemo()) {
             p->leaveRehearsal();
