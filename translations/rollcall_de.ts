@@ -11205,6 +11205,10 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <source>The secret was removed. The cluster file still refers to it.</source>
         <translation>Das Geheimnis wurde entfernt. Die Cluster-Datei verweist weiterhin darauf.</translation>
     </message>
+    <message>
+        <source>Paste the value for “%1”. Another cluster uses it too, and gets the new value right away.</source>
+        <translation>Fügen Sie den Wert für „%1“ ein. Ein anderer Cluster verwendet ihn ebenfalls und erhält den neuen Wert sofort.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::KeysDialog</name>
@@ -12409,10 +12413,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Fehlt einer, fügen Sie ihn ebenfalls ein.</translation>
     </message>
     <message>
-        <source>The secret is stored in the keychain, never in the file. Without a keychain, Rollcall asks for it at each start.</source>
-        <translation>Das Geheimnis wird im Schlüsselbund gespeichert, nie in der Datei. Ohne Schlüsselbund fragt Rollcall bei jedem Start danach.</translation>
-    </message>
-    <message>
         <source>No credentials are stored. You can add them later by editing the cluster.</source>
         <translation>Es werden keine Zugangsdaten gespeichert. Sie können sie später beim Bearbeiten des Clusters ergänzen.</translation>
     </message>
@@ -12435,6 +12435,10 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>Tick the nodes that you want to watch.</source>
         <translation>Haken Sie die Knoten an, die Sie überwachen möchten.</translation>
+    </message>
+    <message>
+        <source>The secret is stored in the keychain, never in the file. Without a keychain, Rollcall asks for it at each start, so keep a copy.</source>
+        <translation>Das Geheimnis wird im Schlüsselbund gespeichert, nie in der Datei. Ohne Schlüsselbund fragt Rollcall bei jedem Start danach; bewahren Sie daher eine Kopie auf.</translation>
     </message>
 </context>
 <context>

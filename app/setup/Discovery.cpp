@@ -314,13 +314,17 @@ void Discovery::finish(Entry &entry)
 {
     entry.isBusy = false;
     for (const auto &each : m_entries) {
+        // Anyone on the path can forge a gossip answer, and a certificate for the address it names proves nothing.
+        const bool isHearsay = each->source == Source::Gossip && each->node.url.scheme() == u"https" &&
+                               each->certifiedName.isEmpty() && !each->node.tls;
         // A node is in its own member list. If it matches none of them and all answer, it has a second address.
         each->isDuplicate =
             !each->isBalancer && !each->members.empty() && std::ranges::all_of(each->members, [&](const Entry *member) {
-                return member != each.get() && member->isRecognised();
+                return member != each.get() && member->isRecognised() &&
+                       (each->node.url.scheme() != u"https" || member->isChosen);
             });
         if (!each->isDecided && (each->isBalancer || !each->node.product.isEmpty()))
-            each->isChosen = !each->isDuplicate && !each->address.isOff;
+            each->isChosen = !each->isDuplicate && !each->address.isOff && !isHearsay;
     }
     Q_EMIT changed();
 }
@@ -399,13 +403,15 @@ void Discovery::tryCredential(const TypedCredential &credential)
     if (!isSession)
         m_typed->keepInMemory(u"typed"_s, credential.secret);
     Entry *asked = nullptr;
+    bool hasTried = false;
     for (const auto &each : m_entries) {
         Entry *entry = each.get();
         if (!entry->isChosen || !entry->isRecognised())
             continue;
         if (!asked && entry->node.product == u"mattermost")
             asked = entry;
-        if (isSession || entry->isBalancer)
+        // A wrong password that is tried on every node locks the account.
+        if (isSession || entry->isBalancer || (!credential.user.isEmpty() && std::exchange(hasTried, true)))
             continue;
         single.nodes = {entry->node};
         entry->isBusy = true;

@@ -132,7 +132,9 @@ Nodes fromList(const QStringList &lines)
 
 std::optional<PastedNode> readPastedAddress(const QString &word)
 {
-    if (word.size() > 2000 || word.startsWith(u"unix:") || word.endsWith(u':'))
+    // A token that is pasted by mistake must not be sent to a name server.
+    static const QRegularExpression token(uR"(^([a-z0-9]{26}|glpat-\S+|eyJ\S+|[A-Za-z0-9+/=_]{32,})$)"_s);
+    if (word.size() > 2000 || word.contains(token) || word.startsWith(u"unix:") || word.endsWith(u':'))
         return {};
     const bool isBareIpv6 = word.contains(u':') && isNumeric(word);
     const QString text = isBareIpv6 ? u"[%1]"_s.arg(word) : word;
@@ -149,6 +151,8 @@ std::vector<PastedNode> readPastedNodes(const QString &text)
     static const QRegularExpression targets(uR"(\btargets"?\s*+:)"_s);
     const QString bounded = text.left(LongestPaste);
     const QStringList lines = bounded.split(u'\n', Qt::SkipEmptyParts);
+    if (bounded.contains(u"-----BEGIN"))
+        return {};
     if (bounded.contains(u" READY "))
         return fromPods(lines);
     if (bounded.contains(targets))

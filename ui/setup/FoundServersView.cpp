@@ -133,7 +133,8 @@ void FoundServersView::refresh()
     for (int i = 0; i < m_discovery.count(); ++i) {
         // Moves to a server that has just failed, but never away from a decision that is on screen.
         const bool wasBusy = i >= before || m_list->topLevelItem(i)->data(0, Qt::UserRole).toBool();
-        if (wasBusy && m_discovery.at(i).report.hasFailed() && !m_discovery.at(shown).report.hasFailed())
+        if (wasBusy && !m_discovery.at(i).isBusy && m_discovery.at(i).report.hasFailed() &&
+            !m_discovery.at(shown).report.hasFailed())
             shown = i;
         showRow(i);
     }
@@ -142,8 +143,9 @@ void FoundServersView::refresh()
         m_list->setColumnWidth(column, m_list->columnWidth(column) + m_theme.unit(1.5));
     }
     m_list->setCurrentItem(m_list->topLevelItem(shown));
+    // No scroll bar of its own: every ticked server gets the credentials, so none may hide.
     m_list->setFixedHeight(m_list->header()->sizeHint().height() +
-                           m_list->sizeHintForRow(0) * (std::min(m_discovery.count(), 8) + 1));
+                           m_list->sizeHintForRow(0) * (m_discovery.count() + 1));
     showSelected();
 }
 

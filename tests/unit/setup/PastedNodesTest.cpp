@@ -56,6 +56,13 @@ TEST(PastedNodes, IsBounded)
     EXPECT_TRUE(readPastedNodes(QString(LongestPaste, u' ') + u"app1").empty());
 }
 
+TEST(PastedSecrets, AreNotTakenForHostNames)
+{
+    for (const QString &text : {u"abcdefghij0123456789abcdef"_s, u"glpat-not-a-real-one"_s, u"eyJhbGci.e30.c2ln"_s,
+                                QString(40, u'A'), u"-----BEGIN KEY-----\nAAAA1\n"_s})
+        EXPECT_EQ(shown(readPastedNodes(text)), "") << qPrintable(text);
+}
+
 TEST(Recognition, ReadsWhatABalancerGivesAway)
 {
     HttpResult answer;
