@@ -73,8 +73,16 @@ inline Observation readAs(const ProbeSpecPtr &spec, const HttpResult &result)
     require(outcome.permission.isEmpty() || outcome.kind == Outcome::Kind::Forbidden);
     require(outcome.retryAfter.count() >= 0 && outcome.retryAfter <= std::chrono::hours(1));
     if (!outcome.answered()) {
-        for (const Fact &fact : observation.facts)
-            require(std::holds_alternative<IdentityFact>(fact));
+        for (const Fact &fact : observation.facts) {
+            // A failed exchange through the proxy is counted too: as a node's if it names one, else as the proxy's.
+            const auto *exchange = std::get_if<ProxyConnectionFact>(&fact);
+            if (!exchange)
+                require(std::holds_alternative<IdentityFact>(fact));
+            else if (exchange->end == ProxyConnectionFact::End::Node)
+                require(exchange->identity.has_value());
+            else
+                require(!exchange->identity && result.status >= 500 && exchange->status == result.status);
+        }
     }
     return observation;
 }
