@@ -99,7 +99,8 @@ TEST_F(RecordingReaderTest, ShowsTheBoardAsItWasWhereverOneGoes)
     RecordingReader reader(m_path);
     const auto outline = open(reader);
     ASSERT_TRUE(outline) << outline.error().message.toStdString();
-    EXPECT_TRUE(outline.value().first->isFirstSweep);
+    EXPECT_EQ(outline.value().first->state, State::Ok) << "it opens at the first verdict, not at an empty board";
+    EXPECT_LT(outline.value().first->utc, outline.value().begin.addSecs(15));
     EXPECT_LE(outline.value().end, m_end);
     ASSERT_EQ(outline.value().gaps.size(), 1U);
     EXPECT_LT(outline.value().gaps[0].begin, m_gap);
