@@ -18,6 +18,7 @@
 #include "host/SshAccess.h"
 #include "secrets/SecretVault.h"
 #include "setup/SetupMeans.h"
+#include "ui/DesktopSession.h"
 #include "ui/Languages.h"
 #include "ui/MainWindow.h"
 #include "ui/NotificationLink.h"
@@ -135,6 +136,7 @@ struct Application::Private
     Recordings recordings{theme, prompts, settings, clock};
     std::unique_ptr<MainWindow> window;
     std::unique_ptr<NotificationLink> link;
+    std::unique_ptr<DesktopSession> desktop;
     QObject context; ///< of the connections below: goes before what they use
 
     explicit Private(QApplication &app) : application(app) {}
@@ -493,6 +495,7 @@ void Application::Private::changeLanguage()
     const std::unique_ptr<MainWindow> old = std::move(window);
     makeWindow();
     window->restoreGeometry(old->saveGeometry());
+    desktop = std::make_unique<DesktopSession>(*window);
     window->show();
     window->shell().go(
         {.page = u"settings"_s, .cluster = old->currentCluster(), .search = SettingsPage::tr("Language")});
@@ -515,6 +518,10 @@ Application::Application(QApplication &application, const Invocation &invocation
         }
     });
     d->window->show();
+    DesktopSession::reportCrash(*d->window);
+    if (invocation.files.isEmpty() && !invocation.isDemo)
+        DesktopSession::restore(*d->window);
+    d->desktop = std::make_unique<DesktopSession>(*d->window);
     d->theme.followSystem();
     d->notifications.start();
 }

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Application.h"
+#include "base/CrashReport.h"
 #include "base/OwnLog.h"
 #include "base/ProcessPrivacy.h"
 #include "commands/Command.h"
@@ -29,9 +30,12 @@ int main(int argc, char **argv)
     keepProcessPrivate();
     occupyStandardStreams();
     ownlog::keep();
+    CrashReport::install();
     QStringList arguments;
     for (int i = 1; i < argc; ++i)
         arguments.append(QString::fromLocal8Bit(argv[i]));
+    if (arguments.size() == 2 && arguments.first() == u"-session") // from the session manager; Qt reads it
+        arguments.clear();
     const Result<Invocation> invocation = readCommandLine(arguments);
     Output out(STDOUT_FILENO);
     Output errors(STDERR_FILENO);

@@ -49,6 +49,9 @@ public:
     /// Asks before it discards changes.
     void reject() override;
 
+    /// Whether closing would lose changes.
+    bool isModified() const { return m_draft.isModified(); }
+
 Q_SIGNALS:
     void saved(const QString &path);
 

@@ -44,6 +44,8 @@ public:
     /// The cluster that is shown. Of all clusters, that of the selected node, or else the worst. Invalid if none is
     /// open.
     ClusterKey currentCluster() const;
+    /// Invalid while the board shows all clusters.
+    ClusterKey shownCluster() const { return m_cluster; }
     /// Shows the current page for another cluster; invalid: the board of all.
     void showCluster(ClusterKey cluster);
     /// Shows the board of all clusters, and forgets the way back.
