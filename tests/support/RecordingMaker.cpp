@@ -25,13 +25,14 @@ const QMap<QString, QString> &answers()
 
 } // namespace
 
-RecordingMaker::RecordingMaker(const QString &path, int nodes, Keeps keeps)
+RecordingMaker::RecordingMaker(const QString &path, int nodes, Keeps keeps, Milliseconds interval)
     : m_path(path),
       m_keeps(keeps),
       m_http(m_clock, [this](const HttpRequest &request) { return reply(request); }),
       m_sockets(m_clock)
 {
     m_file.name = u"production"_s;
+    m_file.interval = interval;
     m_file.gossip = GossipSettings{.enabled = false}; // real sockets do not work with virtual time
     for (int i = 0; i < nodes; ++i) {
         Node node;
@@ -78,6 +79,8 @@ void RecordingMaker::run(std::chrono::milliseconds time)
     while (time.count() > 0) {
         m_clock.advance(std::min(Step, time));
         time -= Step;
+        m_http.requests.clear();
+        m_sockets.requests.clear();
         settle();
     }
 }

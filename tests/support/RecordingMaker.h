@@ -22,7 +22,8 @@ class RecordingMaker
 public:
     /// With History, `path` is a folder that also gets samples and incidents.
     enum class Keeps { Recording, History };
-    RecordingMaker(const QString &path, int nodes, Keeps keeps = Keeps::Recording);
+    RecordingMaker(const QString &path, int nodes, Keeps keeps = Keeps::Recording,
+                   Milliseconds interval = ClusterFile().interval);
     ~RecordingMaker();
 
     /// Advances the time while recording.

@@ -19,10 +19,10 @@ namespace rollcall::test {
 /// The window with all its pages, over a real watch and a real history in virtual time.
 struct WholeWindow
 {
-    WholeWindow(Theme &theTheme, QSettings &theSettings, int nodes)
+    WholeWindow(Theme &theTheme, QSettings &theSettings, int nodes, Milliseconds interval = ClusterFile().interval)
         : theme(theTheme),
           settings(theSettings),
-          maker(folder.filePath(QStringLiteral("history")), nodes, RecordingMaker::Keeps::History),
+          maker(folder.filePath(QStringLiteral("history")), nodes, RecordingMaker::Keeps::History, interval),
           key(clusters.add(ClusterFixture(QStringLiteral("production"), nodes, maker.clock(), false)))
     {
         maker.keepsSeen = false;

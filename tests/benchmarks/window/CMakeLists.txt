@@ -2,8 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The figures of the window: apart from the others, which link no Gui.
 set(support ${CMAKE_SOURCE_DIR}/tests/support)
-add_executable(window_figures main.cpp ${support}/StateFixtures.cpp ${support}/FixtureClusters.cpp
+add_executable(window_figures main.cpp Clicks.cpp LongRun.cpp WindowFigures.cpp ${CMAKE_SOURCE_DIR}/app/Application.cpp
+                              ${support}/StateFixtures.cpp ${support}/FixtureClusters.cpp
                               ${support}/FixtureClusters.h ${support}/FakeClock.cpp ${support}/ScriptedPrompts.h
                               ${support}/FakeHttp.cpp ${support}/RecordingMaker.cpp)
 target_include_directories(window_figures PRIVATE ${CMAKE_SOURCE_DIR}/tests ${CMAKE_BINARY_DIR}/tests/places)
-target_link_libraries(window_figures PRIVATE rollcall_ui rollcall_flags)
+target_link_libraries(window_figures PRIVATE rollcall_commands rollcall_ui rollcall_flags)

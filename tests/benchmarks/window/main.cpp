@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the window promises, measured under the offscreen platform: scrolling, a thousand changes at once, the first
 // frame. A program of its own, because the others link no Gui. `--first-frame bare|board` is one start, for itself.
+#include "WindowFigures.h"
 #include "support/FixtureClusters.h"
 #include "support/ScriptedPrompts.h"
 #include "support/WholeWindow.h"
@@ -31,14 +32,6 @@ using namespace rollcall::test;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-/// Processor time of this thread, in milliseconds.
-double threadTime()
-{
-    timespec time{};
-    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
-    return static_cast<double>(time.tv_sec) * 1e3 + static_cast<double>(time.tv_nsec) / 1e6;
-}
 
 /// The longest event since takeLongest().
 class TimedApplication final : public QApplication
@@ -94,21 +87,6 @@ private:
     SeriesAnswer m_answer;
     std::function<void(SeriesAnswer &&)> m_done;
 };
-
-bool show(const QString &name, double value, const QString &unit, double bound, const QString &note = {})
-{
-    const bool isReached = value <= bound;
-    std::printf("%-4s  %-58s %10.2f %-6s  bound %8.2f%s%s\n", isReached ? "OK" : "MISS", qPrintable(name), value,
-                qPrintable(unit), bound, note.isEmpty() ? "" : "   ", qPrintable(note));
-    std::fflush(stdout);
-    return isReached;
-}
-
-double percentile(std::vector<double> values, double share)
-{
-    std::sort(values.begin(), values.end());
-    return values[static_cast<std::size_t>(static_cast<double>(values.size() - 1) * share)];
-}
 
 struct Window
 {
@@ -282,21 +260,8 @@ int firstFrame(const QString &what)
 
 bool firstFrames()
 {
-    const auto best = [](const QString &what) {
-        std::vector<double> all;
-        for (int i = 0; i < 9; ++i) {
-            QProcess process;
-            QElapsedTimer timer;
-            timer.start();
-            process.start(QCoreApplication::applicationFilePath(), {u"--first-frame"_s, what});
-            process.waitForReadyRead();
-            all.push_back(static_cast<double>(timer.nsecsElapsed()) / 1e6);
-            process.waitForFinished();
-        }
-        return percentile(all, 0.5);
-    };
-    const double bare = best(u"bare"_s);
-    const double board = best(u"board"_s);
+    const double bare = firstFrameOf(u"bare"_s);
+    const double board = firstFrameOf(u"board"_s);
     return show(u"first frame of the window, times that of a bare one"_s, board / bare, u"x"_s, 4,
                 u"%1 ms against %2 ms"_s.arg(board, 0, 'f', 0).arg(bare, 0, 'f', 0));
 }
@@ -360,8 +325,10 @@ int main(int argc, char **argv)
     TimedApplication application(argc, argv);
     const QStringList arguments = QCoreApplication::arguments();
     if (arguments.size() == 3 && arguments[1] == u"--first-frame"_s)
-        return firstFrame(arguments[2]);
-    // Without arguments all; else those of `frame`, `scroll`, `changes`, `charts`, `stored`, `strip` that are named.
+        return arguments[2].endsWith(u".json") ? paintFirstBoard(arguments[2]) : firstFrame(arguments[2]);
+    // Without arguments all subjects but the week, which needs a process of its own.
+    if (arguments.contains(u"week"_s))
+        return week() ? 0 : 1;
     const auto isWanted = [&arguments](const QString &name) {
         return arguments.size() == 1 || arguments.contains(name);
     };
@@ -378,5 +345,9 @@ int main(int argc, char **argv)
         areReached &= storedTrends(application);
     if (isWanted(u"strip"_s))
         areReached &= timeStrip();
+    if (isWanted(u"start"_s))
+        areReached &= startWithHistory();
+    if (isWanted(u"clicks"_s))
+        areReached &= clicks();
     return areReached ? 0 : 1;
 }
