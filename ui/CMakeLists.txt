@@ -9,12 +9,15 @@ set_target_properties(rollcall_models PROPERTIES LINKER_LANGUAGE CXX)
 
 file(GLOB_RECURSE ui_sources CONFIGURE_DEPENDS pages/*.cpp pages/*.h tiles/*.cpp tiles/*.h dialogs/*.cpp dialogs/*.h
      theme/*.cpp theme/*.h widgets/*.cpp widgets/*.h charts/*.cpp charts/*.h panels/*.cpp panels/*.h shell/*.cpp
-     shell/*.h setup/*.cpp setup/*.h)
+     shell/*.h setup/*.cpp setup/*.h help/*.cpp help/*.h)
 file(GLOB shell_sources CONFIGURE_DEPENDS *.cpp *.h)
 add_library(rollcall_ui STATIC ${ui_sources} ${shell_sources})
 target_link_libraries(rollcall_ui PUBLIC rollcall_models rollcall_setup Qt6::Widgets Qt6::Svg Qt6::Charts Qt6::DBus)
 rollcall_precompile(rollcall_ui ${CMAKE_SOURCE_DIR}/installer/cmake/pch_ui.h)
 set_target_properties(rollcall_ui PROPERTIES LINKER_LANGUAGE CXX)
+
+file(GLOB help_pages CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/help/*.md)
+qt_add_resources(rollcall_ui help PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${help_pages})
 
 # Translations, available as :/i18n/rollcall_LANGUAGE.qm. translations/update adds new texts to the .ts files.
 file(GLOB translations CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/translations/*.ts)

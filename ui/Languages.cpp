@@ -30,7 +30,11 @@ QStringList Languages::available()
 
 QString Languages::nameOf(const QString &code)
 {
-    return code == u"en" ? u"English"_s : QLocale(code).nativeLanguageName(); // Qt says "American English"
+    // Qt adds the country to some: "American English", "español de España".
+    QString name = code == u"en" ? u"English"_s : QLocale(code).nativeLanguageName().section(u' ', 0, 0);
+    return name.replace(0, 1, name.left(1).toUpper());
+_s:
+    QLocale(code).nativeLanguageName(); // Qt says "American English"
 }
 
 QString Languages::choice() const
@@ -50,8 +54,10 @@ void Languages::setChoice(const QString &code)
 
 void Languages::apply()
 {
+    // The desktop's region still decides dates and numbers if it has the chosen language: de_CH, es_MX, en_GB.
+    const bool isDesktops = choice().isEmpty() || QLocale(choice()).language() == QLocale::system().language();
     const QLocale locale = choice().isEmpty() ? QLocale::system() : QLocale(choice());
-    QLocale::setDefault(locale);
+    QLocale::setDefault(isDesktops ? QLocale::system() : locale);
     QCoreApplication::removeTranslator(&m_own);
     QCoreApplication::removeTranslator(&m_qt);
     const bool isTranslated = m_own.load(locale, u"rollcall"_s, u"_"_s, u":/i18n"_s);

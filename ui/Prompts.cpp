@@ -3,6 +3,7 @@
 #include "ui/Prompts.h"
 
 #include "ui/dialogs/WrappingDialog.h"
+#include "ui/help/Help.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -89,6 +90,8 @@ QDialog *makeQuestion(QWidget *parent, const Prompts::Confirmation &question)
 {
     QDialog *dialog = makeDialog(parent, question.title);
     dialog->setObjectName(QStringLiteral("confirmation"));
+    if (!question.help.isEmpty())
+        offerHelp(*dialog, question.help);
     dialog->layout()->addWidget(plainLabel(question.text, dialog));
     if (!question.sections.empty())
         dialog->layout()->addWidget(sectionList(question.sections, dialog));

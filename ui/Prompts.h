@@ -35,6 +35,8 @@ public:
         QString refuse = {};
         /// Called in place of `done` if the user refuses.
         std::function<void()> refused = {};
+        /// The page that F1 opens; empty: none.
+        QString help = {};
     };
 
     virtual ~Prompts() = default;

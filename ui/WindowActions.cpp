@@ -5,6 +5,7 @@
 #include "ui/MainWindow.h"
 #include "ui/SecretQuestions.h"
 #include "ui/dialogs/RecordingDialog.h"
+#include "ui/help/Help.h"
 #include "ui/models/Words.h"
 #include "ui/pages/IncidentsPage.h"
 #include "ui/pages/SettingsPage.h"
@@ -200,7 +201,16 @@ void WindowActions::makeHelp()
 {
     QMenu *menu = m_window.menuBar()->addMenu(tr("&Help"));
     m_help = menu->menuAction();
-    keysHelp = add(menu, u"keys"_s, tr("&Keys"), {QKeySequence(Qt::Key_Question), QKeySequence(Qt::Key_F1)});
+    connect(add(menu, u"help"_s, tr("&Help for This Page"), {QKeySequence(Qt::Key_F1)}), &QAction::triggered, this,
+            [this] {
+                const OpenClusters &clusters = m_window.parts().clusters;
+                const QString page = m_window.currentPage()->id();
+                const QString board = clusters.keys().empty() ? u"add-cluster"_s
+                                      : clusters.isRecorded() ? u"recordings"_s
+                                                              : page;
+                showHelp(m_window, page == u"board" ? board : page);
+            });
+    keysHelp = add(menu, u"keys"_s, tr("&Keys"), {QKeySequence(Qt::Key_Question)});
     connect(keysHelp, &QAction::triggered, &m_window, &MainWindow::showKeys);
     connect(menu->addAction(tr("&About Rollcall")), &QAction::triggered, this, &WindowActions::showAbout);
 }

@@ -142,7 +142,7 @@ TEST_F(MainWindowTest, QuestionMarkListsTheKeys)
     window();
     press(Qt::Key_Question, Qt::ShiftModifier);
     if (topLevel<QDialog>(u"keys"_s) == nullptr)
-        press(Qt::Key_F1);
+        press(Qt::Key_Question);
     auto *keys = topLevel<QDialog>(u"keys"_s);
     ASSERT_NE(keys, nullptr);
     QStringList texts;

@@ -3,6 +3,7 @@
 #include "ui/dialogs/AcknowledgeDialog.h"
 
 #include "history/ClusterHistory.h"
+#include "ui/help/Help.h"
 #include "ui/models/IncidentsModel.h"
 #include "ui/widgets/WrappedLabel.h"
 
@@ -22,6 +23,7 @@ AcknowledgeDialog::AcknowledgeDialog(const Theme &theme, const QString &what, co
 {
     setObjectName(u"acknowledge"_s);
     setWindowTitle(tr("Acknowledge"));
+    offerHelp(*this, u"incidents"_s);
     setAttribute(Qt::WA_DeleteOnClose);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(theme.unit(3), theme.unit(2), theme.unit(3), theme.unit(2));

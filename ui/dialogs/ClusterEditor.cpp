@@ -7,6 +7,7 @@
 #include "cluster/FilePaths.h"
 #include "ui/dialogs/ClusterEditorRow.h"
 #include "ui/dialogs/SecretDialog.h"
+#include "ui/help/Help.h"
 #include "ui/widgets/WrapLayout.h"
 #include "ui/widgets/WrappedLabel.h"
 
@@ -48,6 +49,7 @@ ClusterEditor::ClusterEditor(const Theme &theme, Prompts &prompts, const QString
 {
     setObjectName(u"clusterEditor"_s);
     setWindowTitle(path.isEmpty() ? tr("New cluster") : tr("Edit cluster file – %1").arg(path));
+    offerHelp(*this, u"cluster-file"_s);
     auto *column = new QVBoxLayout(this);
     column->setSpacing(theme.unit(1));
     m_tabs = new QTabWidget(this);

@@ -4,6 +4,7 @@
 
 #include "health/Wording.h"
 #include "ui/dialogs/SecretDialog.h"
+#include "ui/help/Help.h"
 #include "ui/theme/Theme.h"
 #include "ui/widgets/WrapLayout.h"
 
@@ -32,6 +33,7 @@ KeychainDialog::KeychainDialog(const Theme &theme, Prompts &prompts, ClusterSecr
     setObjectName(u"keychainDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Secrets of this cluster"));
+    offerHelp(*this, u"secrets"_s);
     m_list->setAccessibleName(windowTitle());
     m_status->setObjectName(u"status"_s);
     m_status->setTextFormat(Qt::PlainText);

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dialogs/MaintenanceDialog.h"
 
+#include "ui/help/Help.h"
 #include "ui/models/IncidentsModel.h"
+#include "ui/models/Words.h"
 #include "ui/widgets/ParagraphDelegate.h"
 
 #include <QComboBox>
@@ -27,6 +29,7 @@ MaintenanceDialog::MaintenanceDialog(const Theme &theme, const QStringList &node
 {
     setObjectName(u"maintenance"_s);
     setWindowTitle(tr("Maintenance Windows"));
+    offerHelp(*this, u"maintenance"_s);
     setAttribute(Qt::WA_DeleteOnClose);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(theme.unit(3), theme.unit(2), theme.unit(3), theme.unit(2));
@@ -58,7 +61,7 @@ MaintenanceDialog::MaintenanceDialog(const Theme &theme, const QStringList &node
         auto *edit = new QDateTimeEdit(value.toLocalTime(), this);
         edit->setObjectName(name);
         edit->setCalendarPopup(true);
-        edit->setDisplayFormat(u"yyyy-MM-dd HH:mm"_s);
+        edit->setDisplayFormat(words::dateFormat() + u" HH:mm"_s);
         connect(edit, &QDateTimeEdit::dateTimeChanged, this, &MaintenanceDialog::check);
         return edit;
     };

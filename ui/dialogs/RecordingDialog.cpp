@@ -5,6 +5,7 @@
 #include "health/Wording.h"
 #include "history/ClusterHistory.h"
 #include "history/FlightRecorder.h"
+#include "ui/help/Help.h"
 #include "ui/models/Words.h"
 
 #include <QComboBox>
@@ -52,6 +53,7 @@ RecordingDialog::RecordingDialog(const Theme &theme, Prompts &prompts, OpenClust
     const QString name = m_clusters.state(m_cluster)->file->name;
     setObjectName(u"exportRecording"_s);
     setWindowTitle(tr("Export Recording – %1").arg(Wording::plain(name, 60)));
+    offerHelp(*this, u"recordings"_s);
     setAttribute(Qt::WA_DeleteOnClose);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(theme.unit(3), theme.unit(2), theme.unit(3), theme.unit(2));
@@ -82,7 +84,7 @@ RecordingDialog::RecordingDialog(const Theme &theme, Prompts &prompts, OpenClust
         auto *edit = new QDateTimeEdit(this);
         edit->setObjectName(id);
         edit->setCalendarPopup(true);
-        edit->setDisplayFormat(u"yyyy-MM-dd HH:mm:ss"_s);
+        edit->setDisplayFormat(words::dateFormat() + u" HH:mm:ss"_s);
         connect(edit, &QDateTimeEdit::dateTimeChanged, this, &RecordingDialog::check);
         return edit;
     };

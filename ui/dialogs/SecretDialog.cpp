@@ -4,6 +4,7 @@
 
 #include "health/Wording.h"
 #include "secrets/SecretVault.h"
+#include "ui/help/Help.h"
 #include "ui/theme/Theme.h"
 
 #include <QDialogButtonBox>
@@ -25,6 +26,7 @@ SecretDialog::SecretDialog(const Theme &theme, SecretVault &vault, const QString
     setObjectName(u"secretDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Enter a secret"));
+    offerHelp(*this, u"secrets"_s);
     auto *text = new QLabel(this);
     for (QLabel *label : {text, m_status}) {
         label->setTextFormat(Qt::PlainText);

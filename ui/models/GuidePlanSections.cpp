@@ -249,7 +249,7 @@ private:
         const Plan &plan = *m_draft.plan();
         add({.id = u"origin"_s,
              .rows = {{.details = {GuideSections::tr("Upgrade rules as of %1, from %2")
-                                       .arg(plan.asOf.toString(Qt::ISODate), shown(plan.source))}}}});
+                                       .arg(plan.asOf.toString(words::dateFormat()), shown(plan.source))}}}});
     }
 
     const GuideDraft &m_draft;

@@ -169,7 +169,7 @@ TileContent TileContent::make(const ClusterState &cluster, const TargetState &ta
         else if (seen.date() == today)
             tile.corner = Tile::tr("last seen %1").arg(words::moment(seen, today));
         else
-            tile.corner = Tile::tr("last seen %1").arg(seen.date().toString(Qt::ISODate));
+            tile.corner = Tile::tr("last seen %1").arg(seen.date().toString(words::dateFormat()));
     } else if (tile.isStale) {
         tile.corner =
             Tile::tr("%1 old").arg(words::age(std::chrono::duration_cast<Milliseconds>(now - target.updatedAt)));

@@ -223,16 +223,16 @@ QString tickText(qint64 at, qint64 from, qint64 to)
     const QDateTime time = QDateTime::fromMSecsSinceEpoch(at);
     const qint64 span = to - from;
     if (span > 200 * Day)
-        return QLocale().toString(time.date(), u"MMM yyyy"_s);
+        return QLocale().toString(time.date(), Trends::tr("MMM yyyy"));
     const bool isMidnight = time.time() == QTime(0, 0);
     if (span > 3 * Day || isMidnight)
-        return QLocale().toString(time.date(), u"d MMM"_s);
+        return QLocale().toString(time.date(), Trends::tr("d MMM"));
     return time.time().toString(span < 5 * Minute ? u"HH:mm:ss"_s : u"HH:mm"_s);
 }
 
 QString momentText(qint64 at)
 {
-    return QDateTime::fromMSecsSinceEpoch(at).toString(u"yyyy-MM-dd HH:mm:ss"_s);
+    return words::moment(QDateTime::fromMSecsSinceEpoch(at), {});
 }
 
 namespace {

@@ -91,13 +91,19 @@ QString offset(std::chrono::milliseconds offset)
     return Words::tr("%1 s").arg(sign + number);
 }
 
+QString dateFormat()
+{
+    //: A date in figures. English uses the ISO form, which reads the same in every country.
+    return Words::tr("yyyy-MM-dd");
+}
+
 QString moment(const QDateTime &utc, const QDate &today)
 {
     if (!utc.isValid())
         return {};
     const QDateTime local = utc.toLocalTime();
     const QString time = local.time().toString(QStringLiteral("HH:mm:ss"));
-    return local.date() == today ? time : local.date().toString(Qt::ISODate) + u' ' + time;
+    return local.date() == today ? time : local.date().toString(dateFormat()) + u' ' + time;
 }
 
 QString fullMoment(const QDateTime &utc)

@@ -24,6 +24,8 @@ QString offset(std::chrono::milliseconds offset);
 QString moment(const QDateTime &utc, const QDate &today = QDate::currentDate());
 /// The full local time: weekday, date, time and time zone.
 QString fullMoment(const QDateTime &utc);
+/// A date in figures, as QDate::toString() takes it.
+QString dateFormat();
 
 /// The state as a capitalised word.
 QString stateWord(State state);

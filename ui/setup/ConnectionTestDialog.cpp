@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/setup/ConnectionTestDialog.h"
 
+#include "ui/help/Help.h"
 #include "ui/setup/ConnectionReportView.h"
 #include "ui/widgets/WrappedLabel.h"
 
@@ -28,6 +29,7 @@ ConnectionTestDialog::ConnectionTestDialog(const Theme &theme, const SetupMeans 
     setObjectName(u"connectionTest"_s);
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Connection test"));
+    offerHelp(*this, u"add-cluster"_s);
     m_status->setFont(theme.font(Theme::Text::Title, true));
     auto *content = new QWidget;
     auto *column = new QVBoxLayout(content);

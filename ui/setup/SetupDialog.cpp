@@ -3,6 +3,7 @@
 #include "ui/setup/SetupDialog.h"
 
 #include "secrets/SecretVault.h"
+#include "ui/help/Help.h"
 #include "ui/models/Words.h"
 #include "ui/setup/AddressField.h"
 #include "ui/setup/ConnectionReportView.h"
@@ -62,6 +63,7 @@ SetupDialog::SetupDialog(const Theme &theme, const SetupMeans &means, SecretVaul
 {
     setObjectName(u"setup"_s);
     setWindowTitle(tr("New cluster"));
+    offerHelp(*this, u"add-cluster"_s);
     auto *content = new QWidget;
     m_column = new QVBoxLayout(content);
     m_column->setSpacing(theme.unit(1.5));

@@ -234,7 +234,7 @@ void TimeSlider::paintHours(QPainter &painter) const
     for (qint64 moment = first; moment <= m_outline.end.toMSecsSinceEpoch(); moment += step) {
         const QDateTime utc = QDateTime::fromMSecsSinceEpoch(moment, Qt::UTC);
         const QDateTime local = utc.toLocalTime();
-        const QString text = isOfDays(step)   ? local.date().toString(Qt::ISODate)
+        const QString text = isOfDays(step)   ? local.date().toString(words::dateFormat())
                              : step >= Minute ? local.time().toString(QStringLiteral("HH:mm"))
                                               : local.time().toString(QStringLiteral("HH:mm:ss"));
         const int x = placeOf(utc);

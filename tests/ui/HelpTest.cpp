@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/help/Help.h"
+
+#include "WindowFixture.h"
+#include "support/WholeWindow.h"
+#include "ui/help/HelpWindow.h"
+
+#include <QScrollBar>
+#include <QTextBlock>
+#include <QTextBrowser>
+#include <QTreeWidget>
+
+namespace rollcall::test {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+class HelpTest : public WindowTest
+{
+protected:
+    /// The file that F1 shows; empty if it shows nothing.
+    QString helpOf(QWidget &place)
+    {
+        place.activateWindow();
+        settle();
+        press(Qt::Key_F1);
+        const std::unique_ptr<HelpWindow> help(place.findChild<HelpWindow *>());
+        const auto *browser = help ? help->findChild<QTextBrowser *>() : nullptr;
+        return browser && !browser->document()->isEmpty() ? browser->source().fileName() : QString();
+    }
+};
+
+TEST_F(HelpTest, F1OpensThePageForThePlace)
+{
+    EXPECT_EQ(helpOf(window()), u"add-cluster.md"_s);
+    WholeWindow whole(theme, settings, 2);
+    whole.run(std::chrono::seconds(20));
+    MainWindow &shown = whole.open();
+    for (const Page *page : shown.shell().pages()) {
+        shown.shell().go({page->id(), whole.key, {0}});
+        EXPECT_EQ(helpOf(shown), QString(page->id() + u".md"_s));
+    }
+    for (const auto &[action, page] :
+         {std::pair(u"new"_s, u"cluster-file.md"_s), std::pair(u"maintenance"_s, u"maintenance.md"_s),
+          std::pair(u"exportRecordingOf"_s, u"recordings.md"_s)}) {
+        shown.findChild<QAction *>(action)->trigger();
+        const std::unique_ptr<QDialog> dialog(shown.findChild<QDialog *>());
+        ASSERT_TRUE(dialog);
+        EXPECT_EQ(helpOf(*dialog), page);
+    }
+}
+
+TEST_F(HelpTest, SearchAndLinksLeadToTheText)
+{
+    showHelp(window(), u"board"_s);
+    auto &help = child<HelpWindow>("helpWindow");
+    auto *browser = help.findChild<QTextBrowser *>();
+    QTest::keyClicks(help.findChild<QLineEdit *>(), u"crash-seen"_s);
+    QTest::keyClick(help.findChild<QLineEdit *>(), Qt::Key_Return);
+    EXPECT_EQ(browser->source().fileName(), u"crashes.md"_s);
+    EXPECT_EQ(browser->textCursor().selectedText(), u"crash-seen"_s);
+
+    browser->backward();
+    EXPECT_EQ(browser->source().fileName(), u"board.md"_s);
+    help.resize(500, 250);
+    settle();
+    browser->setSource(QUrl(u"crashes.md#after-a-crash"_s));
+    EXPECT_GT(browser->verticalScrollBar()->value(), 0);
+    EXPECT_EQ(help.findChild<QTreeWidget *>()->currentItem()->data(0, Qt::UserRole), u"crashes"_s);
+}
+
+} // namespace
+} // namespace rollcall::test

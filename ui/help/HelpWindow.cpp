@@ -1,0 +1,149 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/help/HelpWindow.h"
+
+#include "ui/help/HelpBrowser.h"
+
+#include <QBoxLayout>
+#include <QFile>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QScreen>
+#include <QShortcut>
+#include <QTreeWidget>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString pageText(const QString &topic)
+{
+    QFile file(u":/help/%1.md"_s.arg(topic));
+    return file.open(QFile::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+}
+
+QString topicOf(const QTreeWidgetItem *item)
+{
+    return item ? item->data(0, Qt::UserRole).toString() : QString();
+}
+
+} // namespace
+
+HelpWindow::HelpWindow(QWidget *parent)
+    : QDialog(parent),
+      m_search(new QLineEdit),
+      m_nothing(new QLabel(tr("No page contains these words."))),
+      m_contents(new QTreeWidget),
+      m_browser(new HelpBrowser)
+{
+    setObjectName(u"helpWindow"_s);
+    setWindowTitle(tr("Help"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    m_search->setPlaceholderText(tr("Search the help (English)"));
+    m_search->setAccessibleName(m_search->placeholderText());
+    m_nothing->setWordWrap(true);
+    m_nothing->hide();
+    m_contents->setAccessibleName(tr("Table of contents"));
+    m_contents->setHeaderHidden(true);
+    m_contents->setRootIsDecorated(false);
+    m_contents->setItemsExpandable(false);
+    m_contents->setIndentation(fontMetrics().height() / 2);
+    auto *back = new QPushButton(tr("Back"));
+    auto *close = new QPushButton(tr("Close"));
+    back->setEnabled(false);
+    back->setAutoDefault(false);
+    close->setAutoDefault(false);
+
+    auto *side = new QVBoxLayout;
+    side->addWidget(m_search);
+    side->addWidget(m_nothing);
+    side->addWidget(m_contents, 1);
+    auto *body = new QHBoxLayout;
+    body->addLayout(side, 2);
+    body->addWidget(m_browser, 5);
+    auto *buttons = new QHBoxLayout;
+    buttons->addWidget(back);
+    buttons->addStretch();
+    buttons->addWidget(close);
+    auto *layout = new QVBoxLayout(this);
+    layout->addLayout(body);
+    layout->addLayout(buttons);
+    resize((QSize(66, 44) * fontMetrics().height()).boundedTo(screen()->availableSize() * 0.9));
+    fillContents();
+
+    connect(close, &QPushButton::clicked, this, &QDialog::reject);
+    connect(back, &QPushButton::clicked, m_browser, &QTextBrowser::backward);
+    connect(m_browser, &QTextBrowser::backwardAvailable, back, &QWidget::setEnabled);
+    connect(m_browser, &QTextBrowser::sourceChanged, this, &HelpWindow::followPage);
+    connect(m_search, &QLineEdit::textChanged, this, &HelpWindow::search);
+    connect(m_search, &QLineEdit::returnPressed, this, [this] {
+        m_contents->setCurrentItem(*QTreeWidgetItemIterator(m_contents, QTreeWidgetItemIterator::NotHidden |
+                                                                            QTreeWidgetItemIterator::NoChildren));
+        m_contents->setFocus();
+    });
+    connect(m_contents, &QTreeWidget::currentItemChanged, this, [this](const QTreeWidgetItem *item) {
+        if (topicOf(item).isEmpty() || topicOf(item) == m_browser->topic())
+            return;
+        m_browser->setTopic(topicOf(item));
+        m_browser->find(m_search->text().simplified().section(u' ', 0, 0));
+    });
+    new QShortcut(QKeySequence::Find, this, [this] { m_search->setFocus(Qt::ShortcutFocusReason); });
+}
+
+void HelpWindow::showTopic(const QString &topic)
+{
+    m_search->clear();
+    m_browser->setTopic(topic);
+    m_browser->setFocus();
+}
+
+void HelpWindow::fillContents()
+{
+    static const QRegularExpression Entry(uR"(^(?:## (.+)|- \[(.+?)\]\((.+?)\.md\)))"_s,
+                                          QRegularExpression::MultilineOption);
+    QFont bold;
+    bold.setBold(true);
+    QTreeWidgetItem *section = m_contents->invisibleRootItem();
+    const QString index = pageText(u"index"_s);
+    for (const QRegularExpressionMatch &entry : Entry.globalMatch(index)) {
+        if (entry.hasCaptured(1)) {
+            section = new QTreeWidgetItem(m_contents, {entry.captured(1)});
+            section->setFont(0, bold);
+        } else {
+            auto *page = new QTreeWidgetItem(section, {entry.captured(2)});
+            page->setToolTip(0, page->text(0));
+            page->setData(0, Qt::UserRole, entry.captured(3));
+        }
+    }
+    m_contents->expandAll();
+}
+
+void HelpWindow::search()
+{
+    const QStringList wanted = m_search->text().split(u' ', Qt::SkipEmptyParts);
+    bool hasMatch = false;
+    for (QTreeWidgetItemIterator it(m_contents); *it; ++it) {
+        const QString text = pageText(topicOf(*it));
+        const bool matches = std::ranges::all_of(
+            wanted, [&text](const QString &word) { return text.contains(word, Qt::CaseInsensitive); });
+        (*it)->setHidden(!matches);
+        if (matches && (*it)->parent())
+            (*it)->parent()->setHidden(false);
+        hasMatch = hasMatch || matches;
+    }
+    m_nothing->setVisible(!hasMatch);
+}
+
+void HelpWindow::followPage()
+{
+    QTreeWidgetItemIterator it(m_contents);
+    while (*it && topicOf(*it) != m_browser->topic())
+        ++it;
+    m_contents->setCurrentItem(*it);
+}
+
+} // namespace rollcall

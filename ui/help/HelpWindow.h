@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QDialog>
+
+class QLabel;
+class QLineEdit;
+class QTreeWidget;
+
+namespace rollcall {
+
+class HelpBrowser;
+
+/// The help pages, with a table of contents from `index.md` and a search of their text.
+class HelpWindow final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    explicit HelpWindow(QWidget *parent);
+
+    /// `topic`: a page's file name without `.md`.
+    void showTopic(const QString &topic);
+
+private:
+    void fillContents();
+    void search();
+    void followPage();
+
+    QLineEdit *m_search;
+    QLabel *m_nothing;
+    QTreeWidget *m_contents;
+    HelpBrowser *m_browser;
+};
+
+} // namespace rollcall
