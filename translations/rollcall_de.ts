@@ -694,6 +694,26 @@ Oder nach mmctl auth login:</translation>
         <source>expected another address than that of %1</source>
         <translation>eine andere Adresse als die von %1 erwartet</translation>
     </message>
+    <message>
+        <source>an object { &quot;url&quot;: URL, &quot;token&quot;: secret reference }</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>expected token or login, not both</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an object with proxy or database; each node has its own ssh</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the node&apos;s instance label in Prometheus</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source> and </source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -1064,6 +1084,34 @@ Oder nach mmctl auth login:</translation>
     <message>
         <source>Probe %1</source>
         <translation>Probe %1</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A customer or a region, if you watch many clusters</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ssh to the proxy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>user@host, for running steps of the guide</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ssh to the database</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Instance in Prometheus</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Found by address or name</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -2061,6 +2109,53 @@ Oder nach mmctl auth login:</translation>
     <message>
         <source>a user name</source>
         <translation>ein Benutzername</translation>
+    </message>
+</context>
+<context>
+    <name>GuideRuns</name>
+    <message>
+        <source>No connection to %1. That does not stop the command; Rollcall keeps trying to get its result.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stopping the command on %1…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Running command %1 of %2 on %3…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the command…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop waiting…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the remaining commands…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run this step again…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run this step…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows what will run where over ssh, and asks first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run in a terminal…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>For commands that ask for a password or other input</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -3065,6 +3160,14 @@ Oder nach mmctl auth login:</translation>
     <message>
         <source>The clock of this computer was set back by %1</source>
         <translation>Die Uhr dieses Computers wurde um %1 zurückgestellt</translation>
+    </message>
+    <message>
+        <source>MMM yyyy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>d MMM</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8479,6 +8582,50 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <source>as the user of the ssh configuration</source>
         <translation>als Benutzer der ssh-Konfiguration</translation>
     </message>
+    <message>
+        <source>No result from {host} yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Finished on {host} with exit status 0.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failed on {host} with exit status {status}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancelled on {host}. It may be partly done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Timed out on {host} and was stopped. It may be partly done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ended on {host} without an exit status. It may be partly done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{host} rebooted before the command had a result. It may be partly done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Could not log in to {host}. The command did not run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{host} has no record of the command. It probably never started.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{host} asks for a password. Run the command in a terminal.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No longer waiting for {host}. The command may still be running.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -8685,6 +8832,11 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <source>%1 threads</source>
         <translation>%1 Threads</translation>
     </message>
+    <message>
+        <source>yyyy-MM-dd</source>
+        <extracomment>A date in figures. English uses the ISO form, which reads the same in every country.</extracomment>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>rollcall::AcknowledgeDialog</name>
@@ -8888,8 +9040,15 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Filter ( / )</translation>
     </message>
     <message>
-        <source>Name, version, state or reason. !word leaves out what matches.</source>
-        <translation>Name, Version, Zustand oder Grund. !Wort schließt Treffer aus.</translation>
+        <source>Name, version, state, reason, cluster or group. !word leaves out what matches.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more notice(s). Choose a cluster to see its own.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9572,6 +9731,10 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <source>cluster</source>
         <translation>Cluster</translation>
     </message>
+    <message>
+        <source>group of clusters</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ComparisonModel</name>
@@ -9776,6 +9939,17 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>Acknowledge</source>
         <translation>Bestätigen</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::DesktopSession</name>
+    <message>
+        <source>Crash report</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rollcall crashed. The report below contains no secrets and nothing about your clusters, and it was not sent anywhere. It is saved in %1.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10728,6 +10902,70 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <source>upgrade, update, rolling restart, add node, remove node, audit</source>
         <translation>Upgrade, Update, Neustart, Knoten hinzufügen, Knoten entfernen, Audit</translation>
     </message>
+    <message>
+        <source>A command is still running. Wait for it or stop it before you abort.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Warning: this held when the step began, but not now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not included: run this yourself on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not included: run this yourself on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>On %1 (ssh %2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open your terminal with these commands?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1. If ssh or sudo needs a password, your terminal opens instead.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>This is production. Type %1 to confirm.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop waiting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the command</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The command may still be running, and its result will not be recorded. Check the host before you run it again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This kills the command, with sudo if necessary, and skips those after it. Its work may be left half done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep Waiting</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>rollcall::GuideSession</name>
@@ -10802,6 +11040,33 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>Find (%1)</source>
         <translation>Finden (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::HelpWindow</name>
+    <message>
+        <source>No page contains these words.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Search the help (English)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Table of contents</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
     </message>
 </context>
 <context>
@@ -11810,6 +12075,13 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
 </context>
 <context>
+    <name>rollcall::OutputBox</name>
+    <message>
+        <source>Output of the commands</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>rollcall::Page</name>
     <message>
         <source>← Back</source>
@@ -11907,6 +12179,10 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>%1 open</source>
         <translation>%1 geöffnet</translation>
+    </message>
+    <message>
+        <source>The whole group</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -12473,6 +12749,21 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
 </context>
 <context>
+    <name>rollcall::StepRunner</name>
+    <message>
+        <source>The step or its hosts changed in the meantime. Nothing was run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Press Enter to run this, or Ctrl+C to leave it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No terminal was found. Set the variable TERMINAL, or copy the commands.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>rollcall::StepsView</name>
     <message>
         <source>What to do</source>
@@ -12555,6 +12846,13 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
 </context>
 <context>
+    <name>rollcall::TimePlot</name>
+    <message>
+        <source>dotted: from Prometheus</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>rollcall::TimeSlider</name>
     <message>
         <source>%1, %2</source>
@@ -12628,6 +12926,10 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>%1 y</source>
         <translation>%1 a</translation>
+    </message>
+    <message>
+        <source>%1 (from Prometheus)</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -13159,6 +13461,10 @@ Freie Software: GNU General Public License, Version 3 oder später. Kein Konto, 
     <message>
         <source>Remo&amp;ve Cluster…</source>
         <translation>Cluster ent&amp;fernen…</translation>
+    </message>
+    <message>
+        <source>&amp;Help for This Page</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 </TS>

@@ -152,6 +152,13 @@
             <numerusform>No node passes the filter. Escape shows all %n again.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n more notice(s). Choose a cluster to see its own.</source>
+        <translation>
+            <numerusform>%n more notice. Choose a cluster to see its own.</numerusform>
+            <numerusform>%n more notices. Choose a cluster to see its own.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>rollcall::BundlePage</name>

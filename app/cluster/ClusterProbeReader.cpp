@@ -129,7 +129,7 @@ private:
             if (!kinds.contains(kind) && m_object.has(QLatin1StringView(name)))
                 m_object.fault(QLatin1StringView(name),
                                FileText::tr("a probe of kind %1 has no such key; it belongs to %2")
-                                   .arg(kind, kinds.join(u" and "_s)));
+                                   .arg(kind, kinds.join(FileText::tr(" and "))));
         }
     }
 

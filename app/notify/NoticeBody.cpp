@@ -40,7 +40,7 @@ QString NoticeBody::footing(const Incident &incident, const ClusterStatePtr &sta
 bool NoticeBody::isSaid(const QString &verdict, const QString &sentence)
 {
     QStringView clause(sentence);
-    while (clause.endsWith(u'.'))
+    while (clause.endsWith(u'.') || clause.endsWith(u'。'))
         clause.chop(1);
     // Ignore case, because a sentence within a verdict may begin with a lower-case letter.
     return !clause.isEmpty() && verdict.contains(clause, Qt::CaseInsensitive);

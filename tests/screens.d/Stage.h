@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "support/ClippedText.h"
 #include "support/FixtureClusters.h"
 #include "support/ScriptedPrompts.h"
 #include "ui/MainWindow.h"
@@ -27,6 +28,8 @@ public:
           m_settings(m_scratch.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat),
           m_theme(*qApp, m_settings)
     {}
+
+    static inline bool hasClippedText = false; ///< in any picture so far
 
     FakeClock clock;
     FixtureClusters clusters{clock};
@@ -57,6 +60,10 @@ public:
             std::exit(1);
         }
         std::printf("%s\n", qPrintable(path));
+        for (const QString &text : clippedTexts(widget)) {
+            std::fprintf(stderr, "clipped in %s: %s\n", qPrintable(path), qUtf8Printable(text));
+            hasClippedText = true;
+        }
     }
     void take(const QString &name) { take(window(), name); }
     /// The dialog that the window has opened.

@@ -278,5 +278,5 @@ int main(int argc, char **argv)
         if (wanted.isEmpty() || wanted == name)
             take(make);
     }
-    return 0;
+    return Stage::hasClippedText ? 1 : 0;
 }

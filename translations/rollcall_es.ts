@@ -1,0 +1,13470 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="es" sourcelanguage="en">
+<context>
+    <name>AccessHelp</name>
+    <message>
+        <source>Ask the administrator to give this user read access.</source>
+        <translation>Pida al administrador que dé acceso de lectura a este usuario.</translation>
+    </message>
+    <message>
+        <source>Health checks need no token. With one, Rollcall also compares the nodes&apos; member lists, configuration, schema and plugins.</source>
+        <translation>Las comprobaciones de estado no necesitan token. Con uno, Rollcall también compara las listas de miembros, la configuración, el esquema y los plugins de los nodos.</translation>
+    </message>
+    <message>
+        <source>Add the account to the Viewer role in System Console &gt; User Management &gt; Delegated Granular Administration (System Roles before version 10). This needs an Enterprise licence.</source>
+        <translation>Añada la cuenta al rol Viewer en System Console &gt; User Management &gt; Delegated Granular Administration (System Roles antes de la versión 10). Requiere una licencia Enterprise.</translation>
+    </message>
+    <message>
+        <source>1. Enable System Console &gt; Integrations &gt; Bot Accounts.
+2. In a team, add the bot &quot;rollcall&quot; under Integrations &gt; Bot Accounts and copy its token.
+3. %1
+Or, after mmctl auth login:</source>
+        <translation>1. Active System Console &gt; Integrations &gt; Bot Accounts.
+2. En un equipo, añada el bot &quot;rollcall&quot; en Integrations &gt; Bot Accounts y copie su token.
+3. %1
+O bien, después de mmctl auth login:</translation>
+    </message>
+    <message>
+        <source>Health checks need no credentials. With them, Rollcall also compares the nodes&apos; versions.</source>
+        <translation>Las comprobaciones de estado no necesitan credenciales. Con ellas, Rollcall también compara las versiones de los nodos.</translation>
+    </message>
+    <message>
+        <source>As a user without projects, open Edit profile &gt; Access tokens and add a token with only the scope read_user.</source>
+        <translation>Con un usuario sin proyectos, abra Edit profile &gt; Access tokens y añada un token solo con el ámbito read_user.</translation>
+    </message>
+    <message>
+        <source>As a user in no team, create an application token in the profile. Enter it as the password.</source>
+        <translation>Con un usuario que no esté en ningún equipo, cree un token de aplicación en el perfil. Úselo como contraseña.</translation>
+    </message>
+    <message>
+        <source>Only the start-up check of versions before 4.3 needs a user.</source>
+        <translation>Solo la comprobación de arranque de las versiones anteriores a la 4.3 necesita un usuario.</translation>
+    </message>
+    <message>
+        <source>In the Carbon console, add a user under Users and Roles, with only the role Internal/everyone.</source>
+        <translation>En la consola de Carbon, añada un usuario en Users and Roles, solo con el rol Internal/everyone.</translation>
+    </message>
+    <message>
+        <source>Health checks need no credentials. With them, Rollcall also lists the deployed applications.</source>
+        <translation>Las comprobaciones de estado no necesitan credenciales. Con ellas, Rollcall también muestra las aplicaciones desplegadas.</translation>
+    </message>
+    <message>
+        <source>Add this to conf/deployment.toml and restart. Older versions ignore the last setting and let every user write.</source>
+        <translation>Añada esto a conf/deployment.toml y reinicie. Las versiones antiguas ignoran el último ajuste y permiten escribir a todos los usuarios.</translation>
+    </message>
+    <message>
+        <source>member list</source>
+        <translation>lista de miembros</translation>
+    </message>
+    <message>
+        <source>schema version</source>
+        <translation>versión del esquema</translation>
+    </message>
+    <message>
+        <source>plugins</source>
+        <translation>plugins</translation>
+    </message>
+    <message>
+        <source>configuration</source>
+        <translation>configuración</translation>
+    </message>
+    <message>
+        <source>version</source>
+        <translation>versión</translation>
+    </message>
+    <message>
+        <source>start-up check</source>
+        <translation>comprobación de arranque</translation>
+    </message>
+    <message>
+        <source>applications</source>
+        <translation>aplicaciones</translation>
+    </message>
+</context>
+<context>
+    <name>Application</name>
+    <message>
+        <source>The built-in cluster cannot be started</source>
+        <translation>No se puede iniciar el clúster integrado</translation>
+    </message>
+    <message>
+        <source>This is a demonstration. Break something in the Faults menu, or try another product there.</source>
+        <translation>Esto es una demostración. Provoque un fallo o pruebe otro producto en el menú Fallos.</translation>
+    </message>
+    <message>
+        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide. To watch your own, choose File &gt; New Cluster.</source>
+        <translation>Esto es una demostración. Rompa algo en el menú Fallos o ensaye una actualización en la Guía. Para supervisar su clúster, elija Archivo &gt; Nuevo clúster.</translation>
+    </message>
+    <message>
+        <source>The built-in cluster is closed.</source>
+        <translation>El clúster integrado está cerrado.</translation>
+    </message>
+    <message>
+        <source>Not reopened</source>
+        <translation>No se volvieron a abrir</translation>
+    </message>
+    <message>
+        <source>Rollcall stopped unexpectedly while it was opening these files. To try again, open them from the File menu.</source>
+        <translation>Rollcall se cerró inesperadamente al abrir estos archivos. Para reintentarlo, ábralos desde el menú Archivo.</translation>
+    </message>
+    <message>
+        <source>All Products in One</source>
+        <translation>Todos los productos en uno</translation>
+    </message>
+    <message>
+        <source>Restart As</source>
+        <translation>Reiniciar como</translation>
+    </message>
+    <message>
+        <source>Restarts the built-in cluster as another product or version</source>
+        <translation>Reinicia el clúster integrado como otro producto u otra versión</translation>
+    </message>
+    <message>
+        <source>Mend Everything</source>
+        <translation>Reparar todo</translation>
+    </message>
+    <message>
+        <source>Removes every fault from the built-in cluster</source>
+        <translation>Elimina todos los fallos del clúster integrado</translation>
+    </message>
+    <message>
+        <source>F&amp;aults</source>
+        <translation>&amp;Fallos</translation>
+    </message>
+</context>
+<context>
+    <name>BeliefMatrix</name>
+    <message>
+        <source>%1 itself</source>
+        <translation>el propio %1</translation>
+    </message>
+    <message>
+        <source>%1 by its API</source>
+        <translation>%1 según su API</translation>
+    </message>
+    <message>
+        <source>%1 by gossip</source>
+        <translation>%1 según gossip</translation>
+    </message>
+    <message>
+        <source>%1, by its API, %2 ago</source>
+        <translation>%1, según su API, hace %2</translation>
+    </message>
+    <message>
+        <source>%1, by gossip, %2 ago</source>
+        <translation>%1, según gossip, hace %2</translation>
+    </message>
+    <message>
+        <source>%1 and not heard since</source>
+        <translation>%1 y sin noticias desde entonces</translation>
+    </message>
+    <message>
+        <source>the two differ</source>
+        <translation>no coinciden</translation>
+    </message>
+    <message>
+        <source>Its list is %1 old. It could not be read since then.</source>
+        <translation>Su lista es de hace %1. No se ha podido leer desde entonces.</translation>
+    </message>
+    <message>
+        <source>Its list is not known.</source>
+        <translation>Se desconoce su lista.</translation>
+    </message>
+    <message>
+        <source>not in the cluster file</source>
+        <translation>no está en el archivo del clúster</translation>
+    </message>
+    <message>
+        <source>itself</source>
+        <translation>él mismo</translation>
+    </message>
+    <message>
+        <source>API: %1, gossip: %2</source>
+        <translation>API: %1, gossip: %2</translation>
+    </message>
+    <message>
+        <source>%1 (old)</source>
+        <translation>%1 (antiguo)</translation>
+    </message>
+    <message>
+        <source>row sees column</source>
+        <translation>fila ve a columna</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterFile</name>
+    <message>
+        <source>not saved, because it could not be read again: %1</source>
+        <translation>no se guardó porque no se podría volver a leer: %1</translation>
+    </message>
+    <message>
+        <source>cannot be written: %1</source>
+        <translation>no se puede escribir: %1</translation>
+    </message>
+    <message>
+        <source>an object with caFile, pin, clientCertificate or clientKey</source>
+        <translation>un objeto con caFile, pin, clientCertificate o clientKey</translation>
+    </message>
+    <message>
+        <source>the path of a PEM file</source>
+        <translation>la ruta de un archivo PEM</translation>
+    </message>
+    <message>
+        <source>&quot;sha256//&quot; and the base64 of the 32 bytes of a public key&apos;s SHA-256</source>
+        <translation>&quot;sha256//&quot; y el base64 de los 32 bytes del SHA-256 de una clave pública</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;port&quot;: 8067, &quot;path&quot;: &quot;/metrics&quot; }, or false</source>
+        <translation>un objeto como { &quot;port&quot;: 8067, &quot;path&quot;: &quot;/metrics&quot; }, o false</translation>
+    </message>
+    <message>
+        <source>a path that begins with /</source>
+        <translation>una ruta que empiece por /</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;port&quot;: 8074, &quot;key&quot;: secret reference }, or false</source>
+        <translation>un objeto como { &quot;port&quot;: 8074, &quot;key&quot;: referencia a un secreto }, o false</translation>
+    </message>
+    <message>
+        <source>the gossip label: text of 1 to 255 bytes</source>
+        <translation>la etiqueta de gossip: texto de 1 a 255 bytes</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;kind&quot;: &quot;tarball&quot;, &quot;service&quot;: &quot;mattermost&quot; }</source>
+        <translation>un objeto como { &quot;kind&quot;: &quot;tarball&quot;, &quot;service&quot;: &quot;mattermost&quot; }</translation>
+    </message>
+    <message>
+        <source>an absolute path on the node</source>
+        <translation>una ruta absoluta en el nodo</translation>
+    </message>
+    <message>
+        <source>the name of a service or a container</source>
+        <translation>el nombre de un servicio o un contenedor</translation>
+    </message>
+    <message>
+        <source>an object with raw, minute or hour</source>
+        <translation>un objeto con raw, minute u hour</translation>
+    </message>
+    <message>
+        <source>expected raw to be no longer than minute, and minute no longer than hour</source>
+        <translation>raw no debe superar a minute, ni minute a hour</translation>
+    </message>
+    <message>
+        <source>expected a code such as clock.skew</source>
+        <translation>se esperaba un código como clock.skew</translation>
+    </message>
+    <message>
+        <source>unknown code; the nearest known one is %1</source>
+        <translation>código desconocido; el más parecido es %1</translation>
+    </message>
+    <message>
+        <source>an object from code to info, warning or critical</source>
+        <translation>un objeto que asigne info, warning o critical a cada código</translation>
+    </message>
+    <message>
+        <source>an object of thresholds</source>
+        <translation>un objeto de umbrales</translation>
+    </message>
+    <message>
+        <source>expected tlsCritical to be no longer than tlsWarning</source>
+        <translation>tlsCritical no debe superar a tlsWarning</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;term&quot;: TEXT, &quot;minimum&quot;: 1 }</source>
+        <translation>un objeto como { &quot;term&quot;: TEXTO, &quot;minimum&quot;: 1 }</translation>
+    </message>
+    <message>
+        <source>a text to search for</source>
+        <translation>un texto de búsqueda</translation>
+    </message>
+    <message>
+        <source>an object { &quot;team&quot;: NAME, &quot;channel&quot;: NAME }</source>
+        <translation>un objeto { &quot;team&quot;: NOMBRE, &quot;channel&quot;: NOMBRE }</translation>
+    </message>
+    <message>
+        <source>the name of a team</source>
+        <translation>el nombre de un equipo</translation>
+    </message>
+    <message>
+        <source>the name of a channel</source>
+        <translation>el nombre de un canal</translation>
+    </message>
+    <message>
+        <source>clientKey needs clientCertificate beside it</source>
+        <translation>clientKey debe ir con clientCertificate</translation>
+    </message>
+    <message>
+        <source>an object { &quot;url&quot;: URL, &quot;token&quot;: secret reference }</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>expected token or login, not both</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an object with proxy or database; each node has its own ssh</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>user@host:port, or a host of the ssh configuration</source>
+        <translation>usuario@host:puerto o un host de la configuración de ssh</translation>
+    </message>
+    <message>
+        <source>user@host, a host of the ssh configuration, or true for the host of url</source>
+        <translation>usuario@host, un host de la configuración de ssh o true para el host de url</translation>
+    </message>
+    <message>
+        <source>expected user@host: ssh cannot use the host of url</source>
+        <translation>se esperaba usuario@host: ssh no puede usar el host de url</translation>
+    </message>
+    <message>
+        <source>a node: an object with name and url</source>
+        <translation>un nodo: un objeto con name y url</translation>
+    </message>
+    <message>
+        <source>a name: 1 to 200 characters, no space at either end</source>
+        <translation>un nombre: de 1 a 200 caracteres, sin espacios en los extremos</translation>
+    </message>
+    <message>
+        <source>expected no role: only nodes of the product wso2-apim have one</source>
+        <translation>no se esperaba un rol: solo lo tienen los nodos del producto wso2-apim</translation>
+    </message>
+    <message>
+        <source>host:port, with a port from 1 to 65535</source>
+        <translation>host:puerto, con un puerto de 1 a 65535</translation>
+    </message>
+    <message>
+        <source>the node&apos;s instance label in Prometheus</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a list of nodes</source>
+        <translation>una lista de nodos</translation>
+    </message>
+    <message>
+        <source>expected at least one node</source>
+        <translation>se esperaba al menos un nodo</translation>
+    </message>
+    <message>
+        <source>expected a name that no other node has</source>
+        <translation>se esperaba un nombre que no tenga ningún otro nodo</translation>
+    </message>
+    <message>
+        <source>expected another name: beside a publicUrl, &quot;proxy&quot; means the proxy</source>
+        <translation>se esperaba otro nombre: si hay publicUrl, &quot;proxy&quot; designa al proxy</translation>
+    </message>
+    <message>
+        <source>expected another address than that of %1</source>
+        <translation>se esperaba una dirección distinta de la de %1</translation>
+    </message>
+    <message>
+        <source>the number %1</source>
+        <translation>el número %1</translation>
+    </message>
+    <message>
+        <source>the file has schema %1, this version reads schema %2</source>
+        <translation>el archivo tiene el esquema %1 y esta versión lee el esquema %2</translation>
+    </message>
+    <message>
+        <source>system, none, or an http:// or socks5h:// URL of host and port, without credentials</source>
+        <translation>system, none o una URL http:// o socks5h:// con host y puerto, sin credenciales</translation>
+    </message>
+    <message>
+        <source>larger than 8 MiB; this is no cluster file</source>
+        <translation>supera los 8 MiB; no es un archivo de clúster</translation>
+    </message>
+    <message>
+        <source>encoded as UTF-16; save it as UTF-8</source>
+        <translation>codificado en UTF-16; guárdelo en UTF-8</translation>
+    </message>
+    <message>
+        <source>a NUL byte; this is no text file</source>
+        <translation>un byte NUL; no es un archivo de texto</translation>
+    </message>
+    <message>
+        <source>not UTF-8; save the file as UTF-8</source>
+        <translation>no es UTF-8; guarde el archivo en UTF-8</translation>
+    </message>
+    <message>
+        <source>%1: at least %2 more</source>
+        <translation>%1: al menos %2 más</translation>
+    </message>
+    <message>
+        <source>a URL</source>
+        <translation>una URL</translation>
+    </message>
+    <message>
+        <source>this key stands here already</source>
+        <translation>esta clave está repetida</translation>
+    </message>
+    <message>
+        <source>not JSON: %1</source>
+        <translation>no es JSON: %1</translation>
+    </message>
+    <message>
+        <source>a probe: an object with name, and node or url</source>
+        <translation>una sonda: un objeto con name, y con node o url</translation>
+    </message>
+    <message>
+        <source>a type such as application/json</source>
+        <translation>un tipo como application/json</translation>
+    </message>
+    <message>
+        <source>a JSON path that begins with $</source>
+        <translation>una ruta JSON que empiece por $</translation>
+    </message>
+    <message>
+        <source>a probe of kind %1 has no such key; it belongs to %2</source>
+        <translation>una sonda de tipo %1 no tiene esta clave; corresponde a %2</translation>
+    </message>
+    <message>
+        <source> and </source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>expected node or url, not both</source>
+        <translation>se esperaba node o url, no ambos</translation>
+    </message>
+    <message>
+        <source>expected node or url: what to probe</source>
+        <translation>se esperaba node o url: lo que se va a sondear</translation>
+    </message>
+    <message>
+        <source>the name of a node</source>
+        <translation>el nombre de un nodo</translation>
+    </message>
+    <message>
+        <source>expected the name of a node of this file</source>
+        <translation>se esperaba el nombre de un nodo de este archivo</translation>
+    </message>
+    <message>
+        <source>this node&apos;s url is tcp://…; give the probe a url, or make its kind tcp</source>
+        <translation>la url de este nodo es tcp://…; asigne una url a la sonda o cambie su kind a tcp</translation>
+    </message>
+    <message>
+        <source>a list of paths</source>
+        <translation>una lista de rutas</translation>
+    </message>
+    <message>
+        <source>an object from header name to text or secret reference</source>
+        <translation>un objeto que asigne a cada encabezado un texto o una referencia a un secreto</translation>
+    </message>
+    <message>
+        <source>expected the name of an HTTP header</source>
+        <translation>se esperaba el nombre de un encabezado HTTP</translation>
+    </message>
+    <message>
+        <source>this header stands here already</source>
+        <translation>este encabezado está repetido</translation>
+    </message>
+    <message>
+        <source>text or a secret reference</source>
+        <translation>texto o una referencia a un secreto</translation>
+    </message>
+    <message>
+        <source>expected a token in the cluster or its node; none is given</source>
+        <translation>se esperaba un token en el clúster o en su nodo; no hay ninguno</translation>
+    </message>
+    <message>
+        <source>expected a login in the cluster or its node; none is given</source>
+        <translation>se esperaba un login en el clúster o en su nodo; no hay ninguno</translation>
+    </message>
+    <message>
+        <source>expected none: credentials go to the nodes and the proxy only, and this url is neither</source>
+        <translation>se esperaba none: las credenciales solo se envían a los nodos y al proxy, y esta url no es de ninguno de ellos</translation>
+    </message>
+    <message>
+        <source>a list such as [200, &quot;300-399&quot;]</source>
+        <translation>una lista como [200, &quot;300-399&quot;]</translation>
+    </message>
+    <message>
+        <source>expected at least one code or range</source>
+        <translation>se esperaba al menos un código o un rango</translation>
+    </message>
+    <message>
+        <source>expected a code from 100 to 599, or a range such as &quot;200-299&quot;</source>
+        <translation>se esperaba un código de 100 a 599 o un rango como &quot;200-299&quot;</translation>
+    </message>
+    <message>
+        <source>the text that the answer contains, not empty</source>
+        <translation>el texto que contiene la respuesta, no vacío</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;$.status&quot;: &quot;ok&quot; }</source>
+        <translation>un objeto como { &quot;$.status&quot;: &quot;ok&quot; }</translation>
+    </message>
+    <message>
+        <source>expected at least one path and value</source>
+        <translation>se esperaba al menos una ruta con su valor</translation>
+    </message>
+    <message>
+        <source>expected a JSON path that begins with $</source>
+        <translation>se esperaba una ruta JSON que empiece por $</translation>
+    </message>
+    <message>
+        <source>text, a number, true, false or null</source>
+        <translation>texto, un número, true, false o null</translation>
+    </message>
+    <message>
+        <source>the name of a metric</source>
+        <translation>el nombre de una métrica</translation>
+    </message>
+    <message>
+        <source>expected a metric beside warn and critical</source>
+        <translation>se esperaba metric junto a warn y critical</translation>
+    </message>
+    <message>
+        <source>a list of probes</source>
+        <translation>una lista de sondas</translation>
+    </message>
+    <message>
+        <source>expected a name that no other probe of this node has</source>
+        <translation>se esperaba un nombre que no tenga ninguna otra sonda de este nodo</translation>
+    </message>
+    <message>
+        <source>expected %1</source>
+        <translation>se esperaba %1</translation>
+    </message>
+    <message>
+        <source>an http:// or https:// URL</source>
+        <translation>una URL http:// o https://</translation>
+    </message>
+    <message>
+        <source>an http:// or https:// URL, or tcp://host:port</source>
+        <translation>una URL http:// o https://, o tcp://host:puerto</translation>
+    </message>
+    <message>
+        <source>%1 without user or password; credentials go into token or login</source>
+        <translation>%1 sin usuario ni contraseña; las credenciales van en token o login</translation>
+    </message>
+    <message>
+        <source>%1; tcp:// is for the product generic</source>
+        <translation>%1; tcp:// es para el producto generic</translation>
+    </message>
+    <message>
+        <source>%1 without a fragment (#)</source>
+        <translation>%1 sin fragmento (#)</translation>
+    </message>
+    <message>
+        <source>%1 without a query (?)</source>
+        <translation>%1 sin consulta (?)</translation>
+    </message>
+    <message>
+        <source>a number</source>
+        <translation>un número</translation>
+    </message>
+    <message>
+        <source>text</source>
+        <translation>texto</translation>
+    </message>
+    <message>
+        <source>a list</source>
+        <translation>una lista</translation>
+    </message>
+    <message>
+        <source>an object</source>
+        <translation>un objeto</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation>nada</translation>
+    </message>
+    <message>
+        <source>expected %1, found %2</source>
+        <translation>se esperaba %1; encontrado: %2</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 o %2</translation>
+    </message>
+    <message>
+        <source>expected %1, without line breaks or control characters</source>
+        <translation>se esperaba %1, sin saltos de línea ni caracteres de control</translation>
+    </message>
+    <message>
+        <source>a whole number from %1 to %2</source>
+        <translation>un número entero de %1 a %2</translation>
+    </message>
+    <message>
+        <source>a number from %1 to %2</source>
+        <translation>un número de %1 a %2</translation>
+    </message>
+    <message>
+        <source>a duration such as &quot;15s&quot;</source>
+        <translation>una duración como &quot;15s&quot;</translation>
+    </message>
+    <message>
+        <source>expected a duration from %1 to %2</source>
+        <translation>se esperaba una duración de %1 a %2</translation>
+    </message>
+    <message>
+        <source>a secret reference: { &quot;keychain&quot;: NAME }, { &quot;env&quot;: VARIABLE } or { &quot;file&quot;: PATH }</source>
+        <translation>una referencia a un secreto: { &quot;keychain&quot;: NOMBRE }, { &quot;env&quot;: VARIABLE } o { &quot;file&quot;: RUTA }</translation>
+    </message>
+    <message>
+        <source>expected %1; a text here would be a secret in the file</source>
+        <translation>se esperaba %1; un texto aquí dejaría un secreto en el archivo</translation>
+    </message>
+    <message>
+        <source>expected exactly one of keychain, env or file</source>
+        <translation>se esperaba exactamente una de las claves keychain, env o file</translation>
+    </message>
+    <message>
+        <source>the name of a keychain entry</source>
+        <translation>el nombre de una entrada del llavero</translation>
+    </message>
+    <message>
+        <source>the name of an environment variable (letters, digits and _)</source>
+        <translation>el nombre de una variable de entorno (letras, dígitos y _)</translation>
+    </message>
+    <message>
+        <source>the path of a file</source>
+        <translation>la ruta de un archivo</translation>
+    </message>
+    <message>
+        <source>this key is required</source>
+        <translation>esta clave es obligatoria</translation>
+    </message>
+    <message>
+        <source>unknown key; known here: %1</source>
+        <translation>clave desconocida; aquí se admiten: %1</translation>
+    </message>
+    <message>
+        <source>unknown key; the nearest known one is %1</source>
+        <translation>clave desconocida; la más parecida es %1</translation>
+    </message>
+    <message>
+        <source>the file is empty; expected {</source>
+        <translation>el archivo está vacío; se esperaba {</translation>
+    </message>
+    <message>
+        <source>nothing may follow the end of the document</source>
+        <translation>no puede haber nada tras el final del documento</translation>
+    </message>
+    <message>
+        <source>expected , or }</source>
+        <translation>se esperaba , o }</translation>
+    </message>
+    <message>
+        <source>expected , or ]</source>
+        <translation>se esperaba , o ]</translation>
+    </message>
+    <message>
+        <source>no comma may stand before the end of a list</source>
+        <translation>no puede haber una coma al final de una lista</translation>
+    </message>
+    <message>
+        <source>expected a key in double quotes</source>
+        <translation>se esperaba una clave entre comillas dobles</translation>
+    </message>
+    <message>
+        <source>expected : after the key</source>
+        <translation>se esperaba : tras la clave</translation>
+    </message>
+    <message>
+        <source>expected a value</source>
+        <translation>se esperaba un valor</translation>
+    </message>
+    <message>
+        <source>nested too deeply</source>
+        <translation>demasiados niveles de anidamiento</translation>
+    </message>
+    <message>
+        <source>expected a value; text stands in double quotes</source>
+        <translation>se esperaba un valor; el texto va entre comillas dobles</translation>
+    </message>
+    <message>
+        <source>half of a character (an unpaired surrogate)</source>
+        <translation>carácter incompleto (un sustituto sin pareja)</translation>
+    </message>
+    <message>
+        <source>a line break, tab or control character inside a text; write it as \n, \t or \u…</source>
+        <translation>salto de línea, tabulación o carácter de control dentro de un texto; escríbalo como \n, \t o \u…</translation>
+    </message>
+    <message>
+        <source>this text has no closing quote</source>
+        <translation>a este texto le faltan las comillas de cierre</translation>
+    </message>
+    <message>
+        <source>expected a character after \</source>
+        <translation>se esperaba un carácter tras \</translation>
+    </message>
+    <message>
+        <source>unknown escape; known are \&quot; \\ \/ \b \f \n \r \t \u0000</source>
+        <translation>secuencia de escape desconocida; se admiten \&quot; \\ \/ \b \f \n \r \t \u0000</translation>
+    </message>
+    <message>
+        <source>expected four hexadecimal digits after \u</source>
+        <translation>se esperaban cuatro dígitos hexadecimales tras \u</translation>
+    </message>
+    <message>
+        <source>a number must not begin with 0</source>
+        <translation>un número no puede empezar por 0</translation>
+    </message>
+    <message>
+        <source>not a number</source>
+        <translation>no es un número</translation>
+    </message>
+    <message>
+        <source>the file ends too early: %1</source>
+        <translation>el archivo termina antes de tiempo: %1</translation>
+    </message>
+    <message>
+        <source>%1; JSON has no comments</source>
+        <translation>%1; JSON no admite comentarios</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterForms</name>
+    <message>
+        <source>Name</source>
+        <translation>Nombre</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A customer or a region, if you watch many clusters</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Environment</source>
+        <translation>Entorno</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>Producto</translation>
+    </message>
+    <message>
+        <source>Public URL</source>
+        <translation>URL pública</translation>
+    </message>
+    <message>
+        <source>The proxy or load balancer, if there is one</source>
+        <translation>El proxy o balanceador de carga, si lo hay</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Ninguno</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Usuario</translation>
+    </message>
+    <message>
+        <source>For WSO2 and Portus</source>
+        <translation>Para WSO2 y Portus</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Contraseña</translation>
+    </message>
+    <message>
+        <source>HTTP proxy</source>
+        <translation>Proxy HTTP</translation>
+    </message>
+    <message>
+        <source>system (default), none, http://… or socks5h://…</source>
+        <translation>system (predeterminado), none, http://… o socks5h://…</translation>
+    </message>
+    <message>
+        <source>Jump host</source>
+        <translation>Host de salto</translation>
+    </message>
+    <message>
+        <source>user@host:port, or a host from your ssh configuration</source>
+        <translation>usuario@host:puerto o un host de su configuración de ssh</translation>
+    </message>
+    <message>
+        <source>ssh to the proxy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>user@host, for running steps of the guide</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ssh to the database</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>CA file</source>
+        <translation>Archivo de CA</translation>
+    </message>
+    <message>
+        <source>Path of a PEM file</source>
+        <translation>Ruta de un archivo PEM</translation>
+    </message>
+    <message>
+        <source>Pinned key</source>
+        <translation>Clave fijada</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>Certificado de cliente</translation>
+    </message>
+    <message>
+        <source>Client key</source>
+        <translation>Clave de cliente</translation>
+    </message>
+    <message>
+        <source>Interval</source>
+        <translation>Intervalo</translation>
+    </message>
+    <message>
+        <source>Timeout</source>
+        <translation>Tiempo de espera</translation>
+    </message>
+    <message>
+        <source>Retry after</source>
+        <translation>Reintentar tras</translation>
+    </message>
+    <message>
+        <source>Time to start up</source>
+        <translation>Tiempo de arranque</translation>
+    </message>
+    <message>
+        <source>Product default</source>
+        <translation>Según el producto</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation>Métricas</translation>
+    </message>
+    <message>
+        <source>Metrics port</source>
+        <translation>Puerto de métricas</translation>
+    </message>
+    <message>
+        <source>Metrics path</source>
+        <translation>Ruta de métricas</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>Gossip</translation>
+    </message>
+    <message>
+        <source>Gossip port</source>
+        <translation>Puerto de gossip</translation>
+    </message>
+    <message>
+        <source>Gossip key</source>
+        <translation>Clave de gossip</translation>
+    </message>
+    <message>
+        <source>Gossip label</source>
+        <translation>Etiqueta de gossip</translation>
+    </message>
+    <message>
+        <source>Clock skew</source>
+        <translation>Desfase del reloj</translation>
+    </message>
+    <message>
+        <source>Slow answer</source>
+        <translation>Respuesta lenta</translation>
+    </message>
+    <message>
+        <source>Goroutine threshold</source>
+        <translation>Umbral de goroutines</translation>
+    </message>
+    <message>
+        <source>Goroutines, times the median</source>
+        <translation>Goroutines, veces la mediana</translation>
+    </message>
+    <message>
+        <source>Errors, times the median</source>
+        <translation>Errores, veces la mediana</translation>
+    </message>
+    <message>
+        <source>Certificate expiry: warning</source>
+        <translation>Caducidad del certificado: advertencia</translation>
+    </message>
+    <message>
+        <source>Certificate expiry: critical</source>
+        <translation>Caducidad del certificado: crítico</translation>
+    </message>
+    <message>
+        <source>Slow delivery</source>
+        <translation>Entrega lenta</translation>
+    </message>
+    <message>
+        <source>Upgrade time limit</source>
+        <translation>Plazo de actualización</translation>
+    </message>
+    <message>
+        <source>Severities, one per line</source>
+        <translation>Gravedades, una por línea</translation>
+    </message>
+    <message>
+        <source>Keep every sample for</source>
+        <translation>Conservar cada muestra</translation>
+    </message>
+    <message>
+        <source>Keep minute values for</source>
+        <translation>Conservar valores por minuto</translation>
+    </message>
+    <message>
+        <source>Keep hourly values for</source>
+        <translation>Conservar valores por hora</translation>
+    </message>
+    <message>
+        <source>Team</source>
+        <translation>Equipo</translation>
+    </message>
+    <message>
+        <source>Its name as in URLs</source>
+        <translation>Su nombre, como en las URL</translation>
+    </message>
+    <message>
+        <source>Post test messages in</source>
+        <translation>Publicar mensajes de prueba en</translation>
+    </message>
+    <message>
+        <source>The channel&apos;s name as in URLs</source>
+        <translation>El nombre del canal, como en las URL</translation>
+    </message>
+    <message>
+        <source>Search users for</source>
+        <translation>Buscar en usuarios</translation>
+    </message>
+    <message>
+        <source>Users expected</source>
+        <translation>Usuarios esperados</translation>
+    </message>
+    <message>
+        <source>Search channels for</source>
+        <translation>Buscar en canales</translation>
+    </message>
+    <message>
+        <source>Channels expected</source>
+        <translation>Canales esperados</translation>
+    </message>
+    <message>
+        <source>Installed as</source>
+        <translation>Instalado como</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>Carpeta</translation>
+    </message>
+    <message>
+        <source>Service or container</source>
+        <translation>Servicio o contenedor</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>Connect to</source>
+        <translation>Conectar a</translation>
+    </message>
+    <message>
+        <source>host:port, if different from the URL</source>
+        <translation>host:puerto, si difiere de la URL</translation>
+    </message>
+    <message>
+        <source>Same as the cluster</source>
+        <translation>Igual que el clúster</translation>
+    </message>
+    <message>
+        <source>Role (WSO2)</source>
+        <translation>Rol (WSO2)</translation>
+    </message>
+    <message>
+        <source>Port offset</source>
+        <translation>Offset de puertos</translation>
+    </message>
+    <message>
+        <source>ssh access</source>
+        <translation>Acceso ssh</translation>
+    </message>
+    <message>
+        <source>user@host, or true for the URL&apos;s host</source>
+        <translation>usuario@host, o true para el host de la URL</translation>
+    </message>
+    <message>
+        <source>Instance in Prometheus</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Found by address or name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Health token (GitLab)</source>
+        <translation>Token de estado (GitLab)</translation>
+    </message>
+    <message>
+        <source>Where this node differs from the cluster</source>
+        <translation>En qué difiere este nodo del clúster</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Tipo</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nodo</translation>
+    </message>
+    <message>
+        <source>Instead of a node</source>
+        <translation>En lugar de un nodo</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Puerto</translation>
+    </message>
+    <message>
+        <source>Method</source>
+        <translation>Método</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>Ruta</translation>
+    </message>
+    <message>
+        <source>Paths to try on 404</source>
+        <translation>Rutas alternativas ante un 404</translation>
+    </message>
+    <message>
+        <source>Headers, one per line</source>
+        <translation>Encabezados, uno por línea</translation>
+    </message>
+    <message>
+        <source>Credentials</source>
+        <translation>Credenciales</translation>
+    </message>
+    <message>
+        <source>Expected answer</source>
+        <translation>Respuesta esperada</translation>
+    </message>
+    <message>
+        <source>Status codes</source>
+        <translation>Códigos de estado</translation>
+    </message>
+    <message>
+        <source>Content type</source>
+        <translation>Tipo de contenido</translation>
+    </message>
+    <message>
+        <source>Body contains</source>
+        <translation>El cuerpo contiene</translation>
+    </message>
+    <message>
+        <source>JSON values, one per line</source>
+        <translation>Valores JSON, uno por línea</translation>
+    </message>
+    <message>
+        <source>Path to components</source>
+        <translation>Ruta de los componentes</translation>
+    </message>
+    <message>
+        <source>Metric</source>
+        <translation>Métrica</translation>
+    </message>
+    <message>
+        <source>Warning threshold</source>
+        <translation>Umbral de advertencia</translation>
+    </message>
+    <message>
+        <source>Critical threshold</source>
+        <translation>Umbral crítico</translation>
+    </message>
+    <message>
+        <source>General</source>
+        <translation>General</translation>
+    </message>
+    <message>
+        <source>Network and TLS</source>
+        <translation>Red y TLS</translation>
+    </message>
+    <message>
+        <source>Metrics and gossip</source>
+        <translation>Métricas y gossip</translation>
+    </message>
+    <message>
+        <source>Thresholds</source>
+        <translation>Umbrales</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Historial</translation>
+    </message>
+    <message>
+        <source>Canary</source>
+        <translation>Canary</translation>
+    </message>
+    <message>
+        <source>Installation</source>
+        <translation>Instalación</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>Nodo %1</translation>
+    </message>
+    <message>
+        <source>Probe %1</source>
+        <translation>Sonda %1</translation>
+    </message>
+</context>
+<context>
+    <name>Comparison</name>
+    <message>
+        <source>Version</source>
+        <translation>Versión</translation>
+    </message>
+    <message>
+        <source>Build</source>
+        <translation>Compilación</translation>
+    </message>
+    <message>
+        <source>Schema version</source>
+        <translation>Versión del esquema</translation>
+    </message>
+    <message>
+        <source>Configuration hash</source>
+        <translation>Hash de configuración</translation>
+    </message>
+    <message>
+        <source>Client configuration hash</source>
+        <translation>Hash de configuración de cliente</translation>
+    </message>
+    <message>
+        <source>Clock</source>
+        <translation>Reloj</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>Latencia</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutines</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>Hilos</translation>
+    </message>
+    <message>
+        <source>WebSocket connections</source>
+        <translation>Conexiones WebSocket</translation>
+    </message>
+    <message>
+        <source>Licensed</source>
+        <translation>Con licencia</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>sí</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>no</translation>
+    </message>
+    <message>
+        <source>Search backend</source>
+        <translation>Motor de búsqueda</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>desconocido</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n nodo</numerusform>
+            <numerusform>%n nodos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 a %2</translation>
+    </message>
+    <message>
+        <source>hidden</source>
+        <translation>oculto</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>sin definir</translation>
+    </message>
+    <message>
+        <source>%1, not running</source>
+        <translation>%1, detenido</translation>
+    </message>
+    <message>
+        <source>Plugin %1</source>
+        <translation>Plugin %1</translation>
+    </message>
+    <message>
+        <source>not installed</source>
+        <translation>no instalado</translation>
+    </message>
+</context>
+<context>
+    <name>ConnectionReport</name>
+    <message>
+        <source>Name lookup</source>
+        <translation>Resolución de nombres</translation>
+    </message>
+    <message>
+        <source>Route</source>
+        <translation>Ruta</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>Rights</source>
+        <translation>Permisos</translation>
+    </message>
+    <message>
+        <source>Nothing was sent. Correct the setting and try again.</source>
+        <translation>No se envió nada. Corrija el ajuste y vuelva a intentarlo.</translation>
+    </message>
+    <message>
+        <source>Not encrypted</source>
+        <translation>Sin cifrar</translation>
+    </message>
+    <message>
+        <source>Issued by %1</source>
+        <translation>Emitido por %1</translation>
+    </message>
+    <message>
+        <source>The key matches the pin</source>
+        <translation>La clave coincide con la fijada</translation>
+    </message>
+    <message>
+        <source>Check the address. If it is in a private network, use your VPN, a jump host or a proxy.</source>
+        <translation>Revise la dirección. Si está en una red privada, use su VPN, un host de salto o un proxy.</translation>
+    </message>
+    <message>
+        <source>This computer cannot resolve %1</source>
+        <translation>Este equipo no puede resolver %1</translation>
+    </message>
+    <message>
+        <source>Not needed on this computer</source>
+        <translation>No hace falta en este equipo</translation>
+    </message>
+    <message>
+        <source>The proxy asks for a login</source>
+        <translation>El proxy pide credenciales</translation>
+    </message>
+    <message>
+        <source>Check the proxy or jump host.</source>
+        <translation>Revise el proxy o el host de salto.</translation>
+    </message>
+    <message>
+        <source>No route to %1</source>
+        <translation>No hay ruta a %1</translation>
+    </message>
+    <message>
+        <source>Direct</source>
+        <translation>Directa</translation>
+    </message>
+    <message>
+        <source>Through the jump host</source>
+        <translation>A través del host de salto</translation>
+    </message>
+    <message>
+        <source>Through the proxy %1</source>
+        <translation>A través del proxy %1</translation>
+    </message>
+    <message>
+        <source>Port %1 refuses the connection</source>
+        <translation>El puerto %1 rechaza la conexión</translation>
+    </message>
+    <message>
+        <source>Check the port, and that the service is running.</source>
+        <translation>Compruebe el puerto y que el servicio esté en ejecución.</translation>
+    </message>
+    <message>
+        <source>No answer on port %1</source>
+        <translation>Sin respuesta en el puerto %1</translation>
+    </message>
+    <message>
+        <source>Unknown: the answer may be the proxy&apos;s own</source>
+        <translation>Desconocido: la respuesta puede ser del propio proxy</translation>
+    </message>
+    <message>
+        <source>Port %1 is open</source>
+        <translation>El puerto %1 está abierto</translation>
+    </message>
+    <message>
+        <source>Check whether this port expects http:// or https://.</source>
+        <translation>Compruebe si este puerto espera http:// o https://.</translation>
+    </message>
+    <message>
+        <source>Issued to</source>
+        <translation>Emitido para</translation>
+    </message>
+    <message>
+        <source>Issued by</source>
+        <translation>Emitido por</translation>
+    </message>
+    <message>
+        <source>Valid until</source>
+        <translation>Válido hasta</translation>
+    </message>
+    <message>
+        <source>The server&apos;s key has changed</source>
+        <translation>La clave del servidor ha cambiado</translation>
+    </message>
+    <message>
+        <source>Nothing was sent. Someone may be intercepting the connection. Change the pin only after the server&apos;s administrator has confirmed the new key.</source>
+        <translation>No se envió nada. Alguien podría estar interceptando la conexión. No cambie la clave fijada hasta que el administrador del servidor confirme la nueva.</translation>
+    </message>
+    <message>
+        <source>The certificate is for another name</source>
+        <translation>El certificado es para otro nombre</translation>
+    </message>
+    <message>
+        <source>If that name is yours, Rollcall can connect to this address and verify the name.</source>
+        <translation>Si ese nombre es suyo, Rollcall puede conectarse a esta dirección y verificar el nombre.</translation>
+    </message>
+    <message>
+        <source>This computer does not trust the certificate</source>
+        <translation>Este equipo no confía en el certificado</translation>
+    </message>
+    <message>
+        <source>Use your CA&apos;s certificate file, or compare the fingerprint with the server&apos;s and pin its key.</source>
+        <translation>Use el archivo de certificado de su CA, o compare la huella con la del servidor y fije su clave.</translation>
+    </message>
+    <message>
+        <source>Check the certificates and this computer&apos;s clock.</source>
+        <translation>Revise los certificados y el reloj de este equipo.</translation>
+    </message>
+    <message>
+        <source>Answers with status %1</source>
+        <translation>Responde con el estado %1</translation>
+    </message>
+    <message>
+        <source>Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
+        <translation>Añada la dirección de este equipo a gitlab_rails[&apos;monitoring_whitelist&apos;] en gitlab.rb.</translation>
+    </message>
+    <message>
+        <source>Answers in %1 ms</source>
+        <translation>Responde en %1 ms</translation>
+    </message>
+    <message>
+        <source>Answers, but not like the expected product</source>
+        <translation>Responde, pero no como el producto esperado</translation>
+    </message>
+    <message>
+        <source>Check the address and the product.</source>
+        <translation>Revise la dirección y el producto.</translation>
+    </message>
+</context>
+<context>
+    <name>CopyText</name>
+    <message>
+        <source>At</source>
+        <translation>Hora</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Versión</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>Latencia</translation>
+    </message>
+    <message>
+        <source>No problems found.</source>
+        <translation>No se encontraron problemas.</translation>
+    </message>
+    <message>
+        <source>Probe</source>
+        <translation>Sonda</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Resultado</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Estado</translation>
+    </message>
+    <message>
+        <source>Age</source>
+        <translation>Antigüedad</translation>
+    </message>
+    <message>
+        <source>Connected to %1 in %2.</source>
+        <translation>Conectado a %1 en %2.</translation>
+    </message>
+    <message>
+        <source>The answer has %1 bytes:</source>
+        <translation>La respuesta tiene %1 bytes:</translation>
+    </message>
+    <message>
+        <source>It opened in %1.</source>
+        <translation>Se abrió en %1.</translation>
+    </message>
+    <message>
+        <source>No complete answer: %1</source>
+        <translation>Sin respuesta completa: %1</translation>
+    </message>
+    <message>
+        <source>… cut here; the whole body has %1 bytes</source>
+        <translation>… cortado aquí; el cuerpo completo tiene %1 bytes</translation>
+    </message>
+</context>
+<context>
+    <name>DialogPrompts</name>
+    <message>
+        <source>Details</source>
+        <translation>Detalles</translation>
+    </message>
+    <message>
+        <source>Cluster files (*.json)</source>
+        <translation>Archivos de clúster (*.json)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Todos los archivos (*)</translation>
+    </message>
+    <message>
+        <source>Cluster files and recordings (*.json *.recording)</source>
+        <translation>Archivos de clúster y grabaciones (*.json *.recording)</translation>
+    </message>
+    <message>
+        <source>Recordings (*.recording)</source>
+        <translation>Grabaciones (*.recording)</translation>
+    </message>
+    <message>
+        <source>%1 files (*.%2)</source>
+        <translation>Archivos %1 (*.%2)</translation>
+    </message>
+    <message>
+        <source>Type the name to continue</source>
+        <translation>Escriba el nombre para continuar</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Copiar</translation>
+    </message>
+</context>
+<context>
+    <name>Faults</name>
+    <message>
+        <source>APIs are not deployed</source>
+        <translation>API sin desplegar</translation>
+    </message>
+    <message>
+        <source>The gateway&apos;s health checks answer 500 while its version answers 200.</source>
+        <translation>Las comprobaciones de estado del gateway responden 500, mientras que su versión responde 200.</translation>
+    </message>
+    <message>
+        <source>Health check wants a login</source>
+        <translation>La comprobación de estado pide credenciales</translation>
+    </message>
+    <message>
+        <source>The gateway&apos;s startup check answers 401, as at an older update level.</source>
+        <translation>La comprobación de arranque del gateway responde 401, como en un nivel de actualización anterior.</translation>
+    </message>
+    <message>
+        <source>WebSocket ports are closed</source>
+        <translation>Puertos WebSocket cerrados</translation>
+    </message>
+    <message>
+        <source>The gateway refuses connections to 9099 and 8099; the rest is well.</source>
+        <translation>El gateway rechaza las conexiones al 9099 y al 8099; el resto está bien.</translation>
+    </message>
+    <message>
+        <source>Throttle data is not received</source>
+        <translation>No se reciben datos de limitación</translation>
+    </message>
+    <message>
+        <source>The node refuses connections to 9611; its other ports are open.</source>
+        <translation>El nodo rechaza las conexiones al 9611; sus demás puertos están abiertos.</translation>
+    </message>
+    <message>
+        <source>Message broker is down</source>
+        <translation>Bróker de mensajes caído</translation>
+    </message>
+    <message>
+        <source>The node refuses connections to 5672; its other ports are open.</source>
+        <translation>El nodo rechaza las conexiones al 5672; sus demás puertos están abiertos.</translation>
+    </message>
+    <message>
+        <source>Node runs another version</source>
+        <translation>El nodo ejecuta otra versión</translation>
+    </message>
+    <message>
+        <source>The node runs 4.5.0, the others 4.6.0.</source>
+        <translation>El nodo ejecuta 4.5.0; los demás, 4.6.0.</translation>
+    </message>
+    <message>
+        <source>Certificate has changed</source>
+        <translation>El certificado ha cambiado</translation>
+    </message>
+    <message>
+        <source>The node shows another public key than the pinned one.</source>
+        <translation>El nodo presenta una clave pública distinta de la fijada.</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nodo</translation>
+    </message>
+    <message>
+        <source>Database, Storage and Services</source>
+        <translation>Base de datos, almacenamiento y servicios</translation>
+    </message>
+    <message>
+        <source>Gossip and Delivery</source>
+        <translation>Gossip y entrega</translation>
+    </message>
+    <message>
+        <source>Proxy and Ports</source>
+        <translation>Proxy y puertos</translation>
+    </message>
+    <message>
+        <source>Versions and Settings</source>
+        <translation>Versiones y ajustes</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Acceso</translation>
+    </message>
+    <message>
+        <source>Answers</source>
+        <translation>Respuestas</translation>
+    </message>
+    <message>
+        <source>Upgrade</source>
+        <translation>Actualización</translation>
+    </message>
+    <message>
+        <source>Status is not the expected one</source>
+        <translation>El estado no es el esperado</translation>
+    </message>
+    <message>
+        <source>The node&apos;s status says failing where ok is expected; it still answers 200.</source>
+        <translation>El estado del nodo indica failing en lugar de ok; sigue respondiendo 200.</translation>
+    </message>
+    <message>
+        <source>Component is down</source>
+        <translation>Componente caído</translation>
+    </message>
+    <message>
+        <source>One component of the node&apos;s status is down, with a message.</source>
+        <translation>Un componente figura como caído en el estado del nodo, con un mensaje.</translation>
+    </message>
+    <message>
+        <source>Figure is too high</source>
+        <translation>Valor demasiado alto</translation>
+    </message>
+    <message>
+        <source>The node&apos;s queue is far over the critical threshold.</source>
+        <translation>La cola del nodo supera con mucho el umbral crítico.</translation>
+    </message>
+    <message>
+        <source>Port is closed</source>
+        <translation>Puerto cerrado</translation>
+    </message>
+    <message>
+        <source>The node refuses connections to its second port; the first answers.</source>
+        <translation>El nodo rechaza las conexiones a su segundo puerto; el primero responde.</translation>
+    </message>
+    <message>
+        <source>Database unreachable from a node</source>
+        <translation>Base de datos inaccesible desde un nodo</translation>
+    </message>
+    <message>
+        <source>The thorough readiness answers 500 with the exception; the plain one is 200.</source>
+        <translation>El readiness exhaustivo responde 500 con la excepción; el simple, 200.</translation>
+    </message>
+    <message>
+        <source>Redis does not answer</source>
+        <translation>Redis no responde</translation>
+    </message>
+    <message>
+        <source>The thorough readiness answers 503: its checks of Redis time out.</source>
+        <translation>El readiness exhaustivo responde 503: sus comprobaciones de Redis agotan el tiempo de espera.</translation>
+    </message>
+    <message>
+        <source>Redis refuses connections</source>
+        <translation>Redis rechaza las conexiones</translation>
+    </message>
+    <message>
+        <source>The thorough readiness answers 500 with the exception and no list of checks.</source>
+        <translation>El readiness exhaustivo responde 500 con la excepción y sin lista de comprobaciones.</translation>
+    </message>
+    <message>
+        <source>One Gitaly shard is down</source>
+        <translation>Un shard de Gitaly caído</translation>
+    </message>
+    <message>
+        <source>One of two shards fails, and GitLab still calls itself ready with 200.</source>
+        <translation>Falla uno de los dos shards y GitLab sigue declarándose listo con 200.</translation>
+    </message>
+    <message>
+        <source>Node drains</source>
+        <translation>Nodo en drenaje</translation>
+    </message>
+    <message>
+        <source>Readiness is 503 for its master check alone; health stays 200.</source>
+        <translation>Readiness da 503 solo por su comprobación master; health sigue en 200.</translation>
+    </message>
+    <message>
+        <source>Deploy page is up</source>
+        <translation>Página de despliegue activa</translation>
+    </message>
+    <message>
+        <source>Every path answers 200 with an HTML page.</source>
+        <translation>Todas las rutas responden 200 con una página HTML.</translation>
+    </message>
+    <message>
+        <source>Address is not on the allow list</source>
+        <translation>Dirección fuera de la lista de permitidas</translation>
+    </message>
+    <message>
+        <source>The monitoring paths answer 404, as to an address that is not allowed.</source>
+        <translation>Las rutas de supervisión responden 404, como ante una dirección no permitida.</translation>
+    </message>
+    <message>
+        <source>Puma is down</source>
+        <translation>Puma caído</translation>
+    </message>
+    <message>
+        <source>Workhorse answers 502 to everything.</source>
+        <translation>Workhorse responde 502 a todo.</translation>
+    </message>
+    <message>
+        <source>Workhorse is down</source>
+        <translation>Workhorse caído</translation>
+    </message>
+    <message>
+        <source>The node&apos;s own nginx answers 502 to everything.</source>
+        <translation>El nginx del propio nodo responde 502 a todo.</translation>
+    </message>
+    <message>
+        <source>The node runs 18.2.0-ee, the others 18.1.1-ee.</source>
+        <translation>El nodo ejecuta 18.2.0-ee; los demás, 18.1.1-ee.</translation>
+    </message>
+    <message>
+        <source>Node limits the rate</source>
+        <translation>El nodo limita las solicitudes</translation>
+    </message>
+    <message>
+        <source>The node answers 429 to its API; the monitoring paths are exempt.</source>
+        <translation>El nodo responde 429 en su API; las rutas de supervisión quedan exentas.</translation>
+    </message>
+    <message>
+        <source>Token is not accepted</source>
+        <translation>Token rechazado</translation>
+    </message>
+    <message>
+        <source>The node answers 401 to the token.</source>
+        <translation>El nodo responde 401 al token.</translation>
+    </message>
+    <message>
+        <source>Node crashes</source>
+        <translation>El nodo se cae</translation>
+    </message>
+    <message>
+        <source>The node refuses connections and leaves its peers&apos; lists.</source>
+        <translation>El nodo rechaza las conexiones y desaparece de las listas de los demás.</translation>
+    </message>
+    <message>
+        <source>Node hangs</source>
+        <translation>El nodo se cuelga</translation>
+    </message>
+    <message>
+        <source>The node accepts connections and never answers.</source>
+        <translation>El nodo acepta conexiones y nunca responde.</translation>
+    </message>
+    <message>
+        <source>The node calls its database unhealthy; its plain ping stays well.</source>
+        <translation>El nodo indica que su base de datos falla; el ping simple sigue bien.</translation>
+    </message>
+    <message>
+        <source>File store unreachable from a node</source>
+        <translation>Almacén de archivos inaccesible desde un nodo</translation>
+    </message>
+    <message>
+        <source>The node calls its file store unhealthy when asked thoroughly, once a minute.</source>
+        <translation>En la consulta exhaustiva, una vez por minuto, el nodo indica que su almacén de archivos falla.</translation>
+    </message>
+    <message>
+        <source>Goroutines leak</source>
+        <translation>Fuga de goroutines</translation>
+    </message>
+    <message>
+        <source>The node&apos;s goroutines jump far above its peers&apos; and go on climbing.</source>
+        <translation>Las goroutines del nodo se disparan muy por encima de las de los demás y siguen subiendo.</translation>
+    </message>
+    <message>
+        <source>Goroutines over the threshold</source>
+        <translation>Goroutines por encima del umbral</translation>
+    </message>
+    <message>
+        <source>The node calls itself unhealthy while database and file store are fine.</source>
+        <translation>El nodo se declara en mal estado, aunque la base de datos y el almacén de archivos están bien.</translation>
+    </message>
+    <message>
+        <source>The node runs another minor version: more failing requests and far more goroutines than its peers.</source>
+        <translation>El nodo ejecuta otra versión menor: más solicitudes fallidas y muchas más goroutines que los demás.</translation>
+    </message>
+    <message>
+        <source>Configuration differs</source>
+        <translation>La configuración difiere</translation>
+    </message>
+    <message>
+        <source>The node&apos;s configuration hash and three of its settings differ.</source>
+        <translation>Difieren el hash de configuración del nodo y tres de sus ajustes.</translation>
+    </message>
+    <message>
+        <source>Configuration differs in a secret</source>
+        <translation>La configuración difiere en un secreto</translation>
+    </message>
+    <message>
+        <source>The node&apos;s configuration hash differs; everything that can be read is equal.</source>
+        <translation>El hash de configuración del nodo difiere; todo lo que se puede leer es igual.</translation>
+    </message>
+    <message>
+        <source>Cluster splits</source>
+        <translation>El clúster se divide</translation>
+    </message>
+    <message>
+        <source>The nodes form two islands: each lists only its own members.</source>
+        <translation>Los nodos forman dos islas: cada una lista solo a sus miembros.</translation>
+    </message>
+    <message>
+        <source>Clock is off</source>
+        <translation>Reloj desfasado</translation>
+    </message>
+    <message>
+        <source>The node&apos;s clock is 90 seconds ahead.</source>
+        <translation>El reloj del nodo va 90 segundos adelantado.</translation>
+    </message>
+    <message>
+        <source>Proxy answers 502</source>
+        <translation>El proxy responde 502</translation>
+    </message>
+    <message>
+        <source>The proxy reaches no node; the nodes are fine.</source>
+        <translation>El proxy no llega a ningún nodo; los nodos están bien.</translation>
+    </message>
+    <message>
+        <source>Node is slow</source>
+        <translation>Nodo lento</translation>
+    </message>
+    <message>
+        <source>The node takes 2.4 seconds for each answer.</source>
+        <translation>El nodo tarda 2,4 segundos en cada respuesta.</translation>
+    </message>
+    <message>
+        <source>Answers are cut short</source>
+        <translation>Respuestas truncadas</translation>
+    </message>
+    <message>
+        <source>The node&apos;s JSON ends in the middle.</source>
+        <translation>El JSON del nodo se corta a la mitad.</translation>
+    </message>
+    <message>
+        <source>The node answers 429 to every request.</source>
+        <translation>El nodo responde 429 a todas las solicitudes.</translation>
+    </message>
+    <message>
+        <source>Token lacks a permission</source>
+        <translation>Al token le falta un permiso</translation>
+    </message>
+    <message>
+        <source>The node answers 403 to what needs a permission.</source>
+        <translation>El nodo responde 403 a lo que requiere un permiso.</translation>
+    </message>
+    <message>
+        <source>Messages do not arrive</source>
+        <translation>Los mensajes no llegan</translation>
+    </message>
+    <message>
+        <source>Posts on other nodes do not reach this node&apos;s WebSockets. Needs the canary.</source>
+        <translation>Los mensajes de otros nodos no llegan a los WebSockets de este. Requiere el canary.</translation>
+    </message>
+    <message>
+        <source>Messages arrive late</source>
+        <translation>Los mensajes llegan tarde</translation>
+    </message>
+    <message>
+        <source>Posts on other nodes reach this node&apos;s WebSockets after 2.5 seconds. Needs the canary.</source>
+        <translation>Los mensajes de otros nodos tardan 2,5 segundos en llegar a los WebSockets de este. Requiere el canary.</translation>
+    </message>
+    <message>
+        <source>File store not shared</source>
+        <translation>Almacén de archivos no compartido</translation>
+    </message>
+    <message>
+        <source>The node keeps files on a disk of its own: nobody else reads them. Needs the canary.</source>
+        <translation>El nodo guarda los archivos en un disco propio: nadie más los lee. Requiere el canary.</translation>
+    </message>
+    <message>
+        <source>WebSockets refused</source>
+        <translation>WebSockets rechazados</translation>
+    </message>
+    <message>
+        <source>The node answers 400 to each WebSocket.</source>
+        <translation>El nodo responde 400 a cada WebSocket.</translation>
+    </message>
+    <message>
+        <source>Node does not hear a peer</source>
+        <translation>El nodo no oye a otro</translation>
+    </message>
+    <message>
+        <source>The node holds the next one for dead and drops it; that one still lists it.</source>
+        <translation>El nodo da por muerto al siguiente y lo descarta; este aún lo tiene en su lista.</translation>
+    </message>
+    <message>
+        <source>Node is cut off</source>
+        <translation>Nodo aislado</translation>
+    </message>
+    <message>
+        <source>The node lists only itself; the others hold it for dead and drop it.</source>
+        <translation>El nodo solo se lista a sí mismo; los demás lo dan por muerto y lo descartan.</translation>
+    </message>
+    <message>
+        <source>Node is suspected</source>
+        <translation>Nodo bajo sospecha</translation>
+    </message>
+    <message>
+        <source>The node&apos;s peers suspect it again and again in gossip; all still list it.</source>
+        <translation>Los demás sospechan del nodo una y otra vez en gossip; todos lo mantienen en su lista.</translation>
+    </message>
+    <message>
+        <source>Gossip port is closed</source>
+        <translation>Puerto de gossip cerrado</translation>
+    </message>
+    <message>
+        <source>The node refuses connections to its gossip port; everything else is well.</source>
+        <translation>El nodo rechaza las conexiones a su puerto de gossip; todo lo demás está bien.</translation>
+    </message>
+    <message>
+        <source>Node left the cluster</source>
+        <translation>El nodo salió del clúster</translation>
+    </message>
+    <message>
+        <source>The node said goodbye to its peers: nobody lists it, and it still answers.</source>
+        <translation>El nodo anunció su salida a los demás: nadie lo lista, pero sigue respondiendo.</translation>
+    </message>
+    <message>
+        <source>Proxy leaves out a node</source>
+        <translation>El proxy omite un nodo</translation>
+    </message>
+    <message>
+        <source>The proxy sends nothing to the node, which is fine.</source>
+        <translation>El proxy no envía nada al nodo, aunque este funciona bien.</translation>
+    </message>
+    <message>
+        <source>Node does not start</source>
+        <translation>El nodo no arranca</translation>
+    </message>
+    <message>
+        <source>The node&apos;s next start fails: it goes on refusing connections.</source>
+        <translation>El próximo arranque del nodo falla: sigue rechazando las conexiones.</translation>
+    </message>
+    <message>
+        <source>Old version stays installed</source>
+        <translation>Sigue instalada la versión anterior</translation>
+    </message>
+    <message>
+        <source>After its upgrade the node starts with the version that it had before.</source>
+        <translation>Tras la actualización, el nodo arranca con la versión que tenía antes.</translation>
+    </message>
+    <message>
+        <source>Configuration is not copied</source>
+        <translation>La configuración no se copia</translation>
+    </message>
+    <message>
+        <source>The node&apos;s next start or reload reads an old configuration file: its hash and two of its settings differ.</source>
+        <translation>En el próximo arranque o recarga, el nodo lee un archivo de configuración antiguo: difieren su hash y dos ajustes.</translation>
+    </message>
+    <message>
+        <source>Migrations take long</source>
+        <translation>Migraciones lentas</translation>
+    </message>
+    <message>
+        <source>As the first with a newer version, the node refuses connections for two minutes.</source>
+        <translation>Al ser el primero con una versión más reciente, el nodo rechaza las conexiones durante dos minutos.</translation>
+    </message>
+    <message>
+        <source>Proxy still uses a drained node</source>
+        <translation>El proxy aún usa un nodo drenado</translation>
+    </message>
+    <message>
+        <source>The proxy was not reloaded: it goes on sending requests to the node although it is drained.</source>
+        <translation>No se recargó el proxy: sigue enviando solicitudes al nodo, aunque está drenado.</translation>
+    </message>
+    <message>
+        <source>Proxy fails some requests</source>
+        <translation>Algunas solicitudes fallan en el proxy</translation>
+    </message>
+    <message>
+        <source>The proxy answers every third request with 502; the nodes are fine.</source>
+        <translation>El proxy responde 502 a una de cada tres solicitudes; los nodos están bien.</translation>
+    </message>
+    <message>
+        <source>Proxy leads elsewhere</source>
+        <translation>El proxy dirige a otro sitio</translation>
+    </message>
+    <message>
+        <source>The proxy leads to a server of another cluster.</source>
+        <translation>El proxy dirige a un servidor de otro clúster.</translation>
+    </message>
+    <message>
+        <source>Licence missing on a node</source>
+        <translation>Falta la licencia en un nodo</translation>
+    </message>
+    <message>
+        <source>The node has no licence; the others have one.</source>
+        <translation>El nodo no tiene licencia; los demás, sí.</translation>
+    </message>
+    <message>
+        <source>Nodes run in containers</source>
+        <translation>Nodos en contenedores</translation>
+    </message>
+    <message>
+        <source>All nodes list each other at inner addresses and names. Nothing is wrong.</source>
+        <translation>Todos los nodos se listan entre sí con direcciones y nombres internos. No hay ningún problema.</translation>
+    </message>
+    <message>
+        <source>Node answers with web pages</source>
+        <translation>El nodo responde con páginas web</translation>
+    </message>
+    <message>
+        <source>The node answers every question with the same web page.</source>
+        <translation>El nodo responde a todo con la misma página web.</translation>
+    </message>
+    <message>
+        <source>Log has no end</source>
+        <translation>Log interminable</translation>
+    </message>
+    <message>
+        <source>The node&apos;s log goes on for ever when it is downloaded.</source>
+        <translation>La descarga del log del nodo no termina nunca.</translation>
+    </message>
+    <message>
+        <source>Application is faulty</source>
+        <translation>Aplicación defectuosa</translation>
+    </message>
+    <message>
+        <source>The node is not ready and names one faulty composite application.</source>
+        <translation>El nodo no está listo y señala una aplicación compuesta defectuosa.</translation>
+    </message>
+    <message>
+        <source>Not ready without a reason</source>
+        <translation>No está listo, sin motivo</translation>
+    </message>
+    <message>
+        <source>The node&apos;s health answers 500 with nothing in it.</source>
+        <translation>El health del nodo responde 500 sin contenido.</translation>
+    </message>
+    <message>
+        <source>Application is missing</source>
+        <translation>Falta una aplicación</translation>
+    </message>
+    <message>
+        <source>The node is ready and lacks an application that the others have.</source>
+        <translation>El nodo está listo, pero le falta una aplicación que los demás tienen.</translation>
+    </message>
+    <message>
+        <source>Probe port is closed</source>
+        <translation>Puerto de sondeo cerrado</translation>
+    </message>
+    <message>
+        <source>The node refuses connections to its internal port; its traffic port is open.</source>
+        <translation>El nodo rechaza las conexiones a su puerto interno; el de tráfico está abierto.</translation>
+    </message>
+    <message>
+        <source>No liveness path</source>
+        <translation>Sin ruta de liveness</translation>
+    </message>
+    <message>
+        <source>The node&apos;s liveness answers 404, as in versions 4.0 and 4.1.</source>
+        <translation>El liveness del nodo responde 404, como en las versiones 4.0 y 4.1.</translation>
+    </message>
+    <message>
+        <source>Node restarts and deploys</source>
+        <translation>El nodo se reinicia y despliega</translation>
+    </message>
+    <message>
+        <source>The node restarts, and is not ready for 15 seconds after its first answer.</source>
+        <translation>El nodo se reinicia y no está listo hasta 15 segundos después de su primera respuesta.</translation>
+    </message>
+    <message>
+        <source>The node runs 4.3.0, the others 4.2.0.</source>
+        <translation>El nodo ejecuta 4.3.0; los demás, 4.2.0.</translation>
+    </message>
+    <message>
+        <source>Metrics are off</source>
+        <translation>Métricas desactivadas</translation>
+    </message>
+    <message>
+        <source>The node&apos;s metrics answer 404, as without the flag that starts them.</source>
+        <translation>Las métricas del nodo responden 404, como cuando falta la opción que las activa.</translation>
+    </message>
+    <message>
+        <source>Login is not accepted</source>
+        <translation>Inicio de sesión rechazado</translation>
+    </message>
+    <message>
+        <source>The node&apos;s management answers 401 to the login.</source>
+        <translation>La administración del nodo responde 401 al inicio de sesión.</translation>
+    </message>
+    <message>
+        <source>Health answers 503: the node cannot connect to its database.</source>
+        <translation>Health responde 503: el nodo no puede conectarse a su base de datos.</translation>
+    </message>
+    <message>
+        <source>Migrations are pending</source>
+        <translation>Migraciones pendientes</translation>
+    </message>
+    <message>
+        <source>Health answers 503: the node calls its database initializing.</source>
+        <translation>Health responde 503: el nodo indica que su base de datos se está inicializando.</translation>
+    </message>
+    <message>
+        <source>Registry is down</source>
+        <translation>Registro caído</translation>
+    </message>
+    <message>
+        <source>Health answers 503: the registry refuses connections.</source>
+        <translation>Health responde 503: el registro rechaza las conexiones.</translation>
+    </message>
+    <message>
+        <source>No registry is configured</source>
+        <translation>Ningún registro configurado</translation>
+    </message>
+    <message>
+        <source>Health answers 503 as on a fresh installation without a registry.</source>
+        <translation>Health responde 503, como en una instalación nueva sin registro.</translation>
+    </message>
+    <message>
+        <source>Registry&apos;s TLS fails</source>
+        <translation>Falla el TLS del registro</translation>
+    </message>
+    <message>
+        <source>Health answers 503: no TLS connection to the registry.</source>
+        <translation>Health responde 503: no hay conexión TLS con el registro.</translation>
+    </message>
+    <message>
+        <source>Clair is down</source>
+        <translation>Clair caído</translation>
+    </message>
+    <message>
+        <source>Health answers 503 for the scanner alone.</source>
+        <translation>Health responde 503 solo por el escáner.</translation>
+    </message>
+    <message>
+        <source>LDAP refuses the login</source>
+        <translation>LDAP rechaza el inicio de sesión</translation>
+    </message>
+    <message>
+        <source>Health answers 503: the directory does not accept the node&apos;s credentials.</source>
+        <translation>Health responde 503: el directorio no acepta las credenciales del nodo.</translation>
+    </message>
+    <message>
+        <source>Page instead of an answer</source>
+        <translation>Página en lugar de respuesta</translation>
+    </message>
+    <message>
+        <source>Every path answers 404 with an HTML page, as before version 2.3.</source>
+        <translation>Todas las rutas responden 404 con una página HTML, como antes de la versión 2.3.</translation>
+    </message>
+    <message>
+        <source>Health is slow</source>
+        <translation>Health lento</translation>
+    </message>
+    <message>
+        <source>Health takes 6.7 seconds, as on a busy machine; the ping is quick.</source>
+        <translation>Health tarda 6,7 segundos, como en una máquina cargada; el ping es rápido.</translation>
+    </message>
+    <message>
+        <source>The node runs 2.4.2, the others 2.4.3.</source>
+        <translation>El nodo ejecuta 2.4.2; los demás, 2.4.3.</translation>
+    </message>
+    <message>
+        <source>The node answers 401 to the application token.</source>
+        <translation>El nodo responde 401 al token de aplicación.</translation>
+    </message>
+    <message>
+        <source>Every port of the node refuses connections.</source>
+        <translation>Todos los puertos del nodo rechazan las conexiones.</translation>
+    </message>
+</context>
+<context>
+    <name>FileText</name>
+    <message>
+        <source>an object { &quot;user&quot;: NAME, &quot;password&quot;: secret reference }</source>
+        <translation>un objeto { &quot;user&quot;: NOMBRE, &quot;password&quot;: referencia a un secreto }</translation>
+    </message>
+    <message>
+        <source>a user name</source>
+        <translation>un nombre de usuario</translation>
+    </message>
+</context>
+<context>
+    <name>GuideRuns</name>
+    <message>
+        <source>No connection to %1. That does not stop the command; Rollcall keeps trying to get its result.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stopping the command on %1…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Running command %1 of %2 on %3…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the command…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop waiting…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the remaining commands…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run this step again…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run this step…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows what will run where over ssh, and asks first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run in a terminal…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>For commands that ask for a password or other input</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>GuideSections</name>
+    <message>
+        <source>See %1</source>
+        <translation>Consulte %1</translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation>Por qué</translation>
+    </message>
+    <message>
+        <source>Cannot be undone (%1)</source>
+        <translation>No se puede deshacer (%1)</translation>
+    </message>
+    <message>
+        <source>Other changes (%1)</source>
+        <translation>Otros cambios (%1)</translation>
+    </message>
+    <message>
+        <source>Mentioned only in the changelogs (%1)</source>
+        <translation>Solo se menciona en las listas de cambios (%1)</translation>
+    </message>
+    <message>
+        <source>Does not concern this cluster (%1)</source>
+        <translation>No afecta a este clúster (%1)</translation>
+    </message>
+    <message>
+        <source>Good to know</source>
+        <translation>Conviene saber</translation>
+    </message>
+    <message>
+        <source>%1 (newest patch)</source>
+        <translation>%1 (último parche)</translation>
+    </message>
+    <message>
+        <source>Plan %1 first</source>
+        <translation>Planificar primero %1</translation>
+    </message>
+    <message>
+        <source>Make the first stage the wanted version</source>
+        <translation>Usar la primera etapa como versión de destino</translation>
+    </message>
+    <message numerus="yes">
+        <source>Path in %n stage(s)</source>
+        <translation>
+            <numerusform>Ruta en %n etapa</numerusform>
+            <numerusform>Ruta en %n etapas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only you can tell</source>
+        <translation>Solo usted puede saberlo</translation>
+    </message>
+    <message>
+        <source>Tick what does not apply to this cluster. Its notes and warnings then no longer count.</source>
+        <translation>Marque lo que no se aplique a este clúster. Sus notas y advertencias dejarán de contar.</translation>
+    </message>
+    <message>
+        <source>Since %1. Concerns: %2</source>
+        <translation>Desde %1. Afecta a: %2</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>Desde %1</translation>
+    </message>
+    <message>
+        <source>Before the upgrade (%1)</source>
+        <translation>Antes de actualizar (%1)</translation>
+    </message>
+    <message>
+        <source>After the upgrade (%1)</source>
+        <translation>Después de actualizar (%1)</translation>
+    </message>
+    <message>
+        <source>Checks that did not pass (%1)</source>
+        <translation>Comprobaciones no superadas (%1)</translation>
+    </message>
+    <message>
+        <source>Checks that passed (%1)</source>
+        <translation>Comprobaciones superadas (%1)</translation>
+    </message>
+    <message>
+        <source>To answer the unknown checks</source>
+        <translation>Para resolver las comprobaciones sin resultado</translation>
+    </message>
+    <message>
+        <source>Run these commands, which change nothing, and paste what they print.</source>
+        <translation>Ejecute estos comandos, que no modifican nada, y pegue su salida.</translation>
+    </message>
+    <message>
+        <source>Output from %1</source>
+        <translation>Salida de %1</translation>
+    </message>
+    <message>
+        <source>Use for the checks</source>
+        <translation>Usar en las comprobaciones</translation>
+    </message>
+    <message>
+        <source>Steps (%1)</source>
+        <translation>Pasos (%1)</translation>
+    </message>
+    <message>
+        <source>Upgrade rules as of %1, from %2</source>
+        <translation>Reglas de actualización con fecha %1, de %2</translation>
+    </message>
+    <message>
+        <source>Proven</source>
+        <translation>Verificado</translation>
+    </message>
+    <message>
+        <source>Confirmed by %1, not proven</source>
+        <translation>Confirmado por %1, sin verificar</translation>
+    </message>
+    <message>
+        <source>Confirmed, not proven</source>
+        <translation>Confirmado, sin verificar</translation>
+    </message>
+    <message>
+        <source>Not yet</source>
+        <translation>Aún no</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Desconocido</translation>
+    </message>
+    <message>
+        <source>Overridden by %1 at %2: %3</source>
+        <translation>Omitido por %1 (%2): %3</translation>
+    </message>
+    <message>
+        <source>Conditions from earlier steps that no longer hold</source>
+        <translation>Condiciones de pasos anteriores que ya no se cumplen</translation>
+    </message>
+    <message>
+        <source>Wait until this holds</source>
+        <translation>Espere a que se cumpla</translation>
+    </message>
+    <message>
+        <source>Held before</source>
+        <translation>Cumplido antes</translation>
+    </message>
+    <message>
+        <source>Done when</source>
+        <translation>Termina cuando</translation>
+    </message>
+    <message>
+        <source>Then run</source>
+        <translation>Luego ejecute</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Ejecute</translation>
+    </message>
+    <message>
+        <source>Expected: %1</source>
+        <translation>Se espera: %1</translation>
+    </message>
+    <message>
+        <source>Do it in the rehearsal</source>
+        <translation>Hacerlo en el ensayo</translation>
+    </message>
+    <message>
+        <source>Does this on the built-in cluster, as the commands would on real machines</source>
+        <translation>Hace en el clúster integrado lo que harían los comandos en máquinas reales</translation>
+    </message>
+    <message>
+        <source>seen %1 ago</source>
+        <translation>visto hace %1</translation>
+    </message>
+    <message>
+        <source>Paste the output here</source>
+        <translation>Pegue aquí la salida</translation>
+    </message>
+    <message>
+        <source>Check the output</source>
+        <translation>Comprobar la salida</translation>
+    </message>
+    <message>
+        <source>Yes, confirm</source>
+        <translation>Sí, confirmar</translation>
+    </message>
+    <message>
+        <source>The report says that you confirmed it, and that it was not proven</source>
+        <translation>El informe indicará que usted lo confirmó y que no se verificó</translation>
+    </message>
+    <message>
+        <source>Override…</source>
+        <translation>Omitir…</translation>
+    </message>
+    <message>
+        <source>Go on although this does not hold; the reason stays in the report</source>
+        <translation>Continuar aunque no se cumpla; el motivo queda en el informe</translation>
+    </message>
+    <message>
+        <source>Quiet time: %1 left</source>
+        <translation>Tiempo de observación restante: %1</translation>
+    </message>
+    <message>
+        <source>Any critical finding starts it again.</source>
+        <translation>Cualquier hallazgo crítico lo reinicia.</translation>
+    </message>
+    <message>
+        <source>The way back</source>
+        <translation>Cómo revertir</translation>
+    </message>
+    <message>
+        <source>Overridden (%1)</source>
+        <translation>Omitidas (%1)</translation>
+    </message>
+    <message>
+        <source>By %1 at %2</source>
+        <translation>Por %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Confirmed by people, not proven (%1)</source>
+        <translation>Confirmadas a mano, sin verificar (%1)</translation>
+    </message>
+    <message>
+        <source>How long each node was away</source>
+        <translation>Tiempo fuera de servicio de cada nodo</translation>
+    </message>
+    <message>
+        <source>%1: out of the proxy for %2, stopped for %3</source>
+        <translation>%1: fuera del proxy durante %2, detenido durante %3</translation>
+    </message>
+    <message>
+        <source>%1: still away. Out of the proxy for %2 so far, stopped for %3</source>
+        <translation>%1: sigue fuera de servicio. Lleva %2 fuera del proxy; detenido durante %3</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Pasos</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 a %2</translation>
+    </message>
+    <message>
+        <source>Not finished</source>
+        <translation>Sin terminar</translation>
+    </message>
+    <message>
+        <source>“%1” was interrupted.</source>
+        <translation>Se interrumpió «%1».</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>all steps are done</source>
+        <translation>se completaron todos los pasos</translation>
+    </message>
+    <message>
+        <source>Started: %1</source>
+        <translation>Inicio: %1</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>Continuar</translation>
+    </message>
+    <message>
+        <source>Continues where it stopped; nothing that was proven is lost</source>
+        <translation>Continúa donde se detuvo; no se pierde nada de lo verificado</translation>
+    </message>
+    <message>
+        <source>Set aside</source>
+        <translation>Archivar</translation>
+    </message>
+    <message>
+        <source>No longer offers it; the journal is kept</source>
+        <translation>Deja de ofrecerlo; el diario se conserva</translation>
+    </message>
+    <message>
+        <source>Still to be undone, in this order</source>
+        <translation>Queda por deshacer, en este orden</translation>
+    </message>
+    <message>
+        <source>Nothing.</source>
+        <translation>Nada.</translation>
+    </message>
+</context>
+<context>
+    <name>GuideWords</name>
+    <message>
+        <source>Rolling upgrade</source>
+        <translation>Actualización gradual</translation>
+    </message>
+    <message>
+        <source>Upgrade with downtime</source>
+        <translation>Actualización con interrupción</translation>
+    </message>
+    <message>
+        <source>Configuration change</source>
+        <translation>Cambio de configuración</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Reinicio</translation>
+    </message>
+    <message>
+        <source>Add a node</source>
+        <translation>Añadir un nodo</translation>
+    </message>
+    <message>
+        <source>Remove a node</source>
+        <translation>Quitar un nodo</translation>
+    </message>
+    <message>
+        <source>Capture a fault in the logs</source>
+        <translation>Capturar un fallo en los logs</translation>
+    </message>
+    <message>
+        <source>Check for high availability</source>
+        <translation>Comprobar la alta disponibilidad</translation>
+    </message>
+    <message>
+        <source>As the settings need it</source>
+        <translation>Según requieran los ajustes</translation>
+    </message>
+    <message>
+        <source>One node at a time</source>
+        <translation>Nodo por nodo</translation>
+    </message>
+    <message>
+        <source>All but one together</source>
+        <translation>Todos a la vez, menos uno</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>Recarga</translation>
+    </message>
+    <message>
+        <source>Reload, configuration in the database</source>
+        <translation>Recarga, configuración en la base de datos</translation>
+    </message>
+    <message>
+        <source>Restart, configuration in the database</source>
+        <translation>Reinicio, configuración en la base de datos</translation>
+    </message>
+    <message>
+        <source>Stop all nodes</source>
+        <translation>Detener todos los nodos</translation>
+    </message>
+    <message>
+        <source>Stop all nodes, configuration in the database</source>
+        <translation>Detener todos los nodos, configuración en la base de datos</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>Detenido</translation>
+    </message>
+    <message>
+        <source>Restarted</source>
+        <translation>Reiniciado</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>En buen estado</translation>
+    </message>
+    <message>
+        <source>Version %1</source>
+        <translation>Versión %1</translation>
+    </message>
+    <message>
+        <source>Same configuration</source>
+        <translation>Misma configuración</translation>
+    </message>
+    <message>
+        <source>New configuration in use</source>
+        <translation>Nueva configuración en uso</translation>
+    </message>
+    <message>
+        <source>Database migrated</source>
+        <translation>Base de datos migrada</translation>
+    </message>
+    <message>
+        <source>In the cluster</source>
+        <translation>En el clúster</translation>
+    </message>
+    <message>
+        <source>Out of the cluster</source>
+        <translation>Fuera del clúster</translation>
+    </message>
+    <message>
+        <source>Load like the others</source>
+        <translation>Carga como la de los demás</translation>
+    </message>
+    <message>
+        <source>Out of the proxy</source>
+        <translation>Fuera del proxy</translation>
+    </message>
+    <message>
+        <source>Reached through the proxy</source>
+        <translation>Accesible por el proxy</translation>
+    </message>
+    <message>
+        <source>No more requests from users</source>
+        <translation>Sin más solicitudes de usuarios</translation>
+    </message>
+    <message>
+        <source>Clocks agree</source>
+        <translation>Los relojes coinciden</translation>
+    </message>
+    <message>
+        <source>Proxy stopped</source>
+        <translation>Proxy detenido</translation>
+    </message>
+    <message>
+        <source>Proxy leads to a node</source>
+        <translation>El proxy dirige a un nodo</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Pasos</translation>
+    </message>
+    <message>
+        <source>On this computer:</source>
+        <translation>En este equipo:</translation>
+    </message>
+    <message>
+        <source>On %1:</source>
+        <translation>En %1:</translation>
+    </message>
+    <message>
+        <source>Checks that did not pass</source>
+        <translation>Comprobaciones no superadas</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>Paso %1 de %2</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 a %2</translation>
+    </message>
+</context>
+<context>
+    <name>Headline</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>All %1 nodes in %2 clusters are healthy.</source>
+        <translation>Los %1 nodos de los %2 clústeres están en buen estado.</translation>
+    </message>
+    <message>
+        <source>No alarms in %1 clusters.</source>
+        <translation>Sin alarmas en %1 clústeres.</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>Todos los clústeres</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n nodo</numerusform>
+            <numerusform>%n nodos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was recorded before %1.</source>
+        <translation>No se grabó nada antes de este momento: %1.</translation>
+    </message>
+    <message>
+        <source>Nothing was recorded from %1 to %2.</source>
+        <translation>No se grabó nada de %1 a %2.</translation>
+    </message>
+    <message>
+        <source>asked %1 earlier</source>
+        <translation>consultado %1 antes</translation>
+    </message>
+    <message>
+        <source>asked %1 ago</source>
+        <translation>consultado hace %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n problem(s) not confirmed yet</source>
+        <translation>
+            <numerusform>%n problema aún sin confirmar</numerusform>
+            <numerusform>%n problemas aún sin confirmar</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>IncidentTimeline</name>
+    <message>
+        <source>%1 from %2 to %3 (%4)</source>
+        <translation>%1 de %2 a %3 (%4)</translation>
+    </message>
+    <message>
+        <source>Gone</source>
+        <translation>Ausente</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>ahora</translation>
+    </message>
+    <message>
+        <source>Open the whole time: %1</source>
+        <translation>Abierto todo el tiempo: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Occurred %n time(s) since %1, gone for %2 of %3</source>
+        <translation>
+            <numerusform>Ocurrió %n vez desde %1; ausente durante %2 de %3</numerusform>
+            <numerusform>Ocurrió %n veces desde %1; ausente durante %2 de %3</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>MemberLookup</name>
+    <message>
+        <source>The code is wrong or already used. Enter the next one.</source>
+        <translation>El código es incorrecto o ya se usó. Introduzca el siguiente.</translation>
+    </message>
+    <message>
+        <source>Enter the code from your authenticator app.</source>
+        <translation>Introduzca el código de su aplicación de autenticación.</translation>
+    </message>
+    <message>
+        <source>The account is locked after too many attempts.</source>
+        <translation>La cuenta está bloqueada por exceso de intentos.</translation>
+    </message>
+    <message>
+        <source>Wrong user or password. Accounts with single sign-on need a token instead.</source>
+        <translation>Usuario o contraseña incorrectos. Las cuentas con inicio de sesión único necesitan un token.</translation>
+    </message>
+    <message>
+        <source>The login failed (%1).</source>
+        <translation>No se pudo iniciar sesión (%1).</translation>
+    </message>
+    <message>
+        <source>Nodes in the member list: %1.</source>
+        <translation>Nodos en la lista de miembros: %1.</translation>
+    </message>
+    <message>
+        <source>The member list cannot be read (%1).</source>
+        <translation>No se puede leer la lista de miembros (%1).</translation>
+    </message>
+    <message>
+        <source>You are logged out again.</source>
+        <translation>Su sesión ya está cerrada.</translation>
+    </message>
+    <message>
+        <source>Logging out failed. End the session under Profile &gt; Security.</source>
+        <translation>No se pudo cerrar la sesión. Ciérrela en Perfil &gt; Seguridad.</translation>
+    </message>
+</context>
+<context>
+    <name>NoticeBody</name>
+    <message>
+        <source>here</source>
+        <translation>aquí</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>Desde %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 · %2 of %n nodes</source>
+        <translation>
+            <numerusform>%1 · %2 de %n nodo</numerusform>
+            <numerusform>%1 · %2 de %n nodos</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Notifier</name>
+    <message>
+        <source>Comes and goes: %1</source>
+        <translation>Intermitente: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>y %n más</numerusform>
+            <numerusform>y %n más</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It comes and goes: %n time(s) so far</source>
+        <translation>
+            <numerusform>Es intermitente: %n vez hasta ahora</numerusform>
+            <numerusform>Es intermitente: %n veces hasta ahora</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n problems are resolved</source>
+        <translation>
+            <numerusform>%1: %n problema resuelto</numerusform>
+            <numerusform>%1: %n problemas resueltos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: this computer&apos;s network is back after %2</source>
+        <translation>%1: este equipo recuperó la red tras %2</translation>
+    </message>
+    <message>
+        <source>%1: %2 is back after %3</source>
+        <translation>%1: %2 se recuperó tras %3</translation>
+    </message>
+    <message>
+        <source>%1: resolved after %2</source>
+        <translation>%1: resuelto tras %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n problems came and went during the quiet hours</source>
+        <translation>
+            <numerusform>%1: %n problema surgió y se resolvió en el horario de silencio</numerusform>
+            <numerusform>%1: %n problemas surgieron y se resolvieron en el horario de silencio</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, held back during the quiet hours: %2</source>
+        <translation>%1, retenido en el horario de silencio: %2</translation>
+    </message>
+    <message>
+        <source>Over again:</source>
+        <translation>Ya resuelto:</translation>
+    </message>
+    <message>
+        <source>Still %1</source>
+        <translation>Persiste: %1</translation>
+    </message>
+</context>
+<context>
+    <name>OpenClusters</name>
+    <message>
+        <source>The file of this cluster cannot be changed here.</source>
+        <translation>Aquí no se puede modificar el archivo de este clúster.</translation>
+    </message>
+    <message>
+        <source>The threshold of this cluster cannot be changed here.</source>
+        <translation>Aquí no se puede cambiar el umbral de este clúster.</translation>
+    </message>
+</context>
+<context>
+    <name>Secrets</name>
+    <message>
+        <source>the environment variable %1 is not set</source>
+        <translation>la variable de entorno %1 no está definida</translation>
+    </message>
+    <message>
+        <source>the environment variable %1 is empty</source>
+        <translation>la variable de entorno %1 está vacía</translation>
+    </message>
+    <message>
+        <source>the secret file %1 does not exist</source>
+        <translation>el archivo de secreto %1 no existe</translation>
+    </message>
+    <message>
+        <source>the secret file %1 is larger than %2 KiB; this is no secret</source>
+        <translation>el archivo de secreto %1 supera los %2 KiB; no es un secreto</translation>
+    </message>
+    <message>
+        <source>you may not read the secret file %1</source>
+        <translation>no tiene permiso para leer el archivo de secreto %1</translation>
+    </message>
+    <message>
+        <source>the secret file %1 cannot be read (%2)</source>
+        <translation>no se puede leer el archivo de secreto %1 (%2)</translation>
+    </message>
+    <message>
+        <source>the secret file %1 is a symbolic link; name the file itself</source>
+        <translation>el archivo de secreto %1 es un enlace simbólico; indique el archivo real</translation>
+    </message>
+    <message>
+        <source>the secret file %1 is not a regular file</source>
+        <translation>el archivo de secreto %1 no es un archivo normal</translation>
+    </message>
+    <message>
+        <source>the secret file %1 has mode 0%2, so that others may read it, and does not look like a secret: is it the right file?</source>
+        <translation>el archivo de secreto %1 tiene el modo 0%2, que permite a otros leerlo, y no parece un secreto: ¿es el archivo correcto?</translation>
+    </message>
+    <message>
+        <source>the secret file %1 has mode 0%2, so that others may read it; keep the secret in a file of its own with mode 0600</source>
+        <translation>el archivo de secreto %1 tiene el modo 0%2, que permite a otros leerlo; guarde el secreto en un archivo aparte con el modo 0600</translation>
+    </message>
+    <message>
+        <source>the secret file %1 has mode 0%2, so that others may read it; run: chmod 600 %1</source>
+        <translation>el archivo de secreto %1 tiene el modo 0%2, que permite a otros leerlo; ejecute: chmod 600 %1</translation>
+    </message>
+    <message>
+        <source>the secret file %1 belongs to another user; it must belong to the one who runs this program</source>
+        <translation>el archivo de secreto %1 es de otro usuario; debe pertenecer a quien ejecuta este programa</translation>
+    </message>
+    <message>
+        <source>the secret file %1 is empty</source>
+        <translation>el archivo de secreto %1 está vacío</translation>
+    </message>
+    <message>
+        <source>access to the keychain entry %1 was denied</source>
+        <translation>se denegó el acceso a la entrada del llavero %1</translation>
+    </message>
+    <message>
+        <source>no keychain answers, so %1 could not be read from it (%2); start one (gnome-keyring, KWallet), or name the secret by env or file</source>
+        <translation>ningún llavero responde, así que no se pudo leer %1 (%2); inicie uno (gnome-keyring, KWallet) o indique el secreto con env o file</translation>
+    </message>
+    <message>
+        <source>no keychain answers, so %1 could not be changed (%2)</source>
+        <translation>ningún llavero responde, así que no se pudo cambiar %1 (%2)</translation>
+    </message>
+    <message>
+        <source>the keychain reported an error for %1: %2</source>
+        <translation>el llavero devolvió un error para %1: %2</translation>
+    </message>
+    <message>
+        <source>the keychain entry %1 is empty</source>
+        <translation>la entrada del llavero %1 está vacía</translation>
+    </message>
+    <message>
+        <source>the keychain is locked, so %1 could not be read from it; unlock it and try again</source>
+        <translation>el llavero está bloqueado, así que no se pudo leer %1; desbloquéelo y vuelva a intentarlo</translation>
+    </message>
+    <message>
+        <source>the keychain is locked, so %1 could not be changed; unlock it and try again</source>
+        <translation>el llavero está bloqueado, así que no se pudo cambiar %1; desbloquéelo y vuelva a intentarlo</translation>
+    </message>
+    <message>
+        <source>the keychain gave no answer for %1 within %2 s; is a prompt of it waiting for a password?</source>
+        <translation>el llavero no respondió a la consulta de %1 en %2 s; ¿está esperando una contraseña?</translation>
+    </message>
+    <message>
+        <source>the keychain has no entry %1 of the service rollcall</source>
+        <translation>el llavero no tiene la entrada %1 del servicio rollcall</translation>
+    </message>
+    <message>
+        <source>there is no keychain</source>
+        <translation>no hay llavero</translation>
+    </message>
+    <message>
+        <source>another secret is already named %1</source>
+        <translation>ya hay otro secreto llamado %1</translation>
+    </message>
+    <message>
+        <source>keychain entry &quot;%1&quot;</source>
+        <translation>entrada del llavero &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>environment variable %1</source>
+        <translation>variable de entorno %1</translation>
+    </message>
+    <message>
+        <source>file %1</source>
+        <translation>archivo %1</translation>
+    </message>
+    <message>
+        <source>%1: there is nothing here that could read it</source>
+        <translation>%1: aquí no hay nada que permita su lectura</translation>
+    </message>
+    <message>
+        <source>%1: no answer yet; what needs it is not asked until then</source>
+        <translation>%1: aún sin respuesta; mientras tanto no se consulta lo que depende de este secreto</translation>
+    </message>
+</context>
+<context>
+    <name>Silence</name>
+    <message>
+        <source>paused</source>
+        <translation>en pausa</translation>
+    </message>
+    <message>
+        <source>maintenance until %1</source>
+        <translation>mantenimiento hasta %1</translation>
+    </message>
+    <message>
+        <source>maintenance of %1 until %2</source>
+        <translation>mantenimiento de %1 hasta %2</translation>
+    </message>
+    <message>
+        <source>guided work on %1</source>
+        <translation>trabajo guiado en %1</translation>
+    </message>
+    <message>
+        <source>guided work</source>
+        <translation>trabajo guiado</translation>
+    </message>
+    <message>
+        <source>acknowledged by %1</source>
+        <translation>reconocido por %1</translation>
+    </message>
+    <message>
+        <source>acknowledged by %1 until %2</source>
+        <translation>reconocido por %1 hasta %2</translation>
+    </message>
+</context>
+<context>
+    <name>Tile</name>
+    <message>
+        <source>%1, proxy</source>
+        <translation>%1, proxy</translation>
+    </message>
+    <message>
+        <source>this computer is offline</source>
+        <translation>este equipo está sin conexión</translation>
+    </message>
+    <message>
+        <source>presumed leader</source>
+        <translation>líder probable</translation>
+    </message>
+    <message>
+        <source>latency %1</source>
+        <translation>latencia %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n restart(s) in the last 30 minutes</source>
+        <translation>
+            <numerusform>%n reinicio en los últimos 30 minutos</numerusform>
+            <numerusform>%n reinicios en los últimos 30 minutos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>en pausa</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>Proxy</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, reaches %n node(s)</source>
+        <translation>
+            <numerusform>%1, llega a %n nodo</numerusform>
+            <numerusform>%1, llega a %n nodos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, cannot tell which nodes it reaches</source>
+        <translation>%1, no se sabe a qué nodos llega</translation>
+    </message>
+    <message>
+        <source>Not asked yet</source>
+        <translation>Aún sin consultar</translation>
+    </message>
+    <message>
+        <source>No data</source>
+        <translation>Sin datos</translation>
+    </message>
+    <message>
+        <source>No answer, asking again</source>
+        <translation>Sin respuesta, reintentando</translation>
+    </message>
+    <message>
+        <source>never seen</source>
+        <translation>nunca visto</translation>
+    </message>
+    <message>
+        <source>last seen %1</source>
+        <translation>última vez: %1</translation>
+    </message>
+    <message>
+        <source>%1 old</source>
+        <translation>hace %1</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nodo</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Estado</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>Producto</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>Latencia</translation>
+    </message>
+    <message>
+        <source>Load</source>
+        <translation>Carga</translation>
+    </message>
+    <message>
+        <source>30 min</source>
+        <translation>30 min</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Motivo</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Nota</translation>
+    </message>
+    <message>
+        <source>This computer is offline</source>
+        <translation>Este equipo está sin conexión</translation>
+    </message>
+    <message>
+        <source>%1 of %2 shown</source>
+        <translation>Mostrando %1 de %2</translation>
+    </message>
+</context>
+<context>
+    <name>TimePlot</name>
+    <message>
+        <source>Threshold %1, above the visible range</source>
+        <translation>Umbral %1, por encima del rango visible</translation>
+    </message>
+    <message>
+        <source>Threshold %1</source>
+        <translation>Umbral %1</translation>
+    </message>
+    <message>
+        <source>forecast</source>
+        <translation>previsión</translation>
+    </message>
+    <message>
+        <source>No data for this time</source>
+        <translation>Sin datos de este periodo</translation>
+    </message>
+</context>
+<context>
+    <name>Trends</name>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutines</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>Hilos</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>Latencia</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Memoria</translation>
+    </message>
+    <message>
+        <source>Database connections</source>
+        <translation>Conexiones a la base de datos</translation>
+    </message>
+    <message>
+        <source>WebSockets</source>
+        <translation>WebSockets</translation>
+    </message>
+    <message>
+        <source>Gossip health score (0 is best)</source>
+        <translation>Índice de estado de gossip (0 es óptimo)</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>MMM yyyy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>d MMM</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster</source>
+        <translation>El clúster</translation>
+    </message>
+    <message>
+        <source>The proxy</source>
+        <translation>El proxy</translation>
+    </message>
+    <message>
+        <source>%1 restarted</source>
+        <translation>%1 se reinició</translation>
+    </message>
+    <message>
+        <source>%1: version %2 became %3</source>
+        <translation>%1: pasó de la versión %2 a la %3</translation>
+    </message>
+    <message>
+        <source>%1: configuration changed</source>
+        <translation>%1: cambió la configuración</translation>
+    </message>
+    <message>
+        <source>Step of a guide: %1</source>
+        <translation>Paso de una guía: %1</translation>
+    </message>
+    <message>
+        <source>%1: %2 (began)</source>
+        <translation>%1: %2 (inicio)</translation>
+    </message>
+    <message>
+        <source>%1: %2 (over)</source>
+        <translation>%1: %2 (fin)</translation>
+    </message>
+    <message>
+        <source>Rollcall started watching</source>
+        <translation>Rollcall empezó a supervisar</translation>
+    </message>
+    <message>
+        <source>The clock of this computer was set back by %1</source>
+        <translation>El reloj de este equipo se atrasó %1</translation>
+    </message>
+</context>
+<context>
+    <name>Wording</name>
+    <message>
+        <source>{nodes} ({value})</source>
+        <translation>{nodes} ({value})</translation>
+    </message>
+    <message>
+        <source>no node answers</source>
+        <translation>ningún nodo responde</translation>
+    </message>
+    <message>
+        <source>clustering is enabled on every node</source>
+        <translation>el modo clúster está activado en todos los nodos</translation>
+    </message>
+    <message>
+        <source>it is unknown whether clustering is enabled on {nodes}</source>
+        <translation>no se sabe si el modo clúster está activado en {nodes}</translation>
+    </message>
+    <message>
+        <source>clustering is disabled on {nodes} (ClusterSettings.Enable)</source>
+        <translation>el modo clúster está desactivado en {nodes} (ClusterSettings.Enable)</translation>
+    </message>
+    <message>
+        <source>all nodes have the same cluster name: {name}</source>
+        <translation>todos los nodos tienen el mismo nombre de clúster: {name}</translation>
+    </message>
+    <message>
+        <source>the cluster name of {nodes} is unknown</source>
+        <translation>se desconoce el nombre de clúster de {nodes}</translation>
+    </message>
+    <message>
+        <source>the nodes need the same cluster name, and it must not be empty: {nodes}</source>
+        <translation>los nodos necesitan el mismo nombre de clúster, que no puede estar vacío: {nodes}</translation>
+    </message>
+    <message>
+        <source>several nodes use the same name in the cluster: {names}; set ClusterSettings.OverrideHostname</source>
+        <translation>varios nodos usan el mismo nombre en el clúster: {names}; defina ClusterSettings.OverrideHostname</translation>
+    </message>
+    <message>
+        <source>no member list could be read, so the nodes&apos; names in the cluster are unknown</source>
+        <translation>no se pudo leer ninguna lista de miembros, así que se desconocen los nombres de los nodos en el clúster</translation>
+    </message>
+    <message>
+        <source>every node has a unique name in the cluster</source>
+        <translation>cada nodo tiene un nombre único en el clúster</translation>
+    </message>
+    <message>
+        <source>no node lists any other, so they do not form a cluster</source>
+        <translation>ningún nodo lista a otro, así que no forman un clúster</translation>
+    </message>
+    <message>
+        <source>every node sees every other</source>
+        <translation>todos los nodos se ven entre sí</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} can see every other node</source>
+        <translation>no se sabe si desde {nodes} se ven todos los demás nodos</translation>
+    </message>
+    <message>
+        <source>the gossip port is open on every node</source>
+        <translation>el puerto de gossip está abierto en todos los nodos</translation>
+    </message>
+    <message>
+        <source>the gossip port of {nodes} did not answer this computer; it may still be open between the nodes</source>
+        <translation>el puerto de gossip de {nodes} no respondió a este equipo; aun así, puede estar abierto entre los nodos</translation>
+    </message>
+    <message numerus="yes">
+        <source>the gossip port of {nodes} is closed; it is needed for TCP and UDP</source>
+        <translation>
+            <numerusform>el puerto de gossip de {nodes} está cerrado; se necesita para TCP y UDP</numerusform>
+            <numerusform>los puertos de gossip de {nodes} están cerrados; se necesitan para TCP y UDP</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the gossip layer reports every node as alive</source>
+        <translation>la capa de gossip da por vivos a todos los nodos</translation>
+    </message>
+    <message>
+        <source>the gossip member list of {nodes} is unknown</source>
+        <translation>se desconoce la lista de miembros de gossip de {nodes}</translation>
+    </message>
+    <message>
+        <source>gossip is encrypted on every node</source>
+        <translation>el gossip está cifrado en todos los nodos</translation>
+    </message>
+    <message>
+        <source>gossip is not encrypted on any node</source>
+        <translation>el gossip no está cifrado en ningún nodo</translation>
+    </message>
+    <message>
+        <source>it is unknown whether gossip is encrypted on {nodes}</source>
+        <translation>no se sabe si el gossip está cifrado en {nodes}</translation>
+    </message>
+    <message>
+        <source>gossip is encrypted on some nodes only, so they cannot talk to each other: {nodes}</source>
+        <translation>el gossip solo está cifrado en algunos nodos, así que no pueden comunicarse entre sí: {nodes}</translation>
+    </message>
+    <message>
+        <source>configuration files are read-only for the System Console</source>
+        <translation>los archivos de configuración son de solo lectura para System Console</translation>
+    </message>
+    <message>
+        <source>ClusterSettings.ReadOnlyConfig of {nodes} is unknown</source>
+        <translation>se desconoce ClusterSettings.ReadOnlyConfig en {nodes}</translation>
+    </message>
+    <message>
+        <source>ClusterSettings.ReadOnlyConfig is off on {nodes}: unless the configuration is stored in the database, a change in the System Console reaches only one node&apos;s file</source>
+        <translation>ClusterSettings.ReadOnlyConfig está desactivado en {nodes}: salvo que la configuración se guarde en la base de datos, un cambio en System Console solo llega al archivo de un nodo</translation>
+    </message>
+    <message>
+        <source>the licence covers clustering</source>
+        <translation>la licencia incluye el modo clúster</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the licence on {nodes} covers clustering</source>
+        <translation>no se sabe si la licencia de {nodes} incluye el modo clúster</translation>
+    </message>
+    <message numerus="yes">
+        <source>the nodes form a cluster, but {nodes} reports no licence for it</source>
+        <translation>
+            <numerusform>los nodos forman un clúster, pero {nodes} no declara licencia para ello</numerusform>
+            <numerusform>los nodos forman un clúster, pero {nodes} no declaran licencia para ello</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has no licence for clustering</source>
+        <translation>
+            <numerusform>{nodes} no tiene licencia para el modo clúster</numerusform>
+            <numerusform>{nodes} no tienen licencia para el modo clúster</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{source}, {type}</source>
+        <translation>{source}, {type}</translation>
+    </message>
+    <message>
+        <source>all nodes share their file storage: {nodes}</source>
+        <translation>todos los nodos comparten el almacén de archivos: {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>it is unknown whether {nodes} shares its file storage with the others</source>
+        <translation>
+            <numerusform>no se sabe si {nodes} comparte el almacén de archivos con los demás</numerusform>
+            <numerusform>no se sabe si {nodes} comparten el almacén de archivos con los demás</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the nodes mount their file storage from different sources: {nodes}</source>
+        <translation>los nodos montan el almacén de archivos desde orígenes distintos: {nodes}</translation>
+    </message>
+    <message>
+        <source>files are stored on local disks, so uploads to one node are missing on the others: {nodes}</source>
+        <translation>los archivos se guardan en discos locales, así que lo que se sube a un nodo falta en los demás: {nodes}</translation>
+    </message>
+    <message>
+        <source>the database is PostgreSQL</source>
+        <translation>la base de datos es PostgreSQL</translation>
+    </message>
+    <message>
+        <source>the database driver of {nodes} is unknown</source>
+        <translation>se desconoce el controlador de base de datos de {nodes}</translation>
+    </message>
+    <message>
+        <source>Mattermost 11 and later require PostgreSQL: {nodes}</source>
+        <translation>Mattermost 11 y posteriores requieren PostgreSQL: {nodes}</translation>
+    </message>
+    <message>
+        <source>the database has read replicas</source>
+        <translation>la base de datos tiene réplicas de lectura</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} has read replicas of the database</source>
+        <translation>no se sabe si hay réplicas de lectura de la base de datos para {nodes}</translation>
+    </message>
+    <message>
+        <source>no read replicas are configured on {nodes}; a failover that the database handles by itself is not visible here</source>
+        <translation>no hay réplicas de lectura configuradas en {nodes}; aquí no se ve si la propia base de datos gestiona la conmutación por error</translation>
+    </message>
+    <message>
+        <source>the job scheduler is enabled on every node</source>
+        <translation>el programador de tareas está activado en todos los nodos</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the job scheduler is enabled on {nodes}</source>
+        <translation>no se sabe si el programador de tareas está activado en {nodes}</translation>
+    </message>
+    <message>
+        <source>JobSettings.RunScheduler is off on {nodes}: no recurring jobs run while such a node is the leader</source>
+        <translation>JobSettings.RunScheduler está desactivado en {nodes}: no se ejecutan tareas periódicas mientras un nodo así sea el líder</translation>
+    </message>
+    <message>
+        <source>jobs are enabled on every node</source>
+        <translation>las tareas están activadas en todos los nodos</translation>
+    </message>
+    <message>
+        <source>it is unknown whether jobs are enabled on {nodes}</source>
+        <translation>no se sabe si las tareas están activadas en {nodes}</translation>
+    </message>
+    <message>
+        <source>jobs are disabled on {nodes} (JobSettings.RunJobs), so none run while the other nodes are down</source>
+        <translation>las tareas están desactivadas en {nodes} (JobSettings.RunJobs), así que no se ejecuta ninguna mientras los demás nodos estén caídos</translation>
+    </message>
+    <message>
+        <source>jobs are disabled on {nodes} (JobSettings.RunJobs)</source>
+        <translation>las tareas están desactivadas en {nodes} (JobSettings.RunJobs)</translation>
+    </message>
+    <message>
+        <source>every node provides metrics</source>
+        <translation>todos los nodos ofrecen métricas</translation>
+    </message>
+    <message numerus="yes">
+        <source>it is unknown whether {nodes} provides metrics</source>
+        <translation>
+            <numerusform>no se sabe si {nodes} ofrece métricas</numerusform>
+            <numerusform>no se sabe si {nodes} ofrecen métricas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} provides no metrics, so leaks and overload are noticed late</source>
+        <translation>
+            <numerusform>{nodes} no ofrece métricas, así que las fugas y la sobrecarga se detectan tarde</numerusform>
+            <numerusform>{nodes} no ofrecen métricas, así que las fugas y la sobrecarga se detectan tarde</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the service is running on every node and starts at boot</source>
+        <translation>el servicio se ejecuta en todos los nodos y arranca con el sistema</translation>
+    </message>
+    <message>
+        <source>the state of the service on {nodes} is unknown</source>
+        <translation>se desconoce el estado del servicio en {nodes}</translation>
+    </message>
+    <message>
+        <source>the service does not start at boot: {nodes}</source>
+        <translation>el servicio no arranca con el sistema: {nodes}</translation>
+    </message>
+    <message>
+        <source>the service is not running: {nodes}</source>
+        <translation>el servicio no está en ejecución: {nodes}</translation>
+    </message>
+    <message>
+        <source>{open} of {limit}</source>
+        <translation>{open} de {limit}</translation>
+    </message>
+    <message>
+        <source>the limit on open files is high enough on every node</source>
+        <translation>el límite de archivos abiertos es suficiente en todos los nodos</translation>
+    </message>
+    <message>
+        <source>the limit on open files on {nodes} is unknown</source>
+        <translation>se desconoce el límite de archivos abiertos en {nodes}</translation>
+    </message>
+    <message>
+        <source>the limit on open files is below 65536 on {nodes}; systemd uses the last LimitNOFILE line of the unit</source>
+        <translation>el límite de archivos abiertos es inferior a 65536 en {nodes}; systemd usa la última línea LimitNOFILE de la unidad</translation>
+    </message>
+    <message>
+        <source>the server has nearly reached its limit on open files on {nodes}</source>
+        <translation>el servidor está cerca de su límite de archivos abiertos en {nodes}</translation>
+    </message>
+    <message>
+        <source>the process limit is high enough on every node</source>
+        <translation>el límite de procesos es suficiente en todos los nodos</translation>
+    </message>
+    <message>
+        <source>the process limit on {nodes} is unknown</source>
+        <translation>se desconoce el límite de procesos en {nodes}</translation>
+    </message>
+    <message>
+        <source>the process limit is below 8192 on {nodes} (LimitNPROC)</source>
+        <translation>el límite de procesos es inferior a 8192 en {nodes} (LimitNPROC)</translation>
+    </message>
+    <message>
+        <source>{name} is {value} instead of {wanted}</source>
+        <translation>{name} es {value} en lugar de {wanted}</translation>
+    </message>
+    <message>
+        <source>the kernel settings match the recommendations on every node</source>
+        <translation>los ajustes del kernel son los recomendados en todos los nodos</translation>
+    </message>
+    <message>
+        <source>the kernel settings of {nodes} are unknown</source>
+        <translation>se desconocen los ajustes del kernel de {nodes}</translation>
+    </message>
+    <message>
+        <source>kernel settings differ from the recommendations on {nodes}: {settings}</source>
+        <translation>los ajustes del kernel difieren de los recomendados en {nodes}: {settings}</translation>
+    </message>
+    <message>
+        <source>the server&apos;s ports are reserved on every node</source>
+        <translation>los puertos del servidor están reservados en todos los nodos</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the server&apos;s ports are reserved on {nodes}</source>
+        <translation>no se sabe si los puertos del servidor están reservados en {nodes}</translation>
+    </message>
+    <message>
+        <source>an outgoing connection can take the server&apos;s port while it is stopped, and then it cannot start; add the ports to net.ipv4.ip_local_reserved_ports on {nodes}</source>
+        <translation>una conexión saliente puede ocupar el puerto del servidor mientras está detenido e impedir que arranque; añada los puertos a net.ipv4.ip_local_reserved_ports en {nodes}</translation>
+    </message>
+    <message>
+        <source>the clock is synchronised on every node</source>
+        <translation>el reloj está sincronizado en todos los nodos</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the clock is synchronised on {nodes}</source>
+        <translation>no se sabe si el reloj está sincronizado en {nodes}</translation>
+    </message>
+    <message>
+        <source>the clock is not synchronised with a time server on {nodes}</source>
+        <translation>el reloj no está sincronizado con un servidor de hora en {nodes}</translation>
+    </message>
+    <message>
+        <source>the server has the permissions for its port on every node</source>
+        <translation>el servidor tiene permisos para su puerto en todos los nodos</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the server on {nodes} has the permissions for its port</source>
+        <translation>no se sabe si el servidor tiene permisos para su puerto en {nodes}</translation>
+    </message>
+    <message>
+        <source>the server lacks cap_net_bind_service for its port below 1024 and will fail to start: {nodes}; every upgrade removes this capability</source>
+        <translation>al servidor le falta cap_net_bind_service para su puerto inferior a 1024 y no podrá arrancar: {nodes}; cada actualización elimina esta capacidad</translation>
+    </message>
+    <message>
+        <source>unlimited</source>
+        <translation>sin límite</translation>
+    </message>
+    <message>
+        <source>{path}: {free} GiB free</source>
+        <translation>{path}: {free} GiB libres</translation>
+    </message>
+    <message>
+        <source>there is enough disk space on every node</source>
+        <translation>hay suficiente espacio en disco en todos los nodos</translation>
+    </message>
+    <message>
+        <source>the free disk space on {nodes} is unknown</source>
+        <translation>se desconoce el espacio libre en disco de {nodes}</translation>
+    </message>
+    <message>
+        <source>disk space is running low on {nodes}</source>
+        <translation>queda poco espacio en disco en {nodes}</translation>
+    </message>
+    <message>
+        <source>there is not enough disk space on {nodes}</source>
+        <translation>no hay suficiente espacio en disco en {nodes}</translation>
+    </message>
+    <message>
+        <source>nginx has every node in its upstream block</source>
+        <translation>nginx tiene todos los nodos en su bloque upstream</translation>
+    </message>
+    <message>
+        <source>{nodes} could not be identified among the upstream servers of nginx: {strangers}</source>
+        <translation>no se pudo identificar a {nodes} entre los servidores upstream de nginx: {strangers}</translation>
+    </message>
+    <message>
+        <source>nginx sends no requests to {nodes}</source>
+        <translation>nginx no envía solicitudes a {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is missing from the upstream block of nginx</source>
+        <translation>
+            <numerusform>{nodes} falta en el bloque upstream de nginx</numerusform>
+            <numerusform>{nodes} faltan en el bloque upstream de nginx</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the upstream block of nginx contains servers that are not nodes of this cluster: {strangers}</source>
+        <translation>el bloque upstream de nginx contiene servidores que no son nodos de este clúster: {strangers}</translation>
+    </message>
+    <message>
+        <source>nginx does not forward WebSocket upgrades: location {location} needs proxy_set_header Upgrade $http_upgrade and proxy_set_header Connection &quot;upgrade&quot;</source>
+        <translation>nginx no reenvía los upgrades a WebSocket: location {location} necesita proxy_set_header Upgrade $http_upgrade y proxy_set_header Connection &quot;upgrade&quot;</translation>
+    </message>
+    <message>
+        <source>before version 1.29.7, nginx forwards WebSocket upgrades only with proxy_http_version 1.1, which location {location} lacks</source>
+        <translation>antes de la versión 1.29.7, nginx solo reenvía los upgrades a WebSocket con proxy_http_version 1.1, que falta en location {location}</translation>
+    </message>
+    <message>
+        <source>nginx forwards WebSocket upgrades</source>
+        <translation>nginx reenvía los upgrades a WebSocket</translation>
+    </message>
+    <message>
+        <source>the health checks of nginx use {path}</source>
+        <translation>las comprobaciones de estado de nginx usan {path}</translation>
+    </message>
+    <message>
+        <source>the health checks of nginx use {path} instead of /api/v4/system/ping</source>
+        <translation>las comprobaciones de estado de nginx usan {path} en lugar de /api/v4/system/ping</translation>
+    </message>
+    <message>
+        <source>nginx keeps sending requests to failed nodes (max_fails=0)</source>
+        <translation>nginx sigue enviando solicitudes a los nodos caídos (max_fails=0)</translation>
+    </message>
+    <message>
+        <source>nginx skips nodes whose requests fail; no active health checks are configured</source>
+        <translation>nginx omite los nodos cuyas solicitudes fallan; no hay comprobaciones de estado activas configuradas</translation>
+    </message>
+    <message>
+        <source>{number} MiB</source>
+        <translation>{number} MiB</translation>
+    </message>
+    <message>
+        <source>nginx accepts uploads of the maximum file size</source>
+        <translation>nginx permite subir archivos del tamaño máximo</translation>
+    </message>
+    <message>
+        <source>nginx rejects uploads above {limit}, but Mattermost allows {wanted} (client_max_body_size)</source>
+        <translation>nginx rechaza las subidas de más de {limit}, pero Mattermost permite {wanted} (client_max_body_size)</translation>
+    </message>
+    <message>
+        <source>nginx rejects uploads above {limit}, but Mattermost allows {wanted} by default (client_max_body_size)</source>
+        <translation>nginx rechaza las subidas de más de {limit}, pero Mattermost permite {wanted} de forma predeterminada (client_max_body_size)</translation>
+    </message>
+    <message>
+        <source>nginx reuses its connections to the nodes</source>
+        <translation>nginx reutiliza sus conexiones con los nodos</translation>
+    </message>
+    <message>
+        <source>nginx opens a new connection for each request; to reuse them, set keepalive in the upstream block, proxy_http_version 1.1 and proxy_set_header Connection &quot;&quot;</source>
+        <translation>nginx abre una conexión por solicitud; para reutilizarlas, defina keepalive en el bloque upstream, proxy_http_version 1.1 y proxy_set_header Connection &quot;&quot;</translation>
+    </message>
+    <message>
+        <source>the nginx configuration includes files that were not provided; nginx -T prints all of them</source>
+        <translation>la configuración de nginx incluye archivos que no se proporcionaron; nginx -T los muestra todos</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s configuration is unknown; if it is nginx, it can be checked here</source>
+        <translation>se desconoce la configuración del proxy; si es nginx, se puede comprobar aquí</translation>
+    </message>
+    <message>
+        <source>the nginx configuration does not show where it sends requests for Mattermost</source>
+        <translation>la configuración de nginx no muestra adónde envía las solicitudes para Mattermost</translation>
+    </message>
+    <message>
+        <source>the cluster file contains only one node, so nothing takes over when it stops</source>
+        <translation>el archivo del clúster solo contiene un nodo, así que nada lo sustituye si se detiene</translation>
+    </message>
+    <message>
+        <source>{count} nodes are running</source>
+        <translation>hay {count} nodos en ejecución</translation>
+    </message>
+    <message>
+        <source>it is unknown whether at least two nodes are running</source>
+        <translation>no se sabe si hay al menos dos nodos en ejecución</translation>
+    </message>
+    <message>
+        <source>fewer than two nodes are running, so nothing takes over when one stops</source>
+        <translation>hay menos de dos nodos en ejecución, así que no hay relevo si uno se detiene</translation>
+    </message>
+    <message>
+        <source>every node answers</source>
+        <translation>todos los nodos responden</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} can be reached</source>
+        <translation>no se sabe si se puede conectar con {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer</source>
+        <translation>
+            <numerusform>{nodes} no responde</numerusform>
+            <numerusform>{nodes} no responden</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>every node reports itself healthy</source>
+        <translation>todos los nodos se declaran en buen estado</translation>
+    </message>
+    <message>
+        <source>the health of {nodes} is unknown</source>
+        <translation>se desconoce el estado de {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} reports itself unhealthy</source>
+        <translation>
+            <numerusform>{nodes} se declara en mal estado</numerusform>
+            <numerusform>{nodes} se declaran en mal estado</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>every node can reach the database</source>
+        <translation>todos los nodos llegan a la base de datos</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} can reach the database</source>
+        <translation>no se sabe si la base de datos es accesible desde {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} cannot reach the database</source>
+        <translation>la base de datos no es accesible desde {nodes}</translation>
+    </message>
+    <message>
+        <source>every node can write to the file store</source>
+        <translation>todos los nodos pueden escribir en el almacén de archivos</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} can write to the file store</source>
+        <translation>no se sabe si se puede escribir en el almacén de archivos desde {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} cannot write to the file store</source>
+        <translation>no se puede escribir en el almacén de archivos desde {nodes}</translation>
+    </message>
+    <message>
+        <source>every node runs on its own machine</source>
+        <translation>cada nodo se ejecuta en su propia máquina</translation>
+    </message>
+    <message numerus="yes">
+        <source>it is unknown whether {nodes} runs on its own machine</source>
+        <translation>
+            <numerusform>no se sabe si {nodes} se ejecuta en su propia máquina</numerusform>
+            <numerusform>no se sabe si {nodes} se ejecutan en sus propias máquinas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} run on the same machine and would fail together</source>
+        <translation>{nodes} se ejecutan en la misma máquina y fallarían a la vez</translation>
+    </message>
+    <message>
+        <source>the number of goroutines is normal on every node</source>
+        <translation>el número de goroutines es normal en todos los nodos</translation>
+    </message>
+    <message>
+        <source>the number of goroutines on {nodes} is unknown</source>
+        <translation>se desconoce el número de goroutines en {nodes}</translation>
+    </message>
+    <message>
+        <source>every node answers quickly</source>
+        <translation>todos los nodos responden rápido</translation>
+    </message>
+    <message>
+        <source>the response time of {nodes} is unknown</source>
+        <translation>se desconoce el tiempo de respuesta de {nodes}</translation>
+    </message>
+    <message>
+        <source>processors</source>
+        <translation>procesadores</translation>
+    </message>
+    <message>
+        <source>database connections</source>
+        <translation>conexiones a la base de datos</translation>
+    </message>
+    <message>
+        <source>open files</source>
+        <translation>archivos abiertos</translation>
+    </message>
+    <message>
+        <source>memory</source>
+        <translation>memoria</translation>
+    </message>
+    <message>
+        <source>no other node could take over the load</source>
+        <translation>ningún otro nodo podría asumir la carga</translation>
+    </message>
+    <message>
+        <source>it is unknown whether another node could take over the load</source>
+        <translation>no se sabe si otro nodo podría asumir la carga</translation>
+    </message>
+    <message>
+        <source>{what} at {part}</source>
+        <translation>{what} al {part}</translation>
+    </message>
+    <message>
+        <source>if one node were down now, the others would be overloaded: {what}</source>
+        <translation>si un nodo cayera ahora, los demás se sobrecargarían: {what}</translation>
+    </message>
+    <message>
+        <source>if one node were down now, the others would be close to their limits: {what}</source>
+        <translation>si un nodo cayera ahora, los demás quedarían cerca de su límite: {what}</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the other nodes can carry the load while one is down</source>
+        <translation>no se sabe si los demás nodos soportan la carga con uno caído</translation>
+    </message>
+    <message>
+        <source>the other nodes can carry the current load while one is down</source>
+        <translation>los demás nodos soportan la carga actual con uno caído</translation>
+    </message>
+    <message>
+        <source>not every target has been checked yet</source>
+        <translation>aún no se han comprobado todos los destinos</translation>
+    </message>
+    <message>
+        <source>the cluster has no open problems</source>
+        <translation>el clúster no tiene problemas abiertos</translation>
+    </message>
+    <message>
+        <source>there are open problems: {codes}</source>
+        <translation>hay problemas abiertos: {codes}</translation>
+    </message>
+    <message>
+        <source>the proxy answers</source>
+        <translation>el proxy responde</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the proxy answers</source>
+        <translation>no se sabe si el proxy responde</translation>
+    </message>
+    <message>
+        <source>the proxy sends requests to every node</source>
+        <translation>el proxy envía solicitudes a todos los nodos</translation>
+    </message>
+    <message>
+        <source>no connection through the proxy was seen to reach {nodes}; nginx can name the node with add_header X-Upstream $upstream_addr always</source>
+        <translation>no se vio llegar a {nodes} ninguna conexión por el proxy; nginx puede indicar el nodo con add_header X-Upstream $upstream_addr always</translation>
+    </message>
+    <message>
+        <source>WebSockets work through the proxy</source>
+        <translation>los WebSockets funcionan a través del proxy</translation>
+    </message>
+    <message>
+        <source>it is unknown whether WebSockets work through the proxy</source>
+        <translation>no se sabe si los WebSockets funcionan a través del proxy</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s public address does not use TLS</source>
+        <translation>la dirección pública del proxy no usa TLS</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s certificate is unknown</source>
+        <translation>se desconoce el certificado del proxy</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s certificate is trusted and valid for {time}</source>
+        <translation>el certificado del proxy es confiable y válido durante {time}</translation>
+    </message>
+    <message>
+        <source>the cluster file does not name a proxy (publicUrl)</source>
+        <translation>el archivo del clúster no indica ningún proxy (publicUrl)</translation>
+    </message>
+    <message>
+        <source>all nodes run {value}</source>
+        <translation>todos los nodos ejecutan {value}</translation>
+    </message>
+    <message>
+        <source>the version of {nodes} is unknown</source>
+        <translation>se desconoce la versión de {nodes}</translation>
+    </message>
+    <message>
+        <source>the nodes run different versions: {nodes}</source>
+        <translation>los nodos ejecutan versiones distintas: {nodes}</translation>
+    </message>
+    <message>
+        <source>all nodes have the same configuration</source>
+        <translation>todos los nodos tienen la misma configuración</translation>
+    </message>
+    <message numerus="yes">
+        <source>it is unknown whether {nodes} has the same configuration as the others</source>
+        <translation>
+            <numerusform>no se sabe si {nodes} tiene la misma configuración que los demás</numerusform>
+            <numerusform>no se sabe si {nodes} tienen la misma configuración que los demás</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the nodes have different configurations</source>
+        <translation>los nodos tienen configuraciones distintas</translation>
+    </message>
+    <message>
+        <source>all nodes send browsers the same configuration</source>
+        <translation>todos los nodos envían la misma configuración a los navegadores</translation>
+    </message>
+    <message>
+        <source>the configuration that {nodes} sends to browsers is unknown</source>
+        <translation>se desconoce la configuración que los navegadores reciben de {nodes}</translation>
+    </message>
+    <message>
+        <source>the nodes send browsers different configurations, so they keep reloading</source>
+        <translation>los nodos envían configuraciones distintas a los navegadores, por lo que estos recargan sin parar</translation>
+    </message>
+    <message>
+        <source>all nodes report the same database schema: {value}</source>
+        <translation>todos los nodos indican el mismo esquema de base de datos: {value}</translation>
+    </message>
+    <message>
+        <source>the database schema of {nodes} is unknown</source>
+        <translation>se desconoce el esquema de base de datos de {nodes}</translation>
+    </message>
+    <message>
+        <source>the nodes report different database schemas: {nodes}</source>
+        <translation>los nodos indican esquemas de base de datos distintos: {nodes}</translation>
+    </message>
+    <message>
+        <source>settings that must be equal on all nodes are equal</source>
+        <translation>coinciden los ajustes que deben ser iguales en todos los nodos</translation>
+    </message>
+    <message>
+        <source>the settings of {nodes} are unknown</source>
+        <translation>se desconocen los ajustes de {nodes}</translation>
+    </message>
+    <message>
+        <source>all nodes use the same database</source>
+        <translation>todos los nodos usan la misma base de datos</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} uses the same database as the others</source>
+        <translation>no se sabe si la base de datos de {nodes} es la misma que la de los demás</translation>
+    </message>
+    <message>
+        <source>the nodes use different databases</source>
+        <translation>los nodos usan bases de datos distintas</translation>
+    </message>
+    <message>
+        <source>the clocks of all nodes agree</source>
+        <translation>los relojes de todos los nodos coinciden</translation>
+    </message>
+    <message>
+        <source>the clock of {nodes} is unknown</source>
+        <translation>se desconoce la hora de {nodes}</translation>
+    </message>
+    <message>
+        <source>plugins are disabled on every node</source>
+        <translation>los plugins están desactivados en todos los nodos</translation>
+    </message>
+    <message>
+        <source>all nodes run the same plugins</source>
+        <translation>todos los nodos ejecutan los mismos plugins</translation>
+    </message>
+    <message>
+        <source>the plugins of {nodes} are unknown</source>
+        <translation>se desconocen los plugins de {nodes}</translation>
+    </message>
+    <message>
+        <source>{peer} has not reported its member list since.</source>
+        <translation>{peer} no ha comunicado su lista de miembros desde entonces.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer.</source>
+        <translation>
+            <numerusform>{nodes} no responde.</numerusform>
+            <numerusform>{nodes} no responden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No other node answers.</source>
+        <translation>Ningún otro nodo responde.</translation>
+    </message>
+    <message>
+        <source>No other node runs that could see {nodes}.</source>
+        <translation>No hay otro nodo en ejecución que pueda ver a {nodes}.</translation>
+    </message>
+    <message>
+        <source>The member lists name addresses that cannot be matched with {nodes}.</source>
+        <translation>Las listas de miembros contienen direcciones que no se pueden asociar con {nodes}.</translation>
+    </message>
+    <message>
+        <source>{nodes} does not see {peer} yet.</source>
+        <translation>{nodes} aún no ve a {peer}.</translation>
+    </message>
+    <message>
+        <source>{peer} does not see {nodes} yet.</source>
+        <translation>{peer} aún no ve a {nodes}.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} sees every other node, and each of them sees it.</source>
+        <translation>
+            <numerusform>{nodes} ve a todos los demás nodos y todos lo ven.</numerusform>
+            <numerusform>{nodes} ven a todos los demás nodos y todos los ven.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{peer} still lists {nodes}.</source>
+        <translation>{peer} aún tiene a {nodes} en su lista.</translation>
+    </message>
+    <message numerus="yes">
+        <source>No other node lists {nodes} any more.</source>
+        <translation>
+            <numerusform>{nodes} ya no figura en la lista de ningún otro nodo.</numerusform>
+            <numerusform>{nodes} ya no figuran en la lista de ningún otro nodo.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The configuration of {nodes} cannot be compared with the one before.</source>
+        <translation>
+            <numerusform>La configuración de {nodes} no se puede comparar con la anterior.</numerusform>
+            <numerusform>Las configuraciones de {nodes} no se pueden comparar con las anteriores.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} still has the old configuration.</source>
+        <translation>
+            <numerusform>{nodes} aún tiene la configuración anterior.</numerusform>
+            <numerusform>{nodes} aún tienen la configuración anterior.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another configuration than before.</source>
+        <translation>
+            <numerusform>{nodes} tiene una configuración distinta de la anterior.</numerusform>
+            <numerusform>{nodes} tienen una configuración distinta de la anterior.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{one} and {other} run the same version with different configurations.</source>
+        <translation>{one} y {other} ejecutan la misma versión con configuraciones distintas.</translation>
+    </message>
+    <message>
+        <source>{node} has not reported its configuration yet.</source>
+        <translation>{node} aún no ha comunicado su configuración.</translation>
+    </message>
+    <message>
+        <source>None of the nodes answers.</source>
+        <translation>Ninguno de los nodos responde.</translation>
+    </message>
+    <message>
+        <source>All nodes of one version that answer have the same configuration.</source>
+        <translation>Todos los nodos de una misma versión que responden tienen la misma configuración.</translation>
+    </message>
+    <message>
+        <source>{node} has not reported its migrations yet.</source>
+        <translation>{node} aún no ha comunicado sus migraciones.</translation>
+    </message>
+    <message>
+        <source>Migrations that were applied before are missing on {node}: {numbers}.</source>
+        <translation>En {node} faltan migraciones aplicadas antes: {numbers}.</translation>
+    </message>
+    <message>
+        <source>{one} and {other} report different migrations.</source>
+        <translation>{one} y {other} indican migraciones distintas.</translation>
+    </message>
+    <message>
+        <source>No node is named.</source>
+        <translation>No se indicó ningún nodo.</translation>
+    </message>
+    <message>
+        <source>All of the nodes report the same migrations.</source>
+        <translation>Todos los nodos indican las mismas migraciones.</translation>
+    </message>
+    <message>
+        <source>All migrations from before are there. New ones: {added}.</source>
+        <translation>Están todas las migraciones anteriores. Nuevas: {added}.</translation>
+    </message>
+    <message>
+        <source>The watch is paused.</source>
+        <translation>La supervisión está en pausa.</translation>
+    </message>
+    <message>
+        <source>This computer has no connection to the cluster.</source>
+        <translation>Este equipo no tiene conexión con el clúster.</translation>
+    </message>
+    <message>
+        <source>{person} confirmed it; it cannot be seen from outside.</source>
+        <translation>{person} lo confirmó; no se puede ver desde fuera.</translation>
+    </message>
+    <message>
+        <source>The cluster file has no entry for {nodes}.</source>
+        <translation>El archivo del clúster no tiene ninguna entrada para {nodes}.</translation>
+    </message>
+    <message>
+        <source>Nobody has pasted the output or confirmed it yet.</source>
+        <translation>Nadie ha pegado la salida ni lo ha confirmado aún.</translation>
+    </message>
+    <message>
+        <source>Nobody has confirmed it yet.</source>
+        <translation>Nadie lo ha confirmado aún.</translation>
+    </message>
+    <message>
+        <source>{person} confirmed it.</source>
+        <translation>{person} lo confirmó.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has not been asked since.</source>
+        <translation>
+            <numerusform>{nodes} no se ha consultado desde entonces.</numerusform>
+            <numerusform>{nodes} no se han consultado desde entonces.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses connections, but another of its ports answers.</source>
+        <translation>
+            <numerusform>{nodes} rechaza las conexiones, pero otro de sus puertos responde.</numerusform>
+            <numerusform>{nodes} rechazan las conexiones, pero otro de sus puertos responde.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses connections.</source>
+        <translation>
+            <numerusform>{nodes} rechaza las conexiones.</numerusform>
+            <numerusform>{nodes} rechazan las conexiones.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The jump host cannot connect to {nodes}.</source>
+        <translation>
+            <numerusform>El host de salto no puede conectar con {nodes}.</numerusform>
+            <numerusform>El host de salto no puede conectar con {nodes}.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is silent. A stopped service refuses connections: this one hangs, or its machine is off.</source>
+        <translation>
+            <numerusform>{nodes} no da señales. Un servicio detenido rechaza las conexiones: este está colgado o su máquina está apagada.</numerusform>
+            <numerusform>{nodes} no dan señales. Un servicio detenido rechaza las conexiones: estos están colgados o sus máquinas están apagadas.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It is not known whether {nodes} stopped: {detail}.</source>
+        <translation>
+            <numerusform>No se sabe si {nodes} se detuvo: {detail}.</numerusform>
+            <numerusform>No se sabe si {nodes} se detuvieron: {detail}.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} reports a failure: {components}.</source>
+        <translation>
+            <numerusform>{nodes} indica un fallo: {components}.</numerusform>
+            <numerusform>{nodes} indican un fallo: {components}.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is not ready to serve yet.</source>
+        <translation>
+            <numerusform>{nodes} aún no está listo para dar servicio.</numerusform>
+            <numerusform>{nodes} aún no están listos para dar servicio.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not report itself healthy.</source>
+        <translation>
+            <numerusform>{nodes} no se declara en buen estado.</numerusform>
+            <numerusform>{nodes} no se declaran en buen estado.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is healthy.</source>
+        <translation>
+            <numerusform>{nodes} está en buen estado.</numerusform>
+            <numerusform>{nodes} están en buen estado.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is healthy, and so are {components}.</source>
+        <translation>
+            <numerusform>{nodes} está en buen estado, al igual que {components}.</numerusform>
+            <numerusform>{nodes} están en buen estado, al igual que {components}.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has not been asked for its metrics since.</source>
+        <translation>
+            <numerusform>Las métricas de {nodes} no se han consultado desde entonces.</numerusform>
+            <numerusform>Las métricas de {nodes} no se han consultado desde entonces.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} gives no metrics.</source>
+        <translation>
+            <numerusform>{nodes} no ofrece métricas.</numerusform>
+            <numerusform>{nodes} no ofrecen métricas.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} still answers.</source>
+        <translation>
+            <numerusform>{nodes} aún responde.</numerusform>
+            <numerusform>{nodes} aún responden.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer yet.</source>
+        <translation>
+            <numerusform>{nodes} aún no responde.</numerusform>
+            <numerusform>{nodes} aún no responden.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was restarted.</source>
+        <translation>
+            <numerusform>{nodes} se reinició.</numerusform>
+            <numerusform>{nodes} se reiniciaron.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} restarted at about the time when this step began. Whether it was before or after cannot be told.</source>
+        <translation>
+            <numerusform>{nodes} se reinició más o menos al empezar este paso. No se puede saber si fue antes o después.</numerusform>
+            <numerusform>{nodes} se reiniciaron más o menos al empezar este paso. No se puede saber si fue antes o después.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} still runs the same process.</source>
+        <translation>
+            <numerusform>{nodes} aún ejecuta el mismo proceso.</numerusform>
+            <numerusform>{nodes} aún ejecutan los mismos procesos.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers, but not when asked about its database and file store: one of them hangs.</source>
+        <translation>
+            <numerusform>{nodes} responde, salvo al consultar su base de datos y su almacén de archivos: uno de los dos está colgado.</numerusform>
+            <numerusform>{nodes} responden, salvo al consultar su base de datos y su almacén de archivos: uno de los dos está colgado.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers. Its database and file store have not been asked since.</source>
+        <translation>
+            <numerusform>{nodes} responde. Su base de datos y su almacén de archivos no se han consultado desde entonces.</numerusform>
+            <numerusform>{nodes} responden. Su base de datos y su almacén de archivos no se han consultado desde entonces.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has not reported its version since.</source>
+        <translation>
+            <numerusform>{nodes} no ha comunicado su versión desde entonces.</numerusform>
+            <numerusform>{nodes} no han comunicado su versión desde entonces.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}.</source>
+        <translation>
+            <numerusform>{nodes} ejecuta {version}.</numerusform>
+            <numerusform>{nodes} ejecutan {version}.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has far more goroutines than the others, or more than allowed.</source>
+        <translation>
+            <numerusform>{nodes} tiene muchas más goroutines que los demás, o más de las permitidas.</numerusform>
+            <numerusform>{nodes} tienen muchas más goroutines que los demás, o más de las permitidas.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has about as many goroutines as the others.</source>
+        <translation>
+            <numerusform>{nodes} tiene más o menos tantas goroutines como los demás.</numerusform>
+            <numerusform>{nodes} tienen más o menos tantas goroutines como los demás.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The requests to {nodes} are being counted.</source>
+        <translation>
+            <numerusform>Se están contando las solicitudes a {nodes}.</numerusform>
+            <numerusform>Se están contando las solicitudes a {nodes}.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} got about {requests} requests from others in {time}.</source>
+        <translation>
+            <numerusform>{nodes} recibió unas {requests} solicitudes de terceros en {time}.</numerusform>
+            <numerusform>{nodes} recibieron unas {requests} solicitudes de terceros en {time}.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} gets no more requests. Open WebSockets: {sockets}; they stay until it stops.</source>
+        <translation>
+            <numerusform>{nodes} ya no recibe solicitudes. WebSockets abiertos: {sockets}; se mantienen hasta que se detenga.</numerusform>
+            <numerusform>{nodes} ya no reciben solicitudes. WebSockets abiertos: {sockets}; se mantienen hasta que los nodos se detengan.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The clock of {nodes} is off.</source>
+        <translation>
+            <numerusform>El reloj de {nodes} está desfasado.</numerusform>
+            <numerusform>Los relojes de {nodes} están desfasados.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The clock of {nodes} agrees with the others.</source>
+        <translation>
+            <numerusform>El reloj de {nodes} coincide con los demás.</numerusform>
+            <numerusform>Los relojes de {nodes} coinciden con los demás.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This is not the output of pg_restore -l: its head is missing.</source>
+        <translation>Esta no es la salida de pg_restore -l: falta el encabezado.</translation>
+    </message>
+    <message>
+        <source>This is a dump of the database {name}, not of {expected}.</source>
+        <translation>Es un volcado de la base de datos {name}, no de {expected}.</translation>
+    </message>
+    <message>
+        <source>The listing does not say when the dump was made.</source>
+        <translation>El listado no indica cuándo se hizo el volcado.</translation>
+    </message>
+    <message>
+        <source>This dump is from {date}. Make a new one before the upgrade.</source>
+        <translation>Este volcado es del {date}. Haga uno nuevo antes de actualizar.</translation>
+    </message>
+    <message>
+        <source>The dump does not hold the posts: the data of that table is missing.</source>
+        <translation>El volcado no contiene los mensajes: faltan los datos de la tabla posts.</translation>
+    </message>
+    <message>
+        <source>The dump of the database {name} from {date} holds the data of {tables} tables.</source>
+        <translation>El volcado de la base de datos {name} del {date} contiene los datos de {tables} tablas.</translation>
+    </message>
+    <message>
+        <source>The checksum does not match: download the file again.</source>
+        <translation>La suma de comprobación no coincide: vuelva a descargar el archivo.</translation>
+    </message>
+    <message>
+        <source>The checksum of the downloaded file is right.</source>
+        <translation>La suma de comprobación del archivo descargado es correcta.</translation>
+    </message>
+    <message>
+        <source>This is not the output of sha256sum -c: no line ends in OK.</source>
+        <translation>Esta no es la salida de sha256sum -c: ninguna línea termina en OK.</translation>
+    </message>
+    <message>
+        <source>No line of this output contains the version.</source>
+        <translation>Ninguna línea de esta salida contiene la versión.</translation>
+    </message>
+    <message>
+        <source>The installed version is {version}, not {expected}.</source>
+        <translation>La versión instalada es {version}, no {expected}.</translation>
+    </message>
+    <message>
+        <source>The installed version is {version}.</source>
+        <translation>La versión instalada es {version}.</translation>
+    </message>
+    <message>
+        <source>nginx refuses this configuration. Do not reload it.</source>
+        <translation>nginx rechaza esta configuración. No lo recargue.</translation>
+    </message>
+    <message>
+        <source>nginx accepts the configuration.</source>
+        <translation>nginx acepta la configuración.</translation>
+    </message>
+    <message>
+        <source>This is not the output of nginx -t: it does not say how the test went.</source>
+        <translation>Esta no es la salida de nginx -t: no indica el resultado de la prueba.</translation>
+    </message>
+    <message>
+        <source>This text is too long to be the output of the command.</source>
+        <translation>Este texto es demasiado largo para ser la salida del comando.</translation>
+    </message>
+    <message>
+        <source>The cluster file names no proxy (publicUrl).</source>
+        <translation>El archivo del clúster no indica ningún proxy (publicUrl).</translation>
+    </message>
+    <message>
+        <source>Which node the proxy leads to cannot be told: the answers of the nodes are alike, and the proxy names none. With nginx, add_header X-Upstream $upstream_addr always; would tell.</source>
+        <translation>No se puede saber a qué nodo dirige el proxy: los nodos responden igual y el proxy no indica ninguno. En nginx, add_header X-Upstream $upstream_addr always; permitiría saberlo.</translation>
+    </message>
+    <message>
+        <source>The proxy still leads to {node}.</source>
+        <translation>El proxy aún dirige a {node}.</translation>
+    </message>
+    <message>
+        <source>None of the last {count} new connections through the proxy reached {nodes}.</source>
+        <translation>Ninguna de las últimas {count} conexiones nuevas por el proxy llegó a {nodes}.</translation>
+    </message>
+    <message>
+        <source>New connections through the proxy so far: {seen} of {count}.</source>
+        <translation>Conexiones nuevas por el proxy hasta ahora: {seen} de {count}.</translation>
+    </message>
+    <message>
+        <source>The proxy leads to {nodes} again.</source>
+        <translation>El proxy vuelve a dirigir a {nodes}.</translation>
+    </message>
+    <message>
+        <source>The proxy has not been asked since.</source>
+        <translation>El proxy no se ha consultado desde entonces.</translation>
+    </message>
+    <message>
+        <source>The proxy refuses connections.</source>
+        <translation>El proxy rechaza las conexiones.</translation>
+    </message>
+    <message>
+        <source>The proxy answers {status} by itself: it sends nobody to a node.</source>
+        <translation>El propio proxy responde {status}: no envía a nadie a los nodos.</translation>
+    </message>
+    <message>
+        <source>The proxy still answers.</source>
+        <translation>El proxy aún responde.</translation>
+    </message>
+    <message>
+        <source>The proxy is silent. A stopped one refuses connections.</source>
+        <translation>El proxy no da señales. Si estuviera detenido, rechazaría las conexiones.</translation>
+    </message>
+    <message>
+        <source>A node answers through the proxy.</source>
+        <translation>Un nodo responde a través del proxy.</translation>
+    </message>
+    <message>
+        <source>No node answers through the proxy.</source>
+        <translation>Ningún nodo responde a través del proxy.</translation>
+    </message>
+    <message>
+        <source>{decision}. {way}.</source>
+        <translation>{decision}. {way}.</translation>
+    </message>
+    <message>
+        <source>Reasons</source>
+        <translation>Motivos</translation>
+    </message>
+    <message>
+        <source>Cannot be undone ({count})</source>
+        <translation>No se puede deshacer ({count})</translation>
+    </message>
+    <message>
+        <source>Other changes ({count})</source>
+        <translation>Otros cambios ({count})</translation>
+    </message>
+    <message>
+        <source>Only in the changelogs ({count})</source>
+        <translation>Solo en las listas de cambios ({count})</translation>
+    </message>
+    <message>
+        <source>Does not concern this cluster ({count})</source>
+        <translation>No afecta a este clúster ({count})</translation>
+    </message>
+    <message>
+        <source>Good to know</source>
+        <translation>Conviene saber</translation>
+    </message>
+    <message>
+        <source>Upgrade rules as of {date}, from {source}</source>
+        <translation>Reglas de actualización con fecha {date}, de {source}</translation>
+    </message>
+    <message>
+        <source>{release} (newest patch)</source>
+        <translation>{release} (último parche)</translation>
+    </message>
+    <message>
+        <source>Path: {stages}</source>
+        <translation>Ruta: {stages}</translation>
+    </message>
+    <message>
+        <source>{reason} [{source}]</source>
+        <translation>{reason} [{source}]</translation>
+    </message>
+    <message>
+        <source>{version}: {summary}</source>
+        <translation>{version}: {summary}</translation>
+    </message>
+    <message>
+        <source>{version}: {summary} (Concerns: {condition})</source>
+        <translation>{version}: {summary} (Afecta a: {condition})</translation>
+    </message>
+    <message>
+        <source>{version}: {summary} (Does this apply? {condition})</source>
+        <translation>{version}: {summary} (¿Es su caso? {condition})</translation>
+    </message>
+    <message>
+        <source>Before the upgrade ({count})</source>
+        <translation>Antes de actualizar ({count})</translation>
+    </message>
+    <message>
+        <source>After the upgrade ({count})</source>
+        <translation>Después de actualizar ({count})</translation>
+    </message>
+    <message>
+        <source>Every node already runs {to}.</source>
+        <translation>Todos los nodos ya ejecutan {to}.</translation>
+    </message>
+    <message>
+        <source>{from} is running, and {to} is older. Going back is a procedure of its own: it stops every node and undoes migrations.</source>
+        <translation>Se ejecuta {from}, y {to} es anterior. Volver atrás es un procedimiento aparte: detiene todos los nodos y deshace migraciones.</translation>
+    </message>
+    <message>
+        <source>{release} was never released.</source>
+        <translation>{release} nunca se publicó.</translation>
+    </message>
+    <message>
+        <source>No node says which version it runs.</source>
+        <translation>Ningún nodo indica qué versión ejecuta.</translation>
+    </message>
+    <message>
+        <source>Which version runs on {nodes} is not known, so the plan may not hold there.</source>
+        <translation>No se sabe qué versión se ejecuta en {nodes}, así que el plan podría no servir allí.</translation>
+    </message>
+    <message>
+        <source>The nodes run different versions ({versions}). The plan begins at the lowest, {from}.</source>
+        <translation>Los nodos ejecutan versiones distintas ({versions}). El plan parte de la más baja, {from}.</translation>
+    </message>
+    <message>
+        <source>{to} was not known on {date}, when the upgrade rules were written. Check that it exists, and read its upgrade notes.</source>
+        <translation>{to} no se conocía el {date}, cuando se escribieron las reglas de actualización. Compruebe que existe y lea sus notas de actualización.</translation>
+    </message>
+    <message>
+        <source>Upgrade notes of versions before {release} are not included here. Read them in the vendor&apos;s documents.</source>
+        <translation>Aquí no se incluyen las notas de actualización de las versiones anteriores a {release}. Léalas en la documentación del fabricante.</translation>
+    </message>
+    <message>
+        <source>Nodes running {from} and {to} must not be mixed: a rolling upgrade goes one minor release at a time. Go in stages, or upgrade with downtime.</source>
+        <translation>No se deben mezclar nodos con {from} y {to}: una actualización gradual avanza una sola versión menor cada vez. Actualice por etapas o con interrupción.</translation>
+    </message>
+    <message>
+        <source>{from} and {to} belong to different major versions. The documents allow nodes one minor release apart, and do not say whether this counts as one.</source>
+        <translation>{from} y {to} pertenecen a versiones mayores distintas. La documentación permite una versión menor de diferencia entre nodos, y no aclara si esto cuenta como una.</translation>
+    </message>
+    <message>
+        <source>The documents disagree on whether {from} and {to} may run together. High availability: at most one minor release apart. Upgrade notes: one extended release can be rolled out over the previous one.</source>
+        <translation>La documentación se contradice sobre si {from} y {to} pueden coexistir. Alta disponibilidad: como máximo una versión menor de diferencia. Notas de actualización: se puede pasar gradualmente de una versión de soporte extendido a la siguiente.</translation>
+    </message>
+    <message>
+        <source>Do not skip {extended}: a new schema stays usable for old nodes back to the previous extended release only.</source>
+        <translation>No se salte {extended}: un esquema nuevo solo es compatible con nodos antiguos hasta la versión de soporte extendido anterior.</translation>
+    </message>
+    <message>
+        <source>Gossip encryption is being changed ({settings}). Nodes with and without it cannot talk to each other, so stop every node before you change it.</source>
+        <translation>Va a cambiar el cifrado de gossip ({settings}). Los nodos con y sin cifrado no pueden comunicarse, así que deténgalos todos antes de cambiarlo.</translation>
+    </message>
+    <message>
+        <source>Check whether this applies ({condition}). {why} {remedy}</source>
+        <translation>Compruebe si es su caso ({condition}). {why} {remedy}</translation>
+    </message>
+    <message>
+        <source>{why} {remedy}</source>
+        <translation>{why} {remedy}</translation>
+    </message>
+    <message>
+        <source>The documents disagree on {about}. {says}. This plan goes by: {used}.</source>
+        <translation>La documentación se contradice sobre {about}. {says}. Este plan se basa en: {used}.</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {version} or later. Check which version you run: it cannot be seen from outside.</source>
+        <translation>{release} requiere {software} {version} o posterior. Compruebe qué versión usa: no se puede ver desde fuera.</translation>
+    </message>
+    <message>
+        <source>Check whether this applies ({condition}). While old and new nodes run together: {summary} {before}</source>
+        <translation>Compruebe si es su caso ({condition}). Mientras coexistan nodos antiguos y nuevos: {summary} {before}</translation>
+    </message>
+    <message>
+        <source>While old and new nodes run together: {summary} {before}</source>
+        <translation>Mientras coexistan nodos antiguos y nuevos: {summary} {before}</translation>
+    </message>
+    <message>
+        <source>{to} cannot be reached in one step. Stop at {stops}, and wait at each until all background migrations are finished.</source>
+        <translation>No se puede llegar a {to} en un solo paso. Pase por {stops} y espere en cada parada a que terminen todas las migraciones en segundo plano.</translation>
+    </message>
+    <message>
+        <source>The stop at {stop} is only needed in one case ({condition}). It does no harm otherwise.</source>
+        <translation>La parada en {stop} solo es necesaria en un caso ({condition}). En los demás, no perjudica.</translation>
+    </message>
+    <message>
+        <source>No supported way leads to {to}. This plan leads to {end} instead, the next extended release within reach.</source>
+        <translation>No hay una ruta admitida hasta {to}. Este plan lleva a {end}, la siguiente versión de soporte extendido alcanzable.</translation>
+    </message>
+    <message>
+        <source>No supported way from {from} to {to} was known on {date}.</source>
+        <translation>El {date} no se conocía ninguna ruta admitida de {from} a {to}.</translation>
+    </message>
+    <message>
+        <source>{latest} is the newest patch of {release}.</source>
+        <translation>{latest} es el último parche de {release}.</translation>
+    </message>
+    <message>
+        <source>Support for {release} ended on {date}.</source>
+        <translation>El soporte de {release} terminó el {date}.</translation>
+    </message>
+    <message>
+        <source>Upgrade of {cluster} to {to}</source>
+        <translation>Actualización de {cluster} a {to}</translation>
+    </message>
+    <message>
+        <source>Upgrade of {cluster} from {from} to {to}</source>
+        <translation>Actualización de {cluster} de {from} a {to}</translation>
+    </message>
+    <message>
+        <source>Go</source>
+        <translation>Aprobado</translation>
+    </message>
+    <message>
+        <source>Go, with warnings</source>
+        <translation>Aprobado, con advertencias</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>Rechazado</translation>
+    </message>
+    <message>
+        <source>With downtime: every node stops</source>
+        <translation>Con interrupción: se detienen todos los nodos</translation>
+    </message>
+    <message>
+        <source>Rolling, one node at a time</source>
+        <translation>Gradual, nodo por nodo</translation>
+    </message>
+    <message>
+        <source>Rolling, all but one node together</source>
+        <translation>Gradual, todos los nodos a la vez menos uno</translation>
+    </message>
+    <message>
+        <source>The watch reports: {finding}</source>
+        <translation>La supervisión indica: {finding}</translation>
+    </message>
+    <message>
+        <source>The cluster was not watched for a while.</source>
+        <translation>El clúster estuvo un tiempo sin supervisión.</translation>
+    </message>
+    <message>
+        <source>Aborted at {time}: {reason}</source>
+        <translation>Abortado ({time}): {reason}</translation>
+    </message>
+    <message>
+        <source>Not complete yet.</source>
+        <translation>Aún sin completar.</translation>
+    </message>
+    <message>
+        <source>Complete. Every gate held.</source>
+        <translation>Completado. Se cumplieron todas las condiciones.</translation>
+    </message>
+    <message>
+        <source>Complete, with gates that were overridden.</source>
+        <translation>Completado, con condiciones omitidas.</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Clúster</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Versión</translation>
+    </message>
+    <message>
+        <source>from {from} to {to}</source>
+        <translation>de {from} a {to}</translation>
+    </message>
+    <message>
+        <source>Who</source>
+        <translation>Quién</translation>
+    </message>
+    <message>
+        <source>Began</source>
+        <translation>Inicio</translation>
+    </message>
+    <message>
+        <source>Ended</source>
+        <translation>Fin</translation>
+    </message>
+    <message>
+        <source>Overridden gates</source>
+        <translation>Condiciones omitidas</translation>
+    </message>
+    <message>
+        <source>How long each server was away</source>
+        <translation>Tiempo fuera de servicio de cada servidor</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>Servidor</translation>
+    </message>
+    <message>
+        <source>Out of the proxy</source>
+        <translation>Fuera del proxy</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>Detenido</translation>
+    </message>
+    <message>
+        <source>{begin} to {end}</source>
+        <translation>{begin} a {end}</translation>
+    </message>
+    <message>
+        <source>held</source>
+        <translation>cumplida</translation>
+    </message>
+    <message>
+        <source>did not hold</source>
+        <translation>no cumplida</translation>
+    </message>
+    <message>
+        <source>confirmed, not proven</source>
+        <translation>confirmada, sin verificar</translation>
+    </message>
+    <message>
+        <source>overridden</source>
+        <translation>omitida</translation>
+    </message>
+    <message>
+        <source>No result from {host} yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Finished on {host} with exit status 0.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failed on {host} with exit status {status}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancelled on {host}. It may be partly done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Timed out on {host} and was stopped. It may be partly done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ended on {host} without an exit status. It may be partly done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{host} rebooted before the command had a result. It may be partly done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Could not log in to {host}. The command did not run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{host} has no record of the command. It probably never started.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{host} asks for a password. Run the command in a terminal.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No longer waiting for {host}. The command may still be running.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has not told its list yet</source>
+        <translation>
+            <numerusform>{nodes} aún no ha comunicado su lista</numerusform>
+            <numerusform>{nodes} aún no han comunicado sus listas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the gossip of {nodes} has not been asked yet</source>
+        <translation>aún no se ha consultado el gossip de {nodes}</translation>
+    </message>
+    <message>
+        <source>without a token the API of {nodes} tells no list</source>
+        <translation>sin token, la API de {nodes} no da ninguna lista</translation>
+    </message>
+    <message>
+        <source>the API of {nodes} rejects the credentials</source>
+        <translation>la API de {nodes} rechaza las credenciales</translation>
+    </message>
+    <message numerus="yes">
+        <source>the token may not read the list of {nodes} (missing permission: {words})</source>
+        <translation>
+            <numerusform>el token no permite leer la lista de {nodes} (falta el permiso: {words})</numerusform>
+            <numerusform>el token no permite leer las listas de {nodes} (falta el permiso: {words})</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the version or edition of {nodes} tells no list</source>
+        <translation>la versión o edición de {nodes} no da ninguna lista</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer: its list is unknown, or as it was last</source>
+        <translation>
+            <numerusform>{nodes} no responde: su lista se desconoce o es la última conocida</numerusform>
+            <numerusform>{nodes} no responden: sus listas se desconocen o son las últimas conocidas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the gossip port of {nodes} does not answer</source>
+        <translation>
+            <numerusform>el puerto de gossip de {nodes} no responde</numerusform>
+            <numerusform>los puertos de gossip de {nodes} no responden</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the API of {nodes} gave no usable list</source>
+        <translation>la API de {nodes} no dio una lista válida</translation>
+    </message>
+    <message numerus="yes">
+        <source>the gossip port of {nodes} gave no usable list</source>
+        <translation>
+            <numerusform>el puerto de gossip de {nodes} no dio una lista válida</numerusform>
+            <numerusform>los puertos de gossip de {nodes} no dieron una lista válida</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the gossip of {nodes} is not asked: the cluster file switches it off</source>
+        <translation>no se consulta el gossip de {nodes}: está desactivado en el archivo del clúster</translation>
+    </message>
+    <message>
+        <source>the gossip of {nodes} is encrypted and no key is given</source>
+        <translation>el gossip de {nodes} está cifrado y no se indicó ninguna clave</translation>
+    </message>
+    <message>
+        <source>the gossip of {nodes} is encrypted with another key than the one given</source>
+        <translation>el gossip de {nodes} está cifrado con una clave distinta de la indicada</translation>
+    </message>
+    <message numerus="yes">
+        <source>a gossip key is given, but {nodes} does not encrypt: its answer counts for nothing</source>
+        <translation>
+            <numerusform>se indicó una clave de gossip, pero {nodes} no cifra: su respuesta se descarta</numerusform>
+            <numerusform>se indicó una clave de gossip, pero {nodes} no cifran: sus respuestas se descartan</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the gossip of {nodes} refuses to tell its list: {words}</source>
+        <translation>el gossip de {nodes} se niega a dar su lista: {words}</translation>
+    </message>
+    <message numerus="yes">
+        <source>all {count} nodes</source>
+        <translation>
+            <numerusform>{count} nodo</numerusform>
+            <numerusform>los {count} nodos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Blocked UDP between two members cannot be seen from here: as long as TCP gets through, they keep each other alive over it. The servers&apos; logs tell.</source>
+        <translation>Desde aquí no se ve si UDP está bloqueado entre dos miembros: mientras pase TCP, mantienen el contacto por esa vía. Los logs de los servidores sí lo indican.</translation>
+    </message>
+    <message>
+        <source>{from} does not see {to}</source>
+        <translation>{from} no ve a {to}</translation>
+    </message>
+    <message>
+        <source>{from} sees {to}</source>
+        <translation>{from} ve a {to}</translation>
+    </message>
+    <message>
+        <source>{from} suspects {to}</source>
+        <translation>{from} sospecha de {to}</translation>
+    </message>
+    <message>
+        <source>{from} reports {to} as dead</source>
+        <translation>{from} da por muerto a {to}</translation>
+    </message>
+    <message>
+        <source>{from} reports that {to} left</source>
+        <translation>{from} indica que {to} salió</translation>
+    </message>
+    <message>
+        <source>whether {from} sees {to} is not known</source>
+        <translation>no se sabe si {from} ve a {to}</translation>
+    </message>
+    <message>
+        <source>not seen</source>
+        <translation>no visto</translation>
+    </message>
+    <message>
+        <source>seen</source>
+        <translation>visto</translation>
+    </message>
+    <message>
+        <source>suspected</source>
+        <translation>sospechoso</translation>
+    </message>
+    <message>
+        <source>dead</source>
+        <translation>muerto</translation>
+    </message>
+    <message>
+        <source>left</source>
+        <translation>salió</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>desconocido</translation>
+    </message>
+    <message>
+        <source>{node} sees nobody and nobody sees it</source>
+        <translation>{node} no ve a nadie y nadie lo ve</translation>
+    </message>
+    <message>
+        <source>it elects itself leader and runs the scheduled jobs a second time</source>
+        <translation>se elige líder y ejecuta por duplicado las tareas programadas</translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more</source>
+        <translation>
+            <numerusform>{count} más</numerusform>
+            <numerusform>{count} más</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{count} islands: {islands}</source>
+        <translation>{count} islas: {islands}</translation>
+    </message>
+    <message>
+        <source>each elects its own leader and runs the scheduled jobs</source>
+        <translation>cada una elige su propio líder y ejecuta las tareas programadas</translation>
+    </message>
+    <message>
+        <source>{one} and {other} do not see each other</source>
+        <translation>{one} y {other} no se ven entre sí</translation>
+    </message>
+    <message>
+        <source>all others report {node} as dead</source>
+        <translation>todos los demás dan por muerto a {node}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} reports {node} as dead</source>
+        <translation>
+            <numerusform>{by} da por muerto a {node}</numerusform>
+            <numerusform>{by} dan por muerto a {node}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{node} has left, as all others report</source>
+        <translation>{node} salió, según todos los demás</translation>
+    </message>
+    <message numerus="yes">
+        <source>{node} has left, as {by} reports</source>
+        <translation>
+            <numerusform>{node} salió, según indica {by}</numerusform>
+            <numerusform>{node} salió, según indican {by}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>nobody sees {node}</source>
+        <translation>nadie ve a {node}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} does not see {node}</source>
+        <translation>
+            <numerusform>{by} no ve a {node}</numerusform>
+            <numerusform>{by} no ven a {node}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{node} does not see {others} either</source>
+        <translation>{node} tampoco ve a {others}</translation>
+    </message>
+    <message>
+        <source>{node} does see everyone</source>
+        <translation>{node} sí ve a todos</translation>
+    </message>
+    <message>
+        <source>{node} does see {others}</source>
+        <translation>{node} sí ve a {others}</translation>
+    </message>
+    <message>
+        <source>{node} sees nobody</source>
+        <translation>{node} no ve a nadie</translation>
+    </message>
+    <message>
+        <source>{node} does not see {others}</source>
+        <translation>{node} no ve a {others}</translation>
+    </message>
+    <message>
+        <source>all others do see {node}</source>
+        <translation>todos los demás sí ven a {node}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{others} does see {node}</source>
+        <translation>
+            <numerusform>{others} sí ve a {node}</numerusform>
+            <numerusform>{others} sí ven a {node}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more link is missing</source>
+        <translation>
+            <numerusform>falta {count} enlace más</numerusform>
+            <numerusform>faltan {count} enlaces más</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>all others suspect {node} of having failed</source>
+        <translation>todos los demás sospechan que {node} ha fallado</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} suspects {node} of having failed</source>
+        <translation>
+            <numerusform>{by} sospecha que {node} ha fallado</numerusform>
+            <numerusform>{by} sospechan que {node} ha fallado</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>unless it answers in time, it is declared dead</source>
+        <translation>si no responde a tiempo, se dará por muerto</translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more is suspected</source>
+        <translation>
+            <numerusform>{count} más está bajo sospecha</numerusform>
+            <numerusform>{count} más están bajo sospecha</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{name} ({address})</source>
+        <translation>{name} ({address})</translation>
+    </message>
+    <message>
+        <source>all list {member}, which is no node of the file</source>
+        <translation>todos listan a {member}, que no figura en el archivo</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} lists {member}, which is no node of the file</source>
+        <translation>
+            <numerusform>{by} lista a {member}, que no figura en el archivo</numerusform>
+            <numerusform>{by} listan a {member}, que no figura en el archivo</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more member is no node of the file</source>
+        <translation>
+            <numerusform>{count} miembro más no figura en el archivo</numerusform>
+            <numerusform>{count} miembros más no figuran en el archivo</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} is the only node: there is nobody else to see</source>
+        <translation>{nodes} es el único nodo: no hay nadie más a quien ver</translation>
+    </message>
+    <message>
+        <source>{nodes} sees all the others; what they see is not known</source>
+        <translation>{nodes} ve a todos los demás; no se sabe qué ven ellos</translation>
+    </message>
+    <message>
+        <source>{nodes} see each other and all the others; what those see is not known</source>
+        <translation>{nodes} se ven entre sí y ven a todos los demás; no se sabe qué ven estos</translation>
+    </message>
+    <message>
+        <source>{nodes} see each other</source>
+        <translation>{nodes} se ven entre sí</translation>
+    </message>
+    <message numerus="yes">
+        <source>all {count} nodes see each other</source>
+        <translation>
+            <numerusform>{count} nodo se ve a sí mismo</numerusform>
+            <numerusform>los {count} nodos se ven entre sí</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} lists {node} in its API, but its gossip reports it as dead</source>
+        <translation>
+            <numerusform>{by} lista a {node} en su API, pero su gossip lo da por muerto</numerusform>
+            <numerusform>{by} listan a {node} en su API, pero su gossip lo da por muerto</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} lists {node} in its API, but in its gossip it has left</source>
+        <translation>
+            <numerusform>{by} lista a {node} en su API, pero su gossip indica que salió</numerusform>
+            <numerusform>{by} listan a {node} en su API, pero su gossip indica que salió</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} does not list {node} in its API, but its gossip sees it</source>
+        <translation>
+            <numerusform>{by} no lista a {node} en su API, pero su gossip lo ve</numerusform>
+            <numerusform>{by} no listan a {node} en su API, pero su gossip lo ve</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} lists {node} in its API, but its gossip does not know it</source>
+        <translation>
+            <numerusform>{by} lista a {node} en su API, pero su gossip no lo conoce</numerusform>
+            <numerusform>{by} listan a {node} en su API, pero su gossip no lo conoce</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more difference between API and gossip</source>
+        <translation>
+            <numerusform>{count} diferencia más entre API y gossip</numerusform>
+            <numerusform>{count} diferencias más entre API y gossip</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>API: {clause}</source>
+        <translation>API: {clause}</translation>
+    </message>
+    <message>
+        <source>gossip: {clause}</source>
+        <translation>gossip: {clause}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} rejects the credentials</source>
+        <translation>
+            <numerusform>{nodes} rechaza las credenciales</numerusform>
+            <numerusform>{nodes} rechazan las credenciales</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} requires a second factor, which the token&apos;s account has not set up</source>
+        <translation>
+            <numerusform>{nodes} exige un segundo factor, que la cuenta del token no ha configurado</numerusform>
+            <numerusform>{nodes} exigen un segundo factor, que la cuenta del token no ha configurado</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses these credentials a part of the answers</source>
+        <translation>
+            <numerusform>{nodes} deniega parte de las respuestas con estas credenciales</numerusform>
+            <numerusform>{nodes} deniegan parte de las respuestas con estas credenciales</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>second factor missing</source>
+        <translation>falta el segundo factor</translation>
+    </message>
+    <message>
+        <source>permission missing</source>
+        <translation>falta un permiso</translation>
+    </message>
+    <message numerus="yes">
+        <source>the permission {permissions} is missing</source>
+        <translation>
+            <numerusform>falta el permiso {permissions}</numerusform>
+            <numerusform>faltan los permisos {permissions}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Try the token by hand: run this, paste it, and press Enter. It stays out of the history.
+A name: Rollcall&apos;s reference holds another token; an error: it expired or was revoked.</source>
+        <translation>Pruebe el token a mano: ejecute esto, péguelo y pulse Intro. No quedará en el historial.
+Un nombre: la referencia de Rollcall contiene otro token; un error: caducó o se revocó.</translation>
+    </message>
+    <message>
+        <source>Create a new token, preferably for a bot account: that one works even where personal ones are switched off.</source>
+        <translation>Cree un token nuevo, preferiblemente de una cuenta de bot: funciona aunque los personales estén desactivados.</translation>
+    </message>
+    <message>
+        <source>The other nodes accept it. See which database this one uses, and compare with {peer}; the password is cut off.
+They differ: take the node out of the proxy; equal: restart it.</source>
+        <translation>Los demás nodos lo aceptan. Compruebe qué base de datos usa este y compare con {peer}; la contraseña se omite.
+Difieren: saque el nodo del proxy; iguales: reinícielo.</translation>
+    </message>
+    <message>
+        <source>Try the token by hand: run this, paste it, and press Enter.
+200: Rollcall&apos;s reference holds another one; 401: it expired, or lacks the scope.</source>
+        <translation>Pruebe el token a mano: ejecute esto, péguelo y pulse Intro.
+200: la referencia de Rollcall contiene otro; 401: caducó o le falta el ámbito.</translation>
+    </message>
+    <message>
+        <source>See which roles the token&apos;s user has: run this, paste the token, and press Enter.
+No system_read_only_admin: assign it (Viewer) in the system console, under Delegated Granular Administration; it is there: its rights were edited.</source>
+        <translation>Compruebe qué roles tiene el usuario del token: ejecute esto, pegue el token y pulse Intro.
+Falta system_read_only_admin: asígnelo (Viewer) en System Console, en Delegated Granular Administration; aparece: se modificaron sus permisos.</translation>
+    </message>
+    <message>
+        <source>The same for a bot, without the console.</source>
+        <translation>Lo mismo para un bot, sin la consola.</translation>
+    </message>
+    <message>
+        <source>Use the token of a bot account: bots need no second factor. Give it the same role.</source>
+        <translation>Use el token de una cuenta de bot: los bots no necesitan segundo factor. Asígnele el mismo rol.</translation>
+    </message>
+    <message>
+        <source>Or sign in as the token&apos;s user once, and set up the second factor. The token stays the same.</source>
+        <translation>O inicie sesión una vez con el usuario del token y configure el segundo factor. El token no cambia.</translation>
+    </message>
+    <message>
+        <source>See which address GitLab takes the requests for coming from.
+Yours: go on; the proxy&apos;s: ask the node directly, or set real_ip in its NGINX.</source>
+        <translation>Compruebe qué dirección toma GitLab como origen de las solicitudes.
+La de usted: continúe; la del proxy: consulte el nodo directamente o defina real_ip en su NGINX.</translation>
+    </message>
+    <message>
+        <source>Add this line to /etc/gitlab/gitlab.rb, with the addresses that are there already; then sudo gitlab-ctl reconfigure, which may restart services: gitlab_rails[&apos;monitoring_whitelist&apos;] = [&apos;127.0.0.0/8&apos;, &apos;::1/128&apos;, &apos;{localAddress}&apos;]</source>
+        <translation>Añada esta línea a /etc/gitlab/gitlab.rb, conservando las direcciones que ya haya; luego ejecute sudo gitlab-ctl reconfigure, que puede reiniciar servicios: gitlab_rails[&apos;monitoring_whitelist&apos;] = [&apos;127.0.0.0/8&apos;, &apos;::1/128&apos;, &apos;{localAddress}&apos;]</translation>
+    </message>
+    <message>
+        <source>See whether the container publishes the port of the health checks, 9201.
+It is missing: publish it.</source>
+        <translation>Compruebe si el contenedor publica el puerto de las comprobaciones de estado, el 9201.
+Falta: publíquelo.</translation>
+    </message>
+    <message>
+        <source>credentials rejected</source>
+        <translation>credenciales rechazadas</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses monitoring requests from this computer&apos;s address</source>
+        <translation>
+            <numerusform>{nodes} rechaza las solicitudes de supervisión desde la dirección de este equipo</numerusform>
+            <numerusform>{nodes} rechazan las solicitudes de supervisión desde la dirección de este equipo</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>this address is not allowed</source>
+        <translation>dirección no permitida</translation>
+    </message>
+    <message>
+        <source>this computer</source>
+        <translation>este equipo</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} redirects {endpoints} to {redirectTo}</source>
+        <translation>
+            <numerusform>{nodes} redirige {endpoints} a {redirectTo}</numerusform>
+            <numerusform>{nodes} redirigen {endpoints} a {redirectTo}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers {endpoints} with a web page: a login page or another program may stand in front</source>
+        <translation>
+            <numerusform>{nodes} responde a {endpoints} con una página web: puede haber delante una página de inicio de sesión u otro programa</numerusform>
+            <numerusform>{nodes} responden a {endpoints} con una página web: puede haber delante una página de inicio de sesión u otro programa</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>unexpected answer from {nodes} to {endpoints}: {detail}</source>
+        <translation>respuesta inesperada a {endpoints} en {nodes}: {detail}</translation>
+    </message>
+    <message>
+        <source>unexpected answer from {nodes} to {endpoints}</source>
+        <translation>respuesta inesperada a {endpoints} en {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer {endpoint} in time</source>
+        <translation>
+            <numerusform>{nodes} no responde a tiempo a {endpoint}</numerusform>
+            <numerusform>{nodes} no responden a tiempo a {endpoint}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers slowly ({ms} for {endpoint})</source>
+        <translation>
+            <numerusform>{nodes} tarda en responder ({ms} para {endpoint})</numerusform>
+            <numerusform>{nodes} tardan en responder ({ms} para {endpoint})</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See what answers.
+X-Version-Id: it is Mattermost, and the answer was cut off; HTML or Location: a wrong port, or a proxy or login page in front of the node.</source>
+        <translation>Compruebe qué es lo que responde.
+X-Version-Id: es Mattermost y la respuesta se cortó; HTML o Location: un puerto incorrecto, o un proxy o una página de inicio de sesión delante del nodo.</translation>
+    </message>
+    <message>
+        <source>Put the address that it redirects to into the node&apos;s url in the cluster file: {redirectTo}. Rollcall follows no redirect, so that no secret goes astray.</source>
+        <translation>En el archivo del clúster, ponga como url del nodo la dirección a la que redirige: {redirectTo}. Rollcall no sigue redirecciones, para que ningún secreto acabe donde no debe.</translation>
+    </message>
+    <message>
+        <source>See what answers.
+Something else: correct the node&apos;s url; a huge page of metrics: set &quot;metrics&quot;: false in the cluster file.</source>
+        <translation>Compruebe qué es lo que responde.
+Otra cosa: corrija la url del nodo; una página enorme de métricas: ponga &quot;metrics&quot;: false en el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>See who limits the rate.
+Lines with ratelimit: the server; none: the proxy in front of it, see limit_req.</source>
+        <translation>Compruebe quién limita las solicitudes.
+Líneas con ratelimit: el servidor; ninguna: el proxy que tiene delante, revise limit_req.</translation>
+    </message>
+    <message>
+        <source>Ask the nodes directly instead of through a proxy, or raise RateLimitSettings.PerSec, which needs a restart.</source>
+        <translation>Consulte los nodos directamente, sin proxy, o aumente RateLimitSettings.PerSec, lo que requiere reiniciar.</translation>
+    </message>
+    <message>
+        <source>Ask the server on its own machine.
+Quick there: the network between is slow; slow there, too: go on.</source>
+        <translation>Consulte el servidor desde su propia máquina.
+Allí es rápido: la red intermedia es lenta; también es lento: continúe.</translation>
+    </message>
+    <message>
+        <source>If only this node is slow, see whether it is overloaded: a load far above the number of its processors.</source>
+        <translation>Si solo este nodo va lento, compruebe si está sobrecargado: una carga muy superior a su número de procesadores.</translation>
+    </message>
+    <message>
+        <source>the answer of {nodes} to {endpoints} cannot be read</source>
+        <translation>no se puede leer la respuesta a {endpoints} en {nodes}</translation>
+    </message>
+    <message>
+        <source>unreadable answer</source>
+        <translation>respuesta ilegible</translation>
+    </message>
+    <message>
+        <source>the answer of {nodes} to {endpoints} is too large</source>
+        <translation>la respuesta a {endpoints} en {nodes} es demasiado grande</translation>
+    </message>
+    <message>
+        <source>answer too large</source>
+        <translation>respuesta demasiado grande</translation>
+    </message>
+    <message>
+        <source>unexpected answer</source>
+        <translation>respuesta inesperada</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} limits the rate of requests</source>
+        <translation>
+            <numerusform>{nodes} limita la frecuencia de solicitudes</numerusform>
+            <numerusform>{nodes} limitan la frecuencia de solicitudes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>rate limited</source>
+        <translation>solicitudes limitadas</translation>
+    </message>
+    <message>
+        <source>slow</source>
+        <translation>lento</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} is expired or not yet valid</source>
+        <translation>en {nodes}, el certificado ha caducado o aún no es válido</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} expires within a day</source>
+        <translation>en {nodes}, el certificado caduca en menos de un día</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} expires in {daysLeft} day</source>
+        <translation>
+            <numerusform>en {nodes}, el certificado caduca en {daysLeft} día</numerusform>
+            <numerusform>en {nodes}, el certificado caduca en {daysLeft} días</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>certificate not valid now</source>
+        <translation>certificado no vigente</translation>
+    </message>
+    <message numerus="yes">
+        <source>certificate expires in {daysLeft} day</source>
+        <translation>
+            <numerusform>el certificado caduca en {daysLeft} día</numerusform>
+            <numerusform>el certificado caduca en {daysLeft} días</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} is not trusted</source>
+        <translation>en {nodes}, el certificado no es confiable</translation>
+    </message>
+    <message>
+        <source>certificate not trusted</source>
+        <translation>certificado no confiable</translation>
+    </message>
+    <message>
+        <source>if this is the expected server, pin its key: {pin}</source>
+        <translation>si es el servidor esperado, fije su clave: {pin}</translation>
+    </message>
+    <message>
+        <source>if this is the expected server, name the CA&apos;s certificate in tls.caFile, or pin the server&apos;s key: {pin}</source>
+        <translation>si es el servidor esperado, indique el certificado de la CA en tls.caFile o fije la clave del servidor: {pin}</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} is for another name</source>
+        <translation>en {nodes}, el certificado es para otro nombre</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} is for {names}, not for {expected}</source>
+        <translation>
+            <numerusform>{nodes} tiene un certificado para {names}, no para {expected}</numerusform>
+            <numerusform>{nodes} tienen certificados para {names}, no para {expected}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>pinned is {oldPin}, now it is {newPin}</source>
+        <translation>la fijada es {oldPin} y la actual, {newPin}</translation>
+    </message>
+    <message>
+        <source>See when the files end.
+Later than what is served: load them with sudo systemctl reload nginx; the same: renew.</source>
+        <translation>Compruebe cuándo caducan los archivos.
+Después que el certificado servido: cárguelos con sudo systemctl reload nginx; a la vez: renuévelo.</translation>
+    </message>
+    <message>
+        <source>See why the renewal does not work.
+No timer: renew by hand. The trial changes nothing.</source>
+        <translation>Averigüe por qué no funciona la renovación.
+Sin temporizador: renueve a mano. La prueba no modifica nada.</translation>
+    </message>
+    <message>
+        <source>See who issued it.
+A public authority, code 21: the server has to send its whole chain (fullchain.pem); your company&apos;s: set tls.caFile in the cluster file; itself, code 18: go on.</source>
+        <translation>Compruebe quién lo emitió.
+Una autoridad pública, código 21: el servidor debe enviar la cadena completa (fullchain.pem); la de su empresa: defina tls.caFile en el archivo del clúster; él mismo, código 18: continúe.</translation>
+    </message>
+    <message>
+        <source>If it is self-signed, compare its fingerprint on the server&apos;s console, and only then set tls.pin.</source>
+        <translation>Si es autofirmado, compare su huella en la consola del servidor y, solo entonces, defina tls.pin.</translation>
+    </message>
+    <message>
+        <source>Let the server send its whole chain, intermediate certificates included (fullchain.pem), and reload it.
+Below stands what it sends now.</source>
+        <translation>Haga que el servidor envíe la cadena completa, con los certificados intermedios (fullchain.pem), y recárguelo.
+Abajo se muestra lo que envía ahora.</translation>
+    </message>
+    <message>
+        <source>Compare the clock of the server with this computer&apos;s.
+One is wrong: set it by NTP; both are right: the certificate was installed too early.</source>
+        <translation>Compare el reloj del servidor con el de este equipo.
+Uno está mal: ajústelo por NTP; ambos están bien: el certificado se instaló demasiado pronto.</translation>
+    </message>
+    <message>
+        <source>See which TLS versions and ciphers the server is set to, and allow TLS 1.2 and 1.3.</source>
+        <translation>Compruebe qué versiones de TLS y qué cifrados tiene configurados el servidor, y permita TLS 1.2 y 1.3.</translation>
+    </message>
+    <message>
+        <source>Use http:// in the url of the cluster file, or the port that offers TLS.</source>
+        <translation>En la url del archivo del clúster, use http:// o el puerto que ofrece TLS.</translation>
+    </message>
+    <message>
+        <source>Have a new certificate issued, with a key of at least 2048 bits (RSA) and signed with SHA-256.</source>
+        <translation>Solicite un certificado nuevo, con una clave de al menos 2048 bits (RSA) y firmado con SHA-256.</translation>
+    </message>
+    <message>
+        <source>Name a client certificate that the server accepts, and that is still valid, in tls.clientCertificate of the cluster file.</source>
+        <translation>Indique en tls.clientCertificate, en el archivo del clúster, un certificado de cliente vigente que el servidor acepte.</translation>
+    </message>
+    <message>
+        <source>The server&apos;s own certificate is still valid. Replace the CA certificate in the chain that the server sends, or in the CA file of this computer.
+Below stands what it sends now.</source>
+        <translation>El certificado del propio servidor sigue vigente. Reemplace el certificado de la CA en la cadena que envía el servidor o en el archivo de CA de este equipo.
+Abajo se muestra lo que envía ahora.</translation>
+    </message>
+    <message>
+        <source>See which names it has.
+One of them is the node&apos;s: put that into url, and the address into connectTo; none: the node needs another certificate.</source>
+        <translation>Compruebe qué nombres incluye.
+Uno es el del nodo: póngalo en url, y la dirección en connectTo; ninguno: el nodo necesita otro certificado.</translation>
+    </message>
+    <message>
+        <source>Compute the pin on the server&apos;s own console.
+It equals the new one: the key was renewed, so change tls.pin; it does not: somebody may be in between, so stop and tell your security team.</source>
+        <translation>Calcule el pin en la consola del propio servidor.
+Coincide con el nuevo: se renovó la clave, cambie tls.pin; no coincide: puede haber un intermediario, deténgase y avise a su equipo de seguridad.</translation>
+    </message>
+    <message>
+        <source>certificate for another name</source>
+        <translation>certificado para otro nombre</translation>
+    </message>
+    <message>
+        <source>the public key of {nodes} is not the pinned one</source>
+        <translation>en {nodes}, la clave pública no es la fijada</translation>
+    </message>
+    <message>
+        <source>public key changed</source>
+        <translation>cambió la clave pública</translation>
+    </message>
+    <message>
+        <source>the database fails on {nodes}</source>
+        <translation>la base de datos falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>the database {instance} fails on {nodes}</source>
+        <translation>la base de datos {instance} falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>database failed</source>
+        <translation>falla la base de datos</translation>
+    </message>
+    <message>
+        <source>the file store fails on {nodes}</source>
+        <translation>el almacén de archivos falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>the file store {instance} fails on {nodes}</source>
+        <translation>el almacén de archivos {instance} falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>file store failed</source>
+        <translation>falla el almacén de archivos</translation>
+    </message>
+    <message>
+        <source>Redis fails on {nodes}</source>
+        <translation>Redis falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>Redis {instance} fails on {nodes}</source>
+        <translation>Redis {instance} falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>Redis failed</source>
+        <translation>falla Redis</translation>
+    </message>
+    <message>
+        <source>Gitaly fails on {nodes}</source>
+        <translation>Gitaly falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>Gitaly {instance} fails on {nodes}</source>
+        <translation>Gitaly {instance} falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>Gitaly failed</source>
+        <translation>falla Gitaly</translation>
+    </message>
+    <message>
+        <source>the registry fails on {nodes}</source>
+        <translation>el registro falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>the registry {instance} fails on {nodes}</source>
+        <translation>el registro {instance} falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>registry failed</source>
+        <translation>falla el registro</translation>
+    </message>
+    <message>
+        <source>Clair fails on {nodes}</source>
+        <translation>Clair falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>Clair {instance} fails on {nodes}</source>
+        <translation>Clair {instance} falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>Clair failed</source>
+        <translation>falla Clair</translation>
+    </message>
+    <message>
+        <source>the LDAP server fails on {nodes}</source>
+        <translation>el servidor LDAP falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>the LDAP server {instance} fails on {nodes}</source>
+        <translation>el servidor LDAP {instance} falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>LDAP server failed</source>
+        <translation>falla el servidor LDAP</translation>
+    </message>
+    <message numerus="yes">
+        <source>the database does not answer; {nodes} waits for it</source>
+        <translation>
+            <numerusform>la base de datos no responde; {nodes} la espera</numerusform>
+            <numerusform>la base de datos no responde; {nodes} la esperan</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the file store does not answer; {nodes} waits for it</source>
+        <translation>
+            <numerusform>el almacén de archivos no responde; {nodes} lo espera</numerusform>
+            <numerusform>el almacén de archivos no responde; {nodes} lo esperan</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>CApp {component} fails on {nodes}</source>
+        <translation>la CApp {component} falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>{component} fails on {nodes}</source>
+        <translation>{component} falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>component {component} {instance} fails on {nodes}</source>
+        <translation>el componente {component} {instance} falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>component {component} fails on {nodes}</source>
+        <translation>el componente {component} falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>{component} failed</source>
+        <translation>falla {component}</translation>
+    </message>
+    <message>
+        <source>probe {probe} fails on {nodes} ({got}; expected: {expected})</source>
+        <translation>la sonda {probe} falla en {nodes} ({got}; se esperaba: {expected})</translation>
+    </message>
+    <message>
+        <source>probe {probe} fails ({got}; expected: {expected})</source>
+        <translation>la sonda {probe} falla ({got}; se esperaba: {expected})</translation>
+    </message>
+    <message>
+        <source>probe {probe} fails on {nodes}</source>
+        <translation>la sonda {probe} falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>probe {probe} fails</source>
+        <translation>la sonda {probe} falla</translation>
+    </message>
+    <message>
+        <source>probe {probe} failed</source>
+        <translation>falla la sonda {probe}</translation>
+    </message>
+    <message>
+        <source>The other nodes reach the database, so look at this one&apos;s way there.
+SYN-SENT: a firewall or the network; no line: refused, or another port; many ESTAB: its connections are used up.</source>
+        <translation>Los demás nodos llegan a la base de datos, así que revise la ruta desde este.
+SYN-SENT: un firewall o la red; ninguna línea: rechazo u otro puerto; muchos ESTAB: agotó sus conexiones.</translation>
+    </message>
+    <message>
+        <source>Its log says why the database turned it away.</source>
+        <translation>Su log indica por qué lo rechazó la base de datos.</translation>
+    </message>
+    <message>
+        <source>All nodes miss it. See whether the database accepts connections.
+no response: its service, or a full disk; rejecting: it recovers, wait; accepting: go on.</source>
+        <translation>Falla en todos los nodos. Compruebe si la base de datos acepta conexiones.
+no response: su servicio o un disco lleno; rejecting: se está recuperando, espere; accepting: continúe.</translation>
+    </message>
+    <message>
+        <source>See whether it can be written to.
+t or on: the nodes talk to a standby, so point them to the primary.</source>
+        <translation>Compruebe si admite escrituras.
+t u on: los nodos usan un standby, apúntelos al primario.</translation>
+    </message>
+    <message>
+        <source>See where the files lie, here and on {peer}.
+A local disk here and nfs there: the mount is missing, so take the node out of the proxy at once, because uploads go astray; ro: the storage.</source>
+        <translation>Compruebe dónde están los archivos, aquí y en {peer}.
+Disco local aquí y nfs allí: falta el montaje, saque de inmediato el nodo del proxy porque los archivos subidos se extravían; ro: el almacenamiento.</translation>
+    </message>
+    <message>
+        <source>See whether it is full.
+No answer within five seconds: the NFS server hangs.</source>
+        <translation>Compruebe si está lleno.
+Sin respuesta en cinco segundos: el servidor NFS está colgado.</translation>
+    </message>
+    <message>
+        <source>See whether the server may write there.
+No ok: the owner is wrong, often after an upgrade.</source>
+        <translation>Compruebe si el servidor puede escribir allí.
+No aparece ok: el propietario es incorrecto, algo habitual tras actualizar.</translation>
+    </message>
+    <message>
+        <source>All nodes miss it, so look at the storage itself.
+124: the NFS server hangs; 0: it is full, or the rights are wrong. With S3: its keys, its policy, or clocks over 15 minutes off.</source>
+        <translation>Falla en todos los nodos, así que revise el propio almacenamiento.
+124: el servidor NFS está colgado; 0: está lleno o los permisos son incorrectos. Con S3: sus claves, su política o un desfase de reloj de más de 15 minutos.</translation>
+    </message>
+    <message>
+        <source>See how its database cluster stands.
+No Leader: it has no quorum, so look at Consul; one Leader: PgBouncer on the way there.</source>
+        <translation>Compruebe el estado de su clúster de base de datos.
+Sin Leader: no hay cuórum, revise Consul; un Leader: el PgBouncer intermedio.</translation>
+    </message>
+    <message>
+        <source>See whether PgBouncer runs.</source>
+        <translation>Compruebe si PgBouncer está en ejecución.</translation>
+    </message>
+    <message>
+        <source>Ask Redis on its own machine.
+PONG: the network or Sentinel; NOAUTH: it runs; refused: it is down.</source>
+        <translation>Consulte Redis desde su propia máquina.
+PONG: la red o Sentinel; NOAUTH: está en ejecución; refused: está caído.</translation>
+    </message>
+    <message>
+        <source>If it is down, see why: a full disk stops its writes.</source>
+        <translation>Si está caído, averigüe por qué: un disco lleno le impide escribir.</translation>
+    </message>
+    <message>
+        <source>Let GitLab check each Gitaly.
+refused or unavailable: start it on its machine; permission denied: compare the clocks first, then the tokens.</source>
+        <translation>Haga que GitLab compruebe cada Gitaly.
+refused o unavailable: inícielo en su máquina; permission denied: compare primero los relojes y luego los tokens.</translation>
+    </message>
+    <message>
+        <source>See whether migrations wait.
+Lines with down: back the database up, then run db:migrate the same way, which changes the schema; an error of the connection: look at the database&apos;s container.</source>
+        <translation>Compruebe si hay migraciones pendientes.
+Líneas con down: haga una copia de seguridad de la base de datos y ejecute db:migrate del mismo modo, lo que modifica el esquema; un error de conexión: revise el contenedor de la base de datos.</translation>
+    </message>
+    <message>
+        <source>Ask the registry from inside the container, because Portus needs a name that is valid there.
+200 or 401: Portus does not trust its certificate; not resolved or refused: use the name of its service, such as registry:5000.</source>
+        <translation>Consulte el registro desde dentro del contenedor, ya que Portus necesita un nombre válido allí.
+200 o 401: Portus no confía en su certificado; no se resuelve o se rechaza: use el nombre de su servicio, como registry:5000.</translation>
+    </message>
+    <message>
+        <source>Portus itself works without it. Its log names the address that it tried, and the answer.</source>
+        <translation>Portus funciona sin él. Su log indica la dirección que probó y la respuesta.</translation>
+    </message>
+    <message>
+        <source>Its log names the data source or the user store, and why it was refused: the network, a password, or used up connections.</source>
+        <translation>Su log indica el origen de datos o el almacén de usuarios y el motivo del rechazo: la red, una contraseña o conexiones agotadas.</translation>
+    </message>
+    <message>
+        <source>See whether the server listens there.
+It does: a firewall; it does not: that part did not start, and the log says why.</source>
+        <translation>Compruebe si el servidor escucha ahí.
+Sí: un firewall; no: esa parte no arrancó y el log indica por qué.</translation>
+    </message>
+    <message>
+        <source>The log says why it was not deployed.
+Duplicate: two versions lie in carbonapps; a missing connector, class or data source: deploy that first.</source>
+        <translation>El log indica por qué no se desplegó.
+Duplicate: hay dos versiones en carbonapps; falta un conector, una clase o un origen de datos: despliéguelo primero.</translation>
+    </message>
+    <message>
+        <source>Compare the archives with those on {peer}.
+Other sizes: the copy failed.</source>
+        <translation>Compare los archivos con los de {peer}.
+Tamaños distintos: la copia falló.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s log says what it tried and how that failed.</source>
+        <translation>El log del nodo indica qué intentó y cómo falló.</translation>
+    </message>
+    <message>
+        <source>See what it answers now.
+What the probe expects is there: correct the expectation in the cluster file; a value over its limit: it is real; nothing: it was renamed, or the address is wrong.</source>
+        <translation>Compruebe qué responde ahora.
+Aparece lo que busca la sonda: corrija el valor esperado en el archivo del clúster; un valor por encima del límite: es real; nada: cambió de nombre o la dirección es incorrecta.</translation>
+    </message>
+    <message>
+        <source>See whether something listens there.
+Nothing: start the service; something: a firewall.</source>
+        <translation>Compruebe si algo escucha ahí.
+Nada: inicie el servicio; algo: un firewall.</translation>
+    </message>
+    <message>
+        <source>this computer cannot ask {nodes}: {reason}</source>
+        <translation>este equipo no puede consultar {nodes}: {reason}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{clause}, so {unknown} is unknown</source>
+        <translation>
+            <numerusform>{clause}, por lo que se desconoce {unknown}</numerusform>
+            <numerusform>{clause}, por lo que se desconocen {unknown}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{secret} is missing</source>
+        <translation>falta {secret}</translation>
+    </message>
+    <message>
+        <source>{secret} is empty</source>
+        <translation>{secret} no contiene nada</translation>
+    </message>
+    <message>
+        <source>{secret} is not used, because other users can read it</source>
+        <translation>{secret} no se usa porque otros usuarios pueden leer su contenido</translation>
+    </message>
+    <message>
+        <source>{secret} is in a locked keychain</source>
+        <translation>{secret} está en un llavero bloqueado</translation>
+    </message>
+    <message>
+        <source>{secret} holds no gossip key</source>
+        <translation>{secret} no contiene una clave de gossip</translation>
+    </message>
+    <message>
+        <source>{secret} has not been read yet</source>
+        <translation>aún no se ha leído {secret}</translation>
+    </message>
+    <message>
+        <source>{secret} cannot be read</source>
+        <translation>no se puede leer {secret}</translation>
+    </message>
+    <message>
+        <source>nobody has agreed yet to send {secret} to {nodes}</source>
+        <translation>nadie ha autorizado aún enviar {secret} hacia {nodes}</translation>
+    </message>
+    <message>
+        <source>See whether the file is there and who may read it.
+No such file: correct its path in the cluster file (tls.caFile or tls.clientCertificate); no permission: give your user the right to read it.</source>
+        <translation>Compruebe si el archivo existe y quién puede leerlo.
+No existe: corrija su ruta en el archivo del clúster (tls.caFile o tls.clientCertificate); sin permiso: dé permiso de lectura a su usuario.</translation>
+    </message>
+    <message>
+        <source>See what it holds.
+No CERTIFICATE: it is another file; no PRIVATE KEY: name the key in tls.clientKey; ENCRYPTED: a key with a passphrase cannot be used.</source>
+        <translation>Compruebe qué contiene.
+Sin CERTIFICATE: es otro archivo; sin PRIVATE KEY: indique la clave en tls.clientKey; ENCRYPTED: no se puede usar una clave con frase de contraseña.</translation>
+    </message>
+    <message>
+        <source>Correct how the cluster file leads to the nodes: url, connectTo, httpProxy, jumpHost or tls. The reason stands in the finding.</source>
+        <translation>Corrija en el archivo del clúster cómo se llega a los nodos: url, connectTo, httpProxy, jumpHost o tls. El motivo figura en el hallazgo.</translation>
+    </message>
+    <message>
+        <source>See whether the file is there and who may read it.
+No such file: correct its path in the cluster file; others may read it: take that right away with chmod 600; size 0: write the secret into it.</source>
+        <translation>Compruebe si el archivo existe y quién puede leerlo.
+No existe: corrija su ruta en el archivo del clúster; otros pueden leerlo: quite ese permiso con chmod 600; tamaño 0: escriba el secreto en él.</translation>
+    </message>
+    <message>
+        <source>Unlock the keychain, or set the variable {secret} before Rollcall starts; whichever the cluster file names.</source>
+        <translation>Desbloquee el llavero o defina la variable {secret} antes de iniciar Rollcall, según lo que indique el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>Look at what would be sent where, and agree if that is right: in the window, or with rollcall trust and the cluster file.</source>
+        <translation>Revise qué se enviaría y adónde y, si es correcto, autorícelo: en la ventana, o con rollcall trust y el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>See which way packets to the nodes take.
+Another interface than usual, or unreachable: reconnect the network or the VPN.</source>
+        <translation>Compruebe qué ruta siguen los paquetes hacia los nodos.
+Una interfaz distinta de la habitual, o unreachable: reconecte la red o la VPN.</translation>
+    </message>
+    <message>
+        <source>If the way is as usual, try the public address.
+0: only the nodes&apos; network is cut off; anything else: this computer has no network.</source>
+        <translation>Si la ruta es la habitual, pruebe la dirección pública.
+0: solo está aislada la red de los nodos; otro valor: este equipo no tiene red.</translation>
+    </message>
+    <message>
+        <source>this workstation has no network</source>
+        <translation>este equipo no tiene red</translation>
+    </message>
+    <message>
+        <source>no network here</source>
+        <translation>sin red en este equipo</translation>
+    </message>
+    <message>
+        <source>no target answers in any way</source>
+        <translation>ningún destino responde de ninguna forma</translation>
+    </message>
+    <message>
+        <source>cannot be asked from here</source>
+        <translation>no se puede consultar desde aquí</translation>
+    </message>
+    <message>
+        <source>a secret cannot be read</source>
+        <translation>no se puede leer un secreto</translation>
+    </message>
+    <message>
+        <source>waits for your agreement</source>
+        <translation>espera su autorización</translation>
+    </message>
+    <message>
+        <source>the nodes run different versions: {versions}</source>
+        <translation>los nodos ejecutan versiones distintas: {versions}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {others} {theirs}</source>
+        <translation>
+            <numerusform>{nodes} ejecuta {version}, frente a {theirs} en {others}</numerusform>
+            <numerusform>{nodes} ejecutan {version}, frente a {theirs} en {others}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {others} {theirs}, the other {count} {common}</source>
+        <translation>
+            <numerusform>{nodes} ejecuta {version}, frente a {theirs} en {others} y {common} en los otros {count}</numerusform>
+            <numerusform>{nodes} ejecutan {version}, frente a {theirs} en {others} y {common} en los otros {count}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {others} {theirs}, {count} others {common}</source>
+        <translation>
+            <numerusform>{nodes} ejecuta {version}, frente a {theirs} en {others} y {common} en otros {count}</numerusform>
+            <numerusform>{nodes} ejecutan {version}, frente a {theirs} en {others} y {common} en otros {count}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, the other {count} {common}</source>
+        <translation>
+            <numerusform>{nodes} ejecuta {version} y los otros {count}, {common}</numerusform>
+            <numerusform>{nodes} ejecutan {version} y los otros {count}, {common}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {count} others {common}</source>
+        <translation>
+            <numerusform>{nodes} ejecuta {version} y otros {count}, {common}</numerusform>
+            <numerusform>{nodes} ejecutan {version} y otros {count}, {common}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>versions differ</source>
+        <translation>las versiones difieren</translation>
+    </message>
+    <message>
+        <source>{version} instead of {common}</source>
+        <translation>{version} en lugar de {common}</translation>
+    </message>
+    <message>
+        <source>the members {members} have different configurations</source>
+        <translation>los miembros {members} tienen configuraciones distintas</translation>
+    </message>
+    <message numerus="yes">
+        <source>the member {members} has another configuration than {count} others</source>
+        <translation>
+            <numerusform>el miembro {members} no tiene la misma configuración que otros {count}</numerusform>
+            <numerusform>los miembros {members} no tienen la misma configuración que otros {count}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} have different configurations</source>
+        <translation>{nodes} tienen configuraciones distintas</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another configuration than the other {count}</source>
+        <translation>
+            <numerusform>{nodes} no tiene la misma configuración que los otros {count}</numerusform>
+            <numerusform>{nodes} no tienen la misma configuración que los otros {count}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another configuration than {count} others</source>
+        <translation>
+            <numerusform>{nodes} no tiene la misma configuración que otros {count}</numerusform>
+            <numerusform>{nodes} no tienen la misma configuración que otros {count}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>in a value that is masked or hidden from this token</source>
+        <translation>en un valor enmascarado u oculto para este token</translation>
+    </message>
+    <message>
+        <source>in a value that is masked, or only in each node&apos;s own addresses and folders</source>
+        <translation>en un valor enmascarado, o solo en las direcciones y carpetas propias de cada nodo</translation>
+    </message>
+    <message>
+        <source>in a value that is masked</source>
+        <translation>en un valor enmascarado</translation>
+    </message>
+    <message>
+        <source>{nodes} have different client configurations, so browsers reload again and again</source>
+        <translation>{nodes} tienen configuraciones de cliente distintas, por lo que los navegadores recargan sin parar</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another client configuration than the other {count}, so browsers reload again and again</source>
+        <translation>
+            <numerusform>{nodes} no tiene la misma configuración de cliente que los otros {count}, por lo que los navegadores recargan sin parar</numerusform>
+            <numerusform>{nodes} no tienen la misma configuración de cliente que los otros {count}, por lo que los navegadores recargan sin parar</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another client configuration than {count} others, so browsers reload again and again</source>
+        <translation>
+            <numerusform>{nodes} no tiene la misma configuración de cliente que otros {count}, por lo que los navegadores recargan sin parar</numerusform>
+            <numerusform>{nodes} no tienen la misma configuración de cliente que otros {count}, por lo que los navegadores recargan sin parar</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the nodes have different database schemas: {versions}</source>
+        <translation>los nodos tienen esquemas de base de datos distintos: {versions}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{without} has no licence, unlike {with}</source>
+        <translation>
+            <numerusform>{without} no tiene licencia, a diferencia de {with}</numerusform>
+            <numerusform>{without} no tienen licencia, a diferencia de {with}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{setting} differs: {values}</source>
+        <translation>{setting} difiere: {values}</translation>
+    </message>
+    <message>
+        <source>the licence differs</source>
+        <translation>la licencia difiere</translation>
+    </message>
+    <message>
+        <source>{setting} differs</source>
+        <translation>{setting} difiere</translation>
+    </message>
+    <message>
+        <source>not running</source>
+        <translation>detenido</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>arrancando</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>en ejecución</translation>
+    </message>
+    <message>
+        <source>failed to start</source>
+        <translation>no pudo arrancar</translation>
+    </message>
+    <message>
+        <source>keeps crashing</source>
+        <translation>se cae continuamente</translation>
+    </message>
+    <message>
+        <source>stopping</source>
+        <translation>deteniéndose</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} has different versions on different nodes</source>
+        <translation>la versión del plugin {plugin} varía según el nodo</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} is in different states on different nodes</source>
+        <translation>el estado del plugin {plugin} varía según el nodo</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} has different versions: {versions}</source>
+        <translation>el plugin {plugin} tiene versiones distintas: {versions}</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} is in different states: {states}</source>
+        <translation>el plugin {plugin} tiene estados distintos: {states}</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} differs</source>
+        <translation>el plugin {plugin} difiere</translation>
+    </message>
+    <message>
+        <source>the clock of {nodes} stands at {date}</source>
+        <translation>en {nodes}, el reloj marca {date}</translation>
+    </message>
+    <message>
+        <source>the clocks of {nodes} are {offset} apart, as with a wrong time zone</source>
+        <translation>los relojes de {nodes} difieren en {offset}, como con una zona horaria incorrecta</translation>
+    </message>
+    <message>
+        <source>the clocks of {nodes} are {offset} apart</source>
+        <translation>los relojes de {nodes} difieren en {offset}</translation>
+    </message>
+    <message numerus="yes">
+        <source>the clock of {nodes} is off by {offset}, as with a wrong time zone</source>
+        <translation>
+            <numerusform>{nodes} tiene el reloj desfasado {offset}, como con una zona horaria incorrecta</numerusform>
+            <numerusform>{nodes} tienen el reloj desfasado {offset}, como con una zona horaria incorrecta</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the clock of {nodes} is off by {offset}</source>
+        <translation>
+            <numerusform>{nodes} tiene el reloj desfasado {offset}</numerusform>
+            <numerusform>{nodes} tienen el reloj desfasado {offset}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See whether the old program still runs.
+It ends in (deleted): the new files are there, so restart {node}, which cuts its users off; it does not: upgrade {node}.</source>
+        <translation>Compruebe si aún se ejecuta el programa anterior.
+Termina en (deleted): los archivos nuevos ya están, reinicie {node}, lo que desconecta a sus usuarios; si no: actualice {node}.</translation>
+    </message>
+    <message>
+        <source>See which version is installed.</source>
+        <translation>Compruebe qué versión está instalada.</translation>
+    </message>
+    <message>
+        <source>See which version is installed.
+The new one: restart GitLab on {node}, which interrupts it; the old one: upgrade {node}.</source>
+        <translation>Compruebe qué versión está instalada.
+La nueva: reinicie GitLab en {node}, lo que interrumpe su servicio; la anterior: actualice {node}.</translation>
+    </message>
+    <message>
+        <source>Compare the image with that on {peer}.
+They differ: deploy the same one; equal: a tag such as latest was pulled at different times.</source>
+        <translation>Compare la imagen con la de {peer}.
+Difieren: despliegue la misma; iguales: una etiqueta como latest se descargó en momentos distintos.</translation>
+    </message>
+    <message>
+        <source>See which pack runs, here and on {peer}, and install the same one.</source>
+        <translation>Compruebe qué paquete se ejecuta aquí y en {peer}, e instale el mismo.</translation>
+    </message>
+    <message>
+        <source>Load it into the running server: since 5.38 a changed file is not read by itself. Or restart the node.</source>
+        <translation>Cárguelo en el servidor en ejecución: desde la 5.38, un archivo modificado no se lee automáticamente. O reinicie el nodo.</translation>
+    </message>
+    <message>
+        <source>Compare the files: run this on {node} and on {peer}.
+Equal: the file was not loaded, so go to the last step; different: it was changed on one node only.</source>
+        <translation>Compare los archivos: ejecute esto en {node} y en {peer}.
+Iguales: el archivo no se cargó, vaya al último paso; distintos: se modificó en un solo nodo.</translation>
+    </message>
+    <message>
+        <source>See which value each node has: run this on {node} and on {peer}. Choose one, and copy it.</source>
+        <translation>Compruebe qué valor tiene cada nodo: ejecute esto en {node} y en {peer}. Elija uno y cópielo.</translation>
+    </message>
+    <message>
+        <source>If the files are equal, an environment variable of one node may say otherwise. This lists their names alone.</source>
+        <translation>Si los archivos son iguales, puede que en un nodo prevalezca una variable de entorno. Esto muestra solo sus nombres.</translation>
+    </message>
+    <message>
+        <source>A secret differs.
+This prints a short fingerprint of each: the data source, the encryption key, the salt of public links, the S3 key, the mail password. Run it on {node} and on {peer}, and copy the one that differs.</source>
+        <translation>Un secreto difiere.
+Esto muestra una huella breve de cada uno: el origen de datos, la clave de cifrado, el salt de los enlaces públicos, la clave de S3 y la contraseña del correo. Ejecútelo en {node} y en {peer}, y copie el secreto que difiera.</translation>
+    </message>
+    <message>
+        <source>Compare what the nodes tell browsers.
+Only the long part differs: the configuration; the last part, true or false: a licence on one node only.</source>
+        <translation>Compare lo que los nodos envían a los navegadores.
+Solo difiere la parte larga: la configuración; la última parte, true o false: solo un nodo tiene licencia.</translation>
+    </message>
+    <message>
+        <source>Compare the plugins in the file store with those on {peer}.
+They differ: the nodes do not share one file store; equal: go on.</source>
+        <translation>Compare los plugins del almacén de archivos con los de {peer}.
+Difieren: los nodos no comparten el almacén; iguales: continúe.</translation>
+    </message>
+    <message>
+        <source>Its log names the reason: a signature, no space, or the rights.</source>
+        <translation>Su log indica el motivo: una firma, falta de espacio o los permisos.</translation>
+    </message>
+    <message>
+        <source>Restart {node}: it fetches its plugins when it starts, and cuts its users off.</source>
+        <translation>Reinicie {node}: obtiene sus plugins al arrancar. Sus usuarios se desconectarán.</translation>
+    </message>
+    <message>
+        <source>Its log says why it does not run there.</source>
+        <translation>Su log indica por qué no se ejecuta allí.</translation>
+    </message>
+    <message>
+        <source>Switch the plugin off and on again. This affects all nodes, and interrupts what it does.</source>
+        <translation>Desactive el plugin y vuelva a activarlo. Esto afecta a todos los nodos e interrumpe lo que esté haciendo.</translation>
+    </message>
+    <message>
+        <source>Take {node} out of the proxy now: what is uploaded there is lost to the others.</source>
+        <translation>Saque ya {node} del proxy: lo que se suba allí no llega a los demás.</translation>
+    </message>
+    <message>
+        <source>Compare the archives with those on {peer}, and copy what is missing.</source>
+        <translation>Compare los archivos con los de {peer} y copie lo que falte.</translation>
+    </message>
+    <message>
+        <source>See what {node} says of its licence.
+false: it has none, so go on; true: it got one meanwhile.</source>
+        <translation>Compruebe qué indica {node} sobre su licencia.
+false: no tiene, continúe; true: ya obtuvo una.</translation>
+    </message>
+    <message>
+        <source>Restart {node}: it reads the licence when it starts, and its users reconnect elsewhere.
+Still none: the others have theirs from a file or an environment variable, so copy it.</source>
+        <translation>Reinicie {node}: lee la licencia al arrancar, y sus usuarios se reconectarán a otro nodo.
+Sigue sin ella: los demás la toman de un archivo o una variable de entorno, así que cópiela.</translation>
+    </message>
+    <message>
+        <source>Nothing is wrong: go on with the upgrade. Until it is done, requests may behave differently from node to node.</source>
+        <translation>No hay ningún problema: siga con la actualización. Hasta que termine, las solicitudes pueden comportarse de forma distinta en cada nodo.</translation>
+    </message>
+    <message>
+        <source>See whether the clock is synchronised.
+NTP=no: switch it on with sudo timedatectl set-ntp true, which moves the clock; both yes: compare with {peer}.</source>
+        <translation>Compruebe si el reloj está sincronizado.
+NTP=no: actívelo con sudo timedatectl set-ntp true, lo que cambia la hora; ambos yes: compare con {peer}.</translation>
+    </message>
+    <message>
+        <source>If it is on and does not synchronise, see which servers it reaches.
+None: UDP port 123 is blocked.</source>
+        <translation>Si está activado y no sincroniza, compruebe a qué servidores llega.
+A ninguno: el puerto UDP 123 está bloqueado.</translation>
+    </message>
+    <message>
+        <source>another configuration</source>
+        <translation>otra configuración</translation>
+    </message>
+    <message>
+        <source>another client configuration</source>
+        <translation>otra configuración de cliente</translation>
+    </message>
+    <message>
+        <source>another schema version</source>
+        <translation>otra versión del esquema</translation>
+    </message>
+    <message>
+        <source>the upgrade from {from} to {to} is in progress, and the nodes run both</source>
+        <translation>la actualización de {from} a {to} está en curso y hay nodos con ambas versiones</translation>
+    </message>
+    <message>
+        <source>upgrade in progress</source>
+        <translation>actualización en curso</translation>
+    </message>
+    <message>
+        <source>clock is off</source>
+        <translation>reloj desfasado</translation>
+    </message>
+    <message>
+        <source>{to} receives no posts, not even its own</source>
+        <translation>a {to} no llegan mensajes, ni siquiera los propios</translation>
+    </message>
+    <message>
+        <source>no post on one node reaches another</source>
+        <translation>ningún mensaje llega de un nodo a otro</translation>
+    </message>
+    <message>
+        <source>{to} receives nothing from {from}</source>
+        <translation>a {to} no llega nada de {from}</translation>
+    </message>
+    <message>
+        <source>posts on {from} do not reach {to}</source>
+        <translation>los mensajes de {from} no llegan a {to}</translation>
+    </message>
+    <message>
+        <source>posts are slow to reach {to} ({ms}), its own too</source>
+        <translation>los mensajes tardan en llegar a {to} ({ms}), incluso los propios</translation>
+    </message>
+    <message>
+        <source>posts are slow between all nodes ({ms})</source>
+        <translation>los mensajes tardan entre todos los nodos ({ms})</translation>
+    </message>
+    <message>
+        <source>posts on {from} are slow to reach {to} ({ms})</source>
+        <translation>los mensajes de {from} tardan en llegar a {to} ({ms})</translation>
+    </message>
+    <message>
+        <source>If the port is open, see how much waits in the receiver, twice.
+It grows: its hub is stuck, so restart it; 0: look at the member lists on the gossip page.</source>
+        <translation>Si el puerto está abierto, mire dos veces cuánto hay en cola en el receptor.
+Crece: su hub está atascado, reinicie el nodo; 0: revise las listas de miembros en la página Gossip.</translation>
+    </message>
+    <message>
+        <source>Not even the sender hears its own posts, so they may not be saved: see whether a table is locked.</source>
+        <translation>Ni el remitente recibe sus mensajes, así que quizá no se guarden: compruebe si hay una tabla bloqueada.</translation>
+    </message>
+    <message>
+        <source>If not, see whether the canary&apos;s user may still write to its channel, and whether that is archived.</source>
+        <translation>Si no, compruebe si el usuario del canary aún puede escribir en su canal y si este está archivado.</translation>
+    </message>
+    <message>
+        <source>posts do not arrive</source>
+        <translation>los mensajes no llegan</translation>
+    </message>
+    <message>
+        <source>posts arrive slowly</source>
+        <translation>los mensajes tardan en llegar</translation>
+    </message>
+    <message numerus="yes">
+        <source>the gossip port of {nodes} does not answer: {reason}</source>
+        <translation>
+            <numerusform>el puerto de gossip de {nodes} no responde: {reason}</numerusform>
+            <numerusform>los puertos de gossip de {nodes} no responden: {reason}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} suspects {nodes} of having failed</source>
+        <translation>
+            <numerusform>{by} sospecha de un fallo en {nodes}</numerusform>
+            <numerusform>{by} sospechan de un fallo en {nodes}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} reports {nodes} as dead</source>
+        <translation>
+            <numerusform>{by} notifica la caída de {nodes}</numerusform>
+            <numerusform>{by} notifican la caída de {nodes}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} reports {nodes} as dead, though it answers</source>
+        <translation>
+            <numerusform>{by} da por muerto a {nodes}, aunque este responde</numerusform>
+            <numerusform>{by} dan por muerto a {nodes}, aunque este responde</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} reports {nodes} as dead, though they answer</source>
+        <translation>
+            <numerusform>{by} da por muertos a {nodes}, aunque estos responden</numerusform>
+            <numerusform>{by} dan por muertos a {nodes}, aunque estos responden</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Try the port from {peer}.
+0: only this computer is shut out, so allow it, or set &quot;gossip&quot;: false in the cluster file; anything else: the nodes are cut off from each other, which is urgent.</source>
+        <translation>Pruebe el puerto desde {peer}.
+0: solo este equipo está bloqueado, permítalo o ponga &quot;gossip&quot;: false en el archivo del clúster; otro valor: los nodos están aislados entre sí, y es urgente.</translation>
+    </message>
+    <message>
+        <source>See whether the server listens there.
+Nothing: clustering is off, or it uses another port.</source>
+        <translation>Compruebe si el servidor escucha ahí.
+Nada: el modo clúster está desactivado o usa otro puerto.</translation>
+    </message>
+    <message>
+        <source>Read the key into a file, and copy that here: it is a secret, and lets its holder join the cluster.
+Then name the file: &quot;gossip&quot;: { &quot;key&quot;: { &quot;file&quot;: &quot;gossip.key&quot; } }. Without the key all other checks go on.</source>
+        <translation>Guarde la clave en un archivo y cópielo aquí: es un secreto y quien la tenga puede unirse al clúster.
+Luego indique el archivo: &quot;gossip&quot;: { &quot;key&quot;: { &quot;file&quot;: &quot;gossip.key&quot; } }. Sin la clave, las demás comprobaciones siguen funcionando.</translation>
+    </message>
+    <message>
+        <source>Read the key again and compare.
+Another one: use that; the same: this node has another database, or was not restarted since the key changed.</source>
+        <translation>Vuelva a leer la clave y compare.
+Es otra: use esa; es la misma: este nodo tiene otra base de datos o no se ha reiniciado desde que cambió la clave.</translation>
+    </message>
+    <message>
+        <source>Count how often it reached the others over TCP only.
+Above 0: UDP on port {gossipPort} is blocked or loses packets.</source>
+        <translation>Cuente cuántas veces llegó a los demás solo por TCP.
+Más de 0: UDP está bloqueado o pierde paquetes en el puerto {gossipPort}.</translation>
+    </message>
+    <message>
+        <source>If not, see whether it is overloaded: a load far above the number of its processors. Snapshots of virtual machines pause a node, too.</source>
+        <translation>Si no, compruebe si está sobrecargado: una carga muy superior a su número de procesadores. Las instantáneas de máquinas virtuales también pausan un nodo.</translation>
+    </message>
+    <message>
+        <source>See whether it answers.
+No answer: it is down; an answer: it runs, and is cut off from its peers.</source>
+        <translation>Compruebe si responde.
+No responde: está caído; responde: está en ejecución, pero aislado de los demás.</translation>
+    </message>
+    <message>
+        <source>gossip does not answer</source>
+        <translation>gossip no responde</translation>
+    </message>
+    <message>
+        <source>gossip is encrypted</source>
+        <translation>gossip cifrado</translation>
+    </message>
+    <message>
+        <source>suspected by its peers</source>
+        <translation>sospechoso para los demás</translation>
+    </message>
+    <message>
+        <source>dead to its peers</source>
+        <translation>muerto para los demás</translation>
+    </message>
+    <message>
+        <source>{value} on {nodes}</source>
+        <translation>{value} en {nodes}</translation>
+    </message>
+    <message>
+        <source>{value} on the other {count}</source>
+        <translation>{value} en los otros {count}</translation>
+    </message>
+    <message>
+        <source>{value} on {count} others</source>
+        <translation>{value} en otros {count}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has {goroutines} goroutines, over the threshold of {threshold}</source>
+        <translation>
+            <numerusform>{nodes} tiene {goroutines} goroutines, por encima del umbral de {threshold}</numerusform>
+            <numerusform>{nodes} tienen {goroutines} goroutines, por encima del umbral de {threshold}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has {goroutines} goroutines, over its own threshold</source>
+        <translation>
+            <numerusform>{nodes} tiene {goroutines} goroutines, por encima de su propio umbral</numerusform>
+            <numerusform>{nodes} tienen {goroutines} goroutines, por encima de su propio umbral</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is over its goroutine threshold</source>
+        <translation>
+            <numerusform>{nodes} supera su umbral de goroutines</numerusform>
+            <numerusform>{nodes} superan su umbral de goroutines</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{goroutines} goroutines, over the threshold</source>
+        <translation>{goroutines} goroutines, más que el umbral</translation>
+    </message>
+    <message>
+        <source>over the goroutine threshold</source>
+        <translation>supera el umbral de goroutines</translation>
+    </message>
+    <message>
+        <source>{nodes} answers {ratio} of its API requests with an error (the others {median})</source>
+        <translation>en {nodes} falla el {ratio} de las solicitudes a la API (en los demás, el {median})</translation>
+    </message>
+    <message>
+        <source>the goroutines of {nodes} rise by {perMinute} a minute</source>
+        <translation>las goroutines de {nodes} aumentan en {perMinute} por minuto</translation>
+    </message>
+    <message>
+        <source>the goroutines of {nodes} rise by {perMinute} a minute and reach the threshold in about {timeToThreshold} (not before {earliestSeconds})</source>
+        <translation>las goroutines de {nodes} aumentan en {perMinute} por minuto y alcanzarán el umbral en aprox. {timeToThreshold} (no antes de {earliestSeconds})</translation>
+    </message>
+    <message>
+        <source>the goroutines of {nodes} rise by {perMinute} a minute and reach the threshold in about {timeToThreshold} (between {earliestSeconds} and {latestSeconds})</source>
+        <translation>las goroutines de {nodes} aumentan en {perMinute} por minuto y alcanzarán el umbral en aprox. {timeToThreshold} (entre {earliestSeconds} y {latestSeconds})</translation>
+    </message>
+    <message>
+        <source>{waiting} goroutines of {nodes} wait in {function}, {before} earlier</source>
+        <translation>{waiting} goroutines de {nodes} esperan en {function}; antes, {before}</translation>
+    </message>
+    <message>
+        <source>{waiting} of {goroutines} goroutines of {nodes} wait in {function}</source>
+        <translation>{waiting} de las {goroutines} goroutines de {nodes} esperan en {function}</translation>
+    </message>
+    <message>
+        <source>Compare with {peer}.
+Both figures alike: the threshold is too low, so raise GoroutineHealthThreshold; many more goroutines at as many WebSockets: something hangs or leaks.</source>
+        <translation>Compare con {peer}.
+Ambas cifras parecidas: el umbral es demasiado bajo, aumente GoroutineHealthThreshold; muchas más goroutines con los mismos WebSockets: hay un bloqueo o una fuga.</translation>
+    </message>
+    <message>
+        <source>Take the node out of the proxy, then restart it: its users reconnect elsewhere.</source>
+        <translation>Saque el nodo del proxy y reinícielo: sus usuarios se reconectarán a otro.</translation>
+    </message>
+    <message>
+        <source>Go by what they wait for.
+database/sql: a lock or too few connections, so look at the database; sync: they wait for each other, which only a restart ends; plugin: disable that plugin.</source>
+        <translation>Guíese por lo que esperan.
+database/sql: un bloqueo o falta de conexiones, revise la base de datos; sync: se esperan entre sí, y solo se resuelve reiniciando; plugin: desactive ese plugin.</translation>
+    </message>
+    <message>
+        <source>See which errors, twice.
+401 or 404 grow: a bot or an old client; 500: the node, so read its log.</source>
+        <translation>Mire dos veces qué errores hay.
+Aumentan los 401 o 404: un bot o un cliente antiguo; los 500: el nodo, lea su log.</translation>
+    </message>
+    <message>
+        <source>The last errors in its log.</source>
+        <translation>Los últimos errores de su log.</translation>
+    </message>
+    <message>
+        <source>See what the port says.
+404: the licence has no metrics, and goroutines are still counted; 000: go on.</source>
+        <translation>Compruebe qué responde el puerto.
+404: la licencia no incluye métricas, pero las goroutines se siguen contando; 000: continúe.</translation>
+    </message>
+    <message>
+        <source>See whether the server listens there.
+Nothing: set MetricsSettings.Enable, and restart; it listens: a firewall.</source>
+        <translation>Compruebe si el servidor escucha ahí.
+Nada: active MetricsSettings.Enable y reinicie; escucha: un firewall.</translation>
+    </message>
+    <message>
+        <source>more API errors than its peers</source>
+        <translation>más errores de API que los demás</translation>
+    </message>
+    <message>
+        <source>goroutines rise by {perMinute} a minute</source>
+        <translation>{perMinute} goroutines más por minuto</translation>
+    </message>
+    <message>
+        <source>{nodes} has {goroutines} goroutines (the others about {median})</source>
+        <translation>hay {goroutines} goroutines en {nodes} (en los demás, unas {median})</translation>
+    </message>
+    <message>
+        <source>{goroutines} goroutines, peers {median}</source>
+        <translation>{goroutines} goroutines; los demás, {median}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} offers no metrics, so there is no trend</source>
+        <translation>
+            <numerusform>{nodes} no ofrece métricas, así que no hay tendencia</numerusform>
+            <numerusform>{nodes} no ofrecen métricas, así que no hay tendencia</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no metrics</source>
+        <translation>sin métricas</translation>
+    </message>
+    <message>
+        <source>{waiting} goroutines wait for the same</source>
+        <translation>{waiting} goroutines esperan lo mismo</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} lost its connection to the database</source>
+        <translation>
+            <numerusform>{nodes} perdió la conexión con la base de datos</numerusform>
+            <numerusform>{nodes} perdieron la conexión con la base de datos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} could not use the database</source>
+        <translation>no se pudo usar la base de datos desde {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} could not connect to the database: {reason}</source>
+        <translation>no se pudo conectar con la base de datos desde {nodes}: {reason}</translation>
+    </message>
+    <message>
+        <source>the database refused the user or password of {nodes}</source>
+        <translation>la base de datos rechazó el usuario o la contraseña de {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} asked for a database that does not exist</source>
+        <translation>la base de datos solicitada por {nodes} no existe</translation>
+    </message>
+    <message>
+        <source>the database does not accept connections from {nodes}</source>
+        <translation>la base de datos no acepta conexiones de {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} uses all {most} database connections that it may open</source>
+        <translation>
+            <numerusform>{nodes} usa las {most} conexiones a la base de datos que puede abrir</numerusform>
+            <numerusform>{nodes} usan las {most} conexiones a la base de datos que pueden abrir</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the database had no connection left for {nodes}</source>
+        <translation>la base de datos se quedó sin conexiones para {nodes}</translation>
+    </message>
+    <message>
+        <source>See whether the database accepts connections.
+no response: its service is down, or a disk is full; rejecting: it recovers, so wait; accepting: look at the way from the node.</source>
+        <translation>Compruebe si la base de datos acepta conexiones.
+no response: su servicio está caído o hay un disco lleno; rejecting: se está recuperando, espere; accepting: revise la ruta desde el nodo.</translation>
+    </message>
+    <message>
+        <source>See the node&apos;s connections to the database.
+SYN-SENT: a firewall or the network; no line: refused, or another port; many ESTAB: it is connected.</source>
+        <translation>Revise las conexiones del nodo a la base de datos.
+SYN-SENT: un firewall o la red; ninguna línea: rechazo u otro puerto; muchos ESTAB: está conectado.</translation>
+    </message>
+    <message>
+        <source>Compare the address and name of the database with those of a node that works; the password is cut off.
+The same on both: the user or password differs, or pg_hba.conf lacks this node&apos;s address.</source>
+        <translation>Compare la dirección y el nombre de la base de datos con los de un nodo que funcione; la contraseña se omite.
+Iguales en ambos: difiere el usuario o la contraseña, o falta la dirección de este nodo en pg_hba.conf.</translation>
+    </message>
+    <message>
+        <source>See whether the nodes talk to a standby.
+t or on: point their address to the primary; f and off: it was a failover that is over.</source>
+        <translation>Compruebe si los nodos usan un standby.
+t u on: apunte su dirección al primario; f y off: fue una conmutación por error que ya terminó.</translation>
+    </message>
+    <message>
+        <source>Compare with what the nodes may open together: MaxOpenConns, times the data sources, times the nodes. The database&apos;s max_connections has to be higher.</source>
+        <translation>Compare con lo que pueden abrir los nodos en total: MaxOpenConns por el número de orígenes de datos y por el de nodos. El valor max_connections de la base de datos debe ser mayor.</translation>
+    </message>
+    <message>
+        <source>Read which migration failed and why. Start no other node of the new version before that is mended.</source>
+        <translation>Lea qué migración falló y por qué. No inicie ningún otro nodo con la nueva versión hasta corregirlo.</translation>
+    </message>
+    <message>
+        <source>See which process has port {port} now.
+Another program, or an old server: end it; nobody: start the server again.</source>
+        <translation>Compruebe qué proceso ocupa ahora el puerto {port}.
+Otro programa o un servidor anterior: termínelo; ninguno: vuelva a iniciar el servidor.</translation>
+    </message>
+    <message>
+        <source>If nobody has it, an outgoing connection may have taken it while the server was down. Reserve the server&apos;s ports, so that this cannot happen again.</source>
+        <translation>Si está libre, quizá lo ocupó una conexión saliente mientras el servidor estaba detenido. Reserve los puertos del servidor para que no se repita.</translation>
+    </message>
+    <message>
+        <source>See what the kernel ended, and how much memory is left.
+No line: the process itself asked for more than it may have, as in a container with a limit.</source>
+        <translation>Compruebe qué procesos terminó el kernel y cuánta memoria queda.
+Ninguna línea: el propio proceso pidió más de lo permitido, como en un contenedor con límite.</translation>
+    </message>
+    <message>
+        <source>See how many files the server may open.
+Below 65536: raise LimitNOFILE with systemctl edit, and restart it; enough: it leaks connections, so look at its goroutines.</source>
+        <translation>Compruebe cuántos archivos puede abrir el servidor.
+Menos de 65536: aumente LimitNOFILE con systemctl edit y reinícielo; suficientes: tiene una fuga de conexiones, revise sus goroutines.</translation>
+    </message>
+    <message>
+        <source>See which disk is full, and whether it is out of space or out of inodes.</source>
+        <translation>Compruebe qué disco está lleno y si se quedó sin espacio o sin inodos.</translation>
+    </message>
+    <message>
+        <source>See where the files are, and compare with another node.
+A local disk here and nfs there: the mount is missing, so take the node out of the proxy; no answer: the file server hangs.</source>
+        <translation>Compruebe dónde están los archivos y compare con otro nodo.
+Disco local aquí y nfs allí: falta el montaje, saque el nodo del proxy; sin respuesta: el servidor de archivos está colgado.</translation>
+    </message>
+    <message>
+        <source>See whether UDP packets arrive on port {gossipPort}.
+Only outgoing ones: a firewall drops them; allow UDP besides TCP, between all nodes and in both directions.</source>
+        <translation>Compruebe si llegan paquetes UDP al puerto {gossipPort}.
+Solo salientes: un firewall los descarta; permita UDP además de TCP, entre todos los nodos y en ambos sentidos.</translation>
+    </message>
+    <message>
+        <source>Look at what the other node did at that time. If its log has a gap there, it hung or was killed; if it went on, the network between the two failed.</source>
+        <translation>Revise qué hacía el otro nodo en ese momento. Si su log tiene un hueco, se colgó o se forzó su cierre; si continúa, falló la red entre ambos.</translation>
+    </message>
+    <message>
+        <source>Compare these settings of all nodes.
+They differ: make them equal; the same: a node was not restarted since encryption changed. It only changes with all nodes stopped.</source>
+        <translation>Compare estos ajustes en todos los nodos.
+Difieren: iguálelos; iguales: un nodo no se ha reiniciado desde que cambió el cifrado. Solo se puede cambiar con todos los nodos detenidos.</translation>
+    </message>
+    <message>
+        <source>Give each node a name of its own with ClusterSettings.OverrideHostname, and restart it.</source>
+        <translation>Asigne a cada nodo un nombre único con ClusterSettings.OverrideHostname y reinícielo.</translation>
+    </message>
+    <message>
+        <source>See whether the node is overloaded: a load far above the number of its processors.</source>
+        <translation>Compruebe si el nodo está sobrecargado: una carga muy superior a su número de procesadores.</translation>
+    </message>
+    <message>
+        <source>Upgrade to Mattermost 11.9 or a newer patch of 11.7 or 11.8: these send such messages over TCP. Until then other nodes miss them.</source>
+        <translation>Actualice a Mattermost 11.9 o a un parche más reciente de 11.7 u 11.8, que envían esos mensajes por TCP. Hasta entonces, los demás nodos no los reciben.</translation>
+    </message>
+    <message>
+        <source>Restart the nodes one at a time, so that all of them use the new settings.</source>
+        <translation>Reinicie los nodos uno por uno para que todos usen los nuevos ajustes.</translation>
+    </message>
+    <message>
+        <source>See who is limited.
+Always the proxy&apos;s address: all users share one limit, so let the limit go by the header with the real address.</source>
+        <translation>Compruebe a quién se limita.
+Siempre a la dirección del proxy: todos los usuarios comparten un límite, haga que se base en el encabezado con la dirección real.</translation>
+    </message>
+    <message>
+        <source>See how much waits for the WebSockets, twice.
+It grows: the node is overloaded, or its hub is stuck; 0: single clients with a slow network.</source>
+        <translation>Mire dos veces cuánto hay en cola para los WebSockets.
+Crece: el nodo está sobrecargado o su hub, atascado; 0: algunos clientes con una red lenta.</translation>
+    </message>
+    <message>
+        <source>Read which plugin it is and what it says.</source>
+        <translation>Lea qué plugin es y qué indica.</translation>
+    </message>
+    <message>
+        <source>See which mail server is configured, and try its port from the node.</source>
+        <translation>Compruebe qué servidor de correo está configurado y pruebe su puerto desde el nodo.</translation>
+    </message>
+    <message>
+        <source>database not reached</source>
+        <translation>base de datos inaccesible</translation>
+    </message>
+    <message>
+        <source>rejected by the database</source>
+        <translation>rechazado por la base de datos</translation>
+    </message>
+    <message>
+        <source>the database let {nodes} read but not write</source>
+        <translation>la base de datos permitió a {nodes} leer, pero no escribir</translation>
+    </message>
+    <message>
+        <source>database is read-only</source>
+        <translation>base de datos de solo lectura</translation>
+    </message>
+    <message>
+        <source>no database connection left</source>
+        <translation>conexiones a la base de datos agotadas</translation>
+    </message>
+    <message>
+        <source>database queries of {nodes} took too long or blocked each other</source>
+        <translation>las consultas de {nodes} a la base de datos tardaron demasiado o se bloquearon entre sí</translation>
+    </message>
+    <message>
+        <source>database queries too slow</source>
+        <translation>consultas SQL demasiado lentas</translation>
+    </message>
+    <message>
+        <source>{nodes} could not migrate the database</source>
+        <translation>no se pudo migrar la base de datos desde {nodes}</translation>
+    </message>
+    <message>
+        <source>migration failed</source>
+        <translation>falló la migración</translation>
+    </message>
+    <message>
+        <source>another process had the port that {nodes} needed</source>
+        <translation>otro proceso ocupaba el puerto necesario en {nodes}</translation>
+    </message>
+    <message>
+        <source>port in use</source>
+        <translation>puerto en uso</translation>
+    </message>
+    <message>
+        <source>{nodes} ran out of memory</source>
+        <translation>se agotó la memoria en {nodes}</translation>
+    </message>
+    <message>
+        <source>out of memory</source>
+        <translation>sin memoria</translation>
+    </message>
+    <message>
+        <source>{nodes} could open no more files or connections</source>
+        <translation>no se pudieron abrir más archivos ni conexiones en {nodes}</translation>
+    </message>
+    <message>
+        <source>too many open files</source>
+        <translation>demasiados archivos abiertos</translation>
+    </message>
+    <message>
+        <source>{nodes} had no space left on a disk</source>
+        <translation>un disco se quedó sin espacio en {nodes}</translation>
+    </message>
+    <message>
+        <source>disk full</source>
+        <translation>disco lleno</translation>
+    </message>
+    <message>
+        <source>the server on {nodes} crashed</source>
+        <translation>el servidor se cayó en {nodes}</translation>
+    </message>
+    <message>
+        <source>crashed</source>
+        <translation>se cayó</translation>
+    </message>
+    <message>
+        <source>the server on {nodes} ended without shutting down, as if killed</source>
+        <translation>el servidor terminó sin un cierre ordenado en {nodes}, como con un kill</translation>
+    </message>
+    <message>
+        <source>ended suddenly</source>
+        <translation>terminó de repente</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} started {starts} times within ten minutes</source>
+        <translation>
+            <numerusform>{nodes} arrancó {starts} veces en diez minutos</numerusform>
+            <numerusform>{nodes} arrancaron {starts} veces en diez minutos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>started again and again</source>
+        <translation>arranques repetidos</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} could not use its file store</source>
+        <translation>
+            <numerusform>{nodes} no pudo usar su almacén de archivos</numerusform>
+            <numerusform>{nodes} no pudieron usar su almacén de archivos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} reached another node over TCP but not over UDP</source>
+        <translation>
+            <numerusform>{nodes} llegó a otro nodo por TCP, pero no por UDP</numerusform>
+            <numerusform>{nodes} llegaron a otro nodo por TCP, pero no por UDP</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>UDP does not get through</source>
+        <translation>UDP no pasa</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} lost contact with another node</source>
+        <translation>
+            <numerusform>{nodes} perdió el contacto con otro nodo</numerusform>
+            <numerusform>{nodes} perdieron el contacto con otro nodo</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>lost contact with a node</source>
+        <translation>contacto perdido con un nodo</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} could not read the gossip of another node: encryption differs</source>
+        <translation>
+            <numerusform>{nodes} no pudo leer el gossip de otro nodo: el cifrado difiere</numerusform>
+            <numerusform>{nodes} no pudieron leer el gossip de otro nodo: el cifrado difiere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>gossip encryption differs</source>
+        <translation>el cifrado de gossip difiere</translation>
+    </message>
+    <message>
+        <source>{nodes} saw two nodes with the same name</source>
+        <translation>desde {nodes} se vieron dos nodos con el mismo nombre</translation>
+    </message>
+    <message>
+        <source>two nodes with one name</source>
+        <translation>dos nodos con el mismo nombre</translation>
+    </message>
+    <message>
+        <source>{nodes} dropped gossip messages, because too many came at once</source>
+        <translation>se descartaron mensajes de gossip en {nodes} porque llegaron demasiados a la vez</translation>
+    </message>
+    <message>
+        <source>gossip messages dropped</source>
+        <translation>mensajes de gossip descartados</translation>
+    </message>
+    <message>
+        <source>{nodes} could not send cluster messages that are too large for UDP</source>
+        <translation>desde {nodes} no se pudieron enviar mensajes del clúster demasiado grandes para UDP</translation>
+    </message>
+    <message>
+        <source>cluster messages too large</source>
+        <translation>mensajes del clúster demasiado grandes</translation>
+    </message>
+    <message>
+        <source>{nodes} reported changed cluster settings that need a restart</source>
+        <translation>en {nodes} cambiaron ajustes del clúster que requieren reiniciar</translation>
+    </message>
+    <message>
+        <source>settings need a restart</source>
+        <translation>los ajustes requieren reiniciar</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refused requests over its rate limit</source>
+        <translation>
+            <numerusform>{nodes} rechazó solicitudes que superaban su límite</numerusform>
+            <numerusform>{nodes} rechazaron solicitudes que superaban su límite</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>rate limit reached</source>
+        <translation>límite de solicitudes alcanzado</translation>
+    </message>
+    <message>
+        <source>{nodes} dropped messages to clients that were too slow</source>
+        <translation>en {nodes} se descartaron mensajes para clientes demasiado lentos</translation>
+    </message>
+    <message>
+        <source>slow clients</source>
+        <translation>clientes lentos</translation>
+    </message>
+    <message>
+        <source>a plugin failed on {nodes}</source>
+        <translation>un plugin falló en {nodes}</translation>
+    </message>
+    <message>
+        <source>plugin failed</source>
+        <translation>falló un plugin</translation>
+    </message>
+    <message>
+        <source>{nodes} could not send e-mail</source>
+        <translation>no se pudo enviar correo desde {nodes}</translation>
+    </message>
+    <message>
+        <source>e-mail failed</source>
+        <translation>falló el correo</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is missing from the cluster: the gossip of {by} does not hold it</source>
+        <translation>
+            <numerusform>{nodes} falta en el clúster: no figura en el gossip de {by}</numerusform>
+            <numerusform>{nodes} faltan en el clúster: no figuran en el gossip de {by}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is missing from the cluster: {by} does not list it</source>
+        <translation>
+            <numerusform>{nodes} falta en el clúster: no figura en la lista de {by}</numerusform>
+            <numerusform>{nodes} falta en el clúster: no figura en las listas de {by}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} are missing from the cluster: {by} does not list them</source>
+        <translation>
+            <numerusform>{nodes} faltan en el clúster: no figuran en la lista de {by}</numerusform>
+            <numerusform>{nodes} faltan en el clúster: no figuran en las listas de {by}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{by} could not ask {nodes} over the cluster</source>
+        <translation>desde {by} no se pudo consultar a {nodes} a través del clúster</translation>
+    </message>
+    <message>
+        <source>{by} could not ask the member {member} over the cluster</source>
+        <translation>desde {by} no se pudo consultar al miembro {member} a través del clúster</translation>
+    </message>
+    <message>
+        <source>the cluster lists {member}, which is no node of the file</source>
+        <translation>el clúster incluye a {member}, que no figura en el archivo</translation>
+    </message>
+    <message>
+        <source>members such as {member} match no address or name in the file, so it cannot be told which node is which</source>
+        <translation>miembros como {member} no coinciden con ninguna dirección ni nombre del archivo, así que no se sabe qué nodo es cada uno</translation>
+    </message>
+    <message>
+        <source>the member lists differ: each of these has its own: {groups}</source>
+        <translation>las listas de miembros difieren; cada uno de estos tiene la suya: {groups}</translation>
+    </message>
+    <message>
+        <source>the cluster is split: {one} on one side, {other} on the other, and each side elects its own leader and runs the scheduled jobs</source>
+        <translation>el clúster está dividido: {one} por un lado y {other} por otro; cada lado elige su propio líder y ejecuta las tareas programadas</translation>
+    </message>
+    <message>
+        <source>the cluster is split into {count} parts: {parts}; each elects its own leader and runs the scheduled jobs</source>
+        <translation>el clúster está dividido en {count} partes: {parts}; cada una elige su propio líder y ejecuta las tareas programadas</translation>
+    </message>
+    <message>
+        <source>{node} is split off from {others}: it sees nobody, nobody sees it, and it elects itself leader and runs the scheduled jobs a second time</source>
+        <translation>{node} está aislado de {others}: no ve a nadie, nadie lo ve, se elige líder y ejecuta por duplicado las tareas programadas</translation>
+    </message>
+    <message numerus="yes">
+        <source>{node} sees nobody, though {others} sees it</source>
+        <translation>
+            <numerusform>{node} no ve a nadie, aunque {others} lo ve</numerusform>
+            <numerusform>{node} no ve a nadie, aunque {others} lo ven</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{node} is seen by nobody, though it sees {others}</source>
+        <translation>nadie ve a {node}, aunque este ve a {others}</translation>
+    </message>
+    <message>
+        <source>the member lists differ: {links}</source>
+        <translation>las listas de miembros difieren: {links}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is alone: it lists no member</source>
+        <translation>
+            <numerusform>{nodes} está solo: no lista ningún miembro</numerusform>
+            <numerusform>{nodes} están solos: no listan ningún miembro</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is alone: it lists only itself</source>
+        <translation>
+            <numerusform>{nodes} está solo: se lista únicamente a sí mismo</numerusform>
+            <numerusform>{nodes} están solos: se listan únicamente a sí mismos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If the port is open, its log says more.
+Decrypt or not encrypted: the nodes&apos; encryption differs; Conflicting address: two nodes have one name; probes failed: UDP is blocked.</source>
+        <translation>Si el puerto está abierto, su log da más detalles.
+Decrypt o not encrypted: el cifrado de los nodos difiere; Conflicting address: dos nodos tienen el mismo nombre; probes failed: UDP está bloqueado.</translation>
+    </message>
+    <message>
+        <source>If the port is open, see how fast the node answers itself.
+Over two seconds: it is overloaded; quick: its version may be too far from the others&apos;.</source>
+        <translation>Si el puerto está abierto, compruebe cuánto tarda el nodo en responder localmente.
+Más de dos segundos: está sobrecargado; poco: quizá su versión diste demasiado de la de los demás.</translation>
+    </message>
+    <message>
+        <source>See what it is.
+It answers and is yours: add it to the cluster file; it is an old server: stop it, because it runs jobs on your database.</source>
+        <translation>Averigüe qué es.
+Responde y es suyo: añádalo al archivo del clúster; es un servidor antiguo: deténgalo, porque ejecuta tareas en su base de datos.</translation>
+    </message>
+    <message>
+        <source>Try the gossip port between the sides, from {peer} first, then the other way.
+124: a firewall or the link between them; 0 both ways: go on.</source>
+        <translation>Pruebe el puerto de gossip entre los dos lados, primero desde {peer} y luego al revés.
+124: un firewall o el enlace entre ellos; 0 en ambos sentidos: continúe.</translation>
+    </message>
+    <message>
+        <source>If all that is well, restart the nodes of the smaller side, one after the other: they join anew.</source>
+        <translation>Si todo eso está bien, reinicie uno por uno los nodos del lado más pequeño: volverán a unirse.</translation>
+    </message>
+    <message>
+        <source>Try the gossip port in both directions. The one that does not give 0 is the rule to mend.</source>
+        <translation>Pruebe el puerto de gossip en ambos sentidos. Corrija la regla del que no dé 0.</translation>
+    </message>
+    <message>
+        <source>If both are open, watch the packets.
+Only outgoing ones: UDP towards this node is dropped.</source>
+        <translation>Si ambos están abiertos, observe los paquetes.
+Solo salientes: se descarta el tráfico UDP hacia este nodo.</translation>
+    </message>
+    <message>
+        <source>If both are well, restart this node alone: it joins anew, and its users reconnect elsewhere.</source>
+        <translation>Si ambos están bien, reinicie solo este nodo: volverá a unirse y sus usuarios se reconectarán a otro.</translation>
+    </message>
+    <message>
+        <source>This is no fault: containers and address translation give the nodes inner addresses.
+To have them told apart, set ClusterSettings.OverrideHostname of each node to its name in the cluster file, and restart one after the other.</source>
+        <translation>No es un fallo: los contenedores y la NAT dan direcciones internas a los nodos.
+Para distinguirlos, ponga en ClusterSettings.OverrideHostname de cada nodo su nombre del archivo del clúster y reinícielos uno por uno.</translation>
+    </message>
+    <message>
+        <source>A single server needs no cluster.
+Several without one lose messages: see whether the licence allows it. false: the licence; true: set ClusterSettings.Enable on each node and restart it.</source>
+        <translation>Un solo servidor no necesita clúster.
+Varios sin clúster pierden mensajes: compruebe si la licencia lo permite. false: la licencia; true: active ClusterSettings.Enable en cada nodo y reinícielo.</translation>
+    </message>
+    <message>
+        <source>missing from the cluster</source>
+        <translation>falta en el clúster</translation>
+    </message>
+    <message>
+        <source>its peers could not ask it</source>
+        <translation>los demás no pudieron consultarlo</translation>
+    </message>
+    <message>
+        <source>a member that is no node of the file</source>
+        <translation>un miembro que no figura en el archivo</translation>
+    </message>
+    <message>
+        <source>the cluster is split</source>
+        <translation>el clúster está dividido</translation>
+    </message>
+    <message>
+        <source>alone in its cluster</source>
+        <translation>está solo en su clúster</translation>
+    </message>
+    <message>
+        <source>its members cannot be told apart</source>
+        <translation>no se distinguen sus miembros</translation>
+    </message>
+    <message>
+        <source>no node lists a member: this is no cluster, as far as can be told</source>
+        <translation>ningún nodo lista miembros: al parecer, esto no es un clúster</translation>
+    </message>
+    <message>
+        <source>not clustered</source>
+        <translation>sin clúster</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is down: {reason}, twice</source>
+        <translation>
+            <numerusform>{nodes} está caído: {reason}, dos veces</numerusform>
+            <numerusform>{nodes} están caídos: {reason}, dos veces</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is down: {reason}, twice in {retryAfterMs}</source>
+        <translation>
+            <numerusform>{nodes} está caído: {reason}, dos veces en {retryAfterMs}</numerusform>
+            <numerusform>{nodes} están caídos: {reason}, dos veces en {retryAfterMs}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is down: {reason}, {attempts} times in a row</source>
+        <translation>
+            <numerusform>{nodes} está caído: {reason}, {attempts} veces seguidas</numerusform>
+            <numerusform>{nodes} están caídos: {reason}, {attempts} veces seguidas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is down: {reason}</source>
+        <translation>
+            <numerusform>{nodes} está caído: {reason}</numerusform>
+            <numerusform>{nodes} están caídos: {reason}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>it still answers {answersOn}</source>
+        <translation>
+            <numerusform>aún responde a {answersOn}</numerusform>
+            <numerusform>aún responden a {answersOn}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is starting</source>
+        <translation>
+            <numerusform>{nodes} está arrancando</numerusform>
+            <numerusform>{nodes} están arrancando</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is in maintenance</source>
+        <translation>
+            <numerusform>{nodes} está en mantenimiento</numerusform>
+            <numerusform>{nodes} están en mantenimiento</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers with an error ({message})</source>
+        <translation>
+            <numerusform>{nodes} responde con un error ({message})</numerusform>
+            <numerusform>{nodes} responden con un error ({message})</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers with an error (HTTP {status})</source>
+        <translation>
+            <numerusform>{nodes} responde con un error (HTTP {status})</numerusform>
+            <numerusform>{nodes} responden con un error (HTTP {status})</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>HTTP {status}</source>
+        <translation>HTTP {status}</translation>
+    </message>
+    <message>
+        <source>reports itself unhealthy</source>
+        <translation>se declara en mal estado</translation>
+    </message>
+    <message>
+        <source>The machine is up, but nothing listens on port {port}. See how the service ended.
+inactive: somebody stopped it; failed or auto-restart: it crashes; activating: it still starts.</source>
+        <translation>La máquina está encendida, pero nada escucha en el puerto {port}. Compruebe cómo terminó el servicio.
+inactive: alguien lo detuvo; failed o auto-restart: se cae; activating: aún está arrancando.</translation>
+    </message>
+    <message>
+        <source>See which services run.
+down: nginx: read its log, below; all down: GitLab was stopped, or did not start after a reboot.</source>
+        <translation>Compruebe qué servicios se ejecutan.
+down: nginx: lea su log, más abajo; todos down: se detuvo GitLab o no arrancó tras un reinicio.</translation>
+    </message>
+    <message>
+        <source>The last errors of GitLab&apos;s web server name the reason.</source>
+        <translation>Los últimos errores del servidor web de GitLab indican el motivo.</translation>
+    </message>
+    <message>
+        <source>See on which ports the server listens.
+All shifted by the same number: set portOffset in the cluster file; none: it still boots, or ended.</source>
+        <translation>Compruebe en qué puertos escucha el servidor.
+Todos desplazados por igual: defina portOffset en el archivo del clúster; ninguno: aún está arrancando o terminó.</translation>
+    </message>
+    <message>
+        <source>Read how its last start went.
+&quot;started in&quot; comes last: it runs; ERROR or FATAL: read that line.</source>
+        <translation>Lea cómo fue su último arranque.
+Lo último es &quot;started in&quot;: está en ejecución; ERROR o FATAL: lea esa línea.</translation>
+    </message>
+    <message>
+        <source>Its other port answers, so it runs. See whether the container publishes the port of the health checks, 9201.
+It is missing: publish it; it is there: start the server with -DenableReadinessProbe=true.</source>
+        <translation>Su otro puerto responde, así que está en ejecución. Compruebe si el contenedor publica el puerto de las comprobaciones de estado, el 9201.
+Falta: publíquelo; aparece: inicie el servidor con -DenableReadinessProbe=true.</translation>
+    </message>
+    <message>
+        <source>If packets are lost, ask the machine from {peer}.
+0: a firewall blocks port {port}; 124: the machine is off or cut off, so use its hypervisor or console.</source>
+        <translation>Si se pierden paquetes, pruebe la máquina desde {peer}.
+0: un firewall bloquea el puerto {port}; 124: la máquina está apagada o aislada, use su hipervisor o su consola.</translation>
+    </message>
+    <message>
+        <source>If the process hangs, take the node out of the proxy, which goes on sending to it, and restart it. This cuts its users off.</source>
+        <translation>Si el proceso está colgado, saque el nodo del proxy, que le sigue enviando tráfico, y reinicie el nodo. Sus usuarios se desconectarán.</translation>
+    </message>
+    <message>
+        <source>All nodes fell silent: look at the way there first.
+0: the public address answers, and only the nodes&apos; network is cut off; anything else: this computer&apos;s network or VPN.</source>
+        <translation>Todos los nodos dejaron de responder: revise primero la ruta hasta ellos.
+0: la dirección pública responde y solo está aislada la red de los nodos; otro valor: la red o la VPN de este equipo.</translation>
+    </message>
+    <message>
+        <source>See which way packets to the node take.
+Another interface than usual, or unreachable: reconnect the VPN; as usual: a router on the way, or the machine is off.</source>
+        <translation>Compruebe qué ruta siguen los paquetes hacia el nodo.
+Una interfaz distinta de la habitual, o unreachable: reconecte la VPN; la habitual: un router intermedio, o la máquina está apagada.</translation>
+    </message>
+    <message>
+        <source>Look the name up here, then on {peer}.
+Unknown only here: the VPN&apos;s name service or the search domain; unknown there, too: the DNS record is gone.</source>
+        <translation>Resuelva el nombre aquí y luego en {peer}.
+Solo falla aquí: el DNS de la VPN o el dominio de búsqueda; también allí: el registro DNS ya no existe.</translation>
+    </message>
+    <message>
+        <source>Until that is mended, give the node its address in the cluster file: &quot;connectTo&quot;: &quot;ADDRESS:{port}&quot;.</source>
+        <translation>Hasta que se corrija, indique la dirección del nodo en el archivo del clúster: &quot;connectTo&quot;: &quot;DIRECCIÓN:{port}&quot;.</translation>
+    </message>
+    <message>
+        <source>See which scheme the port speaks.
+Only one gives a code: that one belongs into the node&apos;s url; both give 000: something cuts the connection.</source>
+        <translation>Compruebe qué protocolo usa el puerto.
+Solo uno da un código: ese debe ir en la url del nodo; ambos dan 000: algo corta la conexión.</translation>
+    </message>
+    <message>
+        <source>See whether it still starts.
+activating: it migrates the database before it opens its port; wait, and do not restart it, because the migration would begin anew.</source>
+        <translation>Compruebe si aún está arrancando.
+activating: migra la base de datos antes de abrir su puerto; espere y no lo reinicie, porque la migración empezaría de nuevo.</translation>
+    </message>
+    <message>
+        <source>Its APIs are still being deployed, which may take ten minutes.
+See which control plane it reads them from, and whether it gets there: without it none is ever loaded.</source>
+        <translation>Sus API aún se están desplegando, lo que puede tardar diez minutos.
+Compruebe de qué Control Plane las lee y si llega a él: si no, nunca se cargará ninguna.</translation>
+    </message>
+    <message>
+        <source>Count the errors twice, a minute apart.
+The number rises: read them.</source>
+        <translation>Cuente los errores dos veces, con un minuto de diferencia.
+El número aumenta: léalos.</translation>
+    </message>
+    <message>
+        <source>See for how long the machine&apos;s processes have run.
+Under five minutes: wait; longer: read the journal.</source>
+        <translation>Compruebe cuánto llevan en ejecución los procesos de la máquina.
+Menos de cinco minutos: espere; más: lea el journal.</translation>
+    </message>
+    <message>
+        <source>Wait a minute: it tells its balancer to send nothing, because it is being stopped or restarted.</source>
+        <translation>Espere un minuto: pide a su balanceador que no le envíe nada porque se está deteniendo o reiniciando.</translation>
+    </message>
+    <message>
+        <source>If it stays so, look for workers whose parent is 1: they are left over from an earlier run. Restarting Puma ends them, and interrupts requests.</source>
+        <translation>Si sigue así, busque workers cuyo proceso padre sea 1: son restos de una ejecución anterior. Reiniciar Puma los termina e interrumpe las solicitudes.</translation>
+    </message>
+    <message>
+        <source>See whether the deploy page is up.
+down: maintenance mode is on in the admin area.</source>
+        <translation>Compruebe si la página de despliegue está activa.
+down: el modo de mantenimiento está activado en el área de administración.</translation>
+    </message>
+    <message>
+        <source>Once the work is over, take the page away: this opens GitLab to its users.</source>
+        <translation>Al terminar el trabajo, retire la página: GitLab quedará abierto a los usuarios.</translation>
+    </message>
+    <message>
+        <source>Its log names the part that fails: the database, the file store, or the number of goroutines.</source>
+        <translation>Su log indica qué falla: la base de datos, el almacén de archivos o el número de goroutines.</translation>
+    </message>
+    <message>
+        <source>See which service is in trouble.
+Only seconds of uptime at puma or gitlab-workhorse: it crashes again and again; down: it was stopped; minutes: it still boots.</source>
+        <translation>Compruebe qué servicio tiene problemas.
+Solo segundos de actividad en puma o gitlab-workhorse: se cae una y otra vez; down: lo detuvieron; minutos: aún está arrancando.</translation>
+    </message>
+    <message>
+        <source>See whether the machine ran out of memory.
+No line: read /var/log/gitlab/puma/puma_stderr.log.</source>
+        <translation>Compruebe si la máquina se quedó sin memoria.
+Ninguna línea: lea /var/log/gitlab/puma/puma_stderr.log.</translation>
+    </message>
+    <message>
+        <source>See how the service ended the last time.
+oom-kill: it needs more memory; exit-code: it crashes on start; success: a person or a script restarts it.</source>
+        <translation>Compruebe cómo terminó el servicio la última vez.
+oom-kill: necesita más memoria; exit-code: se cae al arrancar; success: lo reinicia una persona o un script.</translation>
+    </message>
+    <message>
+        <source>See how the container ended the last time.
+true: it needs more memory; false and a number other than 0: it crashes.</source>
+        <translation>Compruebe cómo terminó el contenedor la última vez.
+true: necesita más memoria; false y un número distinto de 0: se cae.</translation>
+    </message>
+    <message>
+        <source>Ask for a WebSocket as a browser does.
+101: it passes; 400 or 403 only with this Origin: the site&apos;s address differs from SiteURL, or is missing in AllowCorsFrom.</source>
+        <translation>Solicite un WebSocket como lo haría un navegador.
+101: pasa; 400 o 403 solo con este Origin: la dirección del sitio difiere de SiteURL o falta en AllowCorsFrom.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is draining</source>
+        <translation>
+            <numerusform>{nodes} se está drenando</numerusform>
+            <numerusform>{nodes} se están drenando</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>draining</source>
+        <translation>en drenaje</translation>
+    </message>
+    <message>
+        <source>in maintenance</source>
+        <translation>en mantenimiento</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} restarted {restarts} times in ten minutes</source>
+        <translation>
+            <numerusform>{nodes} se reinició {restarts} veces en diez minutos</numerusform>
+            <numerusform>{nodes} se reiniciaron {restarts} veces en diez minutos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>restarts again and again</source>
+        <translation>se reinicia continuamente</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses WebSockets</source>
+        <translation>
+            <numerusform>{nodes} rechaza los WebSockets</numerusform>
+            <numerusform>{nodes} rechazan los WebSockets</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>WebSockets refused</source>
+        <translation>WebSockets rechazados</translation>
+    </message>
+    <message numerus="yes">
+        <source>the proxy still sends people to {hanging}, which does not answer ({failed} of {connections} requests failed)</source>
+        <translation>
+            <numerusform>el proxy aún envía usuarios a {hanging}, que no responde (solicitudes fallidas: {failed} de {connections})</numerusform>
+            <numerusform>el proxy aún envía usuarios a {hanging}, que no responden (solicitudes fallidas: {failed} de {connections})</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the proxy answers HTTP {status}, and no node made that answer</source>
+        <translation>el proxy responde HTTP {status}, y esa respuesta no procede de ningún nodo</translation>
+    </message>
+    <message>
+        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}, and no node made that answer</source>
+        <translation>hubo un error HTTP {status} en {failed} de {connections} solicitudes por el proxy, y esa respuesta no procede de ningún nodo</translation>
+    </message>
+    <message>
+        <source>{failed} of {connections} requests through the proxy got no answer</source>
+        <translation>no hubo respuesta a {failed} de {connections} solicitudes por el proxy</translation>
+    </message>
+    <message>
+        <source>{part} of the requests fail</source>
+        <translation>falla el {part} de las solicitudes</translation>
+    </message>
+    <message>
+        <source>the proxy sends {strange} of {connections} connections to a server on {version} that is no node of this cluster</source>
+        <translation>el proxy envía {strange} de {connections} conexiones a un servidor con {version} que no es un nodo de este clúster</translation>
+    </message>
+    <message>
+        <source>the proxy leads to a server on {version} that is no node of this cluster</source>
+        <translation>el proxy dirige a un servidor con {version} que no es un nodo de este clúster</translation>
+    </message>
+    <message>
+        <source>the proxy sends nothing to {nodes}</source>
+        <translation>el proxy no envía nada a {nodes}</translation>
+    </message>
+    <message>
+        <source>the proxy sends no HTTP requests to {nodes}</source>
+        <translation>el proxy no envía solicitudes HTTP a {nodes}</translation>
+    </message>
+    <message>
+        <source>the proxy opens no WebSockets to {nodes}</source>
+        <translation>el proxy no abre WebSockets con {nodes}</translation>
+    </message>
+    <message>
+        <source>all that went through the proxy led to {only}, nothing to {nodes} (so it is from this workstation: a proxy that binds an address to one node looks the same)</source>
+        <translation>todo lo que pasó por el proxy llegó a {only}, y nada a {nodes} (visto desde este equipo: ocurre lo mismo si el proxy asocia cada dirección a un nodo)</translation>
+    </message>
+    <message>
+        <source>all HTTP requests through the proxy led to {only}, nothing to {nodes} (so it is from this workstation: a proxy that binds an address to one node looks the same)</source>
+        <translation>todas las solicitudes HTTP por el proxy llegaron a {only}, y ninguna a {nodes} (visto desde este equipo: ocurre lo mismo si el proxy asocia cada dirección a un nodo)</translation>
+    </message>
+    <message>
+        <source>all WebSockets through the proxy led to {only}, nothing to {nodes} (so it is from this workstation: a proxy that binds an address to one node looks the same)</source>
+        <translation>todos los WebSockets por el proxy llegaron a {only}, y ninguno a {nodes} (visto desde este equipo: ocurre lo mismo si el proxy asocia cada dirección a un nodo)</translation>
+    </message>
+    <message>
+        <source>See whether its configuration is valid and whether it runs.
+The test fails: mend the line that it names; inactive: start it; active: a firewall, its address, or the name {publicHost}.</source>
+        <translation>Compruebe si su configuración es válida y si está en ejecución.
+La prueba falla: corrija la línea indicada; inactive: inícielo; active: un firewall, su dirección o el nombre {publicHost}.</translation>
+    </message>
+    <message>
+        <source>See where the name leads.</source>
+        <translation>Compruebe adónde apunta el nombre.</translation>
+    </message>
+    <message>
+        <source>See why the proxy does not get through.
+111: a node refuses; 110: a node hangs; 113: no route; 13: SELinux forbids it, see getsebool httpd_can_network_connect.</source>
+        <translation>Averigüe por qué el proxy no logra conectar.
+111: un nodo lo rechaza; 110: un nodo está colgado; 113: no hay ruta; 13: SELinux lo impide, consulte getsebool httpd_can_network_connect.</translation>
+    </message>
+    <message>
+        <source>Ask a node from the proxy.
+200: the proxy&apos;s addresses or ports are wrong; 000: a firewall between them.</source>
+        <translation>Consulte un nodo desde el proxy.
+200: el proxy tiene direcciones o puertos incorrectos; 000: un firewall entre ambos.</translation>
+    </message>
+    <message>
+        <source>See which servers the proxy knows.
+One is no node of yours: correct its address, then sudo nginx -t &amp;&amp; sudo systemctl reload nginx; all are yours: go on.</source>
+        <translation>Compruebe qué servidores conoce el proxy.
+Uno no es un nodo suyo: corrija la dirección y ejecute sudo nginx -t &amp;&amp; sudo systemctl reload nginx; todos son suyos: continúe.</translation>
+    </message>
+    <message>
+        <source>See where the name leads. An old address sends people to an old server.</source>
+        <translation>Compruebe adónde apunta el nombre. Una dirección antigua envía a los usuarios a un servidor antiguo.</translation>
+    </message>
+    <message>
+        <source>See whether the proxy knows {node}.
+Missing or down: put it back, then sudo nginx -t &amp;&amp; sudo systemctl reload nginx; listed: go on.</source>
+        <translation>Compruebe si el proxy conoce a {node}.
+Falta o está down: reincorpórelo y ejecute sudo nginx -t &amp;&amp; sudo systemctl reload nginx; aparece: continúe.</translation>
+    </message>
+    <message>
+        <source>Ask the node from the proxy.
+000: a firewall; 200: the proxy binds each address to one node, which is no fault.</source>
+        <translation>Consulte el nodo desde el proxy.
+000: un firewall; 200: el proxy asocia cada dirección a un nodo, lo cual no es un fallo.</translation>
+    </message>
+    <message>
+        <source>See which headers the proxy passes on.
+No Upgrade $http_upgrade: add it to the location that ends in websocket, and reload. A balancer in front may take it away, too.</source>
+        <translation>Compruebe qué encabezados reenvía el proxy.
+Falta Upgrade $http_upgrade: añádalo al bloque location que termina en websocket y recargue. También puede quitarlo un balanceador situado delante.</translation>
+    </message>
+    <message>
+        <source>leads to another server</source>
+        <translation>dirige a otro servidor</translation>
+    </message>
+    <message>
+        <source>the proxy leaves a node out</source>
+        <translation>el proxy omite un nodo</translation>
+    </message>
+    <message>
+        <source>WebSockets do not pass the proxy</source>
+        <translation>los WebSockets no atraviesan el proxy</translation>
+    </message>
+    <message>
+        <source>no route to host</source>
+        <translation>sin ruta al host</translation>
+    </message>
+    <message>
+        <source>connection refused</source>
+        <translation>conexión rechazada</translation>
+    </message>
+    <message>
+        <source>no answer within {timeoutMs}</source>
+        <translation>sin respuesta en {timeoutMs}</translation>
+    </message>
+    <message>
+        <source>no answer in time</source>
+        <translation>sin respuesta a tiempo</translation>
+    </message>
+    <message numerus="yes">
+        <source>its name does not resolve</source>
+        <translation>
+            <numerusform>su nombre no se resuelve</numerusform>
+            <numerusform>sus nombres no se resuelven</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>connection reset</source>
+        <translation>conexión reiniciada</translation>
+    </message>
+    <message>
+        <source>connection closed before the answer was complete</source>
+        <translation>conexión cerrada antes de completarse la respuesta</translation>
+    </message>
+    <message>
+        <source>no answer</source>
+        <translation>sin respuesta</translation>
+    </message>
+    <message>
+        <source>the set of CApps</source>
+        <translation>el conjunto de CApps</translation>
+    </message>
+    <message>
+        <source>whether messages arrive</source>
+        <translation>si llegan los mensajes</translation>
+    </message>
+    <message>
+        <source>the member list</source>
+        <translation>la lista de miembros</translation>
+    </message>
+    <message>
+        <source>which settings differ</source>
+        <translation>qué ajustes difieren</translation>
+    </message>
+    <message>
+        <source>the client configuration</source>
+        <translation>la configuración de cliente</translation>
+    </message>
+    <message>
+        <source>what the gossip layer holds</source>
+        <translation>lo que contiene la capa de gossip</translation>
+    </message>
+    <message>
+        <source>the licence</source>
+        <translation>la licencia</translation>
+    </message>
+    <message>
+        <source>the state of the plugins</source>
+        <translation>el estado de los plugins</translation>
+    </message>
+    <message>
+        <source>the schema version</source>
+        <translation>la versión del esquema</translation>
+    </message>
+    <message>
+        <source>whether the APIs are deployed</source>
+        <translation>si las API están desplegadas</translation>
+    </message>
+    <message>
+        <source>the version</source>
+        <translation>la versión</translation>
+    </message>
+    <message>
+        <source>the probe {probe}</source>
+        <translation>la sonda {probe}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{unknown} is unknown</source>
+        <translation>
+            <numerusform>se desconoce {unknown}</numerusform>
+            <numerusform>se desconocen {unknown}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{clause} ({words})</source>
+        <translation>{clause} ({words})</translation>
+    </message>
+    <message>
+        <source>Set LogSettings.FileLevel back to INFO once the search is over: such a log costs time and disk space, and holds more about users.</source>
+        <translation>Vuelva a poner LogSettings.FileLevel en INFO al terminar el diagnóstico: un log así consume tiempo y disco, y contiene más datos de los usuarios.</translation>
+    </message>
+    <message>
+        <source>Set SqlSettings.Trace to false, and restart the node: every query is written to the log.</source>
+        <translation>Ponga SqlSettings.Trace en false y reinicie el nodo: ahora se escriben todas las consultas en el log.</translation>
+    </message>
+    <message>
+        <source>Set ServiceSettings.EnableDeveloper to false, and restart the node.</source>
+        <translation>Ponga ServiceSettings.EnableDeveloper en false y reinicie el nodo.</translation>
+    </message>
+    <message>
+        <source>See what that folder is.
+nfs or another network file system, the same on all nodes: all is well; a local disk: use shared storage or S3, and copy the files there.</source>
+        <translation>Compruebe qué es esa carpeta.
+nfs u otro sistema de archivos en red, el mismo en todos los nodos: todo está bien; un disco local: use almacenamiento compartido o S3 y copie allí los archivos.</translation>
+    </message>
+    <message>
+        <source>the log file of {nodes} is set to {level}</source>
+        <translation>el archivo de log de {nodes} tiene el nivel {level}</translation>
+    </message>
+    <message>
+        <source>log level {level}</source>
+        <translation>nivel de log {level}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} writes every database query to its log</source>
+        <translation>
+            <numerusform>{nodes} escribe en su log todas las consultas a la base de datos</numerusform>
+            <numerusform>{nodes} escriben en su log todas las consultas a la base de datos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>SQL tracing is on</source>
+        <translation>traza SQL activada</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs in developer mode</source>
+        <translation>
+            <numerusform>{nodes} se ejecuta en modo de desarrollador</numerusform>
+            <numerusform>{nodes} se ejecutan en modo de desarrollador</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>developer mode</source>
+        <translation>modo de desarrollador</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} stores files in a local folder ({folder}): unless it is shared, the other nodes miss them</source>
+        <translation>
+            <numerusform>{nodes} guarda los archivos en una carpeta local ({folder}): si no es compartida, faltarán en los demás nodos</numerusform>
+            <numerusform>{nodes} guardan los archivos en una carpeta local ({folder}): si no es compartida, faltarán en los demás nodos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>files in a local folder</source>
+        <translation>archivos en una carpeta local</translation>
+    </message>
+    <message>
+        <source>See how the service ended.
+inactive: somebody stopped it; failed or auto-restart: it crashes; activating: it still starts.</source>
+        <translation>Compruebe cómo terminó el servicio.
+inactive: alguien lo detuvo; failed o auto-restart: se cae; activating: aún está arrancando.</translation>
+    </message>
+    <message>
+        <source>If it crashes, the last lines of its journal name the reason.</source>
+        <translation>Si se cae, las últimas líneas de su journal indican el motivo.</translation>
+    </message>
+    <message>
+        <source>If it runs, see who listens on port {port}.
+Another process: end it; only 127.0.0.1: correct the listen address; nobody: it still starts.</source>
+        <translation>Si está en ejecución, compruebe quién escucha en el puerto {port}.
+Otro proceso: termínelo; solo 127.0.0.1: corrija la dirección de escucha; nadie: aún está arrancando.</translation>
+    </message>
+    <message>
+        <source>See what became of the container.
+Exited (137): it was killed, often for memory; Restarting: it crashes; Up without a port: the port is not published.</source>
+        <translation>Compruebe qué pasó con el contenedor.
+Exited (137): se forzó su cierre, a menudo por memoria; Restarting: se cae; Up sin puerto: el puerto no está publicado.</translation>
+    </message>
+    <message>
+        <source>The last lines of its log name the reason.</source>
+        <translation>Las últimas líneas de su log indican el motivo.</translation>
+    </message>
+    <message>
+        <source>See how far a request gets: the first 0 after dns is the stage that fails.
+tcp above 0: the port is open and the process hangs; tcp 0: packets are lost on the way.</source>
+        <translation>Compruebe hasta dónde llega una solicitud: el primer 0 después de dns es la fase que falla.
+tcp mayor que 0: el puerto está abierto y el proceso, colgado; tcp 0: se pierden paquetes por el camino.</translation>
+    </message>
+    <message>
+        <source>Ask the server on its own machine.
+A quick 200: the network or a firewall is at fault; the same trouble as from here: the server is.</source>
+        <translation>Consulte el servidor desde su propia máquina.
+Un 200 rápido: la causa es la red o un firewall; el mismo problema que desde aquí: es el servidor.</translation>
+    </message>
+    <message>
+        <source>See what the process does.
+T: it was stopped by a signal; D: it waits for a disk or NFS; a high share of the processor: it is busy.</source>
+        <translation>Compruebe qué hace el proceso.
+T: lo detuvo una señal; D: espera a un disco o a NFS; uso alto del procesador: está ocupado.</translation>
+    </message>
+    <message>
+        <source>Keep what it waits for before any restart, because that is lost with the process.
+The largest group in the file comes first: its functions tell (database/sql, Hub, plugin).</source>
+        <translation>Antes de reiniciar, guarde la información de sus esperas, porque se pierde con el proceso.
+El grupo más grande aparece primero en el archivo: sus funciones dan la pista (database/sql, Hub, plugin).</translation>
+    </message>
+    <message>
+        <source>Try the gossip port from {peer}.
+0: it is open; 1: refused or no route; 124: a firewall drops it.</source>
+        <translation>Pruebe el puerto de gossip desde {peer}.
+0: está abierto; 1: rechazo o sin ruta; 124: un firewall descarta el tráfico.</translation>
+    </message>
+    <message>
+        <source>See how each node announces itself; one that is alive was seen less than two minutes ago.
+No fresh row: clustering is off, or it uses another database; an address that the others cannot reach: set OverrideHostname or AdvertiseAddress.</source>
+        <translation>Compruebe cómo se anuncia cada nodo; uno activo se habrá visto hace menos de dos minutos.
+Sin fila reciente: el modo clúster está desactivado o usa otra base de datos; una dirección inaccesible para los demás: defina OverrideHostname o AdvertiseAddress.</translation>
+    </message>
+    <message>
+        <source>See whether one session blocks the others: its number stands in blocked_by of many rows.
+No rows: it is no lock.</source>
+        <translation>Compruebe si una sesión bloquea a las demás: su número aparece en blocked_by en muchas filas.
+Sin filas: no es un bloqueo.</translation>
+    </message>
+    <message>
+        <source>See whether the connections are used up, and by whom: their sum is near max.</source>
+        <translation>Compruebe si se agotaron las conexiones y quién las usa: su suma estará cerca de max.</translation>
+    </message>
+    <message>
+        <source>See where the proxy sends requests, what is marked down, and which headers it passes on.</source>
+        <translation>Compruebe adónde envía el proxy las solicitudes, qué está marcado como down y qué encabezados reenvía.</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} is self-signed</source>
+        <translation>
+            <numerusform>{nodes} tiene un certificado autofirmado</numerusform>
+            <numerusform>{nodes} tienen certificados autofirmados</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>self-signed certificate</source>
+        <translation>certificado autofirmado</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} comes from a CA that this computer does not know: {about}</source>
+        <translation>
+            <numerusform>{nodes} tiene un certificado de una CA que este equipo no conoce: {about}</numerusform>
+            <numerusform>{nodes} tienen certificados de una CA que este equipo no conoce: {about}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>unknown CA</source>
+        <translation>CA desconocida</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} sends an incomplete certificate chain: the intermediate certificate {about} is missing</source>
+        <translation>
+            <numerusform>{nodes} envía una cadena de certificados incompleta: falta el certificado intermedio {about}</numerusform>
+            <numerusform>{nodes} envían una cadena de certificados incompleta: falta el certificado intermedio {about}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>incomplete certificate chain</source>
+        <translation>cadena de certificados incompleta</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} expired on {date}</source>
+        <translation>
+            <numerusform>{nodes} tiene un certificado que caducó el {date}</numerusform>
+            <numerusform>{nodes} tienen certificados que caducaron el {date}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>certificate expired</source>
+        <translation>certificado caducado</translation>
+    </message>
+    <message>
+        <source>the CA certificate {about} behind {nodes} expired on {date}</source>
+        <translation>el certificado de CA {about} usado por {nodes} caducó el {date}</translation>
+    </message>
+    <message>
+        <source>CA certificate expired</source>
+        <translation>certificado de CA caducado</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} is not valid before {date} (is a clock wrong, here or there?)</source>
+        <translation>
+            <numerusform>{nodes} tiene un certificado que no es válido antes del {date} (¿hay un reloj desfasado, aquí o allí?)</numerusform>
+            <numerusform>{nodes} tienen certificados que no son válidos antes del {date} (¿hay un reloj desfasado, aquí o allí?)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>certificate not valid yet</source>
+        <translation>certificado aún no válido</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} uses a certificate with a key that is too short: {about}</source>
+        <translation>
+            <numerusform>{nodes} usa un certificado con una clave demasiado corta: {about}</numerusform>
+            <numerusform>{nodes} usan certificados con una clave demasiado corta: {about}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>weak certificate</source>
+        <translation>certificado débil</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} uses a certificate with an outdated signature, MD5 or SHA-1: {about}</source>
+        <translation>
+            <numerusform>{nodes} usa un certificado con una firma obsoleta, MD5 o SHA-1: {about}</numerusform>
+            <numerusform>{nodes} usan certificados con una firma obsoleta, MD5 o SHA-1: {about}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} is not trusted: {about}</source>
+        <translation>
+            <numerusform>{nodes} tiene un certificado no confiable: {about}</numerusform>
+            <numerusform>{nodes} tienen certificados no confiables: {about}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} offers only {about}; at least TLS 1.2 is required</source>
+        <translation>
+            <numerusform>{nodes} solo ofrece {about}; se requiere al menos TLS 1.2</numerusform>
+            <numerusform>{nodes} solo ofrecen {about}; se requiere al menos TLS 1.2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>outdated TLS version</source>
+        <translation>versión de TLS obsoleta</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers without TLS at an https address, so there is no certificate</source>
+        <translation>
+            <numerusform>{nodes} responde sin TLS en una dirección https, así que no hay certificado</numerusform>
+            <numerusform>{nodes} responden sin TLS en direcciones https, así que no hay certificado</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no TLS</source>
+        <translation>sin TLS</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} offers no TLS cipher that this computer accepts</source>
+        <translation>
+            <numerusform>{nodes} no ofrece ningún cifrado TLS que este equipo acepte</numerusform>
+            <numerusform>{nodes} no ofrecen ningún cifrado TLS que este equipo acepte</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no common TLS cipher</source>
+        <translation>sin cifrado TLS en común</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} requires a client certificate</source>
+        <translation>
+            <numerusform>{nodes} requiere un certificado de cliente</numerusform>
+            <numerusform>{nodes} requieren un certificado de cliente</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>client certificate required</source>
+        <translation>requiere certificado de cliente</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses the client certificate: {about}</source>
+        <translation>
+            <numerusform>{nodes} rechaza el certificado de cliente: {about}</numerusform>
+            <numerusform>{nodes} rechazan el certificado de cliente: {about}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>client certificate refused</source>
+        <translation>certificado de cliente rechazado</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses the client certificate, which expired on {date}</source>
+        <translation>
+            <numerusform>{nodes} rechaza el certificado de cliente, que caducó el {date}</numerusform>
+            <numerusform>{nodes} rechazan el certificado de cliente, que caducó el {date}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>client certificate expired</source>
+        <translation>certificado de cliente caducado</translation>
+    </message>
+    <message numerus="yes">
+        <source>the TLS handshake with {nodes} failed: {about}</source>
+        <translation>
+            <numerusform>falló la negociación TLS con {nodes}: {about}</numerusform>
+            <numerusform>fallaron las negociaciones TLS con {nodes}: {about}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>TLS handshake failed</source>
+        <translation>falló la negociación TLS</translation>
+    </message>
+    <message>
+        <source>the CA file {about} does not exist</source>
+        <translation>el archivo de CA {about} no existe</translation>
+    </message>
+    <message>
+        <source>the CA file {about} cannot be read</source>
+        <translation>no se puede leer el archivo de CA {about}</translation>
+    </message>
+    <message>
+        <source>the CA file {about} holds no PEM certificate</source>
+        <translation>el archivo de CA {about} no contiene ningún certificado PEM</translation>
+    </message>
+    <message>
+        <source>the client certificate {about} does not exist</source>
+        <translation>el certificado de cliente {about} no existe</translation>
+    </message>
+    <message>
+        <source>the client certificate {about} cannot be read</source>
+        <translation>no se puede leer el certificado de cliente {about}</translation>
+    </message>
+    <message>
+        <source>the client certificate {about} holds no PEM certificate</source>
+        <translation>el certificado de cliente {about} no contiene ningún certificado PEM</translation>
+    </message>
+    <message>
+        <source>the client certificate {about} has no private key</source>
+        <translation>el certificado de cliente {about} no tiene clave privada</translation>
+    </message>
+    <message>
+        <source>the private key of the client certificate {about} is not readable as PEM</source>
+        <translation>la clave privada del certificado de cliente {about} no se puede leer como PEM</translation>
+    </message>
+    <message>
+        <source>the private key of the client certificate {about} is encrypted</source>
+        <translation>la clave privada del certificado de cliente {about} está cifrada</translation>
+    </message>
+    <message>
+        <source>the private key does not belong to the client certificate {about}</source>
+        <translation>la clave privada no corresponde al certificado de cliente {about}</translation>
+    </message>
+    <message>
+        <source>OpenSSL refuses the client certificate: {about}</source>
+        <translation>OpenSSL rechaza el certificado de cliente: {about}</translation>
+    </message>
+    <message>
+        <source>TLS 1.0 or 1.1</source>
+        <translation>TLS 1.0 o 1.1</translation>
+    </message>
+    <message>
+        <source>{list}, {next}</source>
+        <translation>{list}, {next}</translation>
+    </message>
+    <message>
+        <source>{list} and {last}</source>
+        <translation>{list} y {last}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{list} and {count} more</source>
+        <translation>
+            <numerusform>{list} y {count} más</numerusform>
+            <numerusform>{list} y {count} más</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the proxy</source>
+        <translation>el proxy</translation>
+    </message>
+    <message>
+        <source>{number} %</source>
+        <translation>{number} %</translation>
+    </message>
+    <message>
+        <source>two</source>
+        <translation>dos</translation>
+    </message>
+    <message>
+        <source>three</source>
+        <translation>tres</translation>
+    </message>
+    <message>
+        <source>four</source>
+        <translation>cuatro</translation>
+    </message>
+    <message>
+        <source>five</source>
+        <translation>cinco</translation>
+    </message>
+    <message>
+        <source>six</source>
+        <translation>seis</translation>
+    </message>
+    <message>
+        <source>seven</source>
+        <translation>siete</translation>
+    </message>
+    <message>
+        <source>eight</source>
+        <translation>ocho</translation>
+    </message>
+    <message>
+        <source>nine</source>
+        <translation>nueve</translation>
+    </message>
+    <message>
+        <source>ten</source>
+        <translation>diez</translation>
+    </message>
+    <message>
+        <source>{number} ms</source>
+        <translation>{number} ms</translation>
+    </message>
+    <message>
+        <source>{number} s</source>
+        <translation>{number} s</translation>
+    </message>
+    <message>
+        <source>{number} min</source>
+        <translation>{number} min</translation>
+    </message>
+    <message>
+        <source>{number} h</source>
+        <translation>{number} h</translation>
+    </message>
+    <message numerus="yes">
+        <source>{number} days</source>
+        <translation>
+            <numerusform>{number} día</numerusform>
+            <numerusform>{number} días</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>; </source>
+        <translation>; </translation>
+    </message>
+    <message>
+        <source>{clauses}.</source>
+        <translation>{clauses}.</translation>
+    </message>
+    <message>
+        <source>the file {name}</source>
+        <translation>el archivo {name}</translation>
+    </message>
+    <message>
+        <source>the variable {name}</source>
+        <translation>la variable {name}</translation>
+    </message>
+    <message>
+        <source>the keychain entry {name}</source>
+        <translation>la entrada del llavero {name}</translation>
+    </message>
+    <message>
+        <source>the request {name}</source>
+        <translation>la solicitud {name}</translation>
+    </message>
+    <message>
+        <source>test messages for the channel {name}</source>
+        <translation>mensajes de prueba para el canal {name}</translation>
+    </message>
+    <message>
+        <source>the read-only commands</source>
+        <translation>los comandos de solo lectura</translation>
+    </message>
+    <message>
+        <source>a secret</source>
+        <translation>un secreto</translation>
+    </message>
+    <message>
+        <source>requests fail seemingly at random</source>
+        <translation>las solicitudes fallan aparentemente al azar</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is not listed by {by}</source>
+        <translation>
+            <numerusform>{nodes} no figura en la lista de {by}</numerusform>
+            <numerusform>{nodes} no figuran en la lista de {by}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>all fell silent, so either the cluster or this computer&apos;s connection to it has failed</source>
+        <translation>todos dejaron de responder, así que falló el clúster o la conexión de este equipo con él</translation>
+    </message>
+    <message>
+        <source>no node is left to serve</source>
+        <translation>no queda ningún nodo que dé servicio</translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more is critical</source>
+        <translation>
+            <numerusform>{count} más está en estado crítico</numerusform>
+            <numerusform>{count} más están en estado crítico</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more has a warning</source>
+        <translation>
+            <numerusform>{count} más tiene una advertencia</numerusform>
+            <numerusform>{count} más tienen advertencias</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers</source>
+        <translation>
+            <numerusform>{nodes} responde</numerusform>
+            <numerusform>{nodes} responden</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} did not answer and is being asked again</source>
+        <translation>
+            <numerusform>{nodes} no respondió y se repite la consulta</numerusform>
+            <numerusform>{nodes} no respondieron y se repite la consulta</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>nothing is known yet: no target has answered</source>
+        <translation>aún no se sabe nada: ningún destino ha respondido</translation>
+    </message>
+    <message>
+        <source>nothing is known yet of {nodes}</source>
+        <translation>aún no se sabe nada sobre {nodes}</translation>
+    </message>
+    <message>
+        <source>both nodes are healthy on {version}</source>
+        <translation>ambos nodos están en buen estado con {version}</translation>
+    </message>
+    <message>
+        <source>both nodes are healthy</source>
+        <translation>ambos nodos están en buen estado</translation>
+    </message>
+    <message numerus="yes">
+        <source>all {count} nodes are healthy on {version}</source>
+        <translation>
+            <numerusform>{count} nodo está en buen estado con {version}</numerusform>
+            <numerusform>los {count} nodos están en buen estado con {version}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>all {count} nodes are healthy</source>
+        <translation>
+            <numerusform>{count} nodo está en buen estado</numerusform>
+            <numerusform>los {count} nodos están en buen estado</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is healthy on {version}</source>
+        <translation>
+            <numerusform>{nodes} está en buen estado con {version}</numerusform>
+            <numerusform>{nodes} están en buen estado con {version}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is healthy</source>
+        <translation>
+            <numerusform>{nodes} está en buen estado</numerusform>
+            <numerusform>{nodes} están en buen estado</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} other nodes are healthy on {version}</source>
+        <translation>
+            <numerusform>{count} nodo más está en buen estado con {version}</numerusform>
+            <numerusform>otros {count} nodos están en buen estado con {version}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} other nodes are healthy</source>
+        <translation>
+            <numerusform>{count} nodo más está en buen estado</numerusform>
+            <numerusform>otros {count} nodos están en buen estado</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>without a token their configurations and plugins cannot be compared</source>
+        <translation>sin token no se pueden comparar sus configuraciones ni sus plugins</translation>
+    </message>
+    <message>
+        <source>without a token their member lists, configurations and plugins cannot be compared</source>
+        <translation>sin token no se pueden comparar sus listas de miembros, configuraciones ni plugins</translation>
+    </message>
+    <message>
+        <source>this workstation has no network: nothing can be said of {node}</source>
+        <translation>este equipo no tiene red: no se puede saber nada sobre {node}</translation>
+    </message>
+    <message numerus="yes">
+        <source>this workstation has no network: nothing can be said of the {count} nodes</source>
+        <translation>
+            <numerusform>este equipo no tiene red: no se puede saber nada sobre {count} nodo</numerusform>
+            <numerusform>este equipo no tiene red: no se puede saber nada sobre los {count} nodos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>differs, hidden</source>
+        <translation>difiere, oculto</translation>
+    </message>
+    <message>
+        <source>not set on {nodes}</source>
+        <translation>sin definir en {nodes}</translation>
+    </message>
+    <message>
+        <source>empty on {nodes}</source>
+        <translation>vacío en {nodes}</translation>
+    </message>
+    <message>
+        <source>Without a token the member list, the configuration hash, the schema version and the plugins are unknown.</source>
+        <translation>Sin token se desconocen la lista de miembros, el hash de configuración, la versión del esquema y los plugins.</translation>
+    </message>
+    <message>
+        <source>Without a token the version is unknown.</source>
+        <translation>Sin token se desconoce la versión.</translation>
+    </message>
+    <message>
+        <source>Without a login the version is unknown.</source>
+        <translation>Sin credenciales se desconoce la versión.</translation>
+    </message>
+    <message>
+        <source>Without a login the set of CApps is unknown.</source>
+        <translation>Sin credenciales se desconoce el conjunto de CApps.</translation>
+    </message>
+    <message>
+        <source>It does not answer: what is shown is what it said last.</source>
+        <translation>No responde: se muestra lo último que comunicó.</translation>
+    </message>
+    <message>
+        <source>It has not answered yet: nothing is known of it.</source>
+        <translation>Aún no ha respondido: no se sabe nada de él.</translation>
+    </message>
+    <message>
+        <source>{endpoint} is not offered by this version or edition.</source>
+        <translation>{endpoint} no está disponible en esta versión o edición.</translation>
+    </message>
+    <message>
+        <source>{endpoint} rejects the credentials.</source>
+        <translation>{endpoint} rechaza las credenciales.</translation>
+    </message>
+    <message>
+        <source>{endpoint} is forbidden to this token.</source>
+        <translation>{endpoint} no está permitido para este token.</translation>
+    </message>
+    <message>
+        <source>{endpoint} needs the permission {permission}.</source>
+        <translation>{endpoint} requiere el permiso {permission}.</translation>
+    </message>
+    <message>
+        <source>{endpoint} gave no usable answer.</source>
+        <translation>{endpoint} no dio una respuesta válida.</translation>
+    </message>
+    <message>
+        <source>ok</source>
+        <translation>ok</translation>
+    </message>
+    <message>
+        <source>warning</source>
+        <translation>advertencia</translation>
+    </message>
+    <message>
+        <source>critical</source>
+        <translation>crítico</translation>
+    </message>
+    <message>
+        <source>as {value}</source>
+        <translation>como {value}</translation>
+    </message>
+    <message>
+        <source>as the user of the ssh configuration</source>
+        <translation>como el usuario de la configuración de ssh</translation>
+    </message>
+    <message>
+        <source>connecting to {value}</source>
+        <translation>conectando a {value}</translation>
+    </message>
+    <message>
+        <source>connecting to its own address</source>
+        <translation>conectando a su propia dirección</translation>
+    </message>
+    <message>
+        <source>through the jump host {value}</source>
+        <translation>a través del host de salto {value}</translation>
+    </message>
+    <message>
+        <source>through no jump host</source>
+        <translation>sin host de salto</translation>
+    </message>
+    <message>
+        <source>through the proxy {value}</source>
+        <translation>a través del proxy {value}</translation>
+    </message>
+    <message>
+        <source>through no proxy</source>
+        <translation>sin proxy</translation>
+    </message>
+    <message>
+        <source>with the pinned key {value}</source>
+        <translation>con la clave fijada {value}</translation>
+    </message>
+    <message>
+        <source>with no pinned key</source>
+        <translation>sin clave fijada</translation>
+    </message>
+    <message>
+        <source>with the CA file {value}</source>
+        <translation>con el archivo de CA {value}</translation>
+    </message>
+    <message>
+        <source>with no CA file</source>
+        <translation>sin archivo de CA</translation>
+    </message>
+    <message>
+        <source>through this computer&apos;s own proxy settings</source>
+        <translation>con los ajustes de proxy de este equipo</translation>
+    </message>
+    <message>
+        <source>{now} (before: {before})</source>
+        <translation>{now} (antes: {before})</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message numerus="yes">
+        <source>and {count} more server like these</source>
+        <translation>
+            <numerusform>y {count} servidor más como estos</numerusform>
+            <numerusform>y {count} servidores más como estos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and {count} more server unlike these</source>
+        <translation>
+            <numerusform>y {count} servidor más, distinto de estos</numerusform>
+            <numerusform>y {count} servidores más, distintos de estos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Add a server</source>
+        <translation>Añadir un servidor</translation>
+    </message>
+    <message>
+        <source>Add {nodes} to the proxy</source>
+        <translation>Añadir {nodes} al proxy</translation>
+    </message>
+    <message>
+        <source>After a reboot it would join the cluster.</source>
+        <translation>Tras reiniciar la máquina, se uniría al clúster.</translation>
+    </message>
+    <message>
+        <source>All servers follow by themselves. These settings change: {keys}.</source>
+        <translation>Todos los servidores lo aplican automáticamente. Cambian estos ajustes: {keys}.</translation>
+    </message>
+    <message>
+        <source>Are configuration, shared files and limits on {nodes} the same as on the other servers?</source>
+        <translation>¿La configuración, los archivos compartidos y los límites de {nodes} son iguales a los de los demás servidores?</translation>
+    </message>
+    <message>
+        <source>Are the logs of all servers collected?</source>
+        <translation>¿Se recopilaron los logs de todos los servidores?</translation>
+    </message>
+    <message>
+        <source>At least 2 GB are free in addition to the size of the installation. The checksum ends in OK. A package: the candidate is {to}.</source>
+        <translation>Hay al menos 2 GB libres además del tamaño de la instalación. La suma de comprobación termina en OK. Si es un paquete: el candidato es {to}.</translation>
+    </message>
+    <message>
+        <source>At the level DEBUG the log fills the disk and may hold what users write.</source>
+        <translation>En el nivel DEBUG, el log llena el disco y puede contener lo que escriben los usuarios.</translation>
+    </message>
+    <message>
+        <source>Back up the database and the configuration</source>
+        <translation>Hacer una copia de seguridad de la base de datos y la configuración</translation>
+    </message>
+    <message>
+        <source>Can you log in through the proxy?</source>
+        <translation>¿Puede iniciar sesión a través del proxy?</translation>
+    </message>
+    <message>
+        <source>Capture a fault in the logs</source>
+        <translation>Capturar un fallo en los logs</translation>
+    </message>
+    <message>
+        <source>Change settings in the database that all servers have to take up at once</source>
+        <translation>Cambiar en la base de datos ajustes que todos los servidores deben aplicar a la vez</translation>
+    </message>
+    <message>
+        <source>Change settings in the database that are read only at startup</source>
+        <translation>Cambiar en la base de datos ajustes que solo se leen al arrancar</translation>
+    </message>
+    <message>
+        <source>Change settings that all servers have to take up at once</source>
+        <translation>Cambiar ajustes que todos los servidores deben aplicar a la vez</translation>
+    </message>
+    <message>
+        <source>Change settings that are read only at startup</source>
+        <translation>Cambiar ajustes que solo se leen al arrancar</translation>
+    </message>
+    <message>
+        <source>Change the configuration in the database</source>
+        <translation>Cambiar la configuración en la base de datos</translation>
+    </message>
+    <message>
+        <source>Change the configuration without downtime</source>
+        <translation>Cambiar la configuración sin interrupción</translation>
+    </message>
+    <message>
+        <source>Change the file on {nodes}, without loading it</source>
+        <translation>Modificar el archivo en {nodes}, sin cargarlo</translation>
+    </message>
+    <message>
+        <source>Check the whole cluster</source>
+        <translation>Comprobar todo el clúster</translation>
+    </message>
+    <message>
+        <source>Collect what the servers recorded about it</source>
+        <translation>Recopilar lo que registraron los servidores</translation>
+    </message>
+    <message>
+        <source>Copy the configuration</source>
+        <translation>Copiar la configuración</translation>
+    </message>
+    <message>
+        <source>Copy the file to {nodes}</source>
+        <translation>Copiar el archivo a {nodes}</translation>
+    </message>
+    <message>
+        <source>Delete what was downloaded</source>
+        <translation>Eliminar lo descargado</translation>
+    </message>
+    <message>
+        <source>Delete what was downloaded.</source>
+        <translation>Elimine lo descargado.</translation>
+    </message>
+    <message>
+        <source>Did it happen, and did you note when?</source>
+        <translation>¿Ocurrió y anotó cuándo?</translation>
+    </message>
+    <message>
+        <source>Do the servers log at the level DEBUG?</source>
+        <translation>¿El nivel de log de los servidores es DEBUG?</translation>
+    </message>
+    <message>
+        <source>Do the servers log at the level INFO again?</source>
+        <translation>¿El nivel de log de los servidores vuelve a ser INFO?</translation>
+    </message>
+    <message>
+        <source>Do what the upgrade notes ask for beforehand</source>
+        <translation>Hacer los preparativos que piden las notas de actualización</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability show all servers in green?</source>
+        <translation>¿Aparecen todos los servidores en verde en System Console &gt; Environment &gt; High Availability?</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability show the other servers in green?</source>
+        <translation>¿Aparecen los demás servidores en verde en System Console &gt; Environment &gt; High Availability?</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File MD5 for all servers of one version?</source>
+        <translation>¿Aparece el mismo Config File MD5 para todos los servidores de una misma versión en System Console &gt; Environment &gt; High Availability?</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File MD5 for all servers?</source>
+        <translation>¿Aparece el mismo Config File MD5 para todos los servidores en System Console &gt; Environment &gt; High Availability?</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability show {nodes} in green?</source>
+        <translation>¿System Console &gt; Environment &gt; High Availability muestra {nodes} en verde?</translation>
+    </message>
+    <message>
+        <source>Does System Console show the new values?</source>
+        <translation>¿Aparecen los nuevos valores en System Console?</translation>
+    </message>
+    <message>
+        <source>Does apt-cache policy name {to} as the candidate?</source>
+        <translation>¿Indica apt-cache policy que el candidato es {to}?</translation>
+    </message>
+    <message>
+        <source>Downloading and unpacking change nothing yet, and later save time while a server is away.</source>
+        <translation>Descargar y descomprimir no cambia nada aún, y ahorra tiempo cuando el servidor esté fuera de servicio.</translation>
+    </message>
+    <message>
+        <source>From here on users cannot use Mattermost until the proxy runs again.</source>
+        <translation>A partir de aquí, los usuarios no podrán usar Mattermost hasta que el proxy vuelva a funcionar.</translation>
+    </message>
+    <message>
+        <source>From here on users reach it.</source>
+        <translation>A partir de aquí recibe usuarios.</translation>
+    </message>
+    <message>
+        <source>Has {nodes} disappeared from System Console &gt; Environment &gt; High Availability?</source>
+        <translation>¿Ha desaparecido {nodes} de System Console &gt; Environment &gt; High Availability?</translation>
+    </message>
+    <message>
+        <source>Have the servers log as before</source>
+        <translation>Restaurar el nivel de log de los servidores</translation>
+    </message>
+    <message>
+        <source>Have the servers log as before.</source>
+        <translation>Restaure el nivel de log de los servidores.</translation>
+    </message>
+    <message>
+        <source>Have the servers log more</source>
+        <translation>Aumentar el detalle del log de los servidores</translation>
+    </message>
+    <message>
+        <source>Install Mattermost {from} on {nodes}</source>
+        <translation>Instalar Mattermost {from} en {nodes}</translation>
+    </message>
+    <message>
+        <source>Is everything done that the upgrade notes for {to} ask for beforehand, and is PostgreSQL new enough for it?</source>
+        <translation>¿Están hechos todos los preparativos que piden las notas de actualización de {to} y es PostgreSQL lo bastante reciente?</translation>
+    </message>
+    <message>
+        <source>Is it deleted?</source>
+        <translation>¿Se eliminó?</translation>
+    </message>
+    <message>
+        <source>Is the checksum the same on every server?</source>
+        <translation>¿La suma de comprobación es igual en todos los servidores?</translation>
+    </message>
+    <message>
+        <source>Is the file saved?</source>
+        <translation>¿Está guardado el archivo?</translation>
+    </message>
+    <message>
+        <source>Is the proxy stopped?</source>
+        <translation>¿Está detenido el proxy?</translation>
+    </message>
+    <message>
+        <source>Is there a copy of the configuration?</source>
+        <translation>¿Hay una copia de la configuración?</translation>
+    </message>
+    <message>
+        <source>Is there a copy of the configuration? (Kept in the database, it is in the dump.)</source>
+        <translation>¿Hay una copia de la configuración? (Si se guarda en la base de datos, está en el volcado).</translation>
+    </message>
+    <message>
+        <source>It is the only server that runs; nobody else can have the old configuration.</source>
+        <translation>Es el único servidor en ejecución; ningún otro puede tener la configuración anterior.</translation>
+    </message>
+    <message>
+        <source>It joins the cluster by itself, and gets no users yet.</source>
+        <translation>Se une al clúster automáticamente y aún no recibe usuarios.</translation>
+    </message>
+    <message>
+        <source>Keep the copies of the old version and the dump for a few days; the rest is not needed any more.</source>
+        <translation>Conserve unos días las copias de la versión anterior y el volcado; el resto ya no hace falta.</translation>
+    </message>
+    <message>
+        <source>Let Mattermost on {nodes} start with the machine again.</source>
+        <translation>Haga que Mattermost vuelva a arrancar con el sistema en {nodes}.</translation>
+    </message>
+    <message>
+        <source>Load the new configuration on {nodes}</source>
+        <translation>Cargar la nueva configuración en {nodes}</translation>
+    </message>
+    <message>
+        <source>Make the fault happen again</source>
+        <translation>Reproducir el fallo</translation>
+    </message>
+    <message>
+        <source>Mattermost reads the configuration again.</source>
+        <translation>Mattermost vuelve a leer la configuración.</translation>
+    </message>
+    <message>
+        <source>New requests go to the other servers. WebSockets that are open stay until the server stops; then the clients connect to another one.</source>
+        <translation>Las solicitudes nuevas van a los demás servidores. Los WebSockets abiertos se mantienen hasta que el servidor se detiene; entonces los clientes se conectan a otro.</translation>
+    </message>
+    <message>
+        <source>No output. It takes a few seconds.</source>
+        <translation>Ninguna salida. Tarda unos segundos.</translation>
+    </message>
+    <message>
+        <source>No output. Migrations take seconds, or minutes with many posts; journalctl -fu {service} shows them.</source>
+        <translation>Ninguna salida. Las migraciones tardan segundos, o minutos si hay muchos mensajes; se ven con journalctl -fu {service}.</translation>
+    </message>
+    <message>
+        <source>No output. The server answers after a few seconds.</source>
+        <translation>Ninguna salida. El servidor responde tras unos segundos.</translation>
+    </message>
+    <message>
+        <source>No output. Two files are in your home folder on each server. They may hold what users write.</source>
+        <translation>Ninguna salida. Quedan dos archivos en su carpeta personal de cada servidor. Pueden contener lo que escriben los usuarios.</translation>
+    </message>
+    <message>
+        <source>No server may use the database or the old configuration while this changes.</source>
+        <translation>Ningún servidor debe usar la base de datos ni la configuración anterior durante este cambio.</translation>
+    </message>
+    <message>
+        <source>Note the time, the user and the server: they lead to the right lines.</source>
+        <translation>Anote la hora, el usuario y el servidor: ayudan a encontrar las líneas pertinentes.</translation>
+    </message>
+    <message>
+        <source>Paste the output of mattermost version. Or confirm that it names {from}.</source>
+        <translation>Pegue la salida de mattermost version o confirme que indica {from}.</translation>
+    </message>
+    <message>
+        <source>Paste the output of mattermost version. Or confirm that it names {to} on {nodes}.</source>
+        <translation>Pegue la salida de mattermost version o confirme que indica {to} en {nodes}.</translation>
+    </message>
+    <message>
+        <source>Paste the output of pg_restore -l. Or confirm that there is a dump that can be read.</source>
+        <translation>Pegue la salida de pg_restore -l o confirme que hay un volcado legible.</translation>
+    </message>
+    <message>
+        <source>Paste the output of sha256sum. Or confirm that {download}/mattermost-upgrade is there.</source>
+        <translation>Pegue la salida de sha256sum o confirme que {download}/mattermost-upgrade existe.</translation>
+    </message>
+    <message>
+        <source>Prevent Mattermost on {nodes} from starting at boot</source>
+        <translation>Impedir que Mattermost arranque con el sistema en {nodes}</translation>
+    </message>
+    <message>
+        <source>Put the new version on {nodes}, without installing it</source>
+        <translation>Preparar la nueva versión en {nodes}, sin instalarla</translation>
+    </message>
+    <message>
+        <source>Put the old file back on {nodes} and load it.</source>
+        <translation>Restaure el archivo anterior en {nodes} y cárguelo.</translation>
+    </message>
+    <message>
+        <source>Put the old file back on {nodes} and restart Mattermost there. Users are cut off for about five seconds.</source>
+        <translation>Restaure el archivo anterior en {nodes} y reinicie allí Mattermost. Los usuarios se desconectan unos cinco segundos.</translation>
+    </message>
+    <message>
+        <source>Put the old file back on {nodes}.</source>
+        <translation>Restaure el archivo anterior en {nodes}.</translation>
+    </message>
+    <message>
+        <source>Put the old files back on {nodes}.</source>
+        <translation>Restaure los archivos anteriores en {nodes}.</translation>
+    </message>
+    <message>
+        <source>Put {nodes} back into the proxy</source>
+        <translation>Reincorporar {nodes} al proxy</translation>
+    </message>
+    <message>
+        <source>Put {nodes} back into the proxy.</source>
+        <translation>Reincorpore {nodes} al proxy.</translation>
+    </message>
+    <message>
+        <source>Remove Mattermost from {nodes}. Unmount shared files first.</source>
+        <translation>Elimine Mattermost de {nodes}. Desmonte antes los archivos compartidos.</translation>
+    </message>
+    <message>
+        <source>Remove a server</source>
+        <translation>Quitar un servidor</translation>
+    </message>
+    <message>
+        <source>Replace the software on {nodes}</source>
+        <translation>Reemplazar el software en {nodes}</translation>
+    </message>
+    <message>
+        <source>Restart Mattermost on {nodes}</source>
+        <translation>Reiniciar Mattermost en {nodes}</translation>
+    </message>
+    <message>
+        <source>Restart one server after the other</source>
+        <translation>Reiniciar los servidores uno por uno</translation>
+    </message>
+    <message>
+        <source>Rows that irreversible migrations deleted. Passwords that were changed under version 11 or later cannot be read by version 10.</source>
+        <translation>Las filas eliminadas por migraciones irreversibles. La versión 10 no puede leer las contraseñas cambiadas en la versión 11 o posterior.</translation>
+    </message>
+    <message>
+        <source>Running servers do not read the file by themselves. These settings change: {keys}.</source>
+        <translation>Los servidores en ejecución no leen el archivo automáticamente. Cambian estos ajustes: {keys}.</translation>
+    </message>
+    <message>
+        <source>Servers with different configurations have browsers reload again and again.</source>
+        <translation>Si los servidores tienen configuraciones distintas, los navegadores recargan sin parar.</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in config-before.txt. Settings that are read only at startup also need a restart of each server that has started since.</source>
+        <translation>Restaure los valores anteriores. Están en config-before.txt. Los ajustes que solo se leen al arrancar requieren, además, reiniciar cada servidor que haya arrancado desde entonces.</translation>
+    </message>
+    <message>
+        <source>Some faults show only under load. If anything turns critical, the waiting time starts again.</source>
+        <translation>Algunos fallos solo aparecen con carga. Si algo pasa a crítico, la espera vuelve a empezar.</translation>
+    </message>
+    <message>
+        <source>Some releases need a setting, a plugin or a newer PostgreSQL before the first server is upgraded. The version of the database cannot be seen from outside.</source>
+        <translation>Algunas versiones necesitan un ajuste, un plugin o un PostgreSQL más reciente antes de actualizar el primer servidor. La versión de la base de datos no se puede ver desde fuera.</translation>
+    </message>
+    <message>
+        <source>Start Mattermost on {nodes}</source>
+        <translation>Iniciar Mattermost en {nodes}</translation>
+    </message>
+    <message>
+        <source>Start Mattermost on {nodes} again.</source>
+        <translation>Vuelva a iniciar Mattermost en {nodes}.</translation>
+    </message>
+    <message>
+        <source>Start Mattermost {to} on {nodes}</source>
+        <translation>Iniciar Mattermost {to} en {nodes}</translation>
+    </message>
+    <message>
+        <source>Start the proxy</source>
+        <translation>Iniciar el proxy</translation>
+    </message>
+    <message>
+        <source>Start the proxy again.</source>
+        <translation>Vuelva a iniciar el proxy.</translation>
+    </message>
+    <message>
+        <source>Stop Mattermost on {nodes}</source>
+        <translation>Detener Mattermost en {nodes}</translation>
+    </message>
+    <message>
+        <source>Stop the proxy</source>
+        <translation>Detener el proxy</translation>
+    </message>
+    <message>
+        <source>Stop the proxy.</source>
+        <translation>Detenga el proxy.</translation>
+    </message>
+    <message>
+        <source>Stop {nodes} and put the old configuration back. The old version runs on the new schema if every upgrade note says so, back to the previous extended support release.</source>
+        <translation>Detenga {nodes} y restaure la configuración anterior. La versión antigua funciona con el nuevo esquema si todas las notas de actualización lo indican, hasta la versión de soporte extendido anterior.</translation>
+    </message>
+    <message>
+        <source>Stop {nodes}.</source>
+        <translation>Detenga {nodes}.</translation>
+    </message>
+    <message>
+        <source>Take {nodes} out of the proxy</source>
+        <translation>Sacar {nodes} del proxy</translation>
+    </message>
+    <message>
+        <source>Take {nodes} out of the proxy.</source>
+        <translation>Saque {nodes} del proxy.</translation>
+    </message>
+    <message>
+        <source>The files can only be replaced while Mattermost is stopped.</source>
+        <translation>Los archivos solo se pueden reemplazar con Mattermost detenido.</translation>
+    </message>
+    <message>
+        <source>The first server with the new version changes the database. Only the dump lets you undo everything.</source>
+        <translation>El primer servidor con la nueva versión modifica la base de datos. Solo el volcado permite deshacerlo todo.</translation>
+    </message>
+    <message>
+        <source>The first server with the new version migrates the database before it opens its port. Until then it refuses connections; that is no failure.</source>
+        <translation>El primer servidor con la nueva versión migra la base de datos antes de abrir su puerto. Hasta entonces rechaza las conexiones; no es un fallo.</translation>
+    </message>
+    <message>
+        <source>The last command names {to}.</source>
+        <translation>El último comando indica {to}.</translation>
+    </message>
+    <message>
+        <source>The logs are overwritten with time.</source>
+        <translation>Los logs se sobrescriben con el tiempo.</translation>
+    </message>
+    <message>
+        <source>The old files are copied first, then removed, so that nothing of the old version stays behind. Nothing is removed before the copy is whole. Configuration, data, logs and plugins stay.</source>
+        <translation>Los archivos antiguos se copian y luego se eliminan, para que no quede nada de la versión anterior. No se elimina nada hasta completar la copia. Se conservan la configuración, los datos, los logs y los plugins.</translation>
+    </message>
+    <message>
+        <source>The same checksum on every server.</source>
+        <translation>La misma suma de comprobación en todos los servidores.</translation>
+    </message>
+    <message>
+        <source>The server does not list its migrations. Does its log say that they were applied without an error?</source>
+        <translation>El servidor no lista sus migraciones. ¿Indica su log que se aplicaron sin errores?</translation>
+    </message>
+    <message>
+        <source>The servers do not list their migrations. Do their logs say that they were applied without an error?</source>
+        <translation>Los servidores no listan sus migraciones. ¿Indican sus logs que se aplicaron sin errores?</translation>
+    </message>
+    <message>
+        <source>The usual log leaves out what led to an error.</source>
+        <translation>El log habitual omite lo que llevó a un error.</translation>
+    </message>
+    <message>
+        <source>The version of PostgreSQL, such as 15.8.</source>
+        <translation>La versión de PostgreSQL, por ejemplo 15.8.</translation>
+    </message>
+    <message>
+        <source>There are no metrics that count goroutines. Does the load on {nodes} look like that on the others?</source>
+        <translation>No hay métricas que cuenten goroutines. ¿La carga de {nodes} es similar a la de los demás?</translation>
+    </message>
+    <message>
+        <source>There are no metrics that count requests. Does the log of {nodes} show no more requests of users?</source>
+        <translation>No hay métricas que cuenten solicitudes. ¿Han dejado de aparecer solicitudes de usuarios en el log de {nodes}?</translation>
+    </message>
+    <message>
+        <source>These settings are read only at startup: {keys}. Users are cut off for about five seconds.</source>
+        <translation>Estos ajustes solo se leen al arrancar: {keys}. Los usuarios se desconectan unos cinco segundos.</translation>
+    </message>
+    <message>
+        <source>This is done only when Rollcall has seen it: every server healthy, with one configuration, seen by the others, and reached by users.</source>
+        <translation>Solo termina cuando Rollcall lo verifica: todos los servidores en buen estado, con la misma configuración, visibles entre sí y accesibles para los usuarios.</translation>
+    </message>
+    <message>
+        <source>This is done only when Rollcall has seen it: every server healthy, with the new configuration, seen by the others, and reached by users.</source>
+        <translation>Solo termina cuando Rollcall lo verifica: todos los servidores en buen estado, con la nueva configuración, visibles entre sí y accesibles para los usuarios.</translation>
+    </message>
+    <message>
+        <source>This is done only when Rollcall has seen it: every server on {to}, healthy, seen by the others, and reached by users.</source>
+        <translation>Solo termina cuando Rollcall lo verifica: todos los servidores con {to}, en buen estado, visibles entre sí y accesibles para los usuarios.</translation>
+    </message>
+    <message>
+        <source>To go back, restore the old file.</source>
+        <translation>Para revertir, restaure el archivo anterior.</translation>
+    </message>
+    <message>
+        <source>Upgrade to {to} while nobody uses Mattermost</source>
+        <translation>Actualizar a {to} mientras nadie usa Mattermost</translation>
+    </message>
+    <message>
+        <source>Upgrade to {to}, one server after the other</source>
+        <translation>Actualizar a {to}, servidor por servidor</translation>
+    </message>
+    <message>
+        <source>Upgrade to {to}, with one server that goes on serving until the others are ready</source>
+        <translation>Actualizar a {to}, con un servidor que sigue dando servicio hasta que los demás estén listos</translation>
+    </message>
+    <message>
+        <source>Users are sent there again.</source>
+        <translation>Se vuelven a enviar usuarios allí.</translation>
+    </message>
+    <message>
+        <source>Users reach Mattermost again.</source>
+        <translation>Los usuarios vuelven a tener acceso a Mattermost.</translation>
+    </message>
+    <message>
+        <source>Value changed successfully</source>
+        <translation>Value changed successfully</translation>
+    </message>
+    <message>
+        <source>Version, configuration, limits and shared files have to be those of the other servers.</source>
+        <translation>La versión, la configuración, los límites y los archivos compartidos deben ser los de los demás servidores.</translation>
+    </message>
+    <message>
+        <source>Watch {nodes} for a while</source>
+        <translation>Observar {nodes} durante un tiempo</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Do the logs of {nodes} show requests of users again?</source>
+        <translation>No se puede ver a qué servidor dirige el proxy. ¿Vuelve a haber solicitudes de usuarios en los logs de {nodes}?</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Does its configuration mark {nodes} as down, and was it reloaded?</source>
+        <translation>No se puede ver a qué servidor dirige el proxy. ¿Su configuración marca {nodes} como down y se recargó?</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Does its configuration still mark {nodes} as down?</source>
+        <translation>No se puede ver a qué servidor dirige el proxy. ¿Su configuración aún marca {nodes} como down?</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Does the log of {nodes} show requests of users again?</source>
+        <translation>No se puede ver a qué servidor dirige el proxy. ¿Vuelve a haber solicitudes de usuarios en el log de {nodes}?</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Does the log of {nodes} show requests of users?</source>
+        <translation>No se puede ver a qué servidor dirige el proxy. ¿Hay solicitudes de usuarios en el log de {nodes}?</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Is none of them marked as down in its configuration?</source>
+        <translation>No se puede ver a qué servidor dirige el proxy. ¿Confirma que ninguno está marcado como down en su configuración?</translation>
+    </message>
+    <message>
+        <source>Without local mode: System Console &gt; Environment &gt; Web Server &gt; Reload Configuration from Disk, on this server&apos;s own address.</source>
+        <translation>Sin modo local: System Console &gt; Environment &gt; Web Server &gt; Reload Configuration from Disk, en la dirección propia de este servidor.</translation>
+    </message>
+    <message>
+        <source>nginx says that the test is successful.</source>
+        <translation>nginx indica que la prueba es correcta.</translation>
+    </message>
+    <message>
+        <source>pg_restore lists the tables of the dump, posts among them. The other commands print nothing.</source>
+        <translation>pg_restore lista las tablas del volcado, entre ellas posts. Los demás comandos no muestran nada.</translation>
+    </message>
+    <message>
+        <source>{from}, and the same checksum on every server.</source>
+        <translation>{from}, y la misma suma de comprobación en todos los servidores.</translation>
+    </message>
+</context>
+<context>
+    <name>Words</name>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 min</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1 h</translation>
+    </message>
+    <message>
+        <source>%1 d</source>
+        <translation>%1 d</translation>
+    </message>
+    <message>
+        <source>yyyy-MM-dd</source>
+        <extracomment>A date in figures. English uses the ISO form, which reads the same in every country.</extracomment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Generic</source>
+        <translation>Genérico</translation>
+    </message>
+    <message>
+        <source>Gateway</source>
+        <translation>Gateway</translation>
+    </message>
+    <message>
+        <source>Traffic Manager</source>
+        <translation>Traffic Manager</translation>
+    </message>
+    <message>
+        <source>Key Manager</source>
+        <translation>Key Manager</translation>
+    </message>
+    <message>
+        <source>Control Plane</source>
+        <translation>Control Plane</translation>
+    </message>
+    <message>
+        <source>All-in-one</source>
+        <translation>Todo en uno</translation>
+    </message>
+    <message>
+        <source>%1 goroutines</source>
+        <translation>%1 goroutines</translation>
+    </message>
+    <message>
+        <source>%1 threads</source>
+        <translation>%1 hilos</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>Producción</translation>
+    </message>
+    <message>
+        <source>Staging</source>
+        <translation>Preproducción</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>Pruebas</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Nota</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Desconocido</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Advertencia</translation>
+    </message>
+    <message>
+        <source>Critical</source>
+        <translation>Crítico</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>Rechazado</translation>
+    </message>
+    <message>
+        <source>Timed out</source>
+        <translation>Tiempo agotado</translation>
+    </message>
+    <message>
+        <source>Name not found</source>
+        <translation>Nombre no encontrado</translation>
+    </message>
+    <message>
+        <source>Reset</source>
+        <translation>Conexión reiniciada</translation>
+    </message>
+    <message>
+        <source>Connection closed early</source>
+        <translation>Conexión cerrada antes de tiempo</translation>
+    </message>
+    <message>
+        <source>No route</source>
+        <translation>Sin ruta</translation>
+    </message>
+    <message>
+        <source>Certificate not trusted</source>
+        <translation>Certificado no confiable</translation>
+    </message>
+    <message>
+        <source>Certificate for another name</source>
+        <translation>Certificado para otro nombre</translation>
+    </message>
+    <message>
+        <source>Certificate expired</source>
+        <translation>Certificado caducado</translation>
+    </message>
+    <message>
+        <source>Key differs from the pinned one</source>
+        <translation>Clave distinta de la fijada</translation>
+    </message>
+    <message>
+        <source>TLS failed</source>
+        <translation>Error de TLS</translation>
+    </message>
+    <message>
+        <source>Too large</source>
+        <translation>Demasiado grande</translation>
+    </message>
+    <message>
+        <source>Not HTTP</source>
+        <translation>No es HTTP</translation>
+    </message>
+    <message>
+        <source>Workstation&apos;s proxy failed</source>
+        <translation>Falló el proxy de este equipo</translation>
+    </message>
+    <message>
+        <source>Cannot be sent</source>
+        <translation>No se puede enviar</translation>
+    </message>
+    <message>
+        <source>Cancelled</source>
+        <translation>Cancelado</translation>
+    </message>
+    <message>
+        <source>Answered</source>
+        <translation>Respondió</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Falló</translation>
+    </message>
+    <message>
+        <source>Not readable</source>
+        <translation>Ilegible</translation>
+    </message>
+    <message>
+        <source>Unexpected answer</source>
+        <translation>Respuesta inesperada</translation>
+    </message>
+    <message>
+        <source>Rate limited</source>
+        <translation>Solicitudes limitadas</translation>
+    </message>
+    <message>
+        <source>Token rejected</source>
+        <translation>Token rechazado</translation>
+    </message>
+    <message>
+        <source>Forbidden</source>
+        <translation>Prohibido</translation>
+    </message>
+    <message>
+        <source>Address not allowed</source>
+        <translation>Dirección no permitida</translation>
+    </message>
+    <message>
+        <source>Not offered</source>
+        <translation>No disponible</translation>
+    </message>
+    <message>
+        <source>not asked yet</source>
+        <translation>aún sin consultar</translation>
+    </message>
+    <message>
+        <source>answers</source>
+        <translation>responde</translation>
+    </message>
+    <message>
+        <source>the last attempt failed; retrying</source>
+        <translation>el último intento falló; reintentando</translation>
+    </message>
+    <message numerus="yes">
+        <source>does not answer (%n attempt(s))</source>
+        <translation>
+            <numerusform>no responde (%n intento)</numerusform>
+            <numerusform>no responde (%n intentos)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>stopped at TLS; nothing was sent</source>
+        <translation>detenido en TLS; no se envió nada</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::AcknowledgeDialog</name>
+    <message>
+        <source>Acknowledge</source>
+        <translation>Reconocer</translation>
+    </message>
+    <message>
+        <source>What is being done about it, and by whom</source>
+        <translation>Qué se está haciendo y quién se encarga</translation>
+    </message>
+    <message>
+        <source>&amp;Reason:</source>
+        <translation>&amp;Motivo:</translation>
+    </message>
+    <message>
+        <source>For an hour</source>
+        <translation>Una hora</translation>
+    </message>
+    <message>
+        <source>For four hours</source>
+        <translation>Cuatro horas</translation>
+    </message>
+    <message>
+        <source>Until 8 a.m.</source>
+        <translation>Hasta las 8:00</translation>
+    </message>
+    <message>
+        <source>For a week</source>
+        <translation>Una semana</translation>
+    </message>
+    <message>
+        <source>Until it is resolved</source>
+        <translation>Hasta que se resuelva</translation>
+    </message>
+    <message>
+        <source>&amp;Until:</source>
+        <translation>&amp;Duración:</translation>
+    </message>
+    <message>
+        <source>&amp;Acknowledge</source>
+        <translation>&amp;Reconocer</translation>
+    </message>
+    <message>
+        <source>somebody</source>
+        <translation>alguien</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::AddressField</name>
+    <message>
+        <source>Address of a node or of the site</source>
+        <translation>Dirección de un nodo o del sitio</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::AdvicePanel</name>
+    <message>
+        <source>Do this now</source>
+        <translation>Qué hacer ahora</translation>
+    </message>
+    <message>
+        <source>Acknowledge…</source>
+        <translation>Reconocer…</translation>
+    </message>
+    <message>
+        <source>Bundle</source>
+        <translation>Paquete</translation>
+    </message>
+    <message>
+        <source>Show the steps for the next problem</source>
+        <translation>Mostrar los pasos del siguiente problema</translation>
+    </message>
+    <message>
+        <source>Copied the command.</source>
+        <translation>Comando copiado.</translation>
+    </message>
+    <message>
+        <source>What there was to do</source>
+        <translation>Qué había que hacer</translation>
+    </message>
+    <message>
+        <source>Nothing to do.</source>
+        <translation>Nada que hacer.</translation>
+    </message>
+    <message>
+        <source>The next steps appear here once a problem is certain.</source>
+        <translation>Los próximos pasos aparecerán aquí cuando se confirme un problema.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 ›</source>
+        <translation>%1 de %2 ›</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Announcer</name>
+    <message>
+        <source>%1 is %2</source>
+        <translation>%1, estado %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>; and %n more change(s)</source>
+        <translation>
+            <numerusform>; y %n cambio más</numerusform>
+            <numerusform>; y %n cambios más</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BeliefLegend</name>
+    <message>
+        <source>Marks: %1</source>
+        <translation>Símbolos: %1</translation>
+    </message>
+    <message>
+        <source>API and gossip differ</source>
+        <translation>API y gossip difieren</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BeliefPanel</name>
+    <message>
+        <source>Findings from the lists</source>
+        <translation>Hallazgos de las listas</translation>
+    </message>
+    <message>
+        <source>&amp;Edit the cluster…</source>
+        <translation>&amp;Editar el clúster…</translation>
+    </message>
+    <message>
+        <source>The cluster file holds the token, the gossip port and the gossip key</source>
+        <translation>El token, el puerto de gossip y la clave de gossip se indican en el archivo del clúster</translation>
+    </message>
+    <message>
+        <source>API: the row lists the column</source>
+        <translation>API: la fila lista a la columna</translation>
+    </message>
+    <message>
+        <source>Gossip: how the row holds the column</source>
+        <translation>Gossip: cómo ve la fila a la columna</translation>
+    </message>
+    <message>
+        <source>API and gossip: the row sees the column</source>
+        <translation>API y gossip: la fila ve a la columna</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BoardModel</name>
+    <message>
+        <source>presumed leader</source>
+        <translation>líder probable</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BoardPage</name>
+    <message>
+        <source>Filter</source>
+        <translation>Filtro</translation>
+    </message>
+    <message>
+        <source>Filter ( / )</source>
+        <translation>Filtro ( / )</translation>
+    </message>
+    <message>
+        <source>Name, version, state, reason, cluster or group. !word leaves out what matches.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Tiles</source>
+        <translation>Mosaicos</translation>
+    </message>
+    <message>
+        <source>Show tiles</source>
+        <translation>Mostrar mosaicos</translation>
+    </message>
+    <message>
+        <source>List</source>
+        <translation>Lista</translation>
+    </message>
+    <message>
+        <source>Show a list</source>
+        <translation>Mostrar una lista</translation>
+    </message>
+    <message>
+        <source>Some secrets of this cluster&apos;s file need your consent before they are sent.</source>
+        <translation>Algunos secretos del archivo de este clúster necesitan su autorización antes de enviarse.</translation>
+    </message>
+    <message>
+        <source>&amp;Review…</source>
+        <translation>&amp;Revisar…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more notice(s). Choose a cluster to see its own.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No node passes the filter. Escape shows all %n again.</source>
+        <translation>
+            <numerusform>Ningún nodo coincide con el filtro. Esc vuelve a mostrar %n nodo.</numerusform>
+            <numerusform>Ningún nodo coincide con el filtro. Esc vuelve a mostrar los %n.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Board</source>
+        <translation>Panel</translation>
+    </message>
+    <message>
+        <source>overview, home, dashboard, nodes, what to do, do this now</source>
+        <translation>resumen, inicio, tablero, dashboard, nodos, qué hacer ahora</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BoardView</name>
+    <message>
+        <source>Board</source>
+        <translation>Panel</translation>
+    </message>
+    <message>
+        <source>The nodes, worst first</source>
+        <translation>Los nodos, de peor a mejor</translation>
+    </message>
+    <message>
+        <source>Presumed leader: it has the lowest id in the cluster. No endpoint names the leader.</source>
+        <translation>Líder probable: tiene el ID más bajo del clúster. Ningún endpoint indica el líder.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundleFilesModel</name>
+    <message>
+        <source>Incomplete</source>
+        <translation>Incompleto</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>Rechazado</translation>
+    </message>
+    <message>
+        <source>Left out</source>
+        <translation>Omitido</translation>
+    </message>
+    <message>
+        <source>Not available</source>
+        <translation>No disponible</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Archivo</translation>
+    </message>
+    <message>
+        <source>Remarks</source>
+        <translation>Observaciones</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Tamaño</translation>
+    </message>
+    <message>
+        <source>Hidden</source>
+        <translation>Oculto</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundleFindingsModel</name>
+    <message>
+        <source>What the files show</source>
+        <translation>Qué muestran los archivos</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nodos</translation>
+    </message>
+    <message>
+        <source>Seen in:</source>
+        <translation>Visto en:</translation>
+    </message>
+    <message>
+        <source>What to do:</source>
+        <translation>Qué hacer:</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundleForm</name>
+    <message>
+        <source>&amp;Time range:</source>
+        <translation>&amp;Periodo:</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>Última hora</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>Últimas 24 horas</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>Últimos 7 días</translation>
+    </message>
+    <message>
+        <source>Last 2 weeks</source>
+        <translation>Últimas 2 semanas</translation>
+    </message>
+    <message>
+        <source>&amp;Hide:</source>
+        <translation>&amp;Ocultar:</translation>
+    </message>
+    <message>
+        <source>Secrets</source>
+        <translation>Secretos</translation>
+    </message>
+    <message>
+        <source>Secrets, names and addresses</source>
+        <translation>Secretos, nombres y direcciones</translation>
+    </message>
+    <message>
+        <source>Names and addresses of people and hosts are replaced by others, the same ones in all files.</source>
+        <translation>Los nombres y direcciones de personas y hosts se reemplazan por otros, los mismos en todos los archivos.</translation>
+    </message>
+    <message>
+        <source>At &amp;most:</source>
+        <translation>&amp;Máximo:</translation>
+    </message>
+    <message>
+        <source>Shared among the nodes. Of longer logs, the latest part is kept.</source>
+        <translation>Se reparte entre los nodos. De los logs más largos se conserva la parte más reciente.</translation>
+    </message>
+    <message>
+        <source>&amp;Logs</source>
+        <translation>&amp;Logs</translation>
+    </message>
+    <message>
+        <source>Files of the hosts, over &amp;ssh</source>
+        <translation>Archivos de los &amp;hosts, por ssh</translation>
+    </message>
+    <message>
+        <source>OpenPGP key; empty: not encrypted</source>
+        <translation>Clave OpenPGP; vacío: sin cifrar</translation>
+    </message>
+    <message>
+        <source>&amp;Encrypt to:</source>
+        <translation>C&amp;ifrar para:</translation>
+    </message>
+    <message>
+        <source>Goroutines in the chosen time range</source>
+        <translation>Goroutines en el periodo elegido</translation>
+    </message>
+    <message>
+        <source>Drag to choose a time range, double-click to return</source>
+        <translation>Arrastre para elegir un periodo; doble clic para volver</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 a %2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundleItemsModel</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Clúster</translation>
+    </message>
+    <message>
+        <source>Collecting…</source>
+        <translation>Recopilando…</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Hecho</translation>
+    </message>
+    <message>
+        <source>Not available</source>
+        <translation>No disponible</translation>
+    </message>
+    <message>
+        <source>Cancelled</source>
+        <translation>Cancelado</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Origen</translation>
+    </message>
+    <message>
+        <source>What</source>
+        <translation>Elemento</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Progreso</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Tamaño</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>aprox. %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundlePage</name>
+    <message>
+        <source>What is collected</source>
+        <translation>Qué se recopila</translation>
+    </message>
+    <message>
+        <source>&amp;Open Bundle…</source>
+        <translation>A&amp;brir paquete…</translation>
+    </message>
+    <message>
+        <source>Shows what is in a bundle, or in the vendor&apos;s support packet</source>
+        <translation>Muestra el contenido de un paquete de Rollcall o del paquete de soporte del fabricante</translation>
+    </message>
+    <message>
+        <source>Open Bundle</source>
+        <translation>Abrir paquete</translation>
+    </message>
+    <message>
+        <source>Show &amp;Folder</source>
+        <translation>Mostrar carp&amp;eta</translation>
+    </message>
+    <message>
+        <source>&amp;New Bundle</source>
+        <translation>&amp;Nuevo paquete</translation>
+    </message>
+    <message>
+        <source>Discards what was collected. A saved archive is kept.</source>
+        <translation>Descarta lo recopilado. Si se guardó un paquete, se conserva.</translation>
+    </message>
+    <message>
+        <source>C&amp;ancel</source>
+        <translation>&amp;Cancelar</translation>
+    </message>
+    <message>
+        <source>&amp;Collect</source>
+        <translation>&amp;Recopilar</translation>
+    </message>
+    <message>
+        <source>Nothing is saved or sent until you have seen it</source>
+        <translation>No se guarda ni se envía nada hasta que usted lo vea</translation>
+    </message>
+    <message>
+        <source>&amp;Save…</source>
+        <translation>&amp;Guardar…</translation>
+    </message>
+    <message>
+        <source>Writes the archive, and searches it for secrets</source>
+        <translation>Escribe el paquete y busca secretos en él</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Progreso</translation>
+    </message>
+    <message>
+        <source>Cannot open the bundle</source>
+        <translation>No se puede abrir el paquete</translation>
+    </message>
+    <message>
+        <source>Bundle – %1</source>
+        <translation>Paquete – %1</translation>
+    </message>
+    <message>
+        <source>Bundle</source>
+        <translation>Paquete</translation>
+    </message>
+    <message>
+        <source>Nothing can be collected here, because the cluster is not being watched.</source>
+        <translation>Aquí no se puede recopilar nada porque no se está supervisando el clúster.</translation>
+    </message>
+    <message>
+        <source>No cluster is open. A bundle collects logs, figures and configurations of all nodes in one archive, without secrets.</source>
+        <translation>No hay ningún clúster abierto. Un paquete reúne logs, métricas y configuraciones de todos los nodos en un archivo, sin secretos.</translation>
+    </message>
+    <message>
+        <source>One archive of all nodes for whoever helps you, without secrets.</source>
+        <translation>Un solo archivo de todos los nodos para quien le dé soporte, sin secretos.</translation>
+    </message>
+    <message>
+        <source>About %1 before compression.</source>
+        <translation>Aprox. %1 sin comprimir.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Collecting: %1 of %n done, %2.</source>
+        <translation>
+            <numerusform>Recopilando: %1 de %n, %2.</numerusform>
+            <numerusform>Recopilando: %1 de %n, %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Collected, but not saved yet. %n place(s) were hidden.</source>
+        <translation>
+            <numerusform>Recopilado, pero aún sin guardar. Se ocultó %n fragmento.</numerusform>
+            <numerusform>Recopilado, pero aún sin guardar. Se ocultaron %n fragmentos.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Collected, but not saved yet. There was nothing to hide.</source>
+        <translation>Recopilado, pero aún sin guardar. No había nada que ocultar.</translation>
+    </message>
+    <message>
+        <source>Writing the archive, and searching it for secrets…</source>
+        <translation>Escribiendo el paquete y buscando secretos en él…</translation>
+    </message>
+    <message>
+        <source>Nothing was saved: %1</source>
+        <translation>No se guardó nada: %1</translation>
+    </message>
+    <message>
+        <source>Saved as %1 (%2). None of the secrets that Rollcall knows is in it.</source>
+        <translation>Guardado como %1 (%2). No contiene ninguno de los secretos que Rollcall conoce.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n part(s) are missing or incomplete.</source>
+        <translation>
+            <numerusform>%n parte falta o está incompleta.</numerusform>
+            <numerusform>%n partes faltan o están incompletas.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No problems found in this archive.</source>
+        <translation>No se encontraron problemas en este paquete.</translation>
+    </message>
+    <message>
+        <source>Read files on the nodes&apos; machines?</source>
+        <translation>¿Leer archivos en las máquinas de los nodos?</translation>
+    </message>
+    <message>
+        <source>Rollcall can log in with your own ssh keys and run the commands below. They only read. If you decline, the bundle is made without them.</source>
+        <translation>Rollcall puede conectarse con las claves ssh de usted y ejecutar los siguientes comandos, que son de solo lectura. Si no lo autoriza, el paquete se crea sin ellos.</translation>
+    </message>
+    <message>
+        <source>&amp;Agree</source>
+        <translation>&amp;Autorizar</translation>
+    </message>
+    <message>
+        <source>&amp;Without Them</source>
+        <translation>&amp;Sin ellos</translation>
+    </message>
+    <message>
+        <source>This holds until Rollcall ends</source>
+        <translation>Válido hasta que se cierre Rollcall</translation>
+    </message>
+    <message>
+        <source>Your consent could not be saved, so you will be asked again.</source>
+        <translation>No se pudo guardar su autorización, así que se le volverá a pedir.</translation>
+    </message>
+    <message>
+        <source>Save Bundle</source>
+        <translation>Guardar paquete</translation>
+    </message>
+    <message>
+        <source>support packet, logs, troubleshooting, diagnostics, zip</source>
+        <translation>paquete de soporte, logs, registros, solución de problemas, diagnóstico, zip</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundleReport</name>
+    <message>
+        <source>Findings</source>
+        <translation>Hallazgos</translation>
+    </message>
+    <message>
+        <source>The selected finding</source>
+        <translation>El hallazgo seleccionado</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Archivos</translation>
+    </message>
+    <message>
+        <source>Text to look at before you pass the archive on</source>
+        <translation>Texto que revisar antes de compartir el paquete</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n finding(s)</source>
+        <translation>
+            <numerusform>%n hallazgo</numerusform>
+            <numerusform>%n hallazgos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No problems found in these files.</source>
+        <translation>No se encontraron problemas en estos archivos.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file(s)</source>
+        <translation>
+            <numerusform>%n archivo</numerusform>
+            <numerusform>%n archivos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These lines may contain a secret that Rollcall does not know. Look at them before you pass the archive on:</source>
+        <translation>Estas líneas pueden contener un secreto que Rollcall no conoce. Revíselas antes de compartir el paquete:</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ChangesModel</name>
+    <message>
+        <source>What was said</source>
+        <translation>Diagnóstico</translation>
+    </message>
+    <message>
+        <source>At</source>
+        <translation>Hora</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Estado</translation>
+    </message>
+    <message>
+        <source>Not well</source>
+        <translation>Afectados</translation>
+    </message>
+    <message>
+        <source>%1 (watching started)</source>
+        <translation>%1 (inicio de la supervisión)</translation>
+    </message>
+    <message>
+        <source>%1 → %2</source>
+        <translation>%1 → %2</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 de %2</translation>
+    </message>
+    <message>
+        <source>Still: %1</source>
+        <translation>Persiste: %1</translation>
+    </message>
+    <message>
+        <source>New: %1</source>
+        <translation>Nuevo: %1</translation>
+    </message>
+    <message>
+        <source>Over: %1</source>
+        <translation>Resuelto: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ChangesPanel</name>
+    <message>
+        <source>State changes</source>
+        <translation>Cambios de estado</translation>
+    </message>
+    <message>
+        <source>The selected change</source>
+        <translation>El cambio seleccionado</translation>
+    </message>
+    <message>
+        <source>No history is kept for this cluster.</source>
+        <translation>No se guarda historial de este clúster.</translation>
+    </message>
+    <message>
+        <source>The recording was full: changes up to %1 were removed before their 90 days were over.</source>
+        <translation>La grabación se llenó: los cambios hasta %1 se eliminaron antes de cumplir 90 días.</translation>
+    </message>
+    <message>
+        <source>The state did not change in this span. Each change is kept for 90 days.</source>
+        <translation>El estado no cambió en este periodo. Cada cambio se conserva 90 días.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ClusterEditor</name>
+    <message>
+        <source>New cluster</source>
+        <translation>Nuevo clúster</translation>
+    </message>
+    <message>
+        <source>Edit cluster file – %1</source>
+        <translation>Editar archivo del clúster – %1</translation>
+    </message>
+    <message>
+        <source>&amp;Form</source>
+        <translation>&amp;Formulario</translation>
+    </message>
+    <message>
+        <source>&amp;JSON</source>
+        <translation>&amp;JSON</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Deshacer</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Rehacer</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>&amp;Save as…</source>
+        <translation>&amp;Guardar como…</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>&amp;Guardar</translation>
+    </message>
+    <message>
+        <source>Parts of the cluster file</source>
+        <translation>Partes del archivo del clúster</translation>
+    </message>
+    <message>
+        <source>Add &amp;Node</source>
+        <translation>Añadir &amp;nodo</translation>
+    </message>
+    <message>
+        <source>Add &amp;Probe</source>
+        <translation>Añadir &amp;sonda</translation>
+    </message>
+    <message>
+        <source>&amp;Remove</source>
+        <translation>&amp;Quitar</translation>
+    </message>
+    <message>
+        <source>&amp;Test Connection</source>
+        <translation>&amp;Probar conexión</translation>
+    </message>
+    <message>
+        <source>The whole file as JSON</source>
+        <translation>Todo el archivo en JSON</translation>
+    </message>
+    <message>
+        <source>No problems found</source>
+        <translation>No se encontraron problemas</translation>
+    </message>
+    <message>
+        <source>Required</source>
+        <translation>Obligatorio</translation>
+    </message>
+    <message>
+        <source>Fill in “%1” under %2</source>
+        <translation>Complete «%1» en %2</translation>
+    </message>
+    <message>
+        <source>Correct “%1” under %2</source>
+        <translation>Corrija «%1» en %2</translation>
+    </message>
+    <message>
+        <source>The name is saved in the file, so do not paste the secret here.</source>
+        <translation>El nombre se guarda en el archivo, así que no pegue aquí el secreto.</translation>
+    </message>
+    <message>
+        <source>line %1, column %2: </source>
+        <translation>línea %1, columna %2: </translation>
+    </message>
+    <message>
+        <source>Discard changes</source>
+        <translation>Descartar cambios</translation>
+    </message>
+    <message>
+        <source>Your changes to the cluster file have not been saved.</source>
+        <translation>Los cambios en el archivo del clúster no se han guardado.</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Descartar</translation>
+    </message>
+    <message>
+        <source>Keep Editing</source>
+        <translation>Seguir editando</translation>
+    </message>
+    <message>
+        <source>Save cluster file</source>
+        <translation>Guardar archivo del clúster</translation>
+    </message>
+    <message>
+        <source>The file has changed</source>
+        <translation>El archivo ha cambiado</translation>
+    </message>
+    <message>
+        <source>Another program has changed %1 since you opened it here.</source>
+        <translation>Otro programa ha modificado %1 desde que usted lo abrió aquí.</translation>
+    </message>
+    <message>
+        <source>Overwrite it</source>
+        <translation>Sobrescribir</translation>
+    </message>
+    <message>
+        <source>Cannot save the cluster file</source>
+        <translation>No se puede guardar el archivo del clúster</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ClusterEditorRow</name>
+    <message>
+        <source>Its name, not the secret</source>
+        <translation>Su nombre, no el secreto</translation>
+    </message>
+    <message>
+        <source>Enter…</source>
+        <translation>Introducir…</translation>
+    </message>
+    <message>
+        <source>Default (%1)</source>
+        <translation>Predeterminado (%1)</translation>
+    </message>
+    <message>
+        <source>On</source>
+        <translation>Activado</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>Desactivado</translation>
+    </message>
+    <message>
+        <source>%1: where it is kept</source>
+        <translation>%1: dónde se guarda</translation>
+    </message>
+    <message>
+        <source>Keychain entry</source>
+        <translation>Entrada del llavero</translation>
+    </message>
+    <message>
+        <source>Environment variable</source>
+        <translation>Variable de entorno</translation>
+    </message>
+    <message>
+        <source>File (mode 0600)</source>
+        <translation>Archivo (modo 0600)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ClusterSecrets</name>
+    <message>
+        <source>the cluster file has changed; close it and open it again</source>
+        <translation>el archivo del clúster ha cambiado; ciérrelo y vuelva a abrirlo</translation>
+    </message>
+    <message>
+        <source>another secret is already named %1</source>
+        <translation>ya hay otro secreto llamado %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CommandBox</name>
+    <message>
+        <source>On this computer:</source>
+        <translation>En este equipo:</translation>
+    </message>
+    <message>
+        <source>On %1:</source>
+        <translation>En %1:</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Copiar</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CommandPalette</name>
+    <message>
+        <source>Find</source>
+        <translation>Buscar</translation>
+    </message>
+    <message>
+        <source>Find a page, node, cluster, action or setting</source>
+        <translation>Buscar página, nodo, clúster, acción o ajuste</translation>
+    </message>
+    <message>
+        <source>Found</source>
+        <translation>Resultados</translation>
+    </message>
+    <message>
+        <source>Nothing matches “%1”. Try fewer words, or the name of a node.</source>
+        <translation>Nada coincide con «%1». Pruebe con menos palabras o con el nombre de un nodo.</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1, on</source>
+        <translation>%1, activado</translation>
+    </message>
+    <message>
+        <source>group of clusters</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cluster</source>
+        <translation>clúster</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>Proxy</translation>
+    </message>
+    <message>
+        <source>node of %1, %2</source>
+        <translation>nodo de %1, %2</translation>
+    </message>
+    <message>
+        <source>open %1</source>
+        <translation>abrir %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ComparisonModel</name>
+    <message>
+        <source>What</source>
+        <translation>Elemento</translation>
+    </message>
+    <message>
+        <source>This node</source>
+        <translation>Este nodo</translation>
+    </message>
+    <message>
+        <source>The others</source>
+        <translation>Los demás</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ConnectionReportView</name>
+    <message>
+        <source>a node</source>
+        <translation>un nodo</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Copiar</translation>
+    </message>
+    <message>
+        <source>Pinned key:
+%1</source>
+        <translation>Clave fijada:
+%1</translation>
+    </message>
+    <message>
+        <source>New key:
+%1</source>
+        <translation>Clave nueva:
+%1</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>Siguiente paso</translation>
+    </message>
+    <message>
+        <source>Pin This &amp;Key</source>
+        <translation>&amp;Fijar esta clave</translation>
+    </message>
+    <message>
+        <source>&amp;Verify as %1</source>
+        <translation>&amp;Verificar como %1</translation>
+    </message>
+    <message>
+        <source>Accept Host &amp;Key</source>
+        <translation>&amp;Aceptar clave del host</translation>
+    </message>
+    <message>
+        <source>&amp;Send and Test</source>
+        <translation>Enviar y &amp;probar</translation>
+    </message>
+    <message>
+        <source>Choose &amp;CA File…</source>
+        <translation>Ele&amp;gir archivo de CA…</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ConnectionTest</name>
+    <message>
+        <source>None was tested</source>
+        <translation>No se probó ninguno</translation>
+    </message>
+    <message>
+        <source>Not sent yet</source>
+        <translation>Aún sin enviar</translation>
+    </message>
+    <message>
+        <source>A secret is only sent to an address that you have agreed to.</source>
+        <translation>Un secreto solo se envía a una dirección que usted haya autorizado.</translation>
+    </message>
+    <message>
+        <source>Secret</source>
+        <translation>Secreto</translation>
+    </message>
+    <message>
+        <source>Goes to</source>
+        <translation>Destino</translation>
+    </message>
+    <message>
+        <source>The secret cannot be read</source>
+        <translation>No se puede leer el secreto</translation>
+    </message>
+    <message>
+        <source>The node rejects the credentials</source>
+        <translation>El nodo rechaza las credenciales</translation>
+    </message>
+    <message>
+        <source>They may be mistyped, expired or revoked. Use the token itself, not its ID.</source>
+        <translation>Pueden estar mal escritas, caducadas o revocadas. Use el propio token, no su ID.</translation>
+    </message>
+    <message>
+        <source>Neither accepted nor rejected</source>
+        <translation>Ni aceptado ni rechazado</translation>
+    </message>
+    <message>
+        <source>Accepted</source>
+        <translation>Aceptado</translation>
+    </message>
+    <message>
+        <source>May read: %1</source>
+        <translation>Puede leer: %1</translation>
+    </message>
+    <message>
+        <source>No usable answer for: %1</source>
+        <translation>Sin respuesta válida para: %1</translation>
+    </message>
+    <message>
+        <source>Not allowed, and will stay unknown: %1</source>
+        <translation>Sin permiso, y seguirá sin conocerse: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ConnectionTestDialog</name>
+    <message>
+        <source>Connection test</source>
+        <translation>Prueba de conexión</translation>
+    </message>
+    <message>
+        <source>Try &amp;Again</source>
+        <translation>&amp;Reintentar</translation>
+    </message>
+    <message>
+        <source>Testing %1…</source>
+        <translation>Probando %1…</translation>
+    </message>
+    <message>
+        <source>If that name is yours, put it in the node&apos;s URL and this address in connectTo.</source>
+        <translation>Si ese nombre es suyo, póngalo en la URL del nodo, y esta dirección en connectTo.</translation>
+    </message>
+    <message>
+        <source>The test of %1 stopped</source>
+        <translation>La prueba de %1 se detuvo</translation>
+    </message>
+    <message>
+        <source>%1 is reachable</source>
+        <translation>%1 es accesible</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CountButton</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Show only the nodes in this state (%1)</source>
+        <translation>Mostrar solo los nodos en este estado (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CredentialForm</name>
+    <message>
+        <source>Log &amp;in instead, only to find the nodes</source>
+        <translation>O &amp;iniciar sesión, solo para buscar los nodos</translation>
+    </message>
+    <message>
+        <source>&amp;Send and Test</source>
+        <translation>Enviar y &amp;probar</translation>
+    </message>
+    <message>
+        <source>&amp;Token</source>
+        <translation>To&amp;ken</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>&amp;Usuario</translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation>&amp;Contraseña</translation>
+    </message>
+    <message>
+        <source>Co&amp;de</source>
+        <translation>Có&amp;digo</translation>
+    </message>
+    <message>
+        <source>&amp;How Do I Get One?</source>
+        <translation>¿Có&amp;mo lo obtengo?</translation>
+    </message>
+    <message>
+        <source>The secret goes only to the addresses ticked below; to those with http:// it goes unencrypted.</source>
+        <translation>El secreto solo se envía a las direcciones marcadas abajo; a las que usan http://, sin cifrar.</translation>
+    </message>
+    <message>
+        <source>The secret goes only to the addresses ticked below.</source>
+        <translation>El secreto solo se envía a las direcciones marcadas abajo.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::DesktopNotices</name>
+    <message>
+        <source>Show</source>
+        <translation>Mostrar</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <translation>Reconocer</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::DesktopSession</name>
+    <message>
+        <source>Crash report</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rollcall crashed. The report below contains no secrets and nothing about your clusters, and it was not sent anywhere. It is saved in %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::EmptyBoard</name>
+    <message>
+        <source>No cluster is open</source>
+        <translation>No hay ningún clúster abierto</translation>
+    </message>
+    <message>
+        <source>Paste the address of any node or of the site. Rollcall recognises the product and looks for the other nodes.</source>
+        <translation>Pegue la dirección de cualquier nodo o del sitio. Rollcall reconoce el producto y busca los demás nodos.</translation>
+    </message>
+    <message>
+        <source>&amp;Try the built-in cluster</source>
+        <translation>&amp;Probar el clúster integrado</translation>
+    </message>
+    <message>
+        <source>A cluster inside Rollcall, with faults to try out</source>
+        <translation>Un clúster dentro de Rollcall, con fallos para probar</translation>
+    </message>
+    <message>
+        <source>&amp;Open a cluster file…</source>
+        <translation>A&amp;brir archivo de clúster…</translation>
+    </message>
+    <message>
+        <source>A JSON file that describes a cluster</source>
+        <translation>Un archivo JSON que describe un clúster</translation>
+    </message>
+    <message>
+        <source>Find &amp;nodes</source>
+        <translation>Buscar &amp;nodos</translation>
+    </message>
+    <message>
+        <source>Shows what it finds before anything is saved</source>
+        <translation>Muestra lo que encuentra antes de guardar nada</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::EmptyGossip</name>
+    <message>
+        <source>Why</source>
+        <translation>Por qué</translation>
+    </message>
+    <message>
+        <source>&amp;Open a cluster file…</source>
+        <translation>A&amp;brir archivo de clúster…</translation>
+    </message>
+    <message>
+        <source>&amp;Edit the cluster…</source>
+        <translation>&amp;Editar el clúster…</translation>
+    </message>
+    <message>
+        <source>&amp;Probe now</source>
+        <translation>Sondear a&amp;hora</translation>
+    </message>
+    <message>
+        <source>&amp;Back to the board</source>
+        <translation>Volver al &amp;panel</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::FactsModel</name>
+    <message>
+        <source>ok</source>
+        <translation>ok</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>caído</translation>
+    </message>
+    <message>
+        <source>Component %1</source>
+        <translation>Componente %1</translation>
+    </message>
+    <message>
+        <source>Gossip holds</source>
+        <translation>El gossip incluye</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation>nadie</translation>
+    </message>
+    <message>
+        <source>Gossip is</source>
+        <translation>El gossip está</translation>
+    </message>
+    <message>
+        <source>encrypted</source>
+        <translation>cifrado</translation>
+    </message>
+    <message>
+        <source>not encrypted</source>
+        <translation>sin cifrar</translation>
+    </message>
+    <message>
+        <source>compressed</source>
+        <translation>comprimido</translation>
+    </message>
+    <message>
+        <source>not compressed</source>
+        <translation>sin comprimir</translation>
+    </message>
+    <message>
+        <source>%1 of %2 lost</source>
+        <translation>perdidos: %1 de %2</translation>
+    </message>
+    <message>
+        <source>%1 ms, %2</source>
+        <translation>%1 ms, %2</translation>
+    </message>
+    <message>
+        <source>Messages from %1</source>
+        <translation>Mensajes de %1</translation>
+    </message>
+    <message>
+        <source>Messages to %1</source>
+        <translation>Mensajes a %1</translation>
+    </message>
+    <message>
+        <source>WebSocket</source>
+        <translation>WebSocket</translation>
+    </message>
+    <message>
+        <source>refused: %1</source>
+        <translation>rechazado: %1</translation>
+    </message>
+    <message>
+        <source>opens</source>
+        <translation>se abre</translation>
+    </message>
+    <message>
+        <source>cannot be told: %1</source>
+        <translation>sin determinar: %1</translation>
+    </message>
+    <message>
+        <source>%1 (of %2)</source>
+        <translation>%1 (de %2)</translation>
+    </message>
+    <message>
+        <source>Fact</source>
+        <translation>Dato</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Valor</translation>
+    </message>
+    <message>
+        <source>Told by</source>
+        <translation>Fuente</translation>
+    </message>
+    <message>
+        <source>Age</source>
+        <translation>Antigüedad</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>sí</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>no</translation>
+    </message>
+    <message>
+        <source>Reached</source>
+        <translation>Conectividad</translation>
+    </message>
+    <message>
+        <source>Connected to</source>
+        <translation>Conectado a</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Versión</translation>
+    </message>
+    <message>
+        <source>Build</source>
+        <translation>Compilación</translation>
+    </message>
+    <message>
+        <source>Current version</source>
+        <translation>Versión actual</translation>
+    </message>
+    <message>
+        <source>Client configuration hash</source>
+        <translation>Hash de configuración de cliente</translation>
+    </message>
+    <message>
+        <source>Licensed</source>
+        <translation>Con licencia</translation>
+    </message>
+    <message>
+        <source>Reports itself healthy</source>
+        <translation>Se declara en buen estado</translation>
+    </message>
+    <message>
+        <source>Says of itself</source>
+        <translation>Estado declarado</translation>
+    </message>
+    <message>
+        <source>Search backend</source>
+        <translation>Motor de búsqueda</translation>
+    </message>
+    <message>
+        <source>Probe %1</source>
+        <translation>Sonda %1</translation>
+    </message>
+    <message>
+        <source>as expected</source>
+        <translation>según lo esperado</translation>
+    </message>
+    <message>
+        <source>%1; expected: %2</source>
+        <translation>%1; se esperaba: %2</translation>
+    </message>
+    <message>
+        <source>Lists</source>
+        <translation>Lista a</translation>
+    </message>
+    <message>
+        <source>Sees</source>
+        <translation>Ve a</translation>
+    </message>
+    <message>
+        <source>Reaches</source>
+        <translation>Llega a</translation>
+    </message>
+    <message>
+        <source>HTTP connections</source>
+        <translation>Conexiones HTTP</translation>
+    </message>
+    <message>
+        <source>WebSockets</source>
+        <translation>WebSockets</translation>
+    </message>
+    <message>
+        <source>Cluster id</source>
+        <translation>ID de clúster</translation>
+    </message>
+    <message>
+        <source>Host name</source>
+        <translation>Nombre de host</translation>
+    </message>
+    <message>
+        <source>Gossip address</source>
+        <translation>Dirección de gossip</translation>
+    </message>
+    <message>
+        <source>Configuration hash</source>
+        <translation>Hash de configuración</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Líder</translation>
+    </message>
+    <message>
+        <source>presumed: it has the lowest id of the cluster</source>
+        <translation>probable: tiene el ID más bajo del clúster</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutines</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>Hilos</translation>
+    </message>
+    <message>
+        <source>API requests since start</source>
+        <translation>Solicitudes de API desde el arranque</translation>
+    </message>
+    <message>
+        <source>API errors since start</source>
+        <translation>Errores de API desde el arranque</translation>
+    </message>
+    <message>
+        <source>WebSocket connections</source>
+        <translation>Conexiones WebSocket</translation>
+    </message>
+    <message>
+        <source>Cluster health score</source>
+        <translation>Índice de estado del clúster</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>Arranque</translation>
+    </message>
+    <message>
+        <source>Goroutine threshold</source>
+        <translation>Umbral de goroutines</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <translation>desactivado</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Configuración</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n key(s) compared</source>
+        <translation>
+            <numerusform>%n clave comparada</numerusform>
+            <numerusform>%n claves comparadas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>License</source>
+        <translation>Licencia</translation>
+    </message>
+    <message>
+        <source>present</source>
+        <translation>presente</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>ninguna</translation>
+    </message>
+    <message>
+        <source>License allows a cluster</source>
+        <translation>La licencia permite un clúster</translation>
+    </message>
+    <message>
+        <source>Schema version</source>
+        <translation>Versión del esquema</translation>
+    </message>
+    <message>
+        <source>Plugins</source>
+        <translation>Plugins</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n row(s)</source>
+        <translation>
+            <numerusform>%n fila</numerusform>
+            <numerusform>%n filas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Clock against this computer</source>
+        <translation>Reloj respecto a este equipo</translation>
+    </message>
+    <message>
+        <source>%1 (exact to half a second)</source>
+        <translation>%1 (precisión de medio segundo)</translation>
+    </message>
+    <message>
+        <source>Certificate of</source>
+        <translation>Certificado de</translation>
+    </message>
+    <message>
+        <source>Certificate names</source>
+        <translation>Nombres del certificado</translation>
+    </message>
+    <message>
+        <source>Certificate issued by</source>
+        <translation>Certificado emitido por</translation>
+    </message>
+    <message>
+        <source>Certificate valid from</source>
+        <translation>Certificado válido desde</translation>
+    </message>
+    <message>
+        <source>Certificate valid until</source>
+        <translation>Certificado válido hasta</translation>
+    </message>
+    <message>
+        <source>Certificate chain</source>
+        <translation>Cadena de certificados</translation>
+    </message>
+    <message>
+        <source>Certificate fingerprint</source>
+        <translation>Huella del certificado</translation>
+    </message>
+    <message>
+        <source>Public key pin</source>
+        <translation>Pin de la clave pública</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::FindingsModel</name>
+    <message>
+        <source>Reason</source>
+        <translation>Motivo</translation>
+    </message>
+    <message>
+        <source>Code</source>
+        <translation>Código</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Desde</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>Evidencia</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::FoundServersView</name>
+    <message>
+        <source>This is the &amp;load balancer</source>
+        <translation>Este es el ba&amp;lanceador de carga</translation>
+    </message>
+    <message>
+        <source>Servers found</source>
+        <translation>Servidores encontrados</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nombre</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Dirección</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Origen</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>Respuesta</translation>
+    </message>
+    <message>
+        <source>Try &amp;Again</source>
+        <translation>&amp;Reintentar</translation>
+    </message>
+    <message>
+        <source>&amp;Jump host or proxy</source>
+        <translation>&amp;Host de salto o proxy</translation>
+    </message>
+    <message>
+        <source>C&amp;onnect Through It</source>
+        <translation>C&amp;onectar por esta vía</translation>
+    </message>
+    <message>
+        <source>Use one of these forms: %1</source>
+        <translation>Use uno de estos formatos: %1</translation>
+    </message>
+    <message>
+        <source>Choose your CA&apos;s certificate</source>
+        <translation>Elija el certificado de su CA</translation>
+    </message>
+    <message>
+        <source>Pasted</source>
+        <translation>Pegado</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>Gossip</translation>
+    </message>
+    <message>
+        <source>Member list</source>
+        <translation>Lista de miembros</translation>
+    </message>
+    <message>
+        <source>Load balancer</source>
+        <translation>Balanceador de carga</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>Conectando…</translation>
+    </message>
+    <message>
+        <source>Also listed under its own address</source>
+        <translation>También figura con su propia dirección</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GossipPage</name>
+    <message>
+        <source>&amp;Probe now</source>
+        <translation>Sondear a&amp;hora</translation>
+    </message>
+    <message>
+        <source>Both</source>
+        <translation>Ambos</translation>
+    </message>
+    <message>
+        <source>Show both the API&apos;s and the gossip layer&apos;s lists</source>
+        <translation>Mostrar las listas de la API y de la capa de gossip</translation>
+    </message>
+    <message>
+        <source>API</source>
+        <translation>API</translation>
+    </message>
+    <message>
+        <source>Show the nodes listed by each node&apos;s API</source>
+        <translation>Mostrar los nodos que lista la API de cada nodo</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>Gossip</translation>
+    </message>
+    <message>
+        <source>Show the members known to each node&apos;s gossip layer, with their state</source>
+        <translation>Mostrar los miembros que conoce la capa de gossip de cada nodo, con su estado</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;text</source>
+        <translation>Copiar como te&amp;xto</translation>
+    </message>
+    <message>
+        <source>Copy sentences and matrices (Ctrl+C)</source>
+        <translation>Copiar frases y matrices (Ctrl+C)</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;Markdown</source>
+        <translation>Copiar como &amp;Markdown</translation>
+    </message>
+    <message>
+        <source>Copy sentences and matrices for a ticket</source>
+        <translation>Copiar frases y matrices para un ticket</translation>
+    </message>
+    <message>
+        <source>Copied the matrix as text.</source>
+        <translation>Matriz copiada como texto.</translation>
+    </message>
+    <message>
+        <source>Copied the matrix as Markdown.</source>
+        <translation>Matriz copiada como Markdown.</translation>
+    </message>
+    <message>
+        <source>Read every node&apos;s lists now (F5)</source>
+        <translation>Leer ahora las listas de todos los nodos (F5)</translation>
+    </message>
+    <message>
+        <source>Who sees whom</source>
+        <translation>Quién ve a quién</translation>
+    </message>
+    <message>
+        <source>No cluster is open</source>
+        <translation>No hay ningún clúster abierto</translation>
+    </message>
+    <message>
+        <source>This page shows which nodes of a cluster see each other, and names those that are cut off.</source>
+        <translation>Esta página muestra qué nodos de un clúster se ven entre sí y cuáles están aislados.</translation>
+    </message>
+    <message>
+        <source>Who sees whom – %1</source>
+        <translation>Quién ve a quién – %1</translation>
+    </message>
+    <message>
+        <source>This page shows which nodes see each other, and names those that are cut off.</source>
+        <translation>Esta página muestra qué nodos se ven entre sí y cuáles están aislados.</translation>
+    </message>
+    <message>
+        <source>Reading this moment…</source>
+        <translation>Leyendo este momento…</translation>
+    </message>
+    <message>
+        <source>These nodes keep no member list</source>
+        <translation>Estos nodos no tienen lista de miembros</translation>
+    </message>
+    <message>
+        <source>These products do not report which node sees which. If a product uses memberlist, give its nodes a gossip port in the cluster file, and Rollcall asks there.</source>
+        <translation>Estos productos no indican qué nodo ve a cuál. Si un producto usa memberlist, asigne a sus nodos un puerto de gossip en el archivo del clúster y Rollcall lo consultará.</translation>
+    </message>
+    <message>
+        <source>No list is known</source>
+        <translation>No se conoce ninguna lista</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n nodo</numerusform>
+            <numerusform>%n nodos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>lists known: %1 by API, %2 by gossip</source>
+        <translation>listas conocidas: %1 por API, %2 por gossip</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) of products without lists</source>
+        <translation>
+            <numerusform>%n nodo de un producto sin listas</numerusform>
+            <numerusform>%n nodos de productos sin listas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>en pausa</translation>
+    </message>
+    <message>
+        <source>who sees whom, members, matrix, split brain, partition</source>
+        <translation>quién ve a quién, miembros, matriz, split brain, partición</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideBand</name>
+    <message>
+        <source>Procedures in progress</source>
+        <translation>Procedimientos en curso</translation>
+    </message>
+    <message>
+        <source>%1, %2 (paused): %3</source>
+        <translation>%1, %2 (en pausa): %3</translation>
+    </message>
+    <message>
+        <source>%1, %2: %3</source>
+        <translation>%1, %2: %3</translation>
+    </message>
+    <message>
+        <source>Open the Guide</source>
+        <translation>Abrir la Guía</translation>
+    </message>
+    <message>
+        <source>%1: “%2” was interrupted at step %3 of %4.</source>
+        <translation>%1: «%2» se interrumpió en el paso %3 de %4.</translation>
+    </message>
+    <message>
+        <source>Continue…</source>
+        <translation>Continuar…</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideDraft</name>
+    <message>
+        <source>%1 (extended support)</source>
+        <translation>%1 (soporte extendido)</translation>
+    </message>
+    <message>
+        <source>There are no steps for %1 yet; the plan is for doing it by hand.</source>
+        <translation>Aún no hay pasos para %1; el plan sirve para hacerlo a mano.</translation>
+    </message>
+    <message>
+        <source>Enter the settings that are to be changed.</source>
+        <translation>Introduzca los ajustes que va a cambiar.</translation>
+    </message>
+    <message>
+        <source>Choose the node.</source>
+        <translation>Elija el nodo.</translation>
+    </message>
+    <message>
+        <source>No node says which version it runs.</source>
+        <translation>Ningún nodo indica qué versión ejecuta.</translation>
+    </message>
+    <message>
+        <source>The first check of this cluster has not finished yet.</source>
+        <translation>Aún no ha terminado la primera comprobación de este clúster.</translation>
+    </message>
+    <message>
+        <source>Enter the wanted version, such as 10.12.0.</source>
+        <translation>Introduzca la versión de destino, por ejemplo 10.12.0.</translation>
+    </message>
+    <message>
+        <source>The plan is refused for the reasons below.</source>
+        <translation>El plan se rechaza por los motivos siguientes.</translation>
+    </message>
+    <message>
+        <source>The configuration of nginx cannot be read: %1</source>
+        <translation>No se puede leer la configuración de nginx: %1</translation>
+    </message>
+    <message>
+        <source>This is not the output of the command.</source>
+        <translation>Esta no es la salida del comando.</translation>
+    </message>
+    <message>
+        <source>The checks now use this output.</source>
+        <translation>Las comprobaciones usan ahora esta salida.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideForm</name>
+    <message>
+        <source>&amp;Procedure:</source>
+        <translation>&amp;Procedimiento:</translation>
+    </message>
+    <message>
+        <source>To &amp;version:</source>
+        <translation>A &amp;la versión:</translation>
+    </message>
+    <message>
+        <source>&amp;How:</source>
+        <translation>&amp;Método:</translation>
+    </message>
+    <message>
+        <source>&amp;Node:</source>
+        <translation>&amp;Nodo:</translation>
+    </message>
+    <message>
+        <source>ServiceSettings.SiteURL, …</source>
+        <translation>ServiceSettings.SiteURL, …</translation>
+    </message>
+    <message>
+        <source>&amp;Settings:</source>
+        <translation>A&amp;justes:</translation>
+    </message>
+    <message>
+        <source>Configuration in the &amp;database</source>
+        <translation>&amp;Configuración en la base de datos</translation>
+    </message>
+    <message>
+        <source>Pro&amp;xy:</source>
+        <translation>Pro&amp;xy:</translation>
+    </message>
+    <message>
+        <source>AWS load balancer</source>
+        <translation>Balanceador de AWS</translation>
+    </message>
+    <message>
+        <source>&amp;Installed from:</source>
+        <translation>Instalado &amp;desde:</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>Elegir…</translation>
+    </message>
+    <message>
+        <source>Tarball</source>
+        <translation>Archivo tar</translation>
+    </message>
+    <message>
+        <source>Debian package</source>
+        <translation>Paquete Debian</translation>
+    </message>
+    <message>
+        <source>Decides the commands. Kept in the cluster file.</source>
+        <translation>Determina los comandos. Se guarda en el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>&amp;Quiet time:</source>
+        <translation>&amp;Observación:</translation>
+    </message>
+    <message>
+        <source>How long each node is watched before the next one</source>
+        <translation>Cuánto se observa cada nodo antes de pasar al siguiente</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n minute(s)</source>
+        <translation>
+            <numerusform>%n minuto</numerusform>
+            <numerusform>%n minutos</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuidePage</name>
+    <message>
+        <source>This did not work</source>
+        <translation>No funcionó</translation>
+    </message>
+    <message>
+        <source>Copied the command.</source>
+        <translation>Comando copiado.</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Iniciar</translation>
+    </message>
+    <message>
+        <source>&amp;Start</source>
+        <translation>&amp;Iniciar</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Advertencias</translation>
+    </message>
+    <message>
+        <source>Before the upgrade</source>
+        <translation>Antes de actualizar</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n task(s) are not ticked as done.</source>
+        <translation>
+            <numerusform>%n tarea no está marcada como hecha.</numerusform>
+            <numerusform>%n tareas no están marcadas como hechas.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Done on the built-in cluster.</source>
+        <translation>Hecho en el clúster integrado.</translation>
+    </message>
+    <message>
+        <source>Paste the output of the command first.</source>
+        <translation>Pegue primero la salida del comando.</translation>
+    </message>
+    <message>
+        <source>Override</source>
+        <translation>Omitir</translation>
+    </message>
+    <message>
+        <source>Go on although this is not proven? The reason stays visible to the end, and in the report.</source>
+        <translation>¿Continuar aunque no esté verificado? El motivo seguirá visible hasta el final y constará en el informe.</translation>
+    </message>
+    <message>
+        <source>&amp;Override</source>
+        <translation>&amp;Omitir</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Motivo</translation>
+    </message>
+    <message>
+        <source>A command is still running. Wait for it or stop it before you abort.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing.</source>
+        <translation>Nada.</translation>
+    </message>
+    <message>
+        <source>Abort</source>
+        <translation>Abortar</translation>
+    </message>
+    <message>
+        <source>End this procedure? It cannot be continued. The commands for undoing it are shown next.</source>
+        <translation>¿Terminar este procedimiento? No se podrá reanudar. A continuación se mostrarán los comandos para deshacerlo.</translation>
+    </message>
+    <message>
+        <source>&amp;Abort</source>
+        <translation>A&amp;bortar</translation>
+    </message>
+    <message>
+        <source>To be undone, in this order</source>
+        <translation>Por deshacer, en este orden</translation>
+    </message>
+    <message>
+        <source>Reason (optional)</source>
+        <translation>Motivo (opcional)</translation>
+    </message>
+    <message>
+        <source>Cannot write the file</source>
+        <translation>No se puede escribir el archivo</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Wrote %1</source>
+        <translation>Se guardó %1</translation>
+    </message>
+    <message>
+        <source>Export the plan</source>
+        <translation>Exportar el plan</translation>
+    </message>
+    <message>
+        <source>Export the report</source>
+        <translation>Exportar el informe</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Detalles</translation>
+    </message>
+    <message>
+        <source>&amp;Export…</source>
+        <translation>&amp;Exportar…</translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation>&amp;Pausar</translation>
+    </message>
+    <message>
+        <source>No step begins or ends until you resume</source>
+        <translation>Ningún paso empieza ni termina hasta que reanude</translation>
+    </message>
+    <message>
+        <source>&amp;Abort…</source>
+        <translation>A&amp;bortar…</translation>
+    </message>
+    <message>
+        <source>End the procedure, and see what remains to be undone</source>
+        <translation>Terminar el procedimiento y ver qué queda por deshacer</translation>
+    </message>
+    <message>
+        <source>&amp;Start…</source>
+        <translation>&amp;Iniciar…</translation>
+    </message>
+    <message>
+        <source>&amp;New procedure</source>
+        <translation>&amp;Nuevo procedimiento</translation>
+    </message>
+    <message>
+        <source>Close this report. The journal is kept.</source>
+        <translation>Cerrar este informe. El diario se conserva.</translation>
+    </message>
+    <message>
+        <source>Guide</source>
+        <translation>Guía</translation>
+    </message>
+    <message>
+        <source>No cluster is open. The guide leads through upgrades, restarts and configuration changes, and proves every step.</source>
+        <translation>No hay ningún clúster abierto. La guía le ayuda con actualizaciones, reinicios y cambios de configuración, y verifica cada paso.</translation>
+    </message>
+    <message>
+        <source>Open a Cluster…</source>
+        <translation>Abrir un clúster…</translation>
+    </message>
+    <message>
+        <source>Guide – %1</source>
+        <translation>Guía – %1</translation>
+    </message>
+    <message>
+        <source>Is this cluster ready for high availability? %1</source>
+        <translation>¿Está listo este clúster para la alta disponibilidad? %1</translation>
+    </message>
+    <message>
+        <source>%1. %2.</source>
+        <translation>%1. %2.</translation>
+    </message>
+    <message>
+        <source>Begin with the first step; nothing is changed by this</source>
+        <translation>Empezar por el primer paso; esto no modifica nada</translation>
+    </message>
+    <message>
+        <source>Plan, checks and steps as Markdown, for the change ticket</source>
+        <translation>Plan, comprobaciones y pasos en Markdown, para el ticket de cambio</translation>
+    </message>
+    <message>
+        <source>%1 – %2</source>
+        <translation>%1 – %2</translation>
+    </message>
+    <message>
+        <source>&amp;Resume</source>
+        <translation>&amp;Reanudar</translation>
+    </message>
+    <message>
+        <source>The report so far as HTML, or as JSON if the file&apos;s name ends in .json</source>
+        <translation>El informe hasta ahora en HTML, o en JSON si el nombre del archivo termina en .json</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>en pausa</translation>
+    </message>
+    <message>
+        <source>%1 left for the other nodes</source>
+        <translation>tiempo restante para los demás nodos: %1</translation>
+    </message>
+    <message>
+        <source>The report as HTML, or as JSON if the file&apos;s name ends in .json</source>
+        <translation>El informe en HTML, o en JSON si el nombre del archivo termina en .json</translation>
+    </message>
+    <message>
+        <source>Aborted at %1.</source>
+        <translation>Abortado (%1).</translation>
+    </message>
+    <message>
+        <source>Aborted at %1: %2</source>
+        <translation>Abortado (%1): %2</translation>
+    </message>
+    <message>
+        <source>Complete at %1. Every condition held.</source>
+        <translation>Completado (%1). Se cumplieron todas las condiciones.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Complete at %1, with %n overridden condition(s).</source>
+        <translation>
+            <numerusform>Completado (%1), con %n condición omitida.</numerusform>
+            <numerusform>Completado (%1), con %n condiciones omitidas.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>upgrade, update, rolling restart, add node, remove node, audit</source>
+        <translation>actualización, actualizar, reinicio gradual, añadir nodo, quitar nodo, auditoría</translation>
+    </message>
+    <message>
+        <source>Warning: this held when the step began, but not now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not included: run this yourself on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not included: run this yourself on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>On %1 (ssh %2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open your terminal with these commands?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1. If ssh or sudo needs a password, your terminal opens instead.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>This is production. Type %1 to confirm.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop waiting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the command</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The command may still be running, and its result will not be recorded. Check the host before you run it again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This kills the command, with sudo if necessary, and skips those after it. Its work may be left half done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep Waiting</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideSession</name>
+    <message>
+        <source>The journal cannot be written, so the procedure does not go on: %1</source>
+        <translation>No se puede escribir el diario, así que el procedimiento no continúa: %1</translation>
+    </message>
+    <message>
+        <source>Other programs on this computer do not know of the procedure, and may report it as a fault: %1</source>
+        <translation>Otros programas de este equipo desconocen el procedimiento y pueden notificarlo como un fallo: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideSessions</name>
+    <message>
+        <source>The folder %1 cannot be created.</source>
+        <translation>No se puede crear la carpeta %1.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be renamed.</source>
+        <translation>No se puede renombrar %1.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideSheetView</name>
+    <message>
+        <source>Folded</source>
+        <translation>Contraído</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Expandido</translation>
+    </message>
+    <message>
+        <source>Copy command %1</source>
+        <translation>Copiar el comando %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideStepList</name>
+    <message>
+        <source>Steps</source>
+        <translation>Pasos</translation>
+    </message>
+    <message>
+        <source>Done, with an overridden condition</source>
+        <translation>Hecho, con una condición omitida</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Hecho</translation>
+    </message>
+    <message>
+        <source>Current step</source>
+        <translation>Paso actual</translation>
+    </message>
+    <message>
+        <source>To come</source>
+        <translation>Pendiente</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Header</name>
+    <message>
+        <source>Find</source>
+        <translation>Buscar</translation>
+    </message>
+    <message>
+        <source>Find a page, node, cluster, action or setting</source>
+        <translation>Buscar página, nodo, clúster, acción o ajuste</translation>
+    </message>
+    <message>
+        <source>Find (%1)</source>
+        <translation>Buscar (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::HelpWindow</name>
+    <message>
+        <source>No page contains these words.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Search the help (English)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Table of contents</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Cerrar</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::HistoryPanel</name>
+    <message>
+        <source>What happened</source>
+        <translation>Qué ocurrió</translation>
+    </message>
+    <message>
+        <source>Incidents</source>
+        <translation>Incidentes</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::IncidentsModel</name>
+    <message>
+        <source>What to do:</source>
+        <translation>Qué hacer:</translation>
+    </message>
+    <message>
+        <source>here</source>
+        <translation>aquí</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>Qué ocurrió</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Desde</translation>
+    </message>
+    <message>
+        <source>Lasted</source>
+        <translation>Duración</translation>
+    </message>
+    <message>
+        <source>Times</source>
+        <translation>Veces</translation>
+    </message>
+    <message>
+        <source>Standing</source>
+        <translation>Situación</translation>
+    </message>
+    <message>
+        <source>acknowledged until %1: %2</source>
+        <translation>reconocido hasta %1: %2</translation>
+    </message>
+    <message>
+        <source>acknowledged: %1</source>
+        <translation>reconocido: %1</translation>
+    </message>
+    <message>
+        <source>in maintenance</source>
+        <translation>en mantenimiento</translation>
+    </message>
+    <message>
+        <source>comes and goes</source>
+        <translation>intermitente</translation>
+    </message>
+    <message>
+        <source>over</source>
+        <translation>resuelto</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>Desde %1</translation>
+    </message>
+    <message>
+        <source>From %1 to %2</source>
+        <translation>De %1 a %2</translation>
+    </message>
+    <message>
+        <source>Acknowledged by %1 at %2: %3</source>
+        <translation>Reconocido por %1 (%2): %3</translation>
+    </message>
+    <message>
+        <source>Caused by: %1</source>
+        <translation>Causa: %1</translation>
+    </message>
+    <message>
+        <source>Explains: %1</source>
+        <translation>Explica: %1</translation>
+    </message>
+    <message>
+        <source>the whole cluster</source>
+        <translation>todo el clúster</translation>
+    </message>
+    <message>
+        <source>%1, over: %2</source>
+        <translation>%1, finalizado: %2</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 a %2</translation>
+    </message>
+    <message>
+        <source>every day, next %1</source>
+        <translation>cada día; próxima vez: %1</translation>
+    </message>
+    <message>
+        <source>every week, next %1</source>
+        <translation>cada semana; próxima vez: %1</translation>
+    </message>
+    <message>
+        <source>%1, %2: %3</source>
+        <translation>%1, %2: %3</translation>
+    </message>
+    <message>
+        <source>Now: %1</source>
+        <translation>Ahora: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::IncidentsPage</name>
+    <message>
+        <source>Exports the raw answers around the selection, to be opened on another machine</source>
+        <translation>Exporta las respuestas originales en torno a la selección, para abrirlas en otra máquina</translation>
+    </message>
+    <message>
+        <source>Collects logs, figures and configurations of all nodes from this time, without secrets</source>
+        <translation>Recopila logs, métricas y configuraciones de todos los nodos en este periodo, sin secretos</translation>
+    </message>
+    <message>
+        <source>&amp;Show That Moment</source>
+        <translation>Ver ese m&amp;omento</translation>
+    </message>
+    <message>
+        <source>Opens the node or the board as it was then (Enter)</source>
+        <translation>Abre el nodo o el panel tal como estaba entonces (Intro)</translation>
+    </message>
+    <message>
+        <source>Incidents</source>
+        <translation>Incidentes</translation>
+    </message>
+    <message>
+        <source>The selected incident</source>
+        <translation>El incidente seleccionado</translation>
+    </message>
+    <message>
+        <source>What is listed</source>
+        <translation>Qué se muestra</translation>
+    </message>
+    <message>
+        <source>State changes</source>
+        <translation>Cambios de estado</translation>
+    </message>
+    <message>
+        <source>Which incidents</source>
+        <translation>Qué incidentes</translation>
+    </message>
+    <message>
+        <source>Open ones</source>
+        <translation>Abiertos</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>Últimas 24 horas</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>Últimos 7 días</translation>
+    </message>
+    <message>
+        <source>Last 90 days</source>
+        <translation>Últimos 90 días</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>Todos</translation>
+    </message>
+    <message>
+        <source>&amp;Acknowledge…</source>
+        <translation>&amp;Reconocer…</translation>
+    </message>
+    <message>
+        <source>Tell others that you are working on it, and pause reminders (A)</source>
+        <translation>Avisar a los demás de que usted se encarga y pausar los recordatorios (A)</translation>
+    </message>
+    <message>
+        <source>&amp;Maintenance…</source>
+        <translation>&amp;Mantenimiento…</translation>
+    </message>
+    <message>
+        <source>Times when problems of nodes notify nobody</source>
+        <translation>Periodos en los que no se notifican los problemas de los nodos</translation>
+    </message>
+    <message>
+        <source>&amp;Export…</source>
+        <translation>&amp;Exportar…</translation>
+    </message>
+    <message>
+        <source>Exports the list as CSV or JSON, and incidents also as Markdown</source>
+        <translation>Exporta la lista en CSV o JSON, y los incidentes también en Markdown</translation>
+    </message>
+    <message>
+        <source>Incidents – %1</source>
+        <translation>Incidentes – %1</translation>
+    </message>
+    <message>
+        <source>No cluster is open. Incidents of its nodes would be listed here.</source>
+        <translation>No hay ningún clúster abierto. Aquí aparecerían los incidentes de sus nodos.</translation>
+    </message>
+    <message>
+        <source>No history is kept for this cluster.</source>
+        <translation>No se guarda historial de este clúster.</translation>
+    </message>
+    <message>
+        <source>Nothing is wrong now. Choose a longer span to see earlier incidents.</source>
+        <translation>Ahora no hay problemas. Elija un periodo más largo para ver incidentes anteriores.</translation>
+    </message>
+    <message>
+        <source>No incidents in this span. A finding becomes an incident when it lasts.</source>
+        <translation>No hay incidentes en este periodo. Un hallazgo se convierte en incidente cuando persiste.</translation>
+    </message>
+    <message>
+        <source>Maintenance: %1</source>
+        <translation>Mantenimiento: %1</translation>
+    </message>
+    <message>
+        <source>Export &amp;Recording Around This Change…</source>
+        <translation>Exportar &amp;grabación de este cambio…</translation>
+    </message>
+    <message>
+        <source>Export &amp;Recording of This Incident…</source>
+        <translation>Exportar &amp;grabación de este incidente…</translation>
+    </message>
+    <message>
+        <source>&amp;Bundle Around This Change…</source>
+        <translation>&amp;Paquete de este cambio…</translation>
+    </message>
+    <message>
+        <source>&amp;Bundle of This Incident…</source>
+        <translation>&amp;Paquete de este incidente…</translation>
+    </message>
+    <message>
+        <source>Around the chosen change</source>
+        <translation>En torno al cambio elegido</translation>
+    </message>
+    <message>
+        <source>Around the chosen incident</source>
+        <translation>En torno al incidente elegido</translation>
+    </message>
+    <message>
+        <source>Exported to %1.</source>
+        <translation>Exportado a %1.</translation>
+    </message>
+    <message>
+        <source>Acknowledged.</source>
+        <translation>Reconocido.</translation>
+    </message>
+    <message>
+        <source>Export the incidents</source>
+        <translation>Exportar los incidentes</translation>
+    </message>
+    <message>
+        <source>Export the state changes</source>
+        <translation>Exportar los cambios de estado</translation>
+    </message>
+    <message>
+        <source>Cannot export the list</source>
+        <translation>No se puede exportar la lista</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>what happened, alerts, outages, history, log, acknowledge</source>
+        <translation>qué ocurrió, alertas, caídas, incidencias, historial, log, reconocer</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::JsonView</name>
+    <message>
+        <source>Formatted answer</source>
+        <translation>Respuesta con formato</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Clave</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Valor</translation>
+    </message>
+    <message>
+        <source>%1 more in the raw answer</source>
+        <translation>%1 más en la respuesta original</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::JumpRoute</name>
+    <message>
+        <source>The host key of %1 has changed</source>
+        <translation>La clave de host de %1 ha cambiado</translation>
+    </message>
+    <message>
+        <source>Someone may be intercepting the connection. Ask the host&apos;s administrator before you remove the old key from known_hosts.</source>
+        <translation>Alguien podría estar interceptando la conexión. Consulte al administrador del host antes de quitar la clave anterior de known_hosts.</translation>
+    </message>
+    <message>
+        <source>Check that ssh logs in to this host without a prompt. A key with a passphrase needs ssh-add.</source>
+        <translation>Compruebe que ssh accede a este host sin pedir nada. Una clave con frase de contraseña requiere ssh-add.</translation>
+    </message>
+    <message>
+        <source>The host key of %1 is not known yet</source>
+        <translation>Aún no se conoce la clave de host de %1</translation>
+    </message>
+    <message>
+        <source>Compare the fingerprint with the one from the host&apos;s administrator. Accepting adds the key to %1.</source>
+        <translation>Compare la huella con la que le dé el administrador del host. Al aceptar, la clave se añade a %1.</translation>
+    </message>
+    <message>
+        <source>Cannot write %1: %2</source>
+        <translation>No se puede escribir %1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::KeychainDialog</name>
+    <message>
+        <source>Secrets of this cluster</source>
+        <translation>Secretos de este clúster</translation>
+    </message>
+    <message>
+        <source>Enter New &amp;Value…</source>
+        <translation>Nuevo &amp;valor…</translation>
+    </message>
+    <message>
+        <source>Re&amp;name…</source>
+        <translation>&amp;Renombrar…</translation>
+    </message>
+    <message>
+        <source>&amp;Remove…</source>
+        <translation>&amp;Quitar…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Cerrar</translation>
+    </message>
+    <message>
+        <source>This cluster uses no keychain entry that you have agreed to. To add one, edit the cluster file.</source>
+        <translation>Este clúster no usa ninguna entrada del llavero que usted haya autorizado. Para añadir una, edite el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>The cluster file refers to these keychain entries.</source>
+        <translation>El archivo del clúster hace referencia a estas entradas del llavero.</translation>
+    </message>
+    <message>
+        <source>%1 (in memory until Rollcall quits)</source>
+        <translation>%1 (en memoria hasta que se cierre Rollcall)</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>Esperando al llavero…</translation>
+    </message>
+    <message>
+        <source>That did not work: %1</source>
+        <translation>No funcionó: %1</translation>
+    </message>
+    <message>
+        <source>Paste the value for “%1”. Another cluster uses it too, and gets the new value right away.</source>
+        <translation>Pegue el valor de «%1». Otro clúster también lo usa y recibirá el nuevo valor de inmediato.</translation>
+    </message>
+    <message>
+        <source>The value was replaced.</source>
+        <translation>Se reemplazó el valor.</translation>
+    </message>
+    <message>
+        <source>Rename the secret</source>
+        <translation>Renombrar el secreto</translation>
+    </message>
+    <message>
+        <source>New name, also for the cluster file:</source>
+        <translation>Nuevo nombre, también para el archivo del clúster:</translation>
+    </message>
+    <message>
+        <source>The secret was copied to the new name, because another cluster uses the old one.</source>
+        <translation>El secreto se copió con el nuevo nombre porque otro clúster usa el anterior.</translation>
+    </message>
+    <message>
+        <source>The secret was renamed.</source>
+        <translation>Se renombró el secreto.</translation>
+    </message>
+    <message>
+        <source>Remove “%1”? Another cluster uses it too. This cannot be undone, and does not revoke it on the server.</source>
+        <translation>¿Quitar «%1»? Otro clúster también lo usa. Esto no se puede deshacer y no lo revoca en el servidor.</translation>
+    </message>
+    <message>
+        <source>Remove “%1”? This cannot be undone, and does not revoke it on the server.</source>
+        <translation>¿Quitar «%1»? Esto no se puede deshacer y no lo revoca en el servidor.</translation>
+    </message>
+    <message>
+        <source>Remove the secret</source>
+        <translation>Quitar el secreto</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Quitar</translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation>Conservar</translation>
+    </message>
+    <message>
+        <source>The secret was removed. The cluster file still refers to it.</source>
+        <translation>Se quitó el secreto. El archivo del clúster aún hace referencia a él.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::KeysDialog</name>
+    <message>
+        <source>Keys</source>
+        <translation>Teclas</translation>
+    </message>
+    <message>
+        <source>Arrows</source>
+        <translation>Flechas</translation>
+    </message>
+    <message>
+        <source>Move between tiles, between cells</source>
+        <translation>Moverse entre mosaicos o celdas</translation>
+    </message>
+    <message>
+        <source>Home, End</source>
+        <translation>Inicio, Fin</translation>
+    </message>
+    <message>
+        <source>To the first, the last tile</source>
+        <translation>Ir al primer o al último mosaico</translation>
+    </message>
+    <message>
+        <source>Enter</source>
+        <translation>Intro</translation>
+    </message>
+    <message>
+        <source>Open the node, of a cell that of its row</source>
+        <translation>Abrir el nodo; en una celda, el de su fila</translation>
+    </message>
+    <message>
+        <source>Shift+Enter</source>
+        <translation>Mayús+Intro</translation>
+    </message>
+    <message>
+        <source>Open the node of the cell&apos;s column</source>
+        <translation>Abrir el nodo de la columna de la celda</translation>
+    </message>
+    <message>
+        <source>All clusters: open the node&apos;s cluster</source>
+        <translation>Todos los clústeres: abrir el clúster del nodo</translation>
+    </message>
+    <message>
+        <source>Ctrl+C</source>
+        <translation>Ctrl+C</translation>
+    </message>
+    <message>
+        <source>Copy rows of a table, or the matrix, as text</source>
+        <translation>Copiar como texto filas de una tabla o la matriz</translation>
+    </message>
+    <message>
+        <source>Tab</source>
+        <translation>Tab</translation>
+    </message>
+    <message>
+        <source>To the next control</source>
+        <translation>Ir al siguiente control</translation>
+    </message>
+    <message>
+        <source>←, →</source>
+        <translation>←, →</translation>
+    </message>
+    <message>
+        <source>Trends: move the crosshair</source>
+        <translation>Tendencias: mover el cursor</translation>
+    </message>
+    <message>
+        <source>Shift+←, Shift+→</source>
+        <translation>Mayús+←, Mayús+→</translation>
+    </message>
+    <message>
+        <source>Trends: earlier, later</source>
+        <translation>Tendencias: antes, después</translation>
+    </message>
+    <message>
+        <source>+, Backspace</source>
+        <translation>+, Retroceso</translation>
+    </message>
+    <message>
+        <source>Trends: zoom in, zoom back</source>
+        <translation>Tendencias: acercar, zoom anterior</translation>
+    </message>
+    <message>
+        <source>P, N</source>
+        <translation>P, N</translation>
+    </message>
+    <message>
+        <source>Trends: to the previous, the next event</source>
+        <translation>Tendencias: evento anterior, siguiente</translation>
+    </message>
+    <message>
+        <source>1 … 9, Alt+1 … 9</source>
+        <translation>1 … 9, Alt+1 … 9</translation>
+    </message>
+    <message>
+        <source>Trends: show or hide a node, show it alone</source>
+        <translation>Tendencias: mostrar u ocultar un nodo, mostrar solo ese</translation>
+    </message>
+    <message>
+        <source>Menu</source>
+        <translation>Menú</translation>
+    </message>
+    <message>
+        <source>Trends: all that can be done with a chart</source>
+        <translation>Tendencias: todas las acciones de un gráfico</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::LiveTimeline</name>
+    <message>
+        <source>The answers of this moment cannot be read: %1</source>
+        <translation>No se pueden leer las respuestas de este momento: %1</translation>
+    </message>
+    <message>
+        <source>You are looking at the past. Press End to return to the present.</source>
+        <translation>Está viendo el pasado. Pulse Fin para volver al presente.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::MainWindow</name>
+    <message>
+        <source>&amp;Time</source>
+        <translation>&amp;Tiempo</translation>
+    </message>
+    <message>
+        <source>Close the cluster</source>
+        <translation>Cerrar el clúster</translation>
+    </message>
+    <message>
+        <source>%1 is a production cluster. Once it is closed, Rollcall no longer watches it, records it or notifies you.</source>
+        <translation>%1 es un clúster de producción. Si lo cierra, Rollcall dejará de supervisarlo, de grabarlo y de enviarle notificaciones.</translation>
+    </message>
+    <message>
+        <source>Close Cluster</source>
+        <translation>Cerrar clúster</translation>
+    </message>
+    <message>
+        <source>Keep Watching</source>
+        <translation>Seguir supervisando</translation>
+    </message>
+    <message>
+        <source>Asking now</source>
+        <translation>Consultando</translation>
+    </message>
+    <message>
+        <source>Past</source>
+        <translation>Pasado</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 – %n critical</source>
+        <translation>
+            <numerusform>%1 – %n crítico</numerusform>
+            <numerusform>%1 – %n críticos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Waiting for %1…</source>
+        <translation>En espera: %1…</translation>
+    </message>
+    <message>
+        <source>Cannot open the cluster file</source>
+        <translation>No se puede abrir el archivo del clúster</translation>
+    </message>
+    <message>
+        <source>%1 was rejected. None of its nodes is watched.</source>
+        <translation>Se rechazó %1. No se supervisa ninguno de sus nodos.</translation>
+    </message>
+    <message>
+        <source>Reading the recording %1…</source>
+        <translation>Leyendo la grabación %1…</translation>
+    </message>
+    <message>
+        <source>Open a cluster file or a recording</source>
+        <translation>Abrir un archivo de clúster o una grabación</translation>
+    </message>
+    <message>
+        <source>Open a recording</source>
+        <translation>Abrir una grabación</translation>
+    </message>
+    <message>
+        <source>Cannot read the cluster file</source>
+        <translation>No se puede leer el archivo del clúster</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Cannot apply the cluster file</source>
+        <translation>No se puede aplicar el archivo del clúster</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::MaintenanceDialog</name>
+    <message>
+        <source>Maintenance Windows</source>
+        <translation>Ventanas de mantenimiento</translation>
+    </message>
+    <message>
+        <source>During a maintenance window, problems of its nodes are recorded but notify nobody. You are notified of those that remain when the window ends.</source>
+        <translation>Durante una ventana de mantenimiento, los problemas de sus nodos se registran, pero no se notifican. Al terminar, se le notifican los que persistan.</translation>
+    </message>
+    <message>
+        <source>Maintenance windows</source>
+        <translation>Ventanas de mantenimiento</translation>
+    </message>
+    <message>
+        <source>Re&amp;move</source>
+        <translation>&amp;Quitar</translation>
+    </message>
+    <message>
+        <source>The whole cluster</source>
+        <translation>Todo el clúster</translation>
+    </message>
+    <message>
+        <source>&amp;For:</source>
+        <translation>&amp;Para:</translation>
+    </message>
+    <message>
+        <source>F&amp;rom:</source>
+        <translation>&amp;Desde:</translation>
+    </message>
+    <message>
+        <source>&amp;To:</source>
+        <translation>&amp;Hasta:</translation>
+    </message>
+    <message>
+        <source>Once</source>
+        <translation>Una vez</translation>
+    </message>
+    <message>
+        <source>Every day at this time</source>
+        <translation>Cada día a esta hora</translation>
+    </message>
+    <message>
+        <source>Every week at this time</source>
+        <translation>Cada semana a esta hora</translation>
+    </message>
+    <message>
+        <source>R&amp;epeat:</source>
+        <translation>&amp;Repetir:</translation>
+    </message>
+    <message>
+        <source>What is being done</source>
+        <translation>Qué se va a hacer</translation>
+    </message>
+    <message>
+        <source>Rea&amp;son:</source>
+        <translation>&amp;Motivo:</translation>
+    </message>
+    <message>
+        <source>&amp;Add</source>
+        <translation>&amp;Añadir</translation>
+    </message>
+    <message>
+        <source>The end is before the beginning.</source>
+        <translation>El fin es anterior al inicio.</translation>
+    </message>
+    <message>
+        <source>Enter a reason.</source>
+        <translation>Introduzca un motivo.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::MembershipPanel</name>
+    <message>
+        <source>Who sees whom</source>
+        <translation>Quién ve a quién</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>Gossip</translation>
+    </message>
+    <message>
+        <source>Reading the member lists of this moment…</source>
+        <translation>Leyendo las listas de miembros de este momento…</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::NodePage</name>
+    <message>
+        <source>&amp;Probe now</source>
+        <translation>Sondear a&amp;hora</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;curl</source>
+        <translation>Copiar como &amp;curl</translation>
+    </message>
+    <message>
+        <source>Copy the selected probe as a command; the token stays a variable</source>
+        <translation>Copiar la sonda seleccionada como comando; el token queda como variable</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;Markdown</source>
+        <translation>Copiar como &amp;Markdown</translation>
+    </message>
+    <message>
+        <source>Copy this node&apos;s state and reasons for a ticket</source>
+        <translation>Copiar el estado de este nodo y sus motivos para un ticket</translation>
+    </message>
+    <message>
+        <source>T&amp;rends</source>
+        <translation>T&amp;endencias</translation>
+    </message>
+    <message>
+        <source>Show the charts at the time when the problem began</source>
+        <translation>Mostrar los gráficos del momento en que empezó el problema</translation>
+    </message>
+    <message>
+        <source>Copied the probe as a curl command.</source>
+        <translation>Sonda copiada como comando curl.</translation>
+    </message>
+    <message>
+        <source>Copied this node as Markdown.</source>
+        <translation>Nodo copiado como Markdown.</translation>
+    </message>
+    <message>
+        <source>Reasons</source>
+        <translation>Motivos</translation>
+    </message>
+    <message>
+        <source>Raw</source>
+        <translation>Original</translation>
+    </message>
+    <message>
+        <source>Show the answer as it came, with its headers</source>
+        <translation>Mostrar la respuesta tal como llegó, con sus encabezados</translation>
+    </message>
+    <message>
+        <source>Raw answer</source>
+        <translation>Respuesta original</translation>
+    </message>
+    <message>
+        <source>Probes</source>
+        <translation>Sondas</translation>
+    </message>
+    <message>
+        <source>Copied the command.</source>
+        <translation>Comando copiado.</translation>
+    </message>
+    <message>
+        <source>Facts</source>
+        <translation>Datos</translation>
+    </message>
+    <message>
+        <source>This node against the others</source>
+        <translation>Este nodo frente a los demás</translation>
+    </message>
+    <message>
+        <source>What is unknown and why</source>
+        <translation>Qué se desconoce y por qué</translation>
+    </message>
+    <message>
+        <source>What to &amp;Do</source>
+        <translation>&amp;Qué hacer</translation>
+    </message>
+    <message>
+        <source>&amp;Answer</source>
+        <translation>&amp;Respuesta</translation>
+    </message>
+    <message>
+        <source>&amp;Facts</source>
+        <translation>&amp;Datos</translation>
+    </message>
+    <message>
+        <source>&amp;Unknown</source>
+        <translation>Desco&amp;nocido</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nodo</translation>
+    </message>
+    <message>
+        <source>This node is not in the cluster file at this time.</source>
+        <translation>Este nodo no está en el archivo del clúster en este momento.</translation>
+    </message>
+    <message>
+        <source>Run every probe of this node now (F5)</source>
+        <translation>Ejecutar ahora todas las sondas de este nodo (F5)</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>Proxy</translation>
+    </message>
+    <message>
+        <source>presumed leader</source>
+        <translation>líder probable</translation>
+    </message>
+    <message>
+        <source>last seen %1</source>
+        <translation>última vez: %1</translation>
+    </message>
+    <message>
+        <source>never seen</source>
+        <translation>nunca visto</translation>
+    </message>
+    <message>
+        <source>last answer %1 ago</source>
+        <translation>última respuesta hace %1</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>en pausa</translation>
+    </message>
+    <message>
+        <source>Nothing is known about it at this time.</source>
+        <translation>No se sabe nada de él en este momento.</translation>
+    </message>
+    <message>
+        <source>It has not been probed yet.</source>
+        <translation>Aún no se ha sondeado.</translation>
+    </message>
+    <message>
+        <source>Nothing indicates a problem.</source>
+        <translation>Nada indica que haya un problema.</translation>
+    </message>
+    <message>
+        <source>C&amp;ompare</source>
+        <translation>C&amp;omparar</translation>
+    </message>
+    <message>
+        <source>C&amp;ompare (%1)</source>
+        <translation>C&amp;omparar (%1)</translation>
+    </message>
+    <message>
+        <source>Everything that Rollcall asks this node is known.</source>
+        <translation>Se conoce todo lo que Rollcall consulta a este nodo.</translation>
+    </message>
+    <message>
+        <source>&amp;Unknown (%1)</source>
+        <translation>Desco&amp;nocido (%1)</translation>
+    </message>
+    <message>
+        <source>This probe has no answer yet.</source>
+        <translation>Esta sonda aún no tiene respuesta.</translation>
+    </message>
+    <message>
+        <source>%1 in all: %2</source>
+        <translation>%1 en total: %2</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::NoticeBar</name>
+    <message>
+        <source>Notices</source>
+        <translation>Avisos</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::NotificationLink</name>
+    <message>
+        <source>acknowledged in its notification</source>
+        <translation>reconocido desde la notificación</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::NotificationSettings</name>
+    <message>
+        <source>&amp;Notify about problems that last</source>
+        <translation>&amp;Notificar los problemas persistentes</translation>
+    </message>
+    <message>
+        <source>Desktop:</source>
+        <translation>Escritorio:</translation>
+    </message>
+    <message>
+        <source>Send a &amp;Test Notification</source>
+        <translation>Enviar notificación de &amp;prueba</translation>
+    </message>
+    <message>
+        <source>Never</source>
+        <translation>Nunca</translation>
+    </message>
+    <message numerus="yes">
+        <source>After %n minutes, then at growing intervals</source>
+        <translation>
+            <numerusform>Tras %n minuto, luego a intervalos crecientes</numerusform>
+            <numerusform>Tras %n minutos, luego a intervalos crecientes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>After %n hours, then at growing intervals</source>
+        <translation>
+            <numerusform>Tras %n hora, luego a intervalos crecientes</numerusform>
+            <numerusform>Tras %n horas, luego a intervalos crecientes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Remind:</source>
+        <translation>&amp;Recordar:</translation>
+    </message>
+    <message>
+        <source>&amp;Quiet from</source>
+        <translation>Si&amp;lenciar de</translation>
+    </message>
+    <message>
+        <source>Beginning of the quiet hours</source>
+        <translation>Inicio del horario de silencio</translation>
+    </message>
+    <message>
+        <source>to</source>
+        <translation>a</translation>
+    </message>
+    <message>
+        <source>End of the quiet hours</source>
+        <translation>Fin del horario de silencio</translation>
+    </message>
+    <message>
+        <source>Quiet hours:</source>
+        <translation>Horario de silencio:</translation>
+    </message>
+    <message>
+        <source>Hold back &amp;critical problems too</source>
+        <translation>Retener también los problemas &amp;críticos</translation>
+    </message>
+    <message>
+        <source>Run it when the &amp;state of a cluster changes</source>
+        <translation>&amp;Ejecutar al cambiar el estado de un clúster</translation>
+    </message>
+    <message>
+        <source>Command:</source>
+        <translation>Comando:</translation>
+    </message>
+    <message>
+        <source>Program and its arguments</source>
+        <translation>Programa y sus argumentos</translation>
+    </message>
+    <message>
+        <source>Runs without a shell, with the report as JSON on standard input.</source>
+        <translation>Se ejecuta sin shell, con el informe en JSON en la entrada estándar.</translation>
+    </message>
+    <message>
+        <source>&amp;Keep watching when the window is closed</source>
+        <translation>Se&amp;guir supervisando al cerrar la ventana</translation>
+    </message>
+    <message>
+        <source>Tray:</source>
+        <translation>Bandeja:</translation>
+    </message>
+    <message>
+        <source>This desktop has no tray: closing the window stops watching.</source>
+        <translation>Este escritorio no tiene bandeja: al cerrar la ventana se detiene la supervisión.</translation>
+    </message>
+    <message>
+        <source>No notification service responds on this desktop. Until one appears, problems are shown only in the window.</source>
+        <translation>Ningún servicio de notificaciones responde en este escritorio. Hasta que haya uno, los problemas solo se muestran en la ventana.</translation>
+    </message>
+    <message>
+        <source>The desktop&apos;s notification service works and can show buttons.</source>
+        <translation>El servicio de notificaciones del escritorio funciona y admite botones.</translation>
+    </message>
+    <message>
+        <source>The desktop&apos;s notification service works but cannot show buttons. Acknowledge problems in the window.</source>
+        <translation>El servicio de notificaciones del escritorio funciona, pero no admite botones. Reconozca los problemas en la ventana.</translation>
+    </message>
+    <message>
+        <source>Sent…</source>
+        <translation>Enviada…</translation>
+    </message>
+    <message>
+        <source>No notification service is running. The notification is shown when one starts.</source>
+        <translation>No hay ningún servicio de notificaciones en ejecución. La notificación se mostrará cuando se inicie uno.</translation>
+    </message>
+    <message>
+        <source>The notification service accepted it. If you do not see it, check whether notifications are turned off on this desktop.</source>
+        <translation>El servicio de notificaciones la aceptó. Si no la ve, compruebe si las notificaciones están desactivadas en este escritorio.</translation>
+    </message>
+    <message>
+        <source>The notification service rejected it: %1</source>
+        <translation>El servicio de notificaciones la rechazó: %1</translation>
+    </message>
+    <message>
+        <source>It was shown and clicked. Everything works.</source>
+        <translation>Se mostró y se recibió el clic. Todo funciona.</translation>
+    </message>
+    <message>
+        <source>It was shown and closed.</source>
+        <translation>Se mostró y se cerró.</translation>
+    </message>
+    <message>
+        <source>It was shown and disappeared by itself.</source>
+        <translation>Se mostró y desapareció sola.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Notifications</name>
+    <message>
+        <source>Rollcall: a test</source>
+        <translation>Rollcall: prueba</translation>
+    </message>
+    <message>
+        <source>Changes look like this. Click to check that clicks arrive.</source>
+        <translation>Así se ven los cambios. Haga clic para comprobar que se reciben los clics.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::OutputBox</name>
+    <message>
+        <source>Output of the commands</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Page</name>
+    <message>
+        <source>← Back</source>
+        <translation>← Atrás</translation>
+    </message>
+    <message>
+        <source>Back to where you came from (Escape)</source>
+        <translation>Volver a la página anterior (Esc)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ProbeTableModel</name>
+    <message>
+        <source>Probe</source>
+        <translation>Sonda</translation>
+    </message>
+    <message>
+        <source>Endpoint</source>
+        <translation>Endpoint</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Resultado</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Estado</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>Latencia</translation>
+    </message>
+    <message>
+        <source>Phases (ms)</source>
+        <translation>Fases (ms)</translation>
+    </message>
+    <message>
+        <source>Age</source>
+        <translation>Antigüedad</translation>
+    </message>
+    <message>
+        <source>name</source>
+        <translation>nombre</translation>
+    </message>
+    <message>
+        <source>connect</source>
+        <translation>conexión</translation>
+    </message>
+    <message>
+        <source>TLS</source>
+        <translation>TLS</translation>
+    </message>
+    <message>
+        <source>first byte</source>
+        <translation>primer byte</translation>
+    </message>
+    <message>
+        <source>body</source>
+        <translation>cuerpo</translation>
+    </message>
+    <message>
+        <source>Not asked yet</source>
+        <translation>Aún sin consultar</translation>
+    </message>
+    <message>
+        <source>On demand</source>
+        <translation>Bajo demanda</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ProductionFrame</name>
+    <message>
+        <source>Production</source>
+        <translation>Producción</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Rail</name>
+    <message>
+        <source>Clusters and pages</source>
+        <translation>Clústeres y páginas</translation>
+    </message>
+    <message>
+        <source>Chooses the cluster</source>
+        <translation>Elige el clúster</translation>
+    </message>
+    <message>
+        <source>No cluster</source>
+        <translation>Ningún clúster</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>Todos los clústeres</translation>
+    </message>
+    <message>
+        <source>%1 open</source>
+        <translation>Abiertos: %1</translation>
+    </message>
+    <message>
+        <source>The whole group</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::RecordedCluster</name>
+    <message>
+        <source>Recording of %1, not live. You see the board as it was at the moment chosen below.</source>
+        <translation>Grabación de %1, no en vivo. El panel se muestra como estaba en el momento elegido abajo.</translation>
+    </message>
+    <message>
+        <source>Nothing was recorded from %1 to %2.</source>
+        <translation>No se grabó nada de %1 a %2.</translation>
+    </message>
+    <message>
+        <source>It can only be read up to %1: %2</source>
+        <translation>Solo se puede leer hasta %1: %2</translation>
+    </message>
+    <message>
+        <source>Recording of %1, not live</source>
+        <translation>Grabación de %1, no en vivo</translation>
+    </message>
+    <message>
+        <source>This is a recording: no node can be probed.</source>
+        <translation>Es una grabación: no se puede sondear ningún nodo.</translation>
+    </message>
+    <message>
+        <source>This window shows a recording. Open clusters in the other window.</source>
+        <translation>Esta ventana muestra una grabación. Abra los clústeres en la otra ventana.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::RecordingDialog</name>
+    <message>
+        <source>Export Recording – %1</source>
+        <translation>Exportar grabación – %1</translation>
+    </message>
+    <message>
+        <source>One file with the answers from this span. Rollcall can show the board from it on any machine. Secrets were hidden before they were recorded. Names, addresses and figures are included.</source>
+        <translation>Un archivo con las respuestas de este periodo. Con él, Rollcall puede mostrar el panel en cualquier máquina. Los secretos se ocultaron antes de grabar. Incluye nombres, direcciones y métricas.</translation>
+    </message>
+    <message>
+        <source>Last 15 minutes</source>
+        <translation>Últimos 15 minutos</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>Última hora</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>Últimas 24 horas</translation>
+    </message>
+    <message>
+        <source>From and to below</source>
+        <translation>El indicado abajo</translation>
+    </message>
+    <message>
+        <source>&amp;Span:</source>
+        <translation>&amp;Periodo:</translation>
+    </message>
+    <message>
+        <source>F&amp;rom:</source>
+        <translation>&amp;Desde:</translation>
+    </message>
+    <message>
+        <source>&amp;To:</source>
+        <translation>&amp;Hasta:</translation>
+    </message>
+    <message>
+        <source>&amp;Browse…</source>
+        <translation>E&amp;xaminar…</translation>
+    </message>
+    <message>
+        <source>F&amp;ile:</source>
+        <translation>&amp;Archivo:</translation>
+    </message>
+    <message>
+        <source>Progress of the export</source>
+        <translation>Progreso de la exportación</translation>
+    </message>
+    <message>
+        <source>&amp;Export</source>
+        <translation>&amp;Exportar</translation>
+    </message>
+    <message>
+        <source>Checking what was recorded…</source>
+        <translation>Comprobando lo grabado…</translation>
+    </message>
+    <message>
+        <source>Recorded from %1 to %2.</source>
+        <translation>Grabado de %1 a %2.</translation>
+    </message>
+    <message>
+        <source>Nothing is recorded in this span.</source>
+        <translation>No hay nada grabado en este periodo.</translation>
+    </message>
+    <message>
+        <source>Nothing is recorded yet.</source>
+        <translation>Aún no hay nada grabado.</translation>
+    </message>
+    <message>
+        <source>The end is before the beginning.</source>
+        <translation>El fin es anterior al inicio.</translation>
+    </message>
+    <message>
+        <source>Enter a file name.</source>
+        <translation>Introduzca un nombre de archivo.</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>&amp;Cancelar</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>&amp;Cerrar</translation>
+    </message>
+    <message>
+        <source>Export the recording</source>
+        <translation>Exportar la grabación</translation>
+    </message>
+    <message>
+        <source>Writing…</source>
+        <translation>Escribiendo…</translation>
+    </message>
+    <message>
+        <source>Replace the file?</source>
+        <translation>¿Reemplazar el archivo?</translation>
+    </message>
+    <message>
+        <source>%1 already exists.</source>
+        <translation>%1 ya existe.</translation>
+    </message>
+    <message>
+        <source>&amp;Replace</source>
+        <translation>&amp;Reemplazar</translation>
+    </message>
+    <message>
+        <source>Saved: %1, %2.</source>
+        <translation>Guardado: %1, %2.</translation>
+    </message>
+    <message>
+        <source>Cancelled. Nothing was written.</source>
+        <translation>Cancelado. No se escribió nada.</translation>
+    </message>
+    <message>
+        <source>The recording cannot be read: %1</source>
+        <translation>No se puede leer la grabación: %1</translation>
+    </message>
+    <message>
+        <source>The file cannot be written: %1</source>
+        <translation>No se puede escribir el archivo: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Recordings</name>
+    <message>
+        <source>Cannot open the recording</source>
+        <translation>No se puede abrir la grabación</translation>
+    </message>
+    <message>
+        <source>%1 cannot be opened.</source>
+        <translation>No se puede abrir %1.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SecretDialog</name>
+    <message>
+        <source>Enter a secret</source>
+        <translation>Introducir un secreto</translation>
+    </message>
+    <message>
+        <source>Paste the value for “%1”. It replaces the one in the keychain right away. Without a keychain, it stays in memory until Rollcall quits.</source>
+        <translation>Pegue el valor de «%1». Reemplaza de inmediato al del llavero. Si no hay llavero, queda en memoria hasta que se cierre Rollcall.</translation>
+    </message>
+    <message>
+        <source>Token, password or key</source>
+        <translation>Token, contraseña o clave</translation>
+    </message>
+    <message>
+        <source>Keep in &amp;Memory</source>
+        <translation>Mantener en &amp;memoria</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>Esperando al llavero…</translation>
+    </message>
+    <message>
+        <source>Not stored: %1</source>
+        <translation>No se guardó: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SecretQuestions</name>
+    <message>
+        <source>Cannot apply the cluster file</source>
+        <translation>No se puede aplicar el archivo del clúster</translation>
+    </message>
+    <message>
+        <source>The cluster keeps using the old secret until its file is corrected.</source>
+        <translation>El clúster seguirá usando el secreto anterior hasta que se corrija su archivo.</translation>
+    </message>
+    <message>
+        <source>%1 needs the secret “%2”, but no keychain is running. Paste it here, and it stays in memory until Rollcall quits.</source>
+        <translation>%1 necesita el secreto «%2», pero no hay ningún llavero en ejecución. Péguelo aquí y quedará en memoria hasta que se cierre Rollcall.</translation>
+    </message>
+    <message>
+        <source>Remove the cluster</source>
+        <translation>Quitar el clúster</translation>
+    </message>
+    <message>
+        <source>Rollcall will stop watching %1 and drop it from the recent files. Its cluster file and history stay on disk.</source>
+        <translation>Rollcall dejará de supervisar %1 y lo quitará de los archivos recientes. Su archivo de clúster y su historial permanecen en el disco.</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Quitar</translation>
+    </message>
+    <message>
+        <source>Keep Watching</source>
+        <translation>Seguir supervisando</translation>
+    </message>
+    <message>
+        <source>Remove its secrets too?</source>
+        <translation>¿Quitar también sus secretos?</translation>
+    </message>
+    <message>
+        <source>No other open or recent cluster uses these secrets. Removing them cannot be undone, and does not revoke them on the server.</source>
+        <translation>Ningún otro clúster abierto o reciente usa estos secretos. Quitarlos no se puede deshacer y no los revoca en el servidor.</translation>
+    </message>
+    <message>
+        <source>Keychain entries</source>
+        <translation>Entradas del llavero</translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation>Conservar</translation>
+    </message>
+    <message>
+        <source>These secrets were not removed</source>
+        <translation>Estos secretos no se quitaron</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SettingsPage</name>
+    <message>
+        <source>Language</source>
+        <translation>Idioma</translation>
+    </message>
+    <message>
+        <source>Appearance</source>
+        <translation>Apariencia</translation>
+    </message>
+    <message>
+        <source>theme, dark mode, light, contrast, colours, text size, font, zoom</source>
+        <translation>tema, modo oscuro, claro, contraste, colores, tamaño del texto, fuente, zoom</translation>
+    </message>
+    <message>
+        <source>Notifications</source>
+        <translation>Notificaciones</translation>
+    </message>
+    <message>
+        <source>mute, silence, quiet hours, do not disturb, alerts, reminders, tray, command</source>
+        <translation>silenciar, horario de silencio, no molestar, alertas, recordatorios, bandeja, comando</translation>
+    </message>
+    <message>
+        <source>language, translation, locale, English, German</source>
+        <translation>idioma, language, traducción, configuración regional, español, inglés, alemán</translation>
+    </message>
+    <message>
+        <source>Retention</source>
+        <translation>Retención</translation>
+    </message>
+    <message>
+        <source>history, keep, disk space, storage, days</source>
+        <translation>historial, conservar, espacio en disco, almacenamiento, días</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Clúster</translation>
+    </message>
+    <message>
+        <source>nodes, token, interval, timeout</source>
+        <translation>nodos, token, intervalo, tiempo de espera</translation>
+    </message>
+    <message>
+        <source>Keyboard</source>
+        <translation>Teclado</translation>
+    </message>
+    <message>
+        <source>keys, shortcuts</source>
+        <translation>teclas, atajos</translation>
+    </message>
+    <message>
+        <source>Search the settings</source>
+        <translation>Buscar en los ajustes</translation>
+    </message>
+    <message>
+        <source>No setting matches. Escape shows all again.</source>
+        <translation>Ningún ajuste coincide. Esc vuelve a mostrarlos todos.</translation>
+    </message>
+    <message>
+        <source>Theme:</source>
+        <translation>Tema:</translation>
+    </message>
+    <message>
+        <source>Like the desktop</source>
+        <translation>Como el escritorio</translation>
+    </message>
+    <message>
+        <source>Light</source>
+        <translation>Claro</translation>
+    </message>
+    <message>
+        <source>Dark</source>
+        <translation>Oscuro</translation>
+    </message>
+    <message>
+        <source>High contrast</source>
+        <translation>Alto contraste</translation>
+    </message>
+    <message>
+        <source>Text size:</source>
+        <translation>Tamaño del texto:</translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1 %</translation>
+    </message>
+    <message>
+        <source>Language:</source>
+        <translation>Idioma:</translation>
+    </message>
+    <message>
+        <source>Every sample:</source>
+        <translation>Cada muestra:</translation>
+    </message>
+    <message>
+        <source>By minute:</source>
+        <translation>Por minuto:</translation>
+    </message>
+    <message>
+        <source>By hour, and incidents:</source>
+        <translation>Por hora, e incidentes:</translation>
+    </message>
+    <message>
+        <source>How long the history of %1 is kept. Saved in its cluster file.</source>
+        <translation>Cuánto tiempo se conserva el historial de %1. Se guarda en su archivo de clúster.</translation>
+    </message>
+    <message>
+        <source>Each cluster has its own retention. Open one to change it.</source>
+        <translation>Cada clúster tiene su propia retención. Abra uno para cambiarla.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n día</numerusform>
+            <numerusform>%n días</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The retention was not changed</source>
+        <translation>No se cambió la retención</translation>
+    </message>
+    <message>
+        <source>Keep less history</source>
+        <translation>Conservar menos historial</translation>
+    </message>
+    <message>
+        <source>Data of this kind that is older than %1 will be deleted. This cannot be undone.</source>
+        <translation>Se eliminarán los datos de este tipo con más de %1 de antigüedad. Esto no se puede deshacer.</translation>
+    </message>
+    <message>
+        <source>Delete Older Data</source>
+        <translation>Eliminar datos antiguos</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Ajustes</translation>
+    </message>
+    <message>
+        <source>preferences, options, configure</source>
+        <translation>preferencias, opciones, configurar, configuración</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SetupDialog</name>
+    <message>
+        <source>New cluster</source>
+        <translation>Nuevo clúster</translation>
+    </message>
+    <message>
+        <source>Paste the address of any node or of the site. You can also paste or drop a list of hosts, an nginx upstream block, Prometheus targets or the output of kubectl get pods -o wide.</source>
+        <translation>Pegue la dirección de cualquier nodo o del sitio. También puede pegar o arrastrar una lista de hosts, un bloque upstream de nginx, targets de Prometheus o la salida de kubectl get pods -o wide.</translation>
+    </message>
+    <message>
+        <source>&amp;Find Nodes</source>
+        <translation>&amp;Buscar nodos</translation>
+    </message>
+    <message>
+        <source>This file is not a list of addresses.</source>
+        <translation>Este archivo no es una lista de direcciones.</translation>
+    </message>
+    <message>
+        <source>Na&amp;me</source>
+        <translation>&amp;Nombre</translation>
+    </message>
+    <message>
+        <source>&amp;Environment</source>
+        <translation>Ent&amp;orno</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>&amp;Archivo</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>Producción</translation>
+    </message>
+    <message>
+        <source>Staging</source>
+        <translation>Preproducción</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>Pruebas</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>Use the &amp;Editor…</source>
+        <translation>Usar el &amp;editor…</translation>
+    </message>
+    <message>
+        <source>&amp;Keep It in Memory</source>
+        <translation>Mantener en &amp;memoria</translation>
+    </message>
+    <message>
+        <source>&amp;Back</source>
+        <translation>A&amp;trás</translation>
+    </message>
+    <message>
+        <source>There is no address in this text. For kubectl, add -o wide.</source>
+        <translation>Este texto no contiene ninguna dirección. Con kubectl, añada -o wide.</translation>
+    </message>
+    <message>
+        <source>Find the nodes</source>
+        <translation>Buscar los nodos</translation>
+    </message>
+    <message>
+        <source>Give Rollcall read access (optional)</source>
+        <translation>Dar acceso de lectura a Rollcall (opcional)</translation>
+    </message>
+    <message>
+        <source>Name the cluster</source>
+        <translation>Dar nombre al clúster</translation>
+    </message>
+    <message>
+        <source>&amp;Save and Watch</source>
+        <translation>Guardar y &amp;supervisar</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>&amp;Siguiente</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>Esperando al llavero…</translation>
+    </message>
+    <message>
+        <source>To try it out, use the built-in cluster: %1</source>
+        <translation>Para probar, use el clúster integrado: %1</translation>
+    </message>
+    <message>
+        <source>Asking…</source>
+        <translation>Consultando…</translation>
+    </message>
+    <message>
+        <source>This looks like a load balancer. Paste the nodes behind it, or use a token to list them.</source>
+        <translation>Parece un balanceador de carga. Pegue los nodos que hay detrás o use un token para listarlos.</translation>
+    </message>
+    <message>
+        <source>This looks like a load balancer. Paste the nodes behind it.</source>
+        <translation>Parece un balanceador de carga. Pegue los nodos que hay detrás.</translation>
+    </message>
+    <message>
+        <source>No node can be reached yet. The next step is shown below.</source>
+        <translation>Aún no hay ningún nodo accesible. El siguiente paso se muestra abajo.</translation>
+    </message>
+    <message>
+        <source>Tick the nodes that you want to watch.</source>
+        <translation>Marque los nodos que desea supervisar.</translation>
+    </message>
+    <message>
+        <source>No product was recognised. Rollcall will only check that these addresses answer.</source>
+        <translation>No se reconoció ningún producto. Rollcall solo comprobará que estas direcciones respondan.</translation>
+    </message>
+    <message>
+        <source>%1 with one node.</source>
+        <translation>%1 con un nodo.</translation>
+    </message>
+    <message>
+        <source>%1 with %2 nodes.</source>
+        <translation>%1 con %2 nodos.</translation>
+    </message>
+    <message>
+        <source>Tick those that do not answer if you want to watch them too.</source>
+        <translation>Marque los que no responden si también desea supervisarlos.</translation>
+    </message>
+    <message>
+        <source>If one is missing, paste it too.</source>
+        <translation>Si falta alguno, péguelo también.</translation>
+    </message>
+    <message>
+        <source>The secret is stored in the keychain, never in the file. Without a keychain, Rollcall asks for it at each start, so keep a copy.</source>
+        <translation>El secreto se guarda en el llavero, nunca en el archivo. Si no hay llavero, Rollcall lo pide en cada inicio, así que conserve una copia.</translation>
+    </message>
+    <message>
+        <source>No credentials are stored. You can add them later by editing the cluster.</source>
+        <translation>No se guardan credenciales. Puede añadirlas más tarde editando el clúster.</translation>
+    </message>
+    <message>
+        <source>The load balancer is left out: it cannot be watched through a jump host or with a pin of its own.</source>
+        <translation>Se omite el balanceador de carga: no se puede supervisar a través de un host de salto ni con una clave fijada propia.</translation>
+    </message>
+    <message>
+        <source>%1 already exists. Choose another name.</source>
+        <translation>%1 ya existe. Elija otro nombre.</translation>
+    </message>
+    <message>
+        <source>The secret was not stored: %1</source>
+        <translation>No se guardó el secreto: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Shell</name>
+    <message>
+        <source>notifications are off</source>
+        <translation>notificaciones desactivadas</translation>
+    </message>
+    <message>
+        <source>quiet hours until %1</source>
+        <translation>horario de silencio hasta %1</translation>
+    </message>
+    <message>
+        <source>You are looking at the past: %1</source>
+        <translation>Está viendo el pasado: %1</translation>
+    </message>
+    <message>
+        <source>The verdict is from the past (%1). The page below it shows the present.</source>
+        <translation>El diagnóstico es del pasado (%1). La página de abajo muestra el presente.</translation>
+    </message>
+    <message>
+        <source>New, right now: %1</source>
+        <translation>Nuevo, ahora mismo: %1</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Mostrar</translation>
+    </message>
+    <message>
+        <source>Another cluster is critical: %1</source>
+        <translation>Otro clúster está en estado crítico: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::StepRunner</name>
+    <message>
+        <source>The step or its hosts changed in the meantime. Nothing was run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Press Enter to run this, or Ctrl+C to leave it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No terminal was found. Set the variable TERMINAL, or copy the commands.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::StepsView</name>
+    <message>
+        <source>What to do</source>
+        <translation>Qué hacer</translation>
+    </message>
+    <message>
+        <source>Copy the command of step %1</source>
+        <translation>Copiar el comando del paso %1</translation>
+    </message>
+    <message>
+        <source>See %1</source>
+        <translation>Consulte %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TimeBar</name>
+    <message>
+        <source>Speed</source>
+        <translation>Velocidad</translation>
+    </message>
+    <message>
+        <source>Playback speed, in recorded seconds per second</source>
+        <translation>Velocidad de reproducción, en segundos grabados por segundo</translation>
+    </message>
+    <message>
+        <source>%1 ×</source>
+        <translation>%1 ×</translation>
+    </message>
+    <message>
+        <source>● LIVE</source>
+        <translation>● EN VIVO</translation>
+    </message>
+    <message>
+        <source>Live</source>
+        <translation>En vivo</translation>
+    </message>
+    <message>
+        <source>Return to the present (End). Drag the strip to see the last 24 hours.</source>
+        <translation>Volver al presente (Fin). Arrastre la barra para ver las últimas 24 horas.</translation>
+    </message>
+    <message>
+        <source>&amp;Play</source>
+        <translation>Re&amp;producir</translation>
+    </message>
+    <message>
+        <source>P&amp;revious Change</source>
+        <translation>Cambio ante&amp;rior</translation>
+    </message>
+    <message>
+        <source>&amp;Next Change</source>
+        <translation>Cambio si&amp;guiente</translation>
+    </message>
+    <message>
+        <source>To the &amp;Start</source>
+        <translation>Ir al &amp;inicio</translation>
+    </message>
+    <message>
+        <source>Return to &amp;Live</source>
+        <translation>Vo&amp;lver al presente</translation>
+    </message>
+    <message>
+        <source>To the &amp;End</source>
+        <translation>Ir al fina&amp;l</translation>
+    </message>
+    <message>
+        <source>Reading up to this moment: %1 %</source>
+        <translation>Leyendo hasta este momento: %1 %</translation>
+    </message>
+    <message>
+        <source>Read: %1 %</source>
+        <translation>Leído: %1 %</translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation>&amp;Pausar</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TimePlot</name>
+    <message>
+        <source>dotted: from Prometheus</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TimeSlider</name>
+    <message>
+        <source>Time</source>
+        <translation>Tiempo</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1, %2</translation>
+    </message>
+    <message>
+        <source>not recorded</source>
+        <translation>sin grabar</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Tray</name>
+    <message>
+        <source>&amp;Show</source>
+        <translation>&amp;Mostrar</translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation>&amp;Pausar</translation>
+    </message>
+    <message>
+        <source>&amp;Acknowledge All</source>
+        <translation>Reconocer &amp;todo</translation>
+    </message>
+    <message>
+        <source>&amp;Quit</source>
+        <translation>&amp;Salir</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>No cluster is being watched</source>
+        <translation>No se supervisa ningún clúster</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendPanel</name>
+    <message>
+        <source>Trends</source>
+        <translation>Tendencias</translation>
+    </message>
+    <message>
+        <source>First samples appear within a minute.</source>
+        <translation>Las primeras muestras aparecen en menos de un minuto.</translation>
+    </message>
+    <message>
+        <source>%1, last hour</source>
+        <translation>%1, última hora</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendsModel</name>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 min</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1 h</translation>
+    </message>
+    <message>
+        <source>%1 d</source>
+        <translation>%1 d</translation>
+    </message>
+    <message>
+        <source>%1 y</source>
+        <translation>%1 a</translation>
+    </message>
+    <message>
+        <source>%1 (from Prometheus)</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendsPage</name>
+    <message>
+        <source>Zoom &amp;In</source>
+        <translation>A&amp;cercar</translation>
+    </message>
+    <message>
+        <source>Zoom &amp;Back</source>
+        <translation>&amp;Zoom anterior</translation>
+    </message>
+    <message>
+        <source>&amp;Earlier</source>
+        <translation>&amp;Antes</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>&amp;Después</translation>
+    </message>
+    <message>
+        <source>Show the Board at This &amp;Time</source>
+        <translation>Mostrar el &amp;panel en este momento</translation>
+    </message>
+    <message>
+        <source>&amp;Previous Event</source>
+        <translation>&amp;Evento anterior</translation>
+    </message>
+    <message>
+        <source>&amp;Next Event</source>
+        <translation>Evento &amp;siguiente</translation>
+    </message>
+    <message>
+        <source>Show &amp;Alone</source>
+        <translation>Mostrar s&amp;olo</translation>
+    </message>
+    <message>
+        <source>Show All N&amp;odes</source>
+        <translation>Mostrar &amp;todos los nodos</translation>
+    </message>
+    <message>
+        <source>&amp;Move the Threshold to %1</source>
+        <translation>&amp;Mover el umbral a %1</translation>
+    </message>
+    <message>
+        <source>Set the &amp;Threshold…</source>
+        <translation>Establecer el &amp;umbral…</translation>
+    </message>
+    <message>
+        <source>Trends – %1</source>
+        <translation>Tendencias – %1</translation>
+    </message>
+    <message>
+        <source>Trends</source>
+        <translation>Tendencias</translation>
+    </message>
+    <message>
+        <source>No cluster is open</source>
+        <translation>No hay ningún clúster abierto</translation>
+    </message>
+    <message>
+        <source>Goroutines, latency and memory of a cluster&apos;s nodes appear here over time.</source>
+        <translation>Aquí aparece la evolución de las goroutines, la latencia y la memoria de los nodos de un clúster.</translation>
+    </message>
+    <message>
+        <source>No history is kept</source>
+        <translation>No se guarda historial</translation>
+    </message>
+    <message>
+        <source>Nothing is stored for this cluster.</source>
+        <translation>No se guarda nada de este clúster.</translation>
+    </message>
+    <message>
+        <source>Reading the history…</source>
+        <translation>Leyendo el historial…</translation>
+    </message>
+    <message>
+        <source>Collecting history</source>
+        <translation>Recopilando el historial</translation>
+    </message>
+    <message>
+        <source>First samples appear within a minute.</source>
+        <translation>Las primeras muestras aparecen en menos de un minuto.</translation>
+    </message>
+    <message>
+        <source>&amp;Open a cluster file…</source>
+        <translation>A&amp;brir archivo de clúster…</translation>
+    </message>
+    <message>
+        <source>&amp;Back to the board</source>
+        <translation>Volver al &amp;panel</translation>
+    </message>
+    <message>
+        <source>Show %1</source>
+        <translation>Mostrar %1</translation>
+    </message>
+    <message>
+        <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
+        <translation>Mostrar u ocultar: clic o %1. Solo este: doble clic o Alt+%1.</translation>
+    </message>
+    <message>
+        <source>Show or hide: click. Alone: double-click.</source>
+        <translation>Mostrar u ocultar: clic. Solo este: doble clic.</translation>
+    </message>
+    <message>
+        <source>%1 over time</source>
+        <translation>%1 a lo largo del tiempo</translation>
+    </message>
+    <message>
+        <source>This is a recording: its threshold cannot be changed.</source>
+        <translation>Es una grabación: no se puede cambiar su umbral.</translation>
+    </message>
+    <message>
+        <source>A node with more goroutines than this is reported. Press Enter to set it.</source>
+        <translation>Se avisa cuando un nodo supera este número de goroutines. Pulse Intro para aplicarlo.</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 a %2</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>ahora</translation>
+    </message>
+    <message>
+        <source>No events</source>
+        <translation>Sin eventos</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n event(s)</source>
+        <translation>
+            <numerusform>%n evento</numerusform>
+            <numerusform>%n eventos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is shown</source>
+        <translation>Se muestra %1</translation>
+    </message>
+    <message>
+        <source>%1 is hidden</source>
+        <translation>Se oculta %1</translation>
+    </message>
+    <message>
+        <source>No later event in this range</source>
+        <translation>No hay eventos posteriores en este periodo</translation>
+    </message>
+    <message>
+        <source>No earlier event in this range</source>
+        <translation>No hay eventos anteriores en este periodo</translation>
+    </message>
+    <message>
+        <source>The threshold was not changed</source>
+        <translation>No se cambió el umbral</translation>
+    </message>
+    <message>
+        <source>Move the threshold</source>
+        <translation>Mover el umbral</translation>
+    </message>
+    <message>
+        <source>%1 is a production cluster. A node with %2 or more goroutines will be reported.</source>
+        <translation>%1 es un clúster de producción. Se avisará cuando un nodo tenga %2 goroutines o más.</translation>
+    </message>
+    <message>
+        <source>Set to %1</source>
+        <translation>Establecer en %1</translation>
+    </message>
+    <message>
+        <source>goroutines, charts, graphs, metrics, latency, memory, leak, last night, threshold</source>
+        <translation>goroutines, gráficos, gráficas, métricas, latencia, memoria, fuga, anoche, umbral</translation>
+    </message>
+    <message>
+        <source>Last %1</source>
+        <translation>Desde hace %1</translation>
+    </message>
+    <message>
+        <source>&amp;Zoom back</source>
+        <translation>&amp;Zoom anterior</translation>
+    </message>
+    <message>
+        <source>Back to the previous range (Backspace, double-click)</source>
+        <translation>Volver al periodo anterior (Retroceso, doble clic)</translation>
+    </message>
+    <message>
+        <source>&amp;Follow the moment</source>
+        <translation>Segu&amp;ir el momento</translation>
+    </message>
+    <message>
+        <source>Move to the chosen moment of the recording and stay there</source>
+        <translation>Ir al momento elegido de la grabación y permanecer en él</translation>
+    </message>
+    <message>
+        <source>&amp;Follow now</source>
+        <translation>Segu&amp;ir en vivo</translation>
+    </message>
+    <message>
+        <source>Move to now and stay there</source>
+        <translation>Ir al presente y permanecer en él</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>ninguno</translation>
+    </message>
+    <message>
+        <source>Threshold of goroutines</source>
+        <translation>Umbral de goroutines</translation>
+    </message>
+    <message>
+        <source>T&amp;hreshold</source>
+        <translation>&amp;Umbral</translation>
+    </message>
+    <message>
+        <source>Set</source>
+        <translation>Aplicar</translation>
+    </message>
+    <message>
+        <source>&amp;Charts</source>
+        <translation>&amp;Gráficos</translation>
+    </message>
+    <message>
+        <source>Which metrics are shown</source>
+        <translation>Qué métricas se muestran</translation>
+    </message>
+    <message>
+        <source>E&amp;xport</source>
+        <translation>E&amp;xportar</translation>
+    </message>
+    <message>
+        <source>Save the visible charts</source>
+        <translation>Guardar los gráficos visibles</translation>
+    </message>
+    <message>
+        <source>As &amp;PNG…</source>
+        <translation>Como &amp;PNG…</translation>
+    </message>
+    <message>
+        <source>As &amp;SVG…</source>
+        <translation>Como &amp;SVG…</translation>
+    </message>
+    <message>
+        <source>As &amp;CSV…</source>
+        <translation>Como &amp;CSV…</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nodos</translation>
+    </message>
+    <message>
+        <source>Previous event ([ or P)</source>
+        <translation>Evento anterior ([ o P)</translation>
+    </message>
+    <message>
+        <source>Next event (] or N)</source>
+        <translation>Evento siguiente (] o N)</translation>
+    </message>
+    <message>
+        <source>Events in this range</source>
+        <translation>Eventos de este periodo</translation>
+    </message>
+    <message>
+        <source>Drag to zoom, double-click to zoom out, drag below a chart to move in time, arrow keys for the crosshair, right-click or Menu key for more.</source>
+        <translation>Arrastre para acercar y haga doble clic para alejar. Arrastre bajo un gráfico para moverse en el tiempo. Flechas: cursor. Clic derecho o tecla Menú: más opciones.</translation>
+    </message>
+    <message>
+        <source>Cannot save</source>
+        <translation>No se puede guardar</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Saved to %1</source>
+        <translation>Guardado en %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrustQuestions</name>
+    <message>
+        <source>May “%1” send this?</source>
+        <translation>¿Permitir que «%1» envíe esto?</translation>
+    </message>
+    <message>
+        <source>The cluster file %1 wants to send what is listed here. Whoever runs these servers can then use it. Agree only if you know the file and the servers. If you decline, the cluster is still watched, but some information stays unknown.</source>
+        <translation>El archivo de clúster %1 quiere enviar lo que se indica aquí. Quien administre estos servidores podrá usarlo. Autorícelo solo si conoce el archivo y los servidores. Si no lo autoriza, el clúster se supervisa igualmente, pero faltarán algunos datos.</translation>
+    </message>
+    <message>
+        <source>Your earlier consent cannot be read any more, so you are asked again.</source>
+        <translation>Su autorización anterior ya no se puede leer, por eso se le vuelve a pedir.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more question(s) will follow.</source>
+        <translation>
+            <numerusform>Queda %n pregunta más.</numerusform>
+            <numerusform>Quedan %n preguntas más.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Agree</source>
+        <translation>&amp;Autorizar</translation>
+    </message>
+    <message>
+        <source>&amp;Not Now</source>
+        <translation>Ahora &amp;no</translation>
+    </message>
+    <message>
+        <source>This holds until Rollcall ends</source>
+        <translation>Válido hasta que se cierre Rollcall</translation>
+    </message>
+    <message>
+        <source>Your consent could not be saved, so you will be asked again.</source>
+        <translation>No se pudo guardar su autorización, así que se le volverá a pedir.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::WindowActions</name>
+    <message>
+        <source>&amp;File</source>
+        <translation>&amp;Archivo</translation>
+    </message>
+    <message>
+        <source>&amp;New Cluster…</source>
+        <translation>&amp;Nuevo clúster…</translation>
+    </message>
+    <message>
+        <source>&amp;Open…</source>
+        <translation>&amp;Abrir…</translation>
+    </message>
+    <message>
+        <source>Open Recor&amp;ding…</source>
+        <translation>Abrir &amp;grabación…</translation>
+    </message>
+    <message>
+        <source>Open &amp;Recent</source>
+        <translation>Abrir &amp;reciente</translation>
+    </message>
+    <message>
+        <source>&amp;Edit Cluster File…</source>
+        <translation>&amp;Editar archivo del clúster…</translation>
+    </message>
+    <message>
+        <source>&amp;Secrets…</source>
+        <translation>Secre&amp;tos…</translation>
+    </message>
+    <message>
+        <source>Remo&amp;ve Cluster…</source>
+        <translation>&amp;Quitar clúster…</translation>
+    </message>
+    <message>
+        <source>E&amp;xport Recording…</source>
+        <translation>E&amp;xportar grabación…</translation>
+    </message>
+    <message>
+        <source>&amp;Close Cluster</source>
+        <translation>&amp;Cerrar clúster</translation>
+    </message>
+    <message>
+        <source>&amp;Close Recording</source>
+        <translation>&amp;Cerrar grabación</translation>
+    </message>
+    <message>
+        <source>&amp;Quit</source>
+        <translation>&amp;Salir</translation>
+    </message>
+    <message>
+        <source>&amp;All Clusters</source>
+        <translation>Todos los &amp;clústeres</translation>
+    </message>
+    <message>
+        <source>B&amp;oard</source>
+        <translation>&amp;Panel</translation>
+    </message>
+    <message>
+        <source>I&amp;ncidents</source>
+        <translation>&amp;Incidentes</translation>
+    </message>
+    <message>
+        <source>Tr&amp;ends</source>
+        <translation>T&amp;endencias</translation>
+    </message>
+    <message>
+        <source>&amp;Gossip</source>
+        <translation>&amp;Gossip</translation>
+    </message>
+    <message>
+        <source>G&amp;uide</source>
+        <translation>G&amp;uía</translation>
+    </message>
+    <message>
+        <source>&amp;Bundle</source>
+        <translation>Pa&amp;quete</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Ajustes</translation>
+    </message>
+    <message>
+        <source>&amp;View</source>
+        <translation>&amp;Ver</translation>
+    </message>
+    <message>
+        <source>&amp;Back</source>
+        <translation>A&amp;trás</translation>
+    </message>
+    <message>
+        <source>&amp;Find…</source>
+        <translation>&amp;Buscar…</translation>
+    </message>
+    <message>
+        <source>Fi&amp;lter</source>
+        <translation>&amp;Filtrar</translation>
+    </message>
+    <message>
+        <source>&amp;Tiles</source>
+        <translation>&amp;Mosaicos</translation>
+    </message>
+    <message>
+        <source>L&amp;ist</source>
+        <translation>&amp;Lista</translation>
+    </message>
+    <message>
+        <source>&amp;Wall (Full Screen)</source>
+        <translation>Mu&amp;ral (pantalla completa)</translation>
+    </message>
+    <message>
+        <source>fullscreen, kiosk, TV, big screen</source>
+        <translation>pantalla completa, quiosco, TV, pantalla grande</translation>
+    </message>
+    <message>
+        <source>T&amp;heme</source>
+        <translation>Tem&amp;a</translation>
+    </message>
+    <message>
+        <source>colours, theme, mode</source>
+        <translation>colores, tema, modo</translation>
+    </message>
+    <message>
+        <source>Like the &amp;Desktop</source>
+        <translation>Como el &amp;escritorio</translation>
+    </message>
+    <message>
+        <source>&amp;Light</source>
+        <translation>&amp;Claro</translation>
+    </message>
+    <message>
+        <source>&amp;Dark</source>
+        <translation>&amp;Oscuro</translation>
+    </message>
+    <message>
+        <source>&amp;High Contrast</source>
+        <translation>&amp;Alto contraste</translation>
+    </message>
+    <message>
+        <source>&amp;Larger Text</source>
+        <translation>Texto más gran&amp;de</translation>
+    </message>
+    <message>
+        <source>&amp;Smaller Text</source>
+        <translation>Te&amp;xto más pequeño</translation>
+    </message>
+    <message>
+        <source>&amp;Normal Text</source>
+        <translation>Texto &amp;normal</translation>
+    </message>
+    <message>
+        <source>&amp;Watch</source>
+        <translation>&amp;Supervisar</translation>
+    </message>
+    <message>
+        <source>&amp;Probe Now</source>
+        <translation>&amp;Sondear ahora</translation>
+    </message>
+    <message>
+        <source>P&amp;ause</source>
+        <translation>&amp;Pausar</translation>
+    </message>
+    <message>
+        <source>stop, resume, mute</source>
+        <translation>detener, reanudar, silenciar</translation>
+    </message>
+    <message>
+        <source>refresh, reload, check, ask</source>
+        <translation>actualizar, recargar, comprobar, consultar</translation>
+    </message>
+    <message>
+        <source>&amp;Maintenance…</source>
+        <translation>&amp;Mantenimiento…</translation>
+    </message>
+    <message>
+        <source>mute, silence, snooze, downtime, window</source>
+        <translation>silenciar, silencio, posponer, interrupción, ventana</translation>
+    </message>
+    <message>
+        <source>&amp;Notifications…</source>
+        <translation>&amp;Notificaciones…</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>A&amp;yuda</translation>
+    </message>
+    <message>
+        <source>&amp;Help for This Page</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Keys</source>
+        <translation>&amp;Teclas</translation>
+    </message>
+    <message>
+        <source>&amp;About Rollcall</source>
+        <translation>&amp;Acerca de Rollcall</translation>
+    </message>
+    <message>
+        <source>About Rollcall</source>
+        <translation>Acerca de Rollcall</translation>
+    </message>
+    <message>
+        <source>Rollcall %1</source>
+        <translation>Rollcall %1</translation>
+    </message>
+    <message>
+        <source>Watches the nodes of self-hosted clusters one by one and says what is wrong.
+
+Free software: GNU General Public License, version 3 or later. No account, no telemetry, no calls to anything but the clusters you open.</source>
+        <translation>Supervisa uno por uno los nodos de clústeres autoalojados e indica qué falla.
+
+Software libre: Licencia Pública General de GNU, versión 3 o posterior. Sin cuenta, sin telemetría y sin más conexiones que a los clústeres que usted abra.</translation>
+    </message>
+    <message>
+        <source>No recent clusters</source>
+        <translation>No hay clústeres recientes</translation>
+    </message>
+    <message>
+        <source>This is a recording: it keeps no incidents. The timeline shows the changes.</source>
+        <translation>Es una grabación: no guarda incidentes. La línea de tiempo muestra los cambios.</translation>
+    </message>
+</context>
+</TS>

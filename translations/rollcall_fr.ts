@@ -1,0 +1,13470 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="fr" sourcelanguage="en">
+<context>
+    <name>AccessHelp</name>
+    <message>
+        <source>Ask the administrator to give this user read access.</source>
+        <translation>Demandez à l’administrateur un accès en lecture pour cet utilisateur.</translation>
+    </message>
+    <message>
+        <source>Health checks need no token. With one, Rollcall also compares the nodes&apos; member lists, configuration, schema and plugins.</source>
+        <translation>Les contrôles de santé n’exigent pas de jeton. Avec un jeton, Rollcall compare aussi les listes de membres, la configuration, le schéma et les plugins des nœuds.</translation>
+    </message>
+    <message>
+        <source>Add the account to the Viewer role in System Console &gt; User Management &gt; Delegated Granular Administration (System Roles before version 10). This needs an Enterprise licence.</source>
+        <translation>Attribuez au compte le rôle Viewer dans System Console &gt; User Management &gt; Delegated Granular Administration (System Roles avant la version 10). Une licence Enterprise est requise.</translation>
+    </message>
+    <message>
+        <source>1. Enable System Console &gt; Integrations &gt; Bot Accounts.
+2. In a team, add the bot &quot;rollcall&quot; under Integrations &gt; Bot Accounts and copy its token.
+3. %1
+Or, after mmctl auth login:</source>
+        <translation>1. Activez System Console &gt; Integrations &gt; Bot Accounts.
+2. Dans une équipe, ajoutez le bot « rollcall » sous Integrations &gt; Bot Accounts et copiez son jeton.
+3. %1
+Ou, après mmctl auth login :</translation>
+    </message>
+    <message>
+        <source>Health checks need no credentials. With them, Rollcall also compares the nodes&apos; versions.</source>
+        <translation>Les contrôles de santé n’exigent pas d’identifiants. S’il en a, Rollcall compare aussi les versions des nœuds.</translation>
+    </message>
+    <message>
+        <source>As a user without projects, open Edit profile &gt; Access tokens and add a token with only the scope read_user.</source>
+        <translation>Avec un utilisateur sans projet, ouvrez Edit profile &gt; Access tokens et ajoutez un jeton limité à la portée read_user.</translation>
+    </message>
+    <message>
+        <source>As a user in no team, create an application token in the profile. Enter it as the password.</source>
+        <translation>Avec un utilisateur sans équipe, créez un jeton d’application dans le profil. Saisissez-le comme mot de passe.</translation>
+    </message>
+    <message>
+        <source>Only the start-up check of versions before 4.3 needs a user.</source>
+        <translation>Seul le contrôle de démarrage des versions antérieures à 4.3 exige un utilisateur.</translation>
+    </message>
+    <message>
+        <source>In the Carbon console, add a user under Users and Roles, with only the role Internal/everyone.</source>
+        <translation>Dans la console Carbon, ajoutez un utilisateur sous Users and Roles, avec le seul rôle Internal/everyone.</translation>
+    </message>
+    <message>
+        <source>Health checks need no credentials. With them, Rollcall also lists the deployed applications.</source>
+        <translation>Les contrôles de santé n’exigent pas d’identifiants. S’il en a, Rollcall liste aussi les applications déployées.</translation>
+    </message>
+    <message>
+        <source>Add this to conf/deployment.toml and restart. Older versions ignore the last setting and let every user write.</source>
+        <translation>Ajoutez ceci à conf/deployment.toml et redémarrez. Les anciennes versions ignorent le dernier paramètre et laissent tout utilisateur écrire.</translation>
+    </message>
+    <message>
+        <source>member list</source>
+        <translation>liste des membres</translation>
+    </message>
+    <message>
+        <source>schema version</source>
+        <translation>version du schéma</translation>
+    </message>
+    <message>
+        <source>plugins</source>
+        <translation>plugins</translation>
+    </message>
+    <message>
+        <source>configuration</source>
+        <translation>configuration</translation>
+    </message>
+    <message>
+        <source>version</source>
+        <translation>version</translation>
+    </message>
+    <message>
+        <source>start-up check</source>
+        <translation>contrôle de démarrage</translation>
+    </message>
+    <message>
+        <source>applications</source>
+        <translation>applications</translation>
+    </message>
+</context>
+<context>
+    <name>Application</name>
+    <message>
+        <source>The built-in cluster cannot be started</source>
+        <translation>Impossible de démarrer le cluster intégré</translation>
+    </message>
+    <message>
+        <source>This is a demonstration. Break something in the Faults menu, or try another product there.</source>
+        <translation>Ceci est une démonstration. Le menu Pannes permet de provoquer une panne ou d’essayer un autre produit.</translation>
+    </message>
+    <message>
+        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide. To watch your own, choose File &gt; New Cluster.</source>
+        <translation>Ceci est une démonstration. Provoquez une panne (menu Pannes) ou simulez une mise à niveau dans le Guide. Pour surveiller votre cluster : Fichier &gt; Nouveau cluster.</translation>
+    </message>
+    <message>
+        <source>The built-in cluster is closed.</source>
+        <translation>Le cluster intégré est fermé.</translation>
+    </message>
+    <message>
+        <source>Not reopened</source>
+        <translation>Fichiers non rouverts</translation>
+    </message>
+    <message>
+        <source>Rollcall stopped unexpectedly while it was opening these files. To try again, open them from the File menu.</source>
+        <translation>Rollcall s’est arrêté inopinément en ouvrant ces fichiers. Pour réessayer, ouvrez-les depuis le menu Fichier.</translation>
+    </message>
+    <message>
+        <source>All Products in One</source>
+        <translation>Tous les produits réunis</translation>
+    </message>
+    <message>
+        <source>Restart As</source>
+        <translation>Redémarrer en tant que</translation>
+    </message>
+    <message>
+        <source>Restarts the built-in cluster as another product or version</source>
+        <translation>Redémarre le cluster intégré avec un autre produit ou une autre version</translation>
+    </message>
+    <message>
+        <source>Mend Everything</source>
+        <translation>Tout réparer</translation>
+    </message>
+    <message>
+        <source>Removes every fault from the built-in cluster</source>
+        <translation>Supprime toutes les pannes du cluster intégré</translation>
+    </message>
+    <message>
+        <source>F&amp;aults</source>
+        <translation>&amp;Pannes</translation>
+    </message>
+</context>
+<context>
+    <name>BeliefMatrix</name>
+    <message>
+        <source>%1 itself</source>
+        <translation>%1 lui-même</translation>
+    </message>
+    <message>
+        <source>%1 by its API</source>
+        <translation>%1 selon son API</translation>
+    </message>
+    <message>
+        <source>%1 by gossip</source>
+        <translation>%1 selon le gossip</translation>
+    </message>
+    <message>
+        <source>%1, by its API, %2 ago</source>
+        <translation>%1, selon son API, il y a %2</translation>
+    </message>
+    <message>
+        <source>%1, by gossip, %2 ago</source>
+        <translation>%1, selon le gossip, il y a %2</translation>
+    </message>
+    <message>
+        <source>%1 and not heard since</source>
+        <translation>%1, sans nouvelles depuis</translation>
+    </message>
+    <message>
+        <source>the two differ</source>
+        <translation>les deux divergent</translation>
+    </message>
+    <message>
+        <source>Its list is %1 old. It could not be read since then.</source>
+        <translation>Sa liste date de %1. Elle n’a pas pu être lue depuis.</translation>
+    </message>
+    <message>
+        <source>Its list is not known.</source>
+        <translation>Sa liste est inconnue.</translation>
+    </message>
+    <message>
+        <source>not in the cluster file</source>
+        <translation>absent du fichier de cluster</translation>
+    </message>
+    <message>
+        <source>itself</source>
+        <translation>lui-même</translation>
+    </message>
+    <message>
+        <source>API: %1, gossip: %2</source>
+        <translation>API : %1, gossip : %2</translation>
+    </message>
+    <message>
+        <source>%1 (old)</source>
+        <translation>%1 (ancien)</translation>
+    </message>
+    <message>
+        <source>row sees column</source>
+        <translation>la ligne voit la colonne</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterFile</name>
+    <message>
+        <source>not saved, because it could not be read again: %1</source>
+        <translation>non enregistré, car impossible à relire : %1</translation>
+    </message>
+    <message>
+        <source>cannot be written: %1</source>
+        <translation>écriture impossible : %1</translation>
+    </message>
+    <message>
+        <source>an object with caFile, pin, clientCertificate or clientKey</source>
+        <translation>un objet avec caFile, pin, clientCertificate ou clientKey</translation>
+    </message>
+    <message>
+        <source>the path of a PEM file</source>
+        <translation>le chemin d’un fichier PEM</translation>
+    </message>
+    <message>
+        <source>&quot;sha256//&quot; and the base64 of the 32 bytes of a public key&apos;s SHA-256</source>
+        <translation>&quot;sha256//&quot; suivi des 32 octets du SHA-256 d’une clé publique, en base64</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;port&quot;: 8067, &quot;path&quot;: &quot;/metrics&quot; }, or false</source>
+        <translation>un objet tel que { &quot;port&quot;: 8067, &quot;path&quot;: &quot;/metrics&quot; }, ou false</translation>
+    </message>
+    <message>
+        <source>a path that begins with /</source>
+        <translation>un chemin commençant par /</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;port&quot;: 8074, &quot;key&quot;: secret reference }, or false</source>
+        <translation>un objet tel que { &quot;port&quot;: 8074, &quot;key&quot;: référence de secret }, ou false</translation>
+    </message>
+    <message>
+        <source>the gossip label: text of 1 to 255 bytes</source>
+        <translation>l’étiquette gossip : un texte de 1 à 255 octets</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;kind&quot;: &quot;tarball&quot;, &quot;service&quot;: &quot;mattermost&quot; }</source>
+        <translation>un objet tel que { &quot;kind&quot;: &quot;tarball&quot;, &quot;service&quot;: &quot;mattermost&quot; }</translation>
+    </message>
+    <message>
+        <source>an absolute path on the node</source>
+        <translation>un chemin absolu sur le nœud</translation>
+    </message>
+    <message>
+        <source>the name of a service or a container</source>
+        <translation>le nom d’un service ou d’un conteneur</translation>
+    </message>
+    <message>
+        <source>an object with raw, minute or hour</source>
+        <translation>un objet avec raw, minute ou hour</translation>
+    </message>
+    <message>
+        <source>expected raw to be no longer than minute, and minute no longer than hour</source>
+        <translation>raw ne doit pas dépasser minute, ni minute dépasser hour</translation>
+    </message>
+    <message>
+        <source>expected a code such as clock.skew</source>
+        <translation>attendu : un code tel que clock.skew</translation>
+    </message>
+    <message>
+        <source>unknown code; the nearest known one is %1</source>
+        <translation>code inconnu ; le plus proche est %1</translation>
+    </message>
+    <message>
+        <source>an object from code to info, warning or critical</source>
+        <translation>un objet associant des codes à info, warning ou critical</translation>
+    </message>
+    <message>
+        <source>an object of thresholds</source>
+        <translation>un objet contenant des seuils</translation>
+    </message>
+    <message>
+        <source>expected tlsCritical to be no longer than tlsWarning</source>
+        <translation>tlsCritical ne doit pas dépasser tlsWarning</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;term&quot;: TEXT, &quot;minimum&quot;: 1 }</source>
+        <translation>un objet tel que { &quot;term&quot;: TEXTE, &quot;minimum&quot;: 1 }</translation>
+    </message>
+    <message>
+        <source>a text to search for</source>
+        <translation>un texte à rechercher</translation>
+    </message>
+    <message>
+        <source>an object { &quot;team&quot;: NAME, &quot;channel&quot;: NAME }</source>
+        <translation>un objet { &quot;team&quot;: NOM, &quot;channel&quot;: NOM }</translation>
+    </message>
+    <message>
+        <source>the name of a team</source>
+        <translation>le nom d’une équipe</translation>
+    </message>
+    <message>
+        <source>the name of a channel</source>
+        <translation>le nom d’un canal</translation>
+    </message>
+    <message>
+        <source>clientKey needs clientCertificate beside it</source>
+        <translation>clientKey doit être accompagné de clientCertificate</translation>
+    </message>
+    <message>
+        <source>an object { &quot;url&quot;: URL, &quot;token&quot;: secret reference }</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>expected token or login, not both</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an object with proxy or database; each node has its own ssh</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>user@host:port, or a host of the ssh configuration</source>
+        <translation>utilisateur@hôte:port, ou un hôte de la configuration ssh</translation>
+    </message>
+    <message>
+        <source>user@host, a host of the ssh configuration, or true for the host of url</source>
+        <translation>utilisateur@hôte, un hôte de la configuration ssh, ou true pour l’hôte de l’url</translation>
+    </message>
+    <message>
+        <source>expected user@host: ssh cannot use the host of url</source>
+        <translation>attendu : utilisateur@hôte ; ssh ne peut pas utiliser l’hôte de l’url</translation>
+    </message>
+    <message>
+        <source>a node: an object with name and url</source>
+        <translation>un nœud : un objet avec name et url</translation>
+    </message>
+    <message>
+        <source>a name: 1 to 200 characters, no space at either end</source>
+        <translation>un nom : 1 à 200 caractères, sans espace au début ni à la fin</translation>
+    </message>
+    <message>
+        <source>expected no role: only nodes of the product wso2-apim have one</source>
+        <translation>rôle inattendu : seuls les nœuds du produit wso2-apim en ont un</translation>
+    </message>
+    <message>
+        <source>host:port, with a port from 1 to 65535</source>
+        <translation>hôte:port, avec un port de 1 à 65535</translation>
+    </message>
+    <message>
+        <source>the node&apos;s instance label in Prometheus</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a list of nodes</source>
+        <translation>une liste de nœuds</translation>
+    </message>
+    <message>
+        <source>expected at least one node</source>
+        <translation>attendu : au moins un nœud</translation>
+    </message>
+    <message>
+        <source>expected a name that no other node has</source>
+        <translation>attendu : un nom qu’aucun autre nœud ne porte</translation>
+    </message>
+    <message>
+        <source>expected another name: beside a publicUrl, &quot;proxy&quot; means the proxy</source>
+        <translation>attendu : un autre nom ; en présence de publicUrl, &quot;proxy&quot; désigne le proxy</translation>
+    </message>
+    <message>
+        <source>expected another address than that of %1</source>
+        <translation>attendu : une autre adresse que celle de %1</translation>
+    </message>
+    <message>
+        <source>the number %1</source>
+        <translation>le nombre %1</translation>
+    </message>
+    <message>
+        <source>the file has schema %1, this version reads schema %2</source>
+        <translation>le fichier suit le schéma %1, cette version lit le schéma %2</translation>
+    </message>
+    <message>
+        <source>system, none, or an http:// or socks5h:// URL of host and port, without credentials</source>
+        <translation>system, none, ou une URL http:// ou socks5h:// avec hôte et port, sans identifiants</translation>
+    </message>
+    <message>
+        <source>larger than 8 MiB; this is no cluster file</source>
+        <translation>plus de 8 Mio ; ce n’est pas un fichier de cluster</translation>
+    </message>
+    <message>
+        <source>encoded as UTF-16; save it as UTF-8</source>
+        <translation>encodé en UTF-16 ; enregistrez-le en UTF-8</translation>
+    </message>
+    <message>
+        <source>a NUL byte; this is no text file</source>
+        <translation>un octet NUL ; ce n’est pas un fichier texte</translation>
+    </message>
+    <message>
+        <source>not UTF-8; save the file as UTF-8</source>
+        <translation>ce n’est pas de l’UTF-8 ; enregistrez le fichier en UTF-8</translation>
+    </message>
+    <message>
+        <source>%1: at least %2 more</source>
+        <translation>%1 : au moins %2 de plus</translation>
+    </message>
+    <message>
+        <source>a URL</source>
+        <translation>une URL</translation>
+    </message>
+    <message>
+        <source>this key stands here already</source>
+        <translation>cette clé figure déjà ici</translation>
+    </message>
+    <message>
+        <source>not JSON: %1</source>
+        <translation>JSON non valide : %1</translation>
+    </message>
+    <message>
+        <source>a probe: an object with name, and node or url</source>
+        <translation>une sonde : un objet avec name, et node ou url</translation>
+    </message>
+    <message>
+        <source>a type such as application/json</source>
+        <translation>un type tel que application/json</translation>
+    </message>
+    <message>
+        <source>a JSON path that begins with $</source>
+        <translation>un chemin JSON commençant par $</translation>
+    </message>
+    <message>
+        <source>a probe of kind %1 has no such key; it belongs to %2</source>
+        <translation>une sonde de type %1 n’a pas cette clé, réservée à %2</translation>
+    </message>
+    <message>
+        <source> and </source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>expected node or url, not both</source>
+        <translation>attendu : node ou url, pas les deux</translation>
+    </message>
+    <message>
+        <source>expected node or url: what to probe</source>
+        <translation>attendu : node ou url, la cible à sonder</translation>
+    </message>
+    <message>
+        <source>the name of a node</source>
+        <translation>le nom d’un nœud</translation>
+    </message>
+    <message>
+        <source>expected the name of a node of this file</source>
+        <translation>attendu : le nom d’un nœud de ce fichier</translation>
+    </message>
+    <message>
+        <source>this node&apos;s url is tcp://…; give the probe a url, or make its kind tcp</source>
+        <translation>l’url de ce nœud est en tcp://… ; donnez une url à la sonde, ou réglez kind sur tcp</translation>
+    </message>
+    <message>
+        <source>a list of paths</source>
+        <translation>une liste de chemins</translation>
+    </message>
+    <message>
+        <source>an object from header name to text or secret reference</source>
+        <translation>un objet associant des noms d’en-tête à un texte ou à une référence de secret</translation>
+    </message>
+    <message>
+        <source>expected the name of an HTTP header</source>
+        <translation>attendu : le nom d’un en-tête HTTP</translation>
+    </message>
+    <message>
+        <source>this header stands here already</source>
+        <translation>cet en-tête figure déjà ici</translation>
+    </message>
+    <message>
+        <source>text or a secret reference</source>
+        <translation>un texte ou une référence de secret</translation>
+    </message>
+    <message>
+        <source>expected a token in the cluster or its node; none is given</source>
+        <translation>attendu : token dans le cluster ou son nœud ; aucun n’est indiqué</translation>
+    </message>
+    <message>
+        <source>expected a login in the cluster or its node; none is given</source>
+        <translation>attendu : login dans le cluster ou son nœud ; aucun n’est indiqué</translation>
+    </message>
+    <message>
+        <source>expected none: credentials go to the nodes and the proxy only, and this url is neither</source>
+        <translation>attendu : none ; les identifiants ne vont qu’aux nœuds et au proxy, et cette url n’en fait pas partie</translation>
+    </message>
+    <message>
+        <source>a list such as [200, &quot;300-399&quot;]</source>
+        <translation>une liste telle que [200, &quot;300-399&quot;]</translation>
+    </message>
+    <message>
+        <source>expected at least one code or range</source>
+        <translation>attendu : au moins un code ou une plage</translation>
+    </message>
+    <message>
+        <source>expected a code from 100 to 599, or a range such as &quot;200-299&quot;</source>
+        <translation>attendu : un code de 100 à 599, ou une plage telle que &quot;200-299&quot;</translation>
+    </message>
+    <message>
+        <source>the text that the answer contains, not empty</source>
+        <translation>le texte, non vide, que contient la réponse</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;$.status&quot;: &quot;ok&quot; }</source>
+        <translation>un objet tel que { &quot;$.status&quot;: &quot;ok&quot; }</translation>
+    </message>
+    <message>
+        <source>expected at least one path and value</source>
+        <translation>attendu : au moins un chemin et sa valeur</translation>
+    </message>
+    <message>
+        <source>expected a JSON path that begins with $</source>
+        <translation>attendu : un chemin JSON commençant par $</translation>
+    </message>
+    <message>
+        <source>text, a number, true, false or null</source>
+        <translation>un texte, un nombre, true, false ou null</translation>
+    </message>
+    <message>
+        <source>the name of a metric</source>
+        <translation>le nom d’une métrique</translation>
+    </message>
+    <message>
+        <source>expected a metric beside warn and critical</source>
+        <translation>attendu : metric en plus de warn et critical</translation>
+    </message>
+    <message>
+        <source>a list of probes</source>
+        <translation>une liste de sondes</translation>
+    </message>
+    <message>
+        <source>expected a name that no other probe of this node has</source>
+        <translation>attendu : un nom qu’aucune autre sonde de ce nœud ne porte</translation>
+    </message>
+    <message>
+        <source>expected %1</source>
+        <translation>attendu : %1</translation>
+    </message>
+    <message>
+        <source>an http:// or https:// URL</source>
+        <translation>une URL http:// ou https://</translation>
+    </message>
+    <message>
+        <source>an http:// or https:// URL, or tcp://host:port</source>
+        <translation>une URL http:// ou https://, ou tcp://hôte:port</translation>
+    </message>
+    <message>
+        <source>%1 without user or password; credentials go into token or login</source>
+        <translation>%1 sans utilisateur ni mot de passe ; les identifiants vont dans token ou login</translation>
+    </message>
+    <message>
+        <source>%1; tcp:// is for the product generic</source>
+        <translation>%1 ; tcp:// est réservé au produit generic</translation>
+    </message>
+    <message>
+        <source>%1 without a fragment (#)</source>
+        <translation>%1 sans fragment (#)</translation>
+    </message>
+    <message>
+        <source>%1 without a query (?)</source>
+        <translation>%1 sans chaîne de requête (?)</translation>
+    </message>
+    <message>
+        <source>a number</source>
+        <translation>un nombre</translation>
+    </message>
+    <message>
+        <source>text</source>
+        <translation>un texte</translation>
+    </message>
+    <message>
+        <source>a list</source>
+        <translation>une liste</translation>
+    </message>
+    <message>
+        <source>an object</source>
+        <translation>un objet</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation>rien</translation>
+    </message>
+    <message>
+        <source>expected %1, found %2</source>
+        <translation>attendu : %1 ; trouvé : %2</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 ou %2</translation>
+    </message>
+    <message>
+        <source>expected %1, without line breaks or control characters</source>
+        <translation>attendu : %1, sans saut de ligne ni caractère de contrôle</translation>
+    </message>
+    <message>
+        <source>a whole number from %1 to %2</source>
+        <translation>un entier de %1 à %2</translation>
+    </message>
+    <message>
+        <source>a number from %1 to %2</source>
+        <translation>un nombre de %1 à %2</translation>
+    </message>
+    <message>
+        <source>a duration such as &quot;15s&quot;</source>
+        <translation>une durée telle que &quot;15s&quot;</translation>
+    </message>
+    <message>
+        <source>expected a duration from %1 to %2</source>
+        <translation>attendu : une durée de %1 à %2</translation>
+    </message>
+    <message>
+        <source>a secret reference: { &quot;keychain&quot;: NAME }, { &quot;env&quot;: VARIABLE } or { &quot;file&quot;: PATH }</source>
+        <translation>une référence de secret : { &quot;keychain&quot;: NOM }, { &quot;env&quot;: VARIABLE } ou { &quot;file&quot;: CHEMIN }</translation>
+    </message>
+    <message>
+        <source>expected %1; a text here would be a secret in the file</source>
+        <translation>attendu : %1 ; un texte ici laisserait un secret dans le fichier</translation>
+    </message>
+    <message>
+        <source>expected exactly one of keychain, env or file</source>
+        <translation>attendu : exactement une clé parmi keychain, env et file</translation>
+    </message>
+    <message>
+        <source>the name of a keychain entry</source>
+        <translation>le nom d’une entrée du trousseau</translation>
+    </message>
+    <message>
+        <source>the name of an environment variable (letters, digits and _)</source>
+        <translation>le nom d’une variable d’environnement (lettres, chiffres et _)</translation>
+    </message>
+    <message>
+        <source>the path of a file</source>
+        <translation>le chemin d’un fichier</translation>
+    </message>
+    <message>
+        <source>this key is required</source>
+        <translation>cette clé est obligatoire</translation>
+    </message>
+    <message>
+        <source>unknown key; known here: %1</source>
+        <translation>clé inconnue ; clés admises ici : %1</translation>
+    </message>
+    <message>
+        <source>unknown key; the nearest known one is %1</source>
+        <translation>clé inconnue ; la plus proche est %1</translation>
+    </message>
+    <message>
+        <source>the file is empty; expected {</source>
+        <translation>le fichier est vide ; attendu : {</translation>
+    </message>
+    <message>
+        <source>nothing may follow the end of the document</source>
+        <translation>rien ne doit suivre la fin du document</translation>
+    </message>
+    <message>
+        <source>expected , or }</source>
+        <translation>attendu : , ou }</translation>
+    </message>
+    <message>
+        <source>expected , or ]</source>
+        <translation>attendu : , ou ]</translation>
+    </message>
+    <message>
+        <source>no comma may stand before the end of a list</source>
+        <translation>virgule interdite en fin de liste</translation>
+    </message>
+    <message>
+        <source>expected a key in double quotes</source>
+        <translation>attendu : une clé entre guillemets doubles</translation>
+    </message>
+    <message>
+        <source>expected : after the key</source>
+        <translation>« : » attendu après la clé</translation>
+    </message>
+    <message>
+        <source>expected a value</source>
+        <translation>attendu : une valeur</translation>
+    </message>
+    <message>
+        <source>nested too deeply</source>
+        <translation>imbrication trop profonde</translation>
+    </message>
+    <message>
+        <source>expected a value; text stands in double quotes</source>
+        <translation>attendu : une valeur ; un texte s’écrit entre guillemets doubles</translation>
+    </message>
+    <message>
+        <source>half of a character (an unpaired surrogate)</source>
+        <translation>caractère incomplet (demi-paire de substitution)</translation>
+    </message>
+    <message>
+        <source>a line break, tab or control character inside a text; write it as \n, \t or \u…</source>
+        <translation>saut de ligne, tabulation ou caractère de contrôle dans un texte ; écrivez \n, \t ou \u…</translation>
+    </message>
+    <message>
+        <source>this text has no closing quote</source>
+        <translation>ce texte n’a pas de guillemet fermant</translation>
+    </message>
+    <message>
+        <source>expected a character after \</source>
+        <translation>attendu : un caractère après \</translation>
+    </message>
+    <message>
+        <source>unknown escape; known are \&quot; \\ \/ \b \f \n \r \t \u0000</source>
+        <translation>échappement inconnu ; sont admis \&quot; \\ \/ \b \f \n \r \t \u0000</translation>
+    </message>
+    <message>
+        <source>expected four hexadecimal digits after \u</source>
+        <translation>attendu : quatre chiffres hexadécimaux après \u</translation>
+    </message>
+    <message>
+        <source>a number must not begin with 0</source>
+        <translation>un nombre ne doit pas commencer par 0</translation>
+    </message>
+    <message>
+        <source>not a number</source>
+        <translation>ce n’est pas un nombre</translation>
+    </message>
+    <message>
+        <source>the file ends too early: %1</source>
+        <translation>fin de fichier prématurée : %1</translation>
+    </message>
+    <message>
+        <source>%1; JSON has no comments</source>
+        <translation>%1 ; JSON n’admet pas de commentaires</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterForms</name>
+    <message>
+        <source>Name</source>
+        <translation>Nom</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A customer or a region, if you watch many clusters</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Environment</source>
+        <translation>Environnement</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>Produit</translation>
+    </message>
+    <message>
+        <source>Public URL</source>
+        <translation>URL publique</translation>
+    </message>
+    <message>
+        <source>The proxy or load balancer, if there is one</source>
+        <translation>Le proxy ou le répartiteur de charge, le cas échéant</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Jeton</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Aucun</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Utilisateur</translation>
+    </message>
+    <message>
+        <source>For WSO2 and Portus</source>
+        <translation>Pour WSO2 et Portus</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Mot de passe</translation>
+    </message>
+    <message>
+        <source>HTTP proxy</source>
+        <translation>Proxy HTTP</translation>
+    </message>
+    <message>
+        <source>system (default), none, http://… or socks5h://…</source>
+        <translation>system (par défaut), none, http://… ou socks5h://…</translation>
+    </message>
+    <message>
+        <source>Jump host</source>
+        <translation>Bastion</translation>
+    </message>
+    <message>
+        <source>user@host:port, or a host from your ssh configuration</source>
+        <translation>utilisateur@hôte:port, ou un hôte de votre configuration ssh</translation>
+    </message>
+    <message>
+        <source>ssh to the proxy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>user@host, for running steps of the guide</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ssh to the database</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>CA file</source>
+        <translation>Fichier d’AC</translation>
+    </message>
+    <message>
+        <source>Path of a PEM file</source>
+        <translation>Chemin d’un fichier PEM</translation>
+    </message>
+    <message>
+        <source>Pinned key</source>
+        <translation>Clé épinglée</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>Certificat client</translation>
+    </message>
+    <message>
+        <source>Client key</source>
+        <translation>Clé client</translation>
+    </message>
+    <message>
+        <source>Interval</source>
+        <translation>Intervalle</translation>
+    </message>
+    <message>
+        <source>Timeout</source>
+        <translation>Délai d’attente</translation>
+    </message>
+    <message>
+        <source>Retry after</source>
+        <translation>Réessayer après</translation>
+    </message>
+    <message>
+        <source>Time to start up</source>
+        <translation>Délai de démarrage</translation>
+    </message>
+    <message>
+        <source>Product default</source>
+        <translation>Selon le produit</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation>Métriques</translation>
+    </message>
+    <message>
+        <source>Metrics port</source>
+        <translation>Port des métriques</translation>
+    </message>
+    <message>
+        <source>Metrics path</source>
+        <translation>Chemin des métriques</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>Gossip</translation>
+    </message>
+    <message>
+        <source>Gossip port</source>
+        <translation>Port gossip</translation>
+    </message>
+    <message>
+        <source>Gossip key</source>
+        <translation>Clé gossip</translation>
+    </message>
+    <message>
+        <source>Gossip label</source>
+        <translation>Étiquette gossip</translation>
+    </message>
+    <message>
+        <source>Clock skew</source>
+        <translation>Décalage d’horloge</translation>
+    </message>
+    <message>
+        <source>Slow answer</source>
+        <translation>Réponse lente</translation>
+    </message>
+    <message>
+        <source>Goroutine threshold</source>
+        <translation>Seuil de goroutines</translation>
+    </message>
+    <message>
+        <source>Goroutines, times the median</source>
+        <translation>Goroutines, multiple de la médiane</translation>
+    </message>
+    <message>
+        <source>Errors, times the median</source>
+        <translation>Erreurs, multiple de la médiane</translation>
+    </message>
+    <message>
+        <source>Certificate expiry: warning</source>
+        <translation>Expiration du certificat : alerte</translation>
+    </message>
+    <message>
+        <source>Certificate expiry: critical</source>
+        <translation>Expiration du certificat : critique</translation>
+    </message>
+    <message>
+        <source>Slow delivery</source>
+        <translation>Distribution lente</translation>
+    </message>
+    <message>
+        <source>Upgrade time limit</source>
+        <translation>Durée max. de mise à niveau</translation>
+    </message>
+    <message>
+        <source>Severities, one per line</source>
+        <translation>Gravités, une par ligne</translation>
+    </message>
+    <message>
+        <source>Keep every sample for</source>
+        <translation>Conserver chaque mesure</translation>
+    </message>
+    <message>
+        <source>Keep minute values for</source>
+        <translation>Conserver les valeurs par minute</translation>
+    </message>
+    <message>
+        <source>Keep hourly values for</source>
+        <translation>Conserver les valeurs par heure</translation>
+    </message>
+    <message>
+        <source>Team</source>
+        <translation>Équipe</translation>
+    </message>
+    <message>
+        <source>Its name as in URLs</source>
+        <translation>Son nom dans les URL</translation>
+    </message>
+    <message>
+        <source>Post test messages in</source>
+        <translation>Canal des messages de test</translation>
+    </message>
+    <message>
+        <source>The channel&apos;s name as in URLs</source>
+        <translation>Le nom du canal dans les URL</translation>
+    </message>
+    <message>
+        <source>Search users for</source>
+        <translation>Recherche d’utilisateurs</translation>
+    </message>
+    <message>
+        <source>Users expected</source>
+        <translation>Utilisateurs attendus</translation>
+    </message>
+    <message>
+        <source>Search channels for</source>
+        <translation>Recherche de canaux</translation>
+    </message>
+    <message>
+        <source>Channels expected</source>
+        <translation>Canaux attendus</translation>
+    </message>
+    <message>
+        <source>Installed as</source>
+        <translation>Type d’installation</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>Dossier</translation>
+    </message>
+    <message>
+        <source>Service or container</source>
+        <translation>Service ou conteneur</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>Connect to</source>
+        <translation>Se connecter à</translation>
+    </message>
+    <message>
+        <source>host:port, if different from the URL</source>
+        <translation>hôte:port, si différent de l’URL</translation>
+    </message>
+    <message>
+        <source>Same as the cluster</source>
+        <translation>Comme le cluster</translation>
+    </message>
+    <message>
+        <source>Role (WSO2)</source>
+        <translation>Rôle (WSO2)</translation>
+    </message>
+    <message>
+        <source>Port offset</source>
+        <translation>Décalage des ports</translation>
+    </message>
+    <message>
+        <source>ssh access</source>
+        <translation>Accès ssh</translation>
+    </message>
+    <message>
+        <source>user@host, or true for the URL&apos;s host</source>
+        <translation>utilisateur@hôte, ou true pour l’hôte de l’URL</translation>
+    </message>
+    <message>
+        <source>Instance in Prometheus</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Found by address or name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Health token (GitLab)</source>
+        <translation>Jeton de santé (GitLab)</translation>
+    </message>
+    <message>
+        <source>Where this node differs from the cluster</source>
+        <translation>Paramètres propres à ce nœud</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Type</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nœud</translation>
+    </message>
+    <message>
+        <source>Instead of a node</source>
+        <translation>À la place d’un nœud</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Method</source>
+        <translation>Méthode</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>Chemin</translation>
+    </message>
+    <message>
+        <source>Paths to try on 404</source>
+        <translation>Chemins à essayer si 404</translation>
+    </message>
+    <message>
+        <source>Headers, one per line</source>
+        <translation>En-têtes, un par ligne</translation>
+    </message>
+    <message>
+        <source>Credentials</source>
+        <translation>Identifiants</translation>
+    </message>
+    <message>
+        <source>Expected answer</source>
+        <translation>Réponse attendue</translation>
+    </message>
+    <message>
+        <source>Status codes</source>
+        <translation>Codes de statut</translation>
+    </message>
+    <message>
+        <source>Content type</source>
+        <translation>Type de contenu</translation>
+    </message>
+    <message>
+        <source>Body contains</source>
+        <translation>Le corps contient</translation>
+    </message>
+    <message>
+        <source>JSON values, one per line</source>
+        <translation>Valeurs JSON, une par ligne</translation>
+    </message>
+    <message>
+        <source>Path to components</source>
+        <translation>Chemin des composants</translation>
+    </message>
+    <message>
+        <source>Metric</source>
+        <translation>Métrique</translation>
+    </message>
+    <message>
+        <source>Warning threshold</source>
+        <translation>Seuil d’alerte</translation>
+    </message>
+    <message>
+        <source>Critical threshold</source>
+        <translation>Seuil critique</translation>
+    </message>
+    <message>
+        <source>General</source>
+        <translation>Général</translation>
+    </message>
+    <message>
+        <source>Network and TLS</source>
+        <translation>Réseau et TLS</translation>
+    </message>
+    <message>
+        <source>Metrics and gossip</source>
+        <translation>Métriques et gossip</translation>
+    </message>
+    <message>
+        <source>Thresholds</source>
+        <translation>Seuils</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Historique</translation>
+    </message>
+    <message>
+        <source>Canary</source>
+        <translation>Canari</translation>
+    </message>
+    <message>
+        <source>Installation</source>
+        <translation>Installation</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>Nœud %1</translation>
+    </message>
+    <message>
+        <source>Probe %1</source>
+        <translation>Sonde %1</translation>
+    </message>
+</context>
+<context>
+    <name>Comparison</name>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Build</source>
+        <translation>Build</translation>
+    </message>
+    <message>
+        <source>Schema version</source>
+        <translation>Version du schéma</translation>
+    </message>
+    <message>
+        <source>Configuration hash</source>
+        <translation>Hash de configuration</translation>
+    </message>
+    <message>
+        <source>Client configuration hash</source>
+        <translation>Hash de configuration client</translation>
+    </message>
+    <message>
+        <source>Clock</source>
+        <translation>Horloge</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>Latence</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutines</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>Threads</translation>
+    </message>
+    <message>
+        <source>WebSocket connections</source>
+        <translation>Connexions WebSocket</translation>
+    </message>
+    <message>
+        <source>Licensed</source>
+        <translation>Sous licence</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>oui</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>non</translation>
+    </message>
+    <message>
+        <source>Search backend</source>
+        <translation>Moteur de recherche</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>inconnu</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n nœud</numerusform>
+            <numerusform>%n nœuds</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 à %2</translation>
+    </message>
+    <message>
+        <source>hidden</source>
+        <translation>masqué</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>non défini</translation>
+    </message>
+    <message>
+        <source>%1, not running</source>
+        <translation>%1, arrêté</translation>
+    </message>
+    <message>
+        <source>Plugin %1</source>
+        <translation>Plugin %1</translation>
+    </message>
+    <message>
+        <source>not installed</source>
+        <translation>non installé</translation>
+    </message>
+</context>
+<context>
+    <name>ConnectionReport</name>
+    <message>
+        <source>Name lookup</source>
+        <translation>Résolution du nom</translation>
+    </message>
+    <message>
+        <source>Route</source>
+        <translation>Route</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Jeton</translation>
+    </message>
+    <message>
+        <source>Rights</source>
+        <translation>Droits</translation>
+    </message>
+    <message>
+        <source>Nothing was sent. Correct the setting and try again.</source>
+        <translation>Rien n’a été envoyé. Corrigez le paramètre et réessayez.</translation>
+    </message>
+    <message>
+        <source>Not encrypted</source>
+        <translation>Non chiffré</translation>
+    </message>
+    <message>
+        <source>Issued by %1</source>
+        <translation>Émis par %1</translation>
+    </message>
+    <message>
+        <source>The key matches the pin</source>
+        <translation>La clé est bien la clé épinglée</translation>
+    </message>
+    <message>
+        <source>Check the address. If it is in a private network, use your VPN, a jump host or a proxy.</source>
+        <translation>Vérifiez l’adresse. Si elle est sur un réseau privé, passez par votre VPN, un bastion ou un proxy.</translation>
+    </message>
+    <message>
+        <source>This computer cannot resolve %1</source>
+        <translation>Cet ordinateur ne peut pas résoudre %1</translation>
+    </message>
+    <message>
+        <source>Not needed on this computer</source>
+        <translation>Inutile sur cet ordinateur</translation>
+    </message>
+    <message>
+        <source>The proxy asks for a login</source>
+        <translation>Le proxy demande une authentification</translation>
+    </message>
+    <message>
+        <source>Check the proxy or jump host.</source>
+        <translation>Vérifiez le proxy ou le bastion.</translation>
+    </message>
+    <message>
+        <source>No route to %1</source>
+        <translation>Aucune route vers %1</translation>
+    </message>
+    <message>
+        <source>Direct</source>
+        <translation>Directe</translation>
+    </message>
+    <message>
+        <source>Through the jump host</source>
+        <translation>Via le bastion</translation>
+    </message>
+    <message>
+        <source>Through the proxy %1</source>
+        <translation>Via le proxy %1</translation>
+    </message>
+    <message>
+        <source>Port %1 refuses the connection</source>
+        <translation>Le port %1 refuse la connexion</translation>
+    </message>
+    <message>
+        <source>Check the port, and that the service is running.</source>
+        <translation>Vérifiez le port et assurez-vous que le service tourne.</translation>
+    </message>
+    <message>
+        <source>No answer on port %1</source>
+        <translation>Pas de réponse sur le port %1</translation>
+    </message>
+    <message>
+        <source>Unknown: the answer may be the proxy&apos;s own</source>
+        <translation>Inconnu : la réponse peut venir du proxy lui-même</translation>
+    </message>
+    <message>
+        <source>Port %1 is open</source>
+        <translation>Le port %1 est ouvert</translation>
+    </message>
+    <message>
+        <source>Check whether this port expects http:// or https://.</source>
+        <translation>Vérifiez si ce port attend http:// ou https://.</translation>
+    </message>
+    <message>
+        <source>Issued to</source>
+        <translation>Émis pour</translation>
+    </message>
+    <message>
+        <source>Issued by</source>
+        <translation>Émis par</translation>
+    </message>
+    <message>
+        <source>Valid until</source>
+        <translation>Valide jusqu’au</translation>
+    </message>
+    <message>
+        <source>The server&apos;s key has changed</source>
+        <translation>La clé du serveur a changé</translation>
+    </message>
+    <message>
+        <source>Nothing was sent. Someone may be intercepting the connection. Change the pin only after the server&apos;s administrator has confirmed the new key.</source>
+        <translation>Rien n’a été envoyé. Quelqu’un intercepte peut-être la connexion. N’épinglez la nouvelle clé qu’après confirmation de l’administrateur du serveur.</translation>
+    </message>
+    <message>
+        <source>The certificate is for another name</source>
+        <translation>Le certificat est émis pour un autre nom</translation>
+    </message>
+    <message>
+        <source>If that name is yours, Rollcall can connect to this address and verify the name.</source>
+        <translation>Si ce nom vous appartient, Rollcall peut se connecter à cette adresse et vérifier ce nom.</translation>
+    </message>
+    <message>
+        <source>This computer does not trust the certificate</source>
+        <translation>Cet ordinateur ne fait pas confiance au certificat</translation>
+    </message>
+    <message>
+        <source>Use your CA&apos;s certificate file, or compare the fingerprint with the server&apos;s and pin its key.</source>
+        <translation>Utilisez le certificat de votre AC, ou comparez l’empreinte à celle du serveur et épinglez sa clé.</translation>
+    </message>
+    <message>
+        <source>Check the certificates and this computer&apos;s clock.</source>
+        <translation>Vérifiez les certificats et l’horloge de cet ordinateur.</translation>
+    </message>
+    <message>
+        <source>Answers with status %1</source>
+        <translation>Répond avec le statut %1</translation>
+    </message>
+    <message>
+        <source>Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
+        <translation>Ajoutez l’adresse de cet ordinateur à gitlab_rails[&apos;monitoring_whitelist&apos;] dans gitlab.rb.</translation>
+    </message>
+    <message>
+        <source>Answers in %1 ms</source>
+        <translation>Répond en %1 ms</translation>
+    </message>
+    <message>
+        <source>Answers, but not like the expected product</source>
+        <translation>Répond, mais pas comme le produit attendu</translation>
+    </message>
+    <message>
+        <source>Check the address and the product.</source>
+        <translation>Vérifiez l’adresse et le produit.</translation>
+    </message>
+</context>
+<context>
+    <name>CopyText</name>
+    <message>
+        <source>At</source>
+        <translation>Heure</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>Latence</translation>
+    </message>
+    <message>
+        <source>No problems found.</source>
+        <translation>Aucun problème détecté.</translation>
+    </message>
+    <message>
+        <source>Probe</source>
+        <translation>Sonde</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Résultat</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Statut</translation>
+    </message>
+    <message>
+        <source>Age</source>
+        <translation>Âge</translation>
+    </message>
+    <message>
+        <source>Connected to %1 in %2.</source>
+        <translation>Connecté à %1 en %2.</translation>
+    </message>
+    <message>
+        <source>The answer has %1 bytes:</source>
+        <translation>La réponse fait %1 octets :</translation>
+    </message>
+    <message>
+        <source>It opened in %1.</source>
+        <translation>Ouverture en %1.</translation>
+    </message>
+    <message>
+        <source>No complete answer: %1</source>
+        <translation>Pas de réponse complète : %1</translation>
+    </message>
+    <message>
+        <source>… cut here; the whole body has %1 bytes</source>
+        <translation>… tronqué ici ; le corps entier fait %1 octets</translation>
+    </message>
+</context>
+<context>
+    <name>DialogPrompts</name>
+    <message>
+        <source>Details</source>
+        <translation>Détails</translation>
+    </message>
+    <message>
+        <source>Cluster files (*.json)</source>
+        <translation>Fichiers de cluster (*.json)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Tous les fichiers (*)</translation>
+    </message>
+    <message>
+        <source>Cluster files and recordings (*.json *.recording)</source>
+        <translation>Fichiers de cluster et enregistrements (*.json *.recording)</translation>
+    </message>
+    <message>
+        <source>Recordings (*.recording)</source>
+        <translation>Enregistrements (*.recording)</translation>
+    </message>
+    <message>
+        <source>%1 files (*.%2)</source>
+        <translation>Fichiers %1 (*.%2)</translation>
+    </message>
+    <message>
+        <source>Type the name to continue</source>
+        <translation>Saisissez le nom pour continuer</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Copier</translation>
+    </message>
+</context>
+<context>
+    <name>Faults</name>
+    <message>
+        <source>APIs are not deployed</source>
+        <translation>API non déployées</translation>
+    </message>
+    <message>
+        <source>The gateway&apos;s health checks answer 500 while its version answers 200.</source>
+        <translation>Les contrôles de santé de la passerelle répondent 500, alors que sa version répond 200.</translation>
+    </message>
+    <message>
+        <source>Health check wants a login</source>
+        <translation>Le contrôle de santé exige des identifiants</translation>
+    </message>
+    <message>
+        <source>The gateway&apos;s startup check answers 401, as at an older update level.</source>
+        <translation>Le contrôle de démarrage de la passerelle répond 401, comme à un ancien niveau de mise à jour.</translation>
+    </message>
+    <message>
+        <source>WebSocket ports are closed</source>
+        <translation>Ports WebSocket fermés</translation>
+    </message>
+    <message>
+        <source>The gateway refuses connections to 9099 and 8099; the rest is well.</source>
+        <translation>La passerelle refuse les connexions sur 9099 et 8099 ; le reste fonctionne.</translation>
+    </message>
+    <message>
+        <source>Throttle data is not received</source>
+        <translation>Données de limitation non reçues</translation>
+    </message>
+    <message>
+        <source>The node refuses connections to 9611; its other ports are open.</source>
+        <translation>Le nœud refuse les connexions sur 9611 ; ses autres ports sont ouverts.</translation>
+    </message>
+    <message>
+        <source>Message broker is down</source>
+        <translation>Broker de messages en panne</translation>
+    </message>
+    <message>
+        <source>The node refuses connections to 5672; its other ports are open.</source>
+        <translation>Le nœud refuse les connexions sur 5672 ; ses autres ports sont ouverts.</translation>
+    </message>
+    <message>
+        <source>Node runs another version</source>
+        <translation>Nœud dans une autre version</translation>
+    </message>
+    <message>
+        <source>The node runs 4.5.0, the others 4.6.0.</source>
+        <translation>Le nœud est en 4.5.0, les autres en 4.6.0.</translation>
+    </message>
+    <message>
+        <source>Certificate has changed</source>
+        <translation>Le certificat a changé</translation>
+    </message>
+    <message>
+        <source>The node shows another public key than the pinned one.</source>
+        <translation>Le nœud présente une clé publique différente de la clé épinglée.</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nœud</translation>
+    </message>
+    <message>
+        <source>Database, Storage and Services</source>
+        <translation>Base de données, stockage et services</translation>
+    </message>
+    <message>
+        <source>Gossip and Delivery</source>
+        <translation>Gossip et distribution</translation>
+    </message>
+    <message>
+        <source>Proxy and Ports</source>
+        <translation>Proxy et ports</translation>
+    </message>
+    <message>
+        <source>Versions and Settings</source>
+        <translation>Versions et paramètres</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Accès</translation>
+    </message>
+    <message>
+        <source>Answers</source>
+        <translation>Réponses</translation>
+    </message>
+    <message>
+        <source>Upgrade</source>
+        <translation>Mise à niveau</translation>
+    </message>
+    <message>
+        <source>Status is not the expected one</source>
+        <translation>Statut inattendu</translation>
+    </message>
+    <message>
+        <source>The node&apos;s status says failing where ok is expected; it still answers 200.</source>
+        <translation>Le statut du nœud indique failing au lieu de ok ; il répond toujours 200.</translation>
+    </message>
+    <message>
+        <source>Component is down</source>
+        <translation>Composant en panne</translation>
+    </message>
+    <message>
+        <source>One component of the node&apos;s status is down, with a message.</source>
+        <translation>Le statut du nœud signale un composant en panne, avec un message.</translation>
+    </message>
+    <message>
+        <source>Figure is too high</source>
+        <translation>Valeur trop élevée</translation>
+    </message>
+    <message>
+        <source>The node&apos;s queue is far over the critical threshold.</source>
+        <translation>La file d’attente du nœud dépasse largement le seuil critique.</translation>
+    </message>
+    <message>
+        <source>Port is closed</source>
+        <translation>Port fermé</translation>
+    </message>
+    <message>
+        <source>The node refuses connections to its second port; the first answers.</source>
+        <translation>Le nœud refuse les connexions sur son second port ; le premier répond.</translation>
+    </message>
+    <message>
+        <source>Database unreachable from a node</source>
+        <translation>Base de données injoignable depuis un nœud</translation>
+    </message>
+    <message>
+        <source>The thorough readiness answers 500 with the exception; the plain one is 200.</source>
+        <translation>Le contrôle readiness approfondi répond 500 avec l’exception ; le simple répond 200.</translation>
+    </message>
+    <message>
+        <source>Redis does not answer</source>
+        <translation>Redis ne répond pas</translation>
+    </message>
+    <message>
+        <source>The thorough readiness answers 503: its checks of Redis time out.</source>
+        <translation>Le contrôle readiness approfondi répond 503 : ses tests de Redis dépassent le délai.</translation>
+    </message>
+    <message>
+        <source>Redis refuses connections</source>
+        <translation>Redis refuse les connexions</translation>
+    </message>
+    <message>
+        <source>The thorough readiness answers 500 with the exception and no list of checks.</source>
+        <translation>Le contrôle readiness approfondi répond 500 avec l’exception, sans liste de tests.</translation>
+    </message>
+    <message>
+        <source>One Gitaly shard is down</source>
+        <translation>Un shard Gitaly en panne</translation>
+    </message>
+    <message>
+        <source>One of two shards fails, and GitLab still calls itself ready with 200.</source>
+        <translation>Un des deux shards est en panne, mais GitLab se déclare toujours prêt avec 200.</translation>
+    </message>
+    <message>
+        <source>Node drains</source>
+        <translation>Nœud en drainage</translation>
+    </message>
+    <message>
+        <source>Readiness is 503 for its master check alone; health stays 200.</source>
+        <translation>Le contrôle readiness répond 503 pour son seul test master ; health reste à 200.</translation>
+    </message>
+    <message>
+        <source>Deploy page is up</source>
+        <translation>Page de déploiement active</translation>
+    </message>
+    <message>
+        <source>Every path answers 200 with an HTML page.</source>
+        <translation>Tous les chemins répondent 200 avec une page HTML.</translation>
+    </message>
+    <message>
+        <source>Address is not on the allow list</source>
+        <translation>Adresse hors de la liste autorisée</translation>
+    </message>
+    <message>
+        <source>The monitoring paths answer 404, as to an address that is not allowed.</source>
+        <translation>Les chemins de supervision répondent 404, comme à une adresse non autorisée.</translation>
+    </message>
+    <message>
+        <source>Puma is down</source>
+        <translation>Puma en panne</translation>
+    </message>
+    <message>
+        <source>Workhorse answers 502 to everything.</source>
+        <translation>Workhorse répond 502 à tout.</translation>
+    </message>
+    <message>
+        <source>Workhorse is down</source>
+        <translation>Workhorse en panne</translation>
+    </message>
+    <message>
+        <source>The node&apos;s own nginx answers 502 to everything.</source>
+        <translation>Le nginx du nœud répond 502 à tout.</translation>
+    </message>
+    <message>
+        <source>The node runs 18.2.0-ee, the others 18.1.1-ee.</source>
+        <translation>Le nœud est en 18.2.0-ee, les autres en 18.1.1-ee.</translation>
+    </message>
+    <message>
+        <source>Node limits the rate</source>
+        <translation>Le nœud limite le débit</translation>
+    </message>
+    <message>
+        <source>The node answers 429 to its API; the monitoring paths are exempt.</source>
+        <translation>L’API du nœud répond 429 ; les chemins de supervision sont épargnés.</translation>
+    </message>
+    <message>
+        <source>Token is not accepted</source>
+        <translation>Jeton refusé</translation>
+    </message>
+    <message>
+        <source>The node answers 401 to the token.</source>
+        <translation>Le nœud répond 401 au jeton.</translation>
+    </message>
+    <message>
+        <source>Node crashes</source>
+        <translation>Plantage d’un nœud</translation>
+    </message>
+    <message>
+        <source>The node refuses connections and leaves its peers&apos; lists.</source>
+        <translation>Le nœud refuse les connexions et disparaît des listes de ses pairs.</translation>
+    </message>
+    <message>
+        <source>Node hangs</source>
+        <translation>Nœud bloqué</translation>
+    </message>
+    <message>
+        <source>The node accepts connections and never answers.</source>
+        <translation>Le nœud accepte les connexions et ne répond jamais.</translation>
+    </message>
+    <message>
+        <source>The node calls its database unhealthy; its plain ping stays well.</source>
+        <translation>Le nœud déclare sa base de données défaillante ; son ping simple reste bon.</translation>
+    </message>
+    <message>
+        <source>File store unreachable from a node</source>
+        <translation>Stockage de fichiers injoignable depuis un nœud</translation>
+    </message>
+    <message>
+        <source>The node calls its file store unhealthy when asked thoroughly, once a minute.</source>
+        <translation>Le nœud déclare son stockage de fichiers défaillant lors du contrôle approfondi, une fois par minute.</translation>
+    </message>
+    <message>
+        <source>Goroutines leak</source>
+        <translation>Fuite de goroutines</translation>
+    </message>
+    <message>
+        <source>The node&apos;s goroutines jump far above its peers&apos; and go on climbing.</source>
+        <translation>Les goroutines du nœud bondissent bien au-delà de celles de ses pairs et continuent d’augmenter.</translation>
+    </message>
+    <message>
+        <source>Goroutines over the threshold</source>
+        <translation>Goroutines au-dessus du seuil</translation>
+    </message>
+    <message>
+        <source>The node calls itself unhealthy while database and file store are fine.</source>
+        <translation>Le nœud se déclare défaillant alors que la base de données et le stockage de fichiers fonctionnent.</translation>
+    </message>
+    <message>
+        <source>The node runs another minor version: more failing requests and far more goroutines than its peers.</source>
+        <translation>Le nœud exécute une autre version mineure : plus de requêtes en échec et bien plus de goroutines que ses pairs.</translation>
+    </message>
+    <message>
+        <source>Configuration differs</source>
+        <translation>Configuration différente</translation>
+    </message>
+    <message>
+        <source>The node&apos;s configuration hash and three of its settings differ.</source>
+        <translation>Le hash de configuration du nœud et trois de ses paramètres diffèrent.</translation>
+    </message>
+    <message>
+        <source>Configuration differs in a secret</source>
+        <translation>Secret différent dans la configuration</translation>
+    </message>
+    <message>
+        <source>The node&apos;s configuration hash differs; everything that can be read is equal.</source>
+        <translation>Le hash de configuration du nœud diffère ; tout ce qui est lisible est identique.</translation>
+    </message>
+    <message>
+        <source>Cluster splits</source>
+        <translation>Cluster scindé</translation>
+    </message>
+    <message>
+        <source>The nodes form two islands: each lists only its own members.</source>
+        <translation>Les nœuds forment deux îlots : chacun ne liste que ses propres membres.</translation>
+    </message>
+    <message>
+        <source>Clock is off</source>
+        <translation>Horloge décalée</translation>
+    </message>
+    <message>
+        <source>The node&apos;s clock is 90 seconds ahead.</source>
+        <translation>L’horloge du nœud avance de 90 secondes.</translation>
+    </message>
+    <message>
+        <source>Proxy answers 502</source>
+        <translation>Le proxy répond 502</translation>
+    </message>
+    <message>
+        <source>The proxy reaches no node; the nodes are fine.</source>
+        <translation>Le proxy ne joint aucun nœud ; les nœuds fonctionnent.</translation>
+    </message>
+    <message>
+        <source>Node is slow</source>
+        <translation>Nœud lent</translation>
+    </message>
+    <message>
+        <source>The node takes 2.4 seconds for each answer.</source>
+        <translation>Le nœud met 2,4 secondes pour chaque réponse.</translation>
+    </message>
+    <message>
+        <source>Answers are cut short</source>
+        <translation>Réponses tronquées</translation>
+    </message>
+    <message>
+        <source>The node&apos;s JSON ends in the middle.</source>
+        <translation>Le JSON du nœud s’arrête en plein milieu.</translation>
+    </message>
+    <message>
+        <source>The node answers 429 to every request.</source>
+        <translation>Le nœud répond 429 à toutes les requêtes.</translation>
+    </message>
+    <message>
+        <source>Token lacks a permission</source>
+        <translation>Permission manquante pour le jeton</translation>
+    </message>
+    <message>
+        <source>The node answers 403 to what needs a permission.</source>
+        <translation>Le nœud répond 403 à tout ce qui exige une permission.</translation>
+    </message>
+    <message>
+        <source>Messages do not arrive</source>
+        <translation>Les messages n’arrivent pas</translation>
+    </message>
+    <message>
+        <source>Posts on other nodes do not reach this node&apos;s WebSockets. Needs the canary.</source>
+        <translation>Les messages publiés sur les autres nœuds n’atteignent pas les WebSockets de celui-ci. Nécessite le canari.</translation>
+    </message>
+    <message>
+        <source>Messages arrive late</source>
+        <translation>Les messages arrivent en retard</translation>
+    </message>
+    <message>
+        <source>Posts on other nodes reach this node&apos;s WebSockets after 2.5 seconds. Needs the canary.</source>
+        <translation>Les messages publiés sur les autres nœuds atteignent les WebSockets de celui-ci après 2,5 secondes. Nécessite le canari.</translation>
+    </message>
+    <message>
+        <source>File store not shared</source>
+        <translation>Stockage de fichiers non partagé</translation>
+    </message>
+    <message>
+        <source>The node keeps files on a disk of its own: nobody else reads them. Needs the canary.</source>
+        <translation>Le nœud garde les fichiers sur son propre disque : aucun autre ne les lit. Nécessite le canari.</translation>
+    </message>
+    <message>
+        <source>WebSockets refused</source>
+        <translation>WebSockets refusés</translation>
+    </message>
+    <message>
+        <source>The node answers 400 to each WebSocket.</source>
+        <translation>Le nœud répond 400 à chaque WebSocket.</translation>
+    </message>
+    <message>
+        <source>Node does not hear a peer</source>
+        <translation>Le nœud n’entend pas un pair</translation>
+    </message>
+    <message>
+        <source>The node holds the next one for dead and drops it; that one still lists it.</source>
+        <translation>Le nœud tient le suivant pour mort et l’écarte ; ce dernier le liste toujours.</translation>
+    </message>
+    <message>
+        <source>Node is cut off</source>
+        <translation>Nœud isolé</translation>
+    </message>
+    <message>
+        <source>The node lists only itself; the others hold it for dead and drop it.</source>
+        <translation>Le nœud ne liste que lui-même ; les autres le tiennent pour mort et l’écartent.</translation>
+    </message>
+    <message>
+        <source>Node is suspected</source>
+        <translation>Nœud suspecté</translation>
+    </message>
+    <message>
+        <source>The node&apos;s peers suspect it again and again in gossip; all still list it.</source>
+        <translation>Ses pairs suspectent sans cesse le nœud dans le gossip ; tous le listent encore.</translation>
+    </message>
+    <message>
+        <source>Gossip port is closed</source>
+        <translation>Port gossip fermé</translation>
+    </message>
+    <message>
+        <source>The node refuses connections to its gossip port; everything else is well.</source>
+        <translation>Le nœud refuse les connexions sur son port gossip ; tout le reste fonctionne.</translation>
+    </message>
+    <message>
+        <source>Node left the cluster</source>
+        <translation>Le nœud a quitté le cluster</translation>
+    </message>
+    <message>
+        <source>The node said goodbye to its peers: nobody lists it, and it still answers.</source>
+        <translation>Le nœud a annoncé son départ à ses pairs : aucun ne le liste, mais il répond encore.</translation>
+    </message>
+    <message>
+        <source>Proxy leaves out a node</source>
+        <translation>Le proxy ignore un nœud</translation>
+    </message>
+    <message>
+        <source>The proxy sends nothing to the node, which is fine.</source>
+        <translation>Le proxy n’envoie rien au nœud, qui fonctionne pourtant.</translation>
+    </message>
+    <message>
+        <source>Node does not start</source>
+        <translation>Le nœud ne démarre pas</translation>
+    </message>
+    <message>
+        <source>The node&apos;s next start fails: it goes on refusing connections.</source>
+        <translation>Le prochain démarrage du nœud échoue : il continue de refuser les connexions.</translation>
+    </message>
+    <message>
+        <source>Old version stays installed</source>
+        <translation>L’ancienne version reste installée</translation>
+    </message>
+    <message>
+        <source>After its upgrade the node starts with the version that it had before.</source>
+        <translation>Après sa mise à niveau, le nœud démarre dans sa version précédente.</translation>
+    </message>
+    <message>
+        <source>Configuration is not copied</source>
+        <translation>Configuration non copiée</translation>
+    </message>
+    <message>
+        <source>The node&apos;s next start or reload reads an old configuration file: its hash and two of its settings differ.</source>
+        <translation>Au prochain démarrage ou rechargement, le nœud lit un ancien fichier de configuration : son hash et deux paramètres diffèrent.</translation>
+    </message>
+    <message>
+        <source>Migrations take long</source>
+        <translation>Migrations longues</translation>
+    </message>
+    <message>
+        <source>As the first with a newer version, the node refuses connections for two minutes.</source>
+        <translation>Premier à passer à une version plus récente, le nœud refuse les connexions pendant deux minutes.</translation>
+    </message>
+    <message>
+        <source>Proxy still uses a drained node</source>
+        <translation>Le proxy utilise encore un nœud drainé</translation>
+    </message>
+    <message>
+        <source>The proxy was not reloaded: it goes on sending requests to the node although it is drained.</source>
+        <translation>Le proxy n’a pas été rechargé : il continue d’envoyer des requêtes au nœud, pourtant drainé.</translation>
+    </message>
+    <message>
+        <source>Proxy fails some requests</source>
+        <translation>Échecs intermittents du proxy</translation>
+    </message>
+    <message>
+        <source>The proxy answers every third request with 502; the nodes are fine.</source>
+        <translation>Le proxy répond 502 à une requête sur trois ; les nœuds fonctionnent.</translation>
+    </message>
+    <message>
+        <source>Proxy leads elsewhere</source>
+        <translation>Le proxy mène ailleurs</translation>
+    </message>
+    <message>
+        <source>The proxy leads to a server of another cluster.</source>
+        <translation>Le proxy mène à un serveur d’un autre cluster.</translation>
+    </message>
+    <message>
+        <source>Licence missing on a node</source>
+        <translation>Licence absente sur un nœud</translation>
+    </message>
+    <message>
+        <source>The node has no licence; the others have one.</source>
+        <translation>Le nœud n’a pas de licence ; les autres en ont une.</translation>
+    </message>
+    <message>
+        <source>Nodes run in containers</source>
+        <translation>Nœuds en conteneurs</translation>
+    </message>
+    <message>
+        <source>All nodes list each other at inner addresses and names. Nothing is wrong.</source>
+        <translation>Tous les nœuds se listent sous des adresses et des noms internes. Rien d’anormal.</translation>
+    </message>
+    <message>
+        <source>Node answers with web pages</source>
+        <translation>Le nœud répond par des pages web</translation>
+    </message>
+    <message>
+        <source>The node answers every question with the same web page.</source>
+        <translation>Le nœud répond à toutes les requêtes par la même page web.</translation>
+    </message>
+    <message>
+        <source>Log has no end</source>
+        <translation>Log sans fin</translation>
+    </message>
+    <message>
+        <source>The node&apos;s log goes on for ever when it is downloaded.</source>
+        <translation>Le téléchargement du log du nœud ne se termine jamais.</translation>
+    </message>
+    <message>
+        <source>Application is faulty</source>
+        <translation>Application défectueuse</translation>
+    </message>
+    <message>
+        <source>The node is not ready and names one faulty composite application.</source>
+        <translation>Le nœud n’est pas prêt et signale une application composite défectueuse.</translation>
+    </message>
+    <message>
+        <source>Not ready without a reason</source>
+        <translation>Pas prêt, sans motif</translation>
+    </message>
+    <message>
+        <source>The node&apos;s health answers 500 with nothing in it.</source>
+        <translation>Le contrôle de santé du nœud répond 500, sans contenu.</translation>
+    </message>
+    <message>
+        <source>Application is missing</source>
+        <translation>Application manquante</translation>
+    </message>
+    <message>
+        <source>The node is ready and lacks an application that the others have.</source>
+        <translation>Le nœud est prêt, mais il lui manque une application présente sur les autres.</translation>
+    </message>
+    <message>
+        <source>Probe port is closed</source>
+        <translation>Port de sonde fermé</translation>
+    </message>
+    <message>
+        <source>The node refuses connections to its internal port; its traffic port is open.</source>
+        <translation>Le nœud refuse les connexions sur son port interne ; son port de trafic est ouvert.</translation>
+    </message>
+    <message>
+        <source>No liveness path</source>
+        <translation>Pas de chemin liveness</translation>
+    </message>
+    <message>
+        <source>The node&apos;s liveness answers 404, as in versions 4.0 and 4.1.</source>
+        <translation>Le contrôle liveness du nœud répond 404, comme dans les versions 4.0 et 4.1.</translation>
+    </message>
+    <message>
+        <source>Node restarts and deploys</source>
+        <translation>Le nœud redémarre et déploie</translation>
+    </message>
+    <message>
+        <source>The node restarts, and is not ready for 15 seconds after its first answer.</source>
+        <translation>Le nœud redémarre et n’est prêt que 15 secondes après sa première réponse.</translation>
+    </message>
+    <message>
+        <source>The node runs 4.3.0, the others 4.2.0.</source>
+        <translation>Le nœud est en 4.3.0, les autres en 4.2.0.</translation>
+    </message>
+    <message>
+        <source>Metrics are off</source>
+        <translation>Métriques désactivées</translation>
+    </message>
+    <message>
+        <source>The node&apos;s metrics answer 404, as without the flag that starts them.</source>
+        <translation>Les métriques du nœud répondent 404, comme sans l’option qui les active.</translation>
+    </message>
+    <message>
+        <source>Login is not accepted</source>
+        <translation>Identifiants refusés</translation>
+    </message>
+    <message>
+        <source>The node&apos;s management answers 401 to the login.</source>
+        <translation>L’interface de gestion du nœud répond 401 aux identifiants.</translation>
+    </message>
+    <message>
+        <source>Health answers 503: the node cannot connect to its database.</source>
+        <translation>Le contrôle de santé répond 503 : le nœud ne peut pas se connecter à sa base de données.</translation>
+    </message>
+    <message>
+        <source>Migrations are pending</source>
+        <translation>Migrations en attente</translation>
+    </message>
+    <message>
+        <source>Health answers 503: the node calls its database initializing.</source>
+        <translation>Le contrôle de santé répond 503 : le nœud déclare sa base en cours d’initialisation.</translation>
+    </message>
+    <message>
+        <source>Registry is down</source>
+        <translation>Registre en panne</translation>
+    </message>
+    <message>
+        <source>Health answers 503: the registry refuses connections.</source>
+        <translation>Le contrôle de santé répond 503 : le registre refuse les connexions.</translation>
+    </message>
+    <message>
+        <source>No registry is configured</source>
+        <translation>Aucun registre configuré</translation>
+    </message>
+    <message>
+        <source>Health answers 503 as on a fresh installation without a registry.</source>
+        <translation>Le contrôle de santé répond 503, comme sur une installation neuve sans registre.</translation>
+    </message>
+    <message>
+        <source>Registry&apos;s TLS fails</source>
+        <translation>Échec TLS du registre</translation>
+    </message>
+    <message>
+        <source>Health answers 503: no TLS connection to the registry.</source>
+        <translation>Le contrôle de santé répond 503 : pas de connexion TLS au registre.</translation>
+    </message>
+    <message>
+        <source>Clair is down</source>
+        <translation>Clair en panne</translation>
+    </message>
+    <message>
+        <source>Health answers 503 for the scanner alone.</source>
+        <translation>Le contrôle de santé répond 503 pour le seul scanner.</translation>
+    </message>
+    <message>
+        <source>LDAP refuses the login</source>
+        <translation>LDAP refuse les identifiants</translation>
+    </message>
+    <message>
+        <source>Health answers 503: the directory does not accept the node&apos;s credentials.</source>
+        <translation>Le contrôle de santé répond 503 : l’annuaire refuse les identifiants du nœud.</translation>
+    </message>
+    <message>
+        <source>Page instead of an answer</source>
+        <translation>Une page au lieu d’une réponse</translation>
+    </message>
+    <message>
+        <source>Every path answers 404 with an HTML page, as before version 2.3.</source>
+        <translation>Tous les chemins répondent 404 avec une page HTML, comme avant la version 2.3.</translation>
+    </message>
+    <message>
+        <source>Health is slow</source>
+        <translation>Contrôle de santé lent</translation>
+    </message>
+    <message>
+        <source>Health takes 6.7 seconds, as on a busy machine; the ping is quick.</source>
+        <translation>Le contrôle de santé prend 6,7 secondes, comme sur une machine chargée ; le ping est rapide.</translation>
+    </message>
+    <message>
+        <source>The node runs 2.4.2, the others 2.4.3.</source>
+        <translation>Le nœud est en 2.4.2, les autres en 2.4.3.</translation>
+    </message>
+    <message>
+        <source>The node answers 401 to the application token.</source>
+        <translation>Le nœud répond 401 au jeton d’application.</translation>
+    </message>
+    <message>
+        <source>Every port of the node refuses connections.</source>
+        <translation>Tous les ports du nœud refusent les connexions.</translation>
+    </message>
+</context>
+<context>
+    <name>FileText</name>
+    <message>
+        <source>an object { &quot;user&quot;: NAME, &quot;password&quot;: secret reference }</source>
+        <translation>un objet { &quot;user&quot;: NOM, &quot;password&quot;: référence de secret }</translation>
+    </message>
+    <message>
+        <source>a user name</source>
+        <translation>un nom d’utilisateur</translation>
+    </message>
+</context>
+<context>
+    <name>GuideRuns</name>
+    <message>
+        <source>No connection to %1. That does not stop the command; Rollcall keeps trying to get its result.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stopping the command on %1…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Running command %1 of %2 on %3…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the command…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop waiting…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the remaining commands…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run this step again…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run this step…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows what will run where over ssh, and asks first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run in a terminal…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>For commands that ask for a password or other input</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>GuideSections</name>
+    <message>
+        <source>See %1</source>
+        <translation>Voir %1</translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation>Pourquoi</translation>
+    </message>
+    <message>
+        <source>Cannot be undone (%1)</source>
+        <translation>Irréversible (%1)</translation>
+    </message>
+    <message>
+        <source>Other changes (%1)</source>
+        <translation>Autres changements (%1)</translation>
+    </message>
+    <message>
+        <source>Mentioned only in the changelogs (%1)</source>
+        <translation>Cités seulement dans les changelogs (%1)</translation>
+    </message>
+    <message>
+        <source>Does not concern this cluster (%1)</source>
+        <translation>Ne concerne pas ce cluster (%1)</translation>
+    </message>
+    <message>
+        <source>Good to know</source>
+        <translation>Bon à savoir</translation>
+    </message>
+    <message>
+        <source>%1 (newest patch)</source>
+        <translation>%1 (dernier correctif)</translation>
+    </message>
+    <message>
+        <source>Plan %1 first</source>
+        <translation>Planifier d’abord %1</translation>
+    </message>
+    <message>
+        <source>Make the first stage the wanted version</source>
+        <translation>Prendre le premier palier comme version cible</translation>
+    </message>
+    <message numerus="yes">
+        <source>Path in %n stage(s)</source>
+        <translation>
+            <numerusform>Parcours en %n palier</numerusform>
+            <numerusform>Parcours en %n paliers</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only you can tell</source>
+        <translation>Vous seul pouvez le dire</translation>
+    </message>
+    <message>
+        <source>Tick what does not apply to this cluster. Its notes and warnings then no longer count.</source>
+        <translation>Cochez ce qui ne s’applique pas à ce cluster. Les remarques et avertissements correspondants seront ignorés.</translation>
+    </message>
+    <message>
+        <source>Since %1. Concerns: %2</source>
+        <translation>Depuis %1. Concerne : %2</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>Depuis %1</translation>
+    </message>
+    <message>
+        <source>Before the upgrade (%1)</source>
+        <translation>Avant la mise à niveau (%1)</translation>
+    </message>
+    <message>
+        <source>After the upgrade (%1)</source>
+        <translation>Après la mise à niveau (%1)</translation>
+    </message>
+    <message>
+        <source>Checks that did not pass (%1)</source>
+        <translation>Contrôles non réussis (%1)</translation>
+    </message>
+    <message>
+        <source>Checks that passed (%1)</source>
+        <translation>Contrôles réussis (%1)</translation>
+    </message>
+    <message>
+        <source>To answer the unknown checks</source>
+        <translation>Pour compléter les contrôles sans résultat</translation>
+    </message>
+    <message>
+        <source>Run these commands, which change nothing, and paste what they print.</source>
+        <translation>Exécutez ces commandes, qui ne modifient rien, et collez leur sortie.</translation>
+    </message>
+    <message>
+        <source>Output from %1</source>
+        <translation>Sortie obtenue sur %1</translation>
+    </message>
+    <message>
+        <source>Use for the checks</source>
+        <translation>Utiliser pour les contrôles</translation>
+    </message>
+    <message>
+        <source>Steps (%1)</source>
+        <translation>Étapes (%1)</translation>
+    </message>
+    <message>
+        <source>Upgrade rules as of %1, from %2</source>
+        <translation>Règles de mise à niveau au %1, d’après %2</translation>
+    </message>
+    <message>
+        <source>Proven</source>
+        <translation>Prouvé</translation>
+    </message>
+    <message>
+        <source>Confirmed by %1, not proven</source>
+        <translation>Confirmé par %1, non prouvé</translation>
+    </message>
+    <message>
+        <source>Confirmed, not proven</source>
+        <translation>Confirmé, non prouvé</translation>
+    </message>
+    <message>
+        <source>Not yet</source>
+        <translation>Pas encore</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Inconnu</translation>
+    </message>
+    <message>
+        <source>Overridden by %1 at %2: %3</source>
+        <translation>Forcé par %1 (%2) : %3</translation>
+    </message>
+    <message>
+        <source>Conditions from earlier steps that no longer hold</source>
+        <translation>Conditions d’étapes précédentes qui ne sont plus remplies</translation>
+    </message>
+    <message>
+        <source>Wait until this holds</source>
+        <translation>Conditions à attendre</translation>
+    </message>
+    <message>
+        <source>Held before</source>
+        <translation>Conditions préalables remplies</translation>
+    </message>
+    <message>
+        <source>Done when</source>
+        <translation>Conditions de fin</translation>
+    </message>
+    <message>
+        <source>Then run</source>
+        <translation>Exécutez ensuite</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Exécutez</translation>
+    </message>
+    <message>
+        <source>Expected: %1</source>
+        <translation>Attendu : %1</translation>
+    </message>
+    <message>
+        <source>Do it in the rehearsal</source>
+        <translation>Exécuter dans la simulation</translation>
+    </message>
+    <message>
+        <source>Does this on the built-in cluster, as the commands would on real machines</source>
+        <translation>Agit sur le cluster intégré comme le feraient les commandes sur de vraies machines</translation>
+    </message>
+    <message>
+        <source>seen %1 ago</source>
+        <translation>vu il y a %1</translation>
+    </message>
+    <message>
+        <source>Paste the output here</source>
+        <translation>Collez la sortie ici</translation>
+    </message>
+    <message>
+        <source>Check the output</source>
+        <translation>Vérifier la sortie</translation>
+    </message>
+    <message>
+        <source>Yes, confirm</source>
+        <translation>Oui, confirmer</translation>
+    </message>
+    <message>
+        <source>The report says that you confirmed it, and that it was not proven</source>
+        <translation>Le rapport indiquera que vous l’avez confirmé, sans que ce soit prouvé</translation>
+    </message>
+    <message>
+        <source>Override…</source>
+        <translation>Forcer…</translation>
+    </message>
+    <message>
+        <source>Go on although this does not hold; the reason stays in the report</source>
+        <translation>Continuer sans que la condition soit remplie ; le motif figurera dans le rapport</translation>
+    </message>
+    <message>
+        <source>Quiet time: %1 left</source>
+        <translation>Observation : encore %1</translation>
+    </message>
+    <message>
+        <source>Any critical finding starts it again.</source>
+        <translation>Tout constat critique relance le décompte.</translation>
+    </message>
+    <message>
+        <source>The way back</source>
+        <translation>Retour arrière</translation>
+    </message>
+    <message>
+        <source>Overridden (%1)</source>
+        <translation>Conditions forcées (%1)</translation>
+    </message>
+    <message>
+        <source>By %1 at %2</source>
+        <translation>Par %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Confirmed by people, not proven (%1)</source>
+        <translation>Confirmé manuellement, non prouvé (%1)</translation>
+    </message>
+    <message>
+        <source>How long each node was away</source>
+        <translation>Indisponibilité de chaque nœud</translation>
+    </message>
+    <message>
+        <source>%1: out of the proxy for %2, stopped for %3</source>
+        <translation>%1 : hors du proxy pendant %2, arrêté pendant %3</translation>
+    </message>
+    <message>
+        <source>%1: still away. Out of the proxy for %2 so far, stopped for %3</source>
+        <translation>%1 : toujours indisponible. Hors du proxy depuis %2, arrêté pendant %3</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Étapes</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 – %2</translation>
+    </message>
+    <message>
+        <source>Not finished</source>
+        <translation>Non terminée</translation>
+    </message>
+    <message>
+        <source>“%1” was interrupted.</source>
+        <translation>La procédure « %1 » a été interrompue.</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>all steps are done</source>
+        <translation>toutes les étapes sont terminées</translation>
+    </message>
+    <message>
+        <source>Started: %1</source>
+        <translation>Début : %1</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>Continuer</translation>
+    </message>
+    <message>
+        <source>Continues where it stopped; nothing that was proven is lost</source>
+        <translation>Reprend au point d’arrêt ; rien de ce qui a été prouvé n’est perdu</translation>
+    </message>
+    <message>
+        <source>Set aside</source>
+        <translation>Mettre de côté</translation>
+    </message>
+    <message>
+        <source>No longer offers it; the journal is kept</source>
+        <translation>Ne la propose plus ; le journal est conservé</translation>
+    </message>
+    <message>
+        <source>Still to be undone, in this order</source>
+        <translation>Reste à annuler, dans cet ordre</translation>
+    </message>
+    <message>
+        <source>Nothing.</source>
+        <translation>Rien.</translation>
+    </message>
+</context>
+<context>
+    <name>GuideWords</name>
+    <message>
+        <source>Rolling upgrade</source>
+        <translation>Mise à niveau progressive</translation>
+    </message>
+    <message>
+        <source>Upgrade with downtime</source>
+        <translation>Mise à niveau avec interruption</translation>
+    </message>
+    <message>
+        <source>Configuration change</source>
+        <translation>Changement de configuration</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Redémarrage</translation>
+    </message>
+    <message>
+        <source>Add a node</source>
+        <translation>Ajouter un nœud</translation>
+    </message>
+    <message>
+        <source>Remove a node</source>
+        <translation>Retirer un nœud</translation>
+    </message>
+    <message>
+        <source>Capture a fault in the logs</source>
+        <translation>Capturer une panne dans les logs</translation>
+    </message>
+    <message>
+        <source>Check for high availability</source>
+        <translation>Contrôler la haute disponibilité</translation>
+    </message>
+    <message>
+        <source>As the settings need it</source>
+        <translation>Selon les paramètres</translation>
+    </message>
+    <message>
+        <source>One node at a time</source>
+        <translation>Un nœud à la fois</translation>
+    </message>
+    <message>
+        <source>All but one together</source>
+        <translation>Tous ensemble, sauf un</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>Rechargement</translation>
+    </message>
+    <message>
+        <source>Reload, configuration in the database</source>
+        <translation>Rechargement, configuration en base</translation>
+    </message>
+    <message>
+        <source>Restart, configuration in the database</source>
+        <translation>Redémarrage, configuration en base</translation>
+    </message>
+    <message>
+        <source>Stop all nodes</source>
+        <translation>Arrêt de tous les nœuds</translation>
+    </message>
+    <message>
+        <source>Stop all nodes, configuration in the database</source>
+        <translation>Arrêt de tous les nœuds, configuration en base</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>Arrêté</translation>
+    </message>
+    <message>
+        <source>Restarted</source>
+        <translation>Redémarré</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>Sain</translation>
+    </message>
+    <message>
+        <source>Version %1</source>
+        <translation>Version %1</translation>
+    </message>
+    <message>
+        <source>Same configuration</source>
+        <translation>Même configuration</translation>
+    </message>
+    <message>
+        <source>New configuration in use</source>
+        <translation>Nouvelle configuration appliquée</translation>
+    </message>
+    <message>
+        <source>Database migrated</source>
+        <translation>Base de données migrée</translation>
+    </message>
+    <message>
+        <source>In the cluster</source>
+        <translation>Dans le cluster</translation>
+    </message>
+    <message>
+        <source>Out of the cluster</source>
+        <translation>Hors du cluster</translation>
+    </message>
+    <message>
+        <source>Load like the others</source>
+        <translation>Charge comparable aux autres</translation>
+    </message>
+    <message>
+        <source>Out of the proxy</source>
+        <translation>Hors du proxy</translation>
+    </message>
+    <message>
+        <source>Reached through the proxy</source>
+        <translation>Joignable via le proxy</translation>
+    </message>
+    <message>
+        <source>No more requests from users</source>
+        <translation>Plus aucune requête d’utilisateur</translation>
+    </message>
+    <message>
+        <source>Clocks agree</source>
+        <translation>Horloges concordantes</translation>
+    </message>
+    <message>
+        <source>Proxy stopped</source>
+        <translation>Proxy arrêté</translation>
+    </message>
+    <message>
+        <source>Proxy leads to a node</source>
+        <translation>Le proxy mène à un nœud</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Étapes</translation>
+    </message>
+    <message>
+        <source>On this computer:</source>
+        <translation>Sur cet ordinateur :</translation>
+    </message>
+    <message>
+        <source>On %1:</source>
+        <translation>Sur %1 :</translation>
+    </message>
+    <message>
+        <source>Checks that did not pass</source>
+        <translation>Contrôles non réussis</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>Étape %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 à %2</translation>
+    </message>
+</context>
+<context>
+    <name>Headline</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>All %1 nodes in %2 clusters are healthy.</source>
+        <translation>Les %1 nœuds des %2 clusters sont sains.</translation>
+    </message>
+    <message>
+        <source>No alarms in %1 clusters.</source>
+        <translation>Aucune alarme dans les %1 clusters.</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>Tous les clusters</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n nœud</numerusform>
+            <numerusform>%n nœuds</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was recorded before %1.</source>
+        <translation>Rien n’a été enregistré avant %1.</translation>
+    </message>
+    <message>
+        <source>Nothing was recorded from %1 to %2.</source>
+        <translation>Rien n’a été enregistré entre %1 et %2.</translation>
+    </message>
+    <message>
+        <source>asked %1 earlier</source>
+        <translation>interrogé %1 plus tôt</translation>
+    </message>
+    <message>
+        <source>asked %1 ago</source>
+        <translation>interrogé il y a %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n problem(s) not confirmed yet</source>
+        <translation>
+            <numerusform>%n problème à confirmer</numerusform>
+            <numerusform>%n problèmes à confirmer</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>IncidentTimeline</name>
+    <message>
+        <source>%1 from %2 to %3 (%4)</source>
+        <translation>%1 entre %2 et %3 (%4)</translation>
+    </message>
+    <message>
+        <source>Gone</source>
+        <translation>Absent</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>maintenant</translation>
+    </message>
+    <message>
+        <source>Open the whole time: %1</source>
+        <translation>En cours sans interruption : %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Occurred %n time(s) since %1, gone for %2 of %3</source>
+        <translation>
+            <numerusform>Survenu %n fois depuis %1, absent pendant %2 sur %3</numerusform>
+            <numerusform>Survenu %n fois depuis %1, absent pendant %2 sur %3</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>MemberLookup</name>
+    <message>
+        <source>The code is wrong or already used. Enter the next one.</source>
+        <translation>Le code est erroné ou déjà utilisé. Saisissez le suivant.</translation>
+    </message>
+    <message>
+        <source>Enter the code from your authenticator app.</source>
+        <translation>Saisissez le code de votre application d’authentification.</translation>
+    </message>
+    <message>
+        <source>The account is locked after too many attempts.</source>
+        <translation>Le compte est verrouillé après trop de tentatives.</translation>
+    </message>
+    <message>
+        <source>Wrong user or password. Accounts with single sign-on need a token instead.</source>
+        <translation>Utilisateur ou mot de passe incorrect. Les comptes à authentification unique nécessitent un jeton.</translation>
+    </message>
+    <message>
+        <source>The login failed (%1).</source>
+        <translation>L’authentification a échoué (%1).</translation>
+    </message>
+    <message>
+        <source>Nodes in the member list: %1.</source>
+        <translation>Nœuds dans la liste des membres : %1.</translation>
+    </message>
+    <message>
+        <source>The member list cannot be read (%1).</source>
+        <translation>Impossible de lire la liste des membres (%1).</translation>
+    </message>
+    <message>
+        <source>You are logged out again.</source>
+        <translation>Votre session a été refermée.</translation>
+    </message>
+    <message>
+        <source>Logging out failed. End the session under Profile &gt; Security.</source>
+        <translation>La déconnexion a échoué. Fermez la session sous Profil &gt; Sécurité.</translation>
+    </message>
+</context>
+<context>
+    <name>NoticeBody</name>
+    <message>
+        <source>here</source>
+        <translation>ici</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>Depuis %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 · %2 of %n nodes</source>
+        <translation>
+            <numerusform>%1 · %2 sur %n nœud</numerusform>
+            <numerusform>%1 · %2 sur %n nœuds</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Notifier</name>
+    <message>
+        <source>Comes and goes: %1</source>
+        <translation>Intermittent : %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>et %n autre</numerusform>
+            <numerusform>et %n autres</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It comes and goes: %n time(s) so far</source>
+        <translation>
+            <numerusform>Problème intermittent : %n fois jusqu’ici</numerusform>
+            <numerusform>Problème intermittent : %n fois jusqu’ici</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1 : %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n problems are resolved</source>
+        <translation>
+            <numerusform>%1 : %n problème résolu</numerusform>
+            <numerusform>%1 : %n problèmes résolus</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: this computer&apos;s network is back after %2</source>
+        <translation>%1 : le réseau de cet ordinateur est rétabli après %2</translation>
+    </message>
+    <message>
+        <source>%1: %2 is back after %3</source>
+        <translation>%1 : %2 est de retour après %3</translation>
+    </message>
+    <message>
+        <source>%1: resolved after %2</source>
+        <translation>%1 : résolu après %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n problems came and went during the quiet hours</source>
+        <translation>
+            <numerusform>%1 : %n problème apparu puis résolu pendant les heures calmes</numerusform>
+            <numerusform>%1 : %n problèmes apparus puis résolus pendant les heures calmes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, held back during the quiet hours: %2</source>
+        <translation>%1, différé pendant les heures calmes : %2</translation>
+    </message>
+    <message>
+        <source>Over again:</source>
+        <translation>Déjà terminé :</translation>
+    </message>
+    <message>
+        <source>Still %1</source>
+        <translation>Toujours en cours – %1</translation>
+    </message>
+</context>
+<context>
+    <name>OpenClusters</name>
+    <message>
+        <source>The file of this cluster cannot be changed here.</source>
+        <translation>Le fichier de ce cluster n’est pas modifiable ici.</translation>
+    </message>
+    <message>
+        <source>The threshold of this cluster cannot be changed here.</source>
+        <translation>Le seuil de ce cluster n’est pas modifiable ici.</translation>
+    </message>
+</context>
+<context>
+    <name>Secrets</name>
+    <message>
+        <source>the environment variable %1 is not set</source>
+        <translation>la variable d’environnement %1 n’est pas définie</translation>
+    </message>
+    <message>
+        <source>the environment variable %1 is empty</source>
+        <translation>la variable d’environnement %1 est vide</translation>
+    </message>
+    <message>
+        <source>the secret file %1 does not exist</source>
+        <translation>le fichier de secret %1 n’existe pas</translation>
+    </message>
+    <message>
+        <source>the secret file %1 is larger than %2 KiB; this is no secret</source>
+        <translation>le fichier de secret %1 dépasse %2 Kio ; ce n’est pas un secret</translation>
+    </message>
+    <message>
+        <source>you may not read the secret file %1</source>
+        <translation>vous n’avez pas le droit de lire le fichier de secret %1</translation>
+    </message>
+    <message>
+        <source>the secret file %1 cannot be read (%2)</source>
+        <translation>le fichier de secret %1 est illisible (%2)</translation>
+    </message>
+    <message>
+        <source>the secret file %1 is a symbolic link; name the file itself</source>
+        <translation>le fichier de secret %1 est un lien symbolique ; indiquez le fichier lui-même</translation>
+    </message>
+    <message>
+        <source>the secret file %1 is not a regular file</source>
+        <translation>le fichier de secret %1 n’est pas un fichier ordinaire</translation>
+    </message>
+    <message>
+        <source>the secret file %1 has mode 0%2, so that others may read it, and does not look like a secret: is it the right file?</source>
+        <translation>le fichier de secret %1 est en mode 0%2, donc lisible par d’autres, et ne ressemble pas à un secret : est-ce le bon fichier ?</translation>
+    </message>
+    <message>
+        <source>the secret file %1 has mode 0%2, so that others may read it; keep the secret in a file of its own with mode 0600</source>
+        <translation>le fichier de secret %1 est en mode 0%2, donc lisible par d’autres ; placez le secret dans un fichier dédié en mode 0600</translation>
+    </message>
+    <message>
+        <source>the secret file %1 has mode 0%2, so that others may read it; run: chmod 600 %1</source>
+        <translation>le fichier de secret %1 est en mode 0%2, donc lisible par d’autres ; exécutez : chmod 600 %1</translation>
+    </message>
+    <message>
+        <source>the secret file %1 belongs to another user; it must belong to the one who runs this program</source>
+        <translation>le fichier de secret %1 appartient à un autre utilisateur ; il doit appartenir à celui qui exécute ce programme</translation>
+    </message>
+    <message>
+        <source>the secret file %1 is empty</source>
+        <translation>le fichier de secret %1 est vide</translation>
+    </message>
+    <message>
+        <source>access to the keychain entry %1 was denied</source>
+        <translation>l’accès à l’entrée %1 du trousseau a été refusé</translation>
+    </message>
+    <message>
+        <source>no keychain answers, so %1 could not be read from it (%2); start one (gnome-keyring, KWallet), or name the secret by env or file</source>
+        <translation>aucun trousseau ne répond, impossible d’y lire %1 (%2) ; démarrez-en un (gnome-keyring, KWallet) ou désignez le secret par env ou file</translation>
+    </message>
+    <message>
+        <source>no keychain answers, so %1 could not be changed (%2)</source>
+        <translation>aucun trousseau ne répond, impossible de modifier %1 (%2)</translation>
+    </message>
+    <message>
+        <source>the keychain reported an error for %1: %2</source>
+        <translation>le trousseau a signalé une erreur pour %1 : %2</translation>
+    </message>
+    <message>
+        <source>the keychain entry %1 is empty</source>
+        <translation>l’entrée %1 du trousseau est vide</translation>
+    </message>
+    <message>
+        <source>the keychain is locked, so %1 could not be read from it; unlock it and try again</source>
+        <translation>le trousseau est verrouillé, impossible d’y lire %1 ; déverrouillez-le et réessayez</translation>
+    </message>
+    <message>
+        <source>the keychain is locked, so %1 could not be changed; unlock it and try again</source>
+        <translation>le trousseau est verrouillé, impossible de modifier %1 ; déverrouillez-le et réessayez</translation>
+    </message>
+    <message>
+        <source>the keychain gave no answer for %1 within %2 s; is a prompt of it waiting for a password?</source>
+        <translation>le trousseau n’a pas répondu pour %1 en %2 s ; attend-il la saisie d’un mot de passe ?</translation>
+    </message>
+    <message>
+        <source>the keychain has no entry %1 of the service rollcall</source>
+        <translation>le trousseau n’a pas d’entrée %1 pour le service rollcall</translation>
+    </message>
+    <message>
+        <source>there is no keychain</source>
+        <translation>il n’y a pas de trousseau</translation>
+    </message>
+    <message>
+        <source>another secret is already named %1</source>
+        <translation>un autre secret s’appelle déjà %1</translation>
+    </message>
+    <message>
+        <source>keychain entry &quot;%1&quot;</source>
+        <translation>entrée « %1 » du trousseau</translation>
+    </message>
+    <message>
+        <source>environment variable %1</source>
+        <translation>variable d’environnement %1</translation>
+    </message>
+    <message>
+        <source>file %1</source>
+        <translation>fichier %1</translation>
+    </message>
+    <message>
+        <source>%1: there is nothing here that could read it</source>
+        <translation>%1 : rien ici n’en permet la lecture</translation>
+    </message>
+    <message>
+        <source>%1: no answer yet; what needs it is not asked until then</source>
+        <translation>%1 : pas encore de réponse ; les requêtes qui en dépendent attendent</translation>
+    </message>
+</context>
+<context>
+    <name>Silence</name>
+    <message>
+        <source>paused</source>
+        <translation>en pause</translation>
+    </message>
+    <message>
+        <source>maintenance until %1</source>
+        <translation>maintenance jusqu’à %1</translation>
+    </message>
+    <message>
+        <source>maintenance of %1 until %2</source>
+        <translation>maintenance sur %1 jusqu’à %2</translation>
+    </message>
+    <message>
+        <source>guided work on %1</source>
+        <translation>intervention guidée sur %1</translation>
+    </message>
+    <message>
+        <source>guided work</source>
+        <translation>intervention guidée</translation>
+    </message>
+    <message>
+        <source>acknowledged by %1</source>
+        <translation>acquitté par %1</translation>
+    </message>
+    <message>
+        <source>acknowledged by %1 until %2</source>
+        <translation>acquitté par %1 jusqu’à %2</translation>
+    </message>
+</context>
+<context>
+    <name>Tile</name>
+    <message>
+        <source>%1, proxy</source>
+        <translation>%1, proxy</translation>
+    </message>
+    <message>
+        <source>this computer is offline</source>
+        <translation>cet ordinateur est hors ligne</translation>
+    </message>
+    <message>
+        <source>presumed leader</source>
+        <translation>leader présumé</translation>
+    </message>
+    <message>
+        <source>latency %1</source>
+        <translation>latence %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n restart(s) in the last 30 minutes</source>
+        <translation>
+            <numerusform>%n redémarrage ces 30 dernières minutes</numerusform>
+            <numerusform>%n redémarrages ces 30 dernières minutes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>en pause</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>Proxy</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, reaches %n node(s)</source>
+        <translation>
+            <numerusform>%1, dessert %n nœud</numerusform>
+            <numerusform>%1, dessert %n nœuds</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, cannot tell which nodes it reaches</source>
+        <translation>%1, nœuds desservis indéterminés</translation>
+    </message>
+    <message>
+        <source>Not asked yet</source>
+        <translation>Pas encore interrogé</translation>
+    </message>
+    <message>
+        <source>No data</source>
+        <translation>Aucune donnée</translation>
+    </message>
+    <message>
+        <source>No answer, asking again</source>
+        <translation>Pas de réponse, nouvel essai</translation>
+    </message>
+    <message>
+        <source>never seen</source>
+        <translation>jamais vu</translation>
+    </message>
+    <message>
+        <source>last seen %1</source>
+        <translation>dernier contact %1</translation>
+    </message>
+    <message>
+        <source>%1 old</source>
+        <translation>il y a %1</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nœud</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>État</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>Produit</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>Latence</translation>
+    </message>
+    <message>
+        <source>Load</source>
+        <translation>Charge</translation>
+    </message>
+    <message>
+        <source>30 min</source>
+        <translation>30 min</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Motif</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Remarque</translation>
+    </message>
+    <message>
+        <source>This computer is offline</source>
+        <translation>Cet ordinateur est hors ligne</translation>
+    </message>
+    <message>
+        <source>%1 of %2 shown</source>
+        <translation>affichés : %1 sur %2</translation>
+    </message>
+</context>
+<context>
+    <name>TimePlot</name>
+    <message>
+        <source>Threshold %1, above the visible range</source>
+        <translation>Seuil %1, au-dessus de la plage visible</translation>
+    </message>
+    <message>
+        <source>Threshold %1</source>
+        <translation>Seuil %1</translation>
+    </message>
+    <message>
+        <source>forecast</source>
+        <translation>prévision</translation>
+    </message>
+    <message>
+        <source>No data for this time</source>
+        <translation>Aucune donnée pour cette période</translation>
+    </message>
+</context>
+<context>
+    <name>Trends</name>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutines</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>Threads</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>Latence</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Mémoire</translation>
+    </message>
+    <message>
+        <source>Database connections</source>
+        <translation>Connexions à la base</translation>
+    </message>
+    <message>
+        <source>WebSockets</source>
+        <translation>WebSockets</translation>
+    </message>
+    <message>
+        <source>Gossip health score (0 is best)</source>
+        <translation>Score de santé gossip (0 = optimal)</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>MMM yyyy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>d MMM</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster</source>
+        <translation>Le cluster</translation>
+    </message>
+    <message>
+        <source>The proxy</source>
+        <translation>Le proxy</translation>
+    </message>
+    <message>
+        <source>%1 restarted</source>
+        <translation>%1 a redémarré</translation>
+    </message>
+    <message>
+        <source>%1: version %2 became %3</source>
+        <translation>%1 : passage de la version %2 à la %3</translation>
+    </message>
+    <message>
+        <source>%1: configuration changed</source>
+        <translation>%1 : configuration modifiée</translation>
+    </message>
+    <message>
+        <source>Step of a guide: %1</source>
+        <translation>Étape d’un guide : %1</translation>
+    </message>
+    <message>
+        <source>%1: %2 (began)</source>
+        <translation>%1 : %2 (début)</translation>
+    </message>
+    <message>
+        <source>%1: %2 (over)</source>
+        <translation>%1 : %2 (fin)</translation>
+    </message>
+    <message>
+        <source>Rollcall started watching</source>
+        <translation>Rollcall a commencé la surveillance</translation>
+    </message>
+    <message>
+        <source>The clock of this computer was set back by %1</source>
+        <translation>L’horloge de cet ordinateur a été reculée de %1</translation>
+    </message>
+</context>
+<context>
+    <name>Wording</name>
+    <message>
+        <source>{nodes} ({value})</source>
+        <translation>{nodes} ({value})</translation>
+    </message>
+    <message>
+        <source>no node answers</source>
+        <translation>aucun nœud ne répond</translation>
+    </message>
+    <message>
+        <source>clustering is enabled on every node</source>
+        <translation>le mode cluster est activé sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>it is unknown whether clustering is enabled on {nodes}</source>
+        <translation>on ignore si le mode cluster est activé sur {nodes}</translation>
+    </message>
+    <message>
+        <source>clustering is disabled on {nodes} (ClusterSettings.Enable)</source>
+        <translation>le mode cluster est désactivé sur {nodes} (ClusterSettings.Enable)</translation>
+    </message>
+    <message>
+        <source>all nodes have the same cluster name: {name}</source>
+        <translation>tous les nœuds ont le même nom de cluster : {name}</translation>
+    </message>
+    <message>
+        <source>the cluster name of {nodes} is unknown</source>
+        <translation>le nom de cluster est inconnu pour {nodes}</translation>
+    </message>
+    <message>
+        <source>the nodes need the same cluster name, and it must not be empty: {nodes}</source>
+        <translation>les nœuds doivent avoir le même nom de cluster, non vide : {nodes}</translation>
+    </message>
+    <message>
+        <source>several nodes use the same name in the cluster: {names}; set ClusterSettings.OverrideHostname</source>
+        <translation>plusieurs nœuds portent le même nom dans le cluster : {names} ; définissez ClusterSettings.OverrideHostname</translation>
+    </message>
+    <message>
+        <source>no member list could be read, so the nodes&apos; names in the cluster are unknown</source>
+        <translation>aucune liste de membres n’a pu être lue, les noms des nœuds dans le cluster sont donc inconnus</translation>
+    </message>
+    <message>
+        <source>every node has a unique name in the cluster</source>
+        <translation>chaque nœud a un nom unique dans le cluster</translation>
+    </message>
+    <message>
+        <source>no node lists any other, so they do not form a cluster</source>
+        <translation>aucun nœud n’en liste un autre, ils ne forment donc pas un cluster</translation>
+    </message>
+    <message>
+        <source>every node sees every other</source>
+        <translation>chaque nœud voit tous les autres</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} can see every other node</source>
+        <translation>on ignore si tous les autres nœuds sont visibles depuis {nodes}</translation>
+    </message>
+    <message>
+        <source>the gossip port is open on every node</source>
+        <translation>le port gossip est ouvert sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>the gossip port of {nodes} did not answer this computer; it may still be open between the nodes</source>
+        <translation>le port gossip de {nodes} n’a pas répondu à cet ordinateur ; il peut néanmoins être ouvert entre les nœuds</translation>
+    </message>
+    <message numerus="yes">
+        <source>the gossip port of {nodes} is closed; it is needed for TCP and UDP</source>
+        <translation>
+            <numerusform>le port gossip est fermé sur {nodes} ; il est requis en TCP et en UDP</numerusform>
+            <numerusform>le port gossip est fermé sur {nodes} ; il est requis en TCP et en UDP</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the gossip layer reports every node as alive</source>
+        <translation>la couche gossip déclare tous les nœuds vivants</translation>
+    </message>
+    <message>
+        <source>the gossip member list of {nodes} is unknown</source>
+        <translation>la liste des membres gossip est inconnue pour {nodes}</translation>
+    </message>
+    <message>
+        <source>gossip is encrypted on every node</source>
+        <translation>le gossip est chiffré sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>gossip is not encrypted on any node</source>
+        <translation>le gossip n’est chiffré sur aucun nœud</translation>
+    </message>
+    <message>
+        <source>it is unknown whether gossip is encrypted on {nodes}</source>
+        <translation>on ignore si le gossip est chiffré sur {nodes}</translation>
+    </message>
+    <message>
+        <source>gossip is encrypted on some nodes only, so they cannot talk to each other: {nodes}</source>
+        <translation>le gossip n’est chiffré que sur certains nœuds, ce qui les empêche de communiquer avec les autres : {nodes}</translation>
+    </message>
+    <message>
+        <source>configuration files are read-only for the System Console</source>
+        <translation>les fichiers de configuration sont en lecture seule pour la console système</translation>
+    </message>
+    <message>
+        <source>ClusterSettings.ReadOnlyConfig of {nodes} is unknown</source>
+        <translation>la valeur de ClusterSettings.ReadOnlyConfig est inconnue pour {nodes}</translation>
+    </message>
+    <message>
+        <source>ClusterSettings.ReadOnlyConfig is off on {nodes}: unless the configuration is stored in the database, a change in the System Console reaches only one node&apos;s file</source>
+        <translation>ClusterSettings.ReadOnlyConfig est désactivé sur {nodes} : sauf si la configuration est en base, une modification dans la console système ne touche que le fichier d’un seul nœud</translation>
+    </message>
+    <message>
+        <source>the licence covers clustering</source>
+        <translation>la licence couvre le mode cluster</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the licence on {nodes} covers clustering</source>
+        <translation>on ignore si la licence couvre le mode cluster sur {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>the nodes form a cluster, but {nodes} reports no licence for it</source>
+        <translation>
+            <numerusform>les nœuds forment un cluster, mais {nodes} ne déclare pas de licence pour cela</numerusform>
+            <numerusform>les nœuds forment un cluster, mais {nodes} ne déclarent pas de licence pour cela</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has no licence for clustering</source>
+        <translation>
+            <numerusform>{nodes} n’a pas de licence pour le mode cluster</numerusform>
+            <numerusform>{nodes} n’ont pas de licence pour le mode cluster</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{source}, {type}</source>
+        <translation>{source}, {type}</translation>
+    </message>
+    <message>
+        <source>all nodes share their file storage: {nodes}</source>
+        <translation>tous les nœuds partagent leur stockage de fichiers : {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>it is unknown whether {nodes} shares its file storage with the others</source>
+        <translation>
+            <numerusform>on ignore si {nodes} partage son stockage de fichiers avec les autres</numerusform>
+            <numerusform>on ignore si {nodes} partagent leur stockage de fichiers avec les autres</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the nodes mount their file storage from different sources: {nodes}</source>
+        <translation>les nœuds montent leur stockage de fichiers depuis des sources différentes : {nodes}</translation>
+    </message>
+    <message>
+        <source>files are stored on local disks, so uploads to one node are missing on the others: {nodes}</source>
+        <translation>les fichiers sont sur des disques locaux, ceux envoyés à un nœud manquent donc sur les autres : {nodes}</translation>
+    </message>
+    <message>
+        <source>the database is PostgreSQL</source>
+        <translation>la base de données est PostgreSQL</translation>
+    </message>
+    <message>
+        <source>the database driver of {nodes} is unknown</source>
+        <translation>le pilote de base de données est inconnu pour {nodes}</translation>
+    </message>
+    <message>
+        <source>Mattermost 11 and later require PostgreSQL: {nodes}</source>
+        <translation>Mattermost exige PostgreSQL à partir de la version 11 : {nodes}</translation>
+    </message>
+    <message>
+        <source>the database has read replicas</source>
+        <translation>la base de données a des réplicas en lecture</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} has read replicas of the database</source>
+        <translation>on ignore si des réplicas en lecture de la base sont configurés sur {nodes}</translation>
+    </message>
+    <message>
+        <source>no read replicas are configured on {nodes}; a failover that the database handles by itself is not visible here</source>
+        <translation>aucun réplica en lecture n’est configuré sur {nodes} ; une bascule gérée par la base elle-même n’est pas visible ici</translation>
+    </message>
+    <message>
+        <source>the job scheduler is enabled on every node</source>
+        <translation>le planificateur de tâches est activé sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the job scheduler is enabled on {nodes}</source>
+        <translation>on ignore si le planificateur de tâches est activé sur {nodes}</translation>
+    </message>
+    <message>
+        <source>JobSettings.RunScheduler is off on {nodes}: no recurring jobs run while such a node is the leader</source>
+        <translation>JobSettings.RunScheduler est désactivé sur {nodes} : aucune tâche récurrente ne s’exécute tant qu’un tel nœud est leader</translation>
+    </message>
+    <message>
+        <source>jobs are enabled on every node</source>
+        <translation>les tâches sont activées sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>it is unknown whether jobs are enabled on {nodes}</source>
+        <translation>on ignore si les tâches sont activées sur {nodes}</translation>
+    </message>
+    <message>
+        <source>jobs are disabled on {nodes} (JobSettings.RunJobs), so none run while the other nodes are down</source>
+        <translation>les tâches sont désactivées sur {nodes} (JobSettings.RunJobs), aucune ne s’exécute donc quand les autres nœuds sont arrêtés</translation>
+    </message>
+    <message>
+        <source>jobs are disabled on {nodes} (JobSettings.RunJobs)</source>
+        <translation>les tâches sont désactivées sur {nodes} (JobSettings.RunJobs)</translation>
+    </message>
+    <message>
+        <source>every node provides metrics</source>
+        <translation>tous les nœuds exposent des métriques</translation>
+    </message>
+    <message numerus="yes">
+        <source>it is unknown whether {nodes} provides metrics</source>
+        <translation>
+            <numerusform>on ignore si {nodes} expose des métriques</numerusform>
+            <numerusform>on ignore si {nodes} exposent des métriques</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} provides no metrics, so leaks and overload are noticed late</source>
+        <translation>
+            <numerusform>{nodes} n’expose pas de métriques, les fuites et surcharges sont donc détectées tard</numerusform>
+            <numerusform>{nodes} n’exposent pas de métriques, les fuites et surcharges sont donc détectées tard</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the service is running on every node and starts at boot</source>
+        <translation>le service tourne sur tous les nœuds et se lance au démarrage</translation>
+    </message>
+    <message>
+        <source>the state of the service on {nodes} is unknown</source>
+        <translation>l’état du service sur {nodes} est inconnu</translation>
+    </message>
+    <message>
+        <source>the service does not start at boot: {nodes}</source>
+        <translation>le service ne se lance pas au démarrage : {nodes}</translation>
+    </message>
+    <message>
+        <source>the service is not running: {nodes}</source>
+        <translation>le service ne tourne pas : {nodes}</translation>
+    </message>
+    <message>
+        <source>{open} of {limit}</source>
+        <translation>{open} sur {limit}</translation>
+    </message>
+    <message>
+        <source>the limit on open files is high enough on every node</source>
+        <translation>la limite de fichiers ouverts est suffisante sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>the limit on open files on {nodes} is unknown</source>
+        <translation>la limite de fichiers ouverts sur {nodes} est inconnue</translation>
+    </message>
+    <message>
+        <source>the limit on open files is below 65536 on {nodes}; systemd uses the last LimitNOFILE line of the unit</source>
+        <translation>la limite de fichiers ouverts est inférieure à 65536 sur {nodes} ; systemd retient la dernière ligne LimitNOFILE de l’unité</translation>
+    </message>
+    <message>
+        <source>the server has nearly reached its limit on open files on {nodes}</source>
+        <translation>le serveur approche de sa limite de fichiers ouverts sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the process limit is high enough on every node</source>
+        <translation>la limite de processus est suffisante sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>the process limit on {nodes} is unknown</source>
+        <translation>la limite de processus sur {nodes} est inconnue</translation>
+    </message>
+    <message>
+        <source>the process limit is below 8192 on {nodes} (LimitNPROC)</source>
+        <translation>la limite de processus est inférieure à 8192 sur {nodes} (LimitNPROC)</translation>
+    </message>
+    <message>
+        <source>{name} is {value} instead of {wanted}</source>
+        <translation>{name} vaut {value} au lieu de {wanted}</translation>
+    </message>
+    <message>
+        <source>the kernel settings match the recommendations on every node</source>
+        <translation>les paramètres du noyau suivent les recommandations sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>the kernel settings of {nodes} are unknown</source>
+        <translation>les paramètres du noyau sont inconnus pour {nodes}</translation>
+    </message>
+    <message>
+        <source>kernel settings differ from the recommendations on {nodes}: {settings}</source>
+        <translation>les paramètres du noyau s’écartent des recommandations sur {nodes} : {settings}</translation>
+    </message>
+    <message>
+        <source>the server&apos;s ports are reserved on every node</source>
+        <translation>les ports du serveur sont réservés sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the server&apos;s ports are reserved on {nodes}</source>
+        <translation>on ignore si les ports du serveur sont réservés sur {nodes}</translation>
+    </message>
+    <message>
+        <source>an outgoing connection can take the server&apos;s port while it is stopped, and then it cannot start; add the ports to net.ipv4.ip_local_reserved_ports on {nodes}</source>
+        <translation>une connexion sortante peut prendre le port du serveur pendant son arrêt et l’empêcher de démarrer ; ajoutez les ports à net.ipv4.ip_local_reserved_ports sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the clock is synchronised on every node</source>
+        <translation>l’horloge est synchronisée sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the clock is synchronised on {nodes}</source>
+        <translation>on ignore si l’horloge est synchronisée sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the clock is not synchronised with a time server on {nodes}</source>
+        <translation>l’horloge n’est pas synchronisée avec un serveur de temps sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the server has the permissions for its port on every node</source>
+        <translation>le serveur a les droits requis pour son port sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the server on {nodes} has the permissions for its port</source>
+        <translation>on ignore si le serveur a les droits requis pour son port sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the server lacks cap_net_bind_service for its port below 1024 and will fail to start: {nodes}; every upgrade removes this capability</source>
+        <translation>sans cap_net_bind_service pour son port inférieur à 1024, le serveur ne démarrera pas : {nodes} ; chaque mise à niveau retire cette capacité</translation>
+    </message>
+    <message>
+        <source>unlimited</source>
+        <translation>illimité</translation>
+    </message>
+    <message>
+        <source>{path}: {free} GiB free</source>
+        <translation>{path} : {free} Gio libres</translation>
+    </message>
+    <message>
+        <source>there is enough disk space on every node</source>
+        <translation>l’espace disque est suffisant sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>the free disk space on {nodes} is unknown</source>
+        <translation>l’espace disque libre sur {nodes} est inconnu</translation>
+    </message>
+    <message>
+        <source>disk space is running low on {nodes}</source>
+        <translation>l’espace disque commence à manquer sur {nodes}</translation>
+    </message>
+    <message>
+        <source>there is not enough disk space on {nodes}</source>
+        <translation>l’espace disque est insuffisant sur {nodes}</translation>
+    </message>
+    <message>
+        <source>nginx has every node in its upstream block</source>
+        <translation>tous les nœuds figurent dans le bloc upstream de nginx</translation>
+    </message>
+    <message>
+        <source>{nodes} could not be identified among the upstream servers of nginx: {strangers}</source>
+        <translation>impossible d’identifier {nodes} parmi les serveurs upstream de nginx : {strangers}</translation>
+    </message>
+    <message>
+        <source>nginx sends no requests to {nodes}</source>
+        <translation>nginx n’envoie aucune requête à {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is missing from the upstream block of nginx</source>
+        <translation>
+            <numerusform>{nodes} manque dans le bloc upstream de nginx</numerusform>
+            <numerusform>{nodes} manquent dans le bloc upstream de nginx</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the upstream block of nginx contains servers that are not nodes of this cluster: {strangers}</source>
+        <translation>le bloc upstream de nginx contient des serveurs étrangers à ce cluster : {strangers}</translation>
+    </message>
+    <message>
+        <source>nginx does not forward WebSocket upgrades: location {location} needs proxy_set_header Upgrade $http_upgrade and proxy_set_header Connection &quot;upgrade&quot;</source>
+        <translation>nginx ne relaie pas le passage en WebSocket : location {location} nécessite proxy_set_header Upgrade $http_upgrade et proxy_set_header Connection &quot;upgrade&quot;</translation>
+    </message>
+    <message>
+        <source>before version 1.29.7, nginx forwards WebSocket upgrades only with proxy_http_version 1.1, which location {location} lacks</source>
+        <translation>avant la version 1.29.7, nginx ne relaie le passage en WebSocket qu’avec proxy_http_version 1.1, absent de location {location}</translation>
+    </message>
+    <message>
+        <source>nginx forwards WebSocket upgrades</source>
+        <translation>nginx relaie le passage en WebSocket</translation>
+    </message>
+    <message>
+        <source>the health checks of nginx use {path}</source>
+        <translation>les contrôles de santé de nginx utilisent {path}</translation>
+    </message>
+    <message>
+        <source>the health checks of nginx use {path} instead of /api/v4/system/ping</source>
+        <translation>les contrôles de santé de nginx utilisent {path} au lieu de /api/v4/system/ping</translation>
+    </message>
+    <message>
+        <source>nginx keeps sending requests to failed nodes (max_fails=0)</source>
+        <translation>nginx continue d’envoyer des requêtes aux nœuds en panne (max_fails=0)</translation>
+    </message>
+    <message>
+        <source>nginx skips nodes whose requests fail; no active health checks are configured</source>
+        <translation>nginx écarte les nœuds dont les requêtes échouent ; aucun contrôle de santé actif n’est configuré</translation>
+    </message>
+    <message>
+        <source>{number} MiB</source>
+        <translation>{number} Mio</translation>
+    </message>
+    <message>
+        <source>nginx accepts uploads of the maximum file size</source>
+        <translation>nginx accepte l’envoi de fichiers de la taille maximale</translation>
+    </message>
+    <message>
+        <source>nginx rejects uploads above {limit}, but Mattermost allows {wanted} (client_max_body_size)</source>
+        <translation>nginx refuse les envois de plus de {limit}, alors que Mattermost autorise {wanted} (client_max_body_size)</translation>
+    </message>
+    <message>
+        <source>nginx rejects uploads above {limit}, but Mattermost allows {wanted} by default (client_max_body_size)</source>
+        <translation>nginx refuse les envois de plus de {limit}, alors que Mattermost autorise {wanted} par défaut (client_max_body_size)</translation>
+    </message>
+    <message>
+        <source>nginx reuses its connections to the nodes</source>
+        <translation>nginx réutilise ses connexions aux nœuds</translation>
+    </message>
+    <message>
+        <source>nginx opens a new connection for each request; to reuse them, set keepalive in the upstream block, proxy_http_version 1.1 and proxy_set_header Connection &quot;&quot;</source>
+        <translation>nginx ouvre une connexion par requête ; pour les réutiliser, définissez keepalive dans le bloc upstream, proxy_http_version 1.1 et proxy_set_header Connection &quot;&quot;</translation>
+    </message>
+    <message>
+        <source>the nginx configuration includes files that were not provided; nginx -T prints all of them</source>
+        <translation>la configuration de nginx inclut des fichiers non fournis ; nginx -T les affiche tous</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s configuration is unknown; if it is nginx, it can be checked here</source>
+        <translation>la configuration du proxy est inconnue ; s’il s’agit de nginx, elle peut être contrôlée ici</translation>
+    </message>
+    <message>
+        <source>the nginx configuration does not show where it sends requests for Mattermost</source>
+        <translation>la configuration de nginx n’indique pas où vont les requêtes destinées à Mattermost</translation>
+    </message>
+    <message>
+        <source>the cluster file contains only one node, so nothing takes over when it stops</source>
+        <translation>le fichier de cluster ne contient qu’un nœud, rien ne prend donc le relais s’il s’arrête</translation>
+    </message>
+    <message>
+        <source>{count} nodes are running</source>
+        <translation>{count} nœuds sont en marche</translation>
+    </message>
+    <message>
+        <source>it is unknown whether at least two nodes are running</source>
+        <translation>on ignore si au moins deux nœuds sont en marche</translation>
+    </message>
+    <message>
+        <source>fewer than two nodes are running, so nothing takes over when one stops</source>
+        <translation>moins de deux nœuds sont en marche, rien ne prend donc le relais en cas d’arrêt</translation>
+    </message>
+    <message>
+        <source>every node answers</source>
+        <translation>tous les nœuds répondent</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} can be reached</source>
+        <translation>on ignore s’il est possible de joindre {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer</source>
+        <translation>
+            <numerusform>{nodes} ne répond pas</numerusform>
+            <numerusform>{nodes} ne répondent pas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>every node reports itself healthy</source>
+        <translation>tous les nœuds se déclarent sains</translation>
+    </message>
+    <message>
+        <source>the health of {nodes} is unknown</source>
+        <translation>l’état de santé est inconnu pour {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} reports itself unhealthy</source>
+        <translation>
+            <numerusform>{nodes} se déclare défaillant</numerusform>
+            <numerusform>{nodes} se déclarent défaillants</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>every node can reach the database</source>
+        <translation>tous les nœuds joignent la base de données</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} can reach the database</source>
+        <translation>on ignore si la base de données est joignable depuis {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} cannot reach the database</source>
+        <translation>la base de données est injoignable depuis {nodes}</translation>
+    </message>
+    <message>
+        <source>every node can write to the file store</source>
+        <translation>tous les nœuds peuvent écrire dans le stockage de fichiers</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} can write to the file store</source>
+        <translation>on ignore si le stockage de fichiers est accessible en écriture depuis {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} cannot write to the file store</source>
+        <translation>le stockage de fichiers est inaccessible en écriture depuis {nodes}</translation>
+    </message>
+    <message>
+        <source>every node runs on its own machine</source>
+        <translation>chaque nœud tourne sur sa propre machine</translation>
+    </message>
+    <message numerus="yes">
+        <source>it is unknown whether {nodes} runs on its own machine</source>
+        <translation>
+            <numerusform>on ignore si {nodes} tourne sur sa propre machine</numerusform>
+            <numerusform>on ignore si {nodes} tournent sur leur propre machine</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} run on the same machine and would fail together</source>
+        <translation>{nodes} tournent sur la même machine et tomberaient ensemble</translation>
+    </message>
+    <message>
+        <source>the number of goroutines is normal on every node</source>
+        <translation>le nombre de goroutines est normal sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>the number of goroutines on {nodes} is unknown</source>
+        <translation>le nombre de goroutines sur {nodes} est inconnu</translation>
+    </message>
+    <message>
+        <source>every node answers quickly</source>
+        <translation>tous les nœuds répondent rapidement</translation>
+    </message>
+    <message>
+        <source>the response time of {nodes} is unknown</source>
+        <translation>le temps de réponse est inconnu pour {nodes}</translation>
+    </message>
+    <message>
+        <source>processors</source>
+        <translation>processeurs</translation>
+    </message>
+    <message>
+        <source>database connections</source>
+        <translation>connexions à la base</translation>
+    </message>
+    <message>
+        <source>open files</source>
+        <translation>fichiers ouverts</translation>
+    </message>
+    <message>
+        <source>memory</source>
+        <translation>mémoire</translation>
+    </message>
+    <message>
+        <source>no other node could take over the load</source>
+        <translation>aucun autre nœud ne pourrait reprendre la charge</translation>
+    </message>
+    <message>
+        <source>it is unknown whether another node could take over the load</source>
+        <translation>on ignore si un autre nœud pourrait reprendre la charge</translation>
+    </message>
+    <message>
+        <source>{what} at {part}</source>
+        <translation>{what} à {part}</translation>
+    </message>
+    <message>
+        <source>if one node were down now, the others would be overloaded: {what}</source>
+        <translation>si un nœud tombait maintenant, les autres seraient surchargés : {what}</translation>
+    </message>
+    <message>
+        <source>if one node were down now, the others would be close to their limits: {what}</source>
+        <translation>si un nœud tombait maintenant, les autres approcheraient de leurs limites : {what}</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the other nodes can carry the load while one is down</source>
+        <translation>on ignore si les autres nœuds peuvent tenir la charge pendant l’arrêt d’un nœud</translation>
+    </message>
+    <message>
+        <source>the other nodes can carry the current load while one is down</source>
+        <translation>les autres nœuds peuvent tenir la charge actuelle pendant l’arrêt d’un nœud</translation>
+    </message>
+    <message>
+        <source>not every target has been checked yet</source>
+        <translation>certaines cibles n’ont pas encore été contrôlées</translation>
+    </message>
+    <message>
+        <source>the cluster has no open problems</source>
+        <translation>le cluster n’a aucun problème en cours</translation>
+    </message>
+    <message>
+        <source>there are open problems: {codes}</source>
+        <translation>des problèmes sont en cours : {codes}</translation>
+    </message>
+    <message>
+        <source>the proxy answers</source>
+        <translation>le proxy répond</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the proxy answers</source>
+        <translation>on ignore si le proxy répond</translation>
+    </message>
+    <message>
+        <source>the proxy sends requests to every node</source>
+        <translation>le proxy envoie des requêtes à tous les nœuds</translation>
+    </message>
+    <message>
+        <source>no connection through the proxy was seen to reach {nodes}; nginx can name the node with add_header X-Upstream $upstream_addr always</source>
+        <translation>aucune connexion observée via le proxy n’a atteint {nodes} ; nginx peut indiquer le nœud avec add_header X-Upstream $upstream_addr always</translation>
+    </message>
+    <message>
+        <source>WebSockets work through the proxy</source>
+        <translation>les WebSockets fonctionnent via le proxy</translation>
+    </message>
+    <message>
+        <source>it is unknown whether WebSockets work through the proxy</source>
+        <translation>on ignore si les WebSockets fonctionnent via le proxy</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s public address does not use TLS</source>
+        <translation>l’adresse publique du proxy n’utilise pas TLS</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s certificate is unknown</source>
+        <translation>le certificat du proxy est inconnu</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s certificate is trusted and valid for {time}</source>
+        <translation>le certificat du proxy est approuvé et valide encore {time}</translation>
+    </message>
+    <message>
+        <source>the cluster file does not name a proxy (publicUrl)</source>
+        <translation>le fichier de cluster n’indique pas de proxy (publicUrl)</translation>
+    </message>
+    <message>
+        <source>all nodes run {value}</source>
+        <translation>tous les nœuds sont en {value}</translation>
+    </message>
+    <message>
+        <source>the version of {nodes} is unknown</source>
+        <translation>la version est inconnue pour {nodes}</translation>
+    </message>
+    <message>
+        <source>the nodes run different versions: {nodes}</source>
+        <translation>les nœuds exécutent des versions différentes : {nodes}</translation>
+    </message>
+    <message>
+        <source>all nodes have the same configuration</source>
+        <translation>tous les nœuds ont la même configuration</translation>
+    </message>
+    <message numerus="yes">
+        <source>it is unknown whether {nodes} has the same configuration as the others</source>
+        <translation>
+            <numerusform>on ignore si {nodes} a la même configuration que les autres</numerusform>
+            <numerusform>on ignore si {nodes} ont la même configuration que les autres</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the nodes have different configurations</source>
+        <translation>les nœuds ont des configurations différentes</translation>
+    </message>
+    <message>
+        <source>all nodes send browsers the same configuration</source>
+        <translation>tous les nœuds envoient la même configuration aux navigateurs</translation>
+    </message>
+    <message>
+        <source>the configuration that {nodes} sends to browsers is unknown</source>
+        <translation>la configuration envoyée aux navigateurs par {nodes} est inconnue</translation>
+    </message>
+    <message>
+        <source>the nodes send browsers different configurations, so they keep reloading</source>
+        <translation>les nœuds envoient des configurations différentes aux navigateurs, qui rechargent donc sans cesse la page</translation>
+    </message>
+    <message>
+        <source>all nodes report the same database schema: {value}</source>
+        <translation>tous les nœuds déclarent le même schéma de base de données : {value}</translation>
+    </message>
+    <message>
+        <source>the database schema of {nodes} is unknown</source>
+        <translation>le schéma de base de données est inconnu pour {nodes}</translation>
+    </message>
+    <message>
+        <source>the nodes report different database schemas: {nodes}</source>
+        <translation>les nœuds déclarent des schémas de base de données différents : {nodes}</translation>
+    </message>
+    <message>
+        <source>settings that must be equal on all nodes are equal</source>
+        <translation>les paramètres qui doivent être identiques sur tous les nœuds le sont</translation>
+    </message>
+    <message>
+        <source>the settings of {nodes} are unknown</source>
+        <translation>les paramètres sont inconnus pour {nodes}</translation>
+    </message>
+    <message>
+        <source>all nodes use the same database</source>
+        <translation>tous les nœuds utilisent la même base de données</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} uses the same database as the others</source>
+        <translation>on ignore si la base de données utilisée par {nodes} est celle des autres</translation>
+    </message>
+    <message>
+        <source>the nodes use different databases</source>
+        <translation>les nœuds utilisent des bases de données différentes</translation>
+    </message>
+    <message>
+        <source>the clocks of all nodes agree</source>
+        <translation>les horloges de tous les nœuds concordent</translation>
+    </message>
+    <message>
+        <source>the clock of {nodes} is unknown</source>
+        <translation>l’heure système est inconnue pour {nodes}</translation>
+    </message>
+    <message>
+        <source>plugins are disabled on every node</source>
+        <translation>les plugins sont désactivés sur tous les nœuds</translation>
+    </message>
+    <message>
+        <source>all nodes run the same plugins</source>
+        <translation>tous les nœuds exécutent les mêmes plugins</translation>
+    </message>
+    <message>
+        <source>the plugins of {nodes} are unknown</source>
+        <translation>les plugins sont inconnus pour {nodes}</translation>
+    </message>
+    <message>
+        <source>{peer} has not reported its member list since.</source>
+        <translation>{peer} n’a pas communiqué sa liste de membres depuis.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer.</source>
+        <translation>
+            <numerusform>{nodes} ne répond pas.</numerusform>
+            <numerusform>{nodes} ne répondent pas.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No other node answers.</source>
+        <translation>Aucun autre nœud ne répond.</translation>
+    </message>
+    <message>
+        <source>No other node runs that could see {nodes}.</source>
+        <translation>Aucun autre nœud n’est en marche pour voir {nodes}.</translation>
+    </message>
+    <message>
+        <source>The member lists name addresses that cannot be matched with {nodes}.</source>
+        <translation>Les listes de membres contiennent des adresses impossibles à associer à {nodes}.</translation>
+    </message>
+    <message>
+        <source>{nodes} does not see {peer} yet.</source>
+        <translation>{peer} n’est pas encore vu par {nodes}.</translation>
+    </message>
+    <message>
+        <source>{peer} does not see {nodes} yet.</source>
+        <translation>{peer} ne voit pas encore {nodes}.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} sees every other node, and each of them sees it.</source>
+        <translation>
+            <numerusform>{nodes} voit tous les autres nœuds, et réciproquement.</numerusform>
+            <numerusform>{nodes} voient tous les autres nœuds, et réciproquement.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{peer} still lists {nodes}.</source>
+        <translation>{peer} liste encore {nodes}.</translation>
+    </message>
+    <message numerus="yes">
+        <source>No other node lists {nodes} any more.</source>
+        <translation>
+            <numerusform>Plus aucun autre nœud ne liste {nodes}.</numerusform>
+            <numerusform>Plus aucun autre nœud ne liste {nodes}.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The configuration of {nodes} cannot be compared with the one before.</source>
+        <translation>
+            <numerusform>La configuration de {nodes} ne peut pas être comparée à la précédente.</numerusform>
+            <numerusform>La configuration de {nodes} ne peut pas être comparée à la précédente.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} still has the old configuration.</source>
+        <translation>
+            <numerusform>{nodes} a encore l’ancienne configuration.</numerusform>
+            <numerusform>{nodes} ont encore l’ancienne configuration.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another configuration than before.</source>
+        <translation>
+            <numerusform>{nodes} a changé de configuration.</numerusform>
+            <numerusform>{nodes} ont changé de configuration.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{one} and {other} run the same version with different configurations.</source>
+        <translation>{one} et {other} exécutent la même version avec des configurations différentes.</translation>
+    </message>
+    <message>
+        <source>{node} has not reported its configuration yet.</source>
+        <translation>{node} n’a pas encore communiqué sa configuration.</translation>
+    </message>
+    <message>
+        <source>None of the nodes answers.</source>
+        <translation>Aucun des nœuds ne répond.</translation>
+    </message>
+    <message>
+        <source>All nodes of one version that answer have the same configuration.</source>
+        <translation>À version égale, tous les nœuds qui répondent ont la même configuration.</translation>
+    </message>
+    <message>
+        <source>{node} has not reported its migrations yet.</source>
+        <translation>{node} n’a pas encore communiqué ses migrations.</translation>
+    </message>
+    <message>
+        <source>Migrations that were applied before are missing on {node}: {numbers}.</source>
+        <translation>Des migrations appliquées auparavant manquent sur {node} : {numbers}.</translation>
+    </message>
+    <message>
+        <source>{one} and {other} report different migrations.</source>
+        <translation>{one} et {other} déclarent des migrations différentes.</translation>
+    </message>
+    <message>
+        <source>No node is named.</source>
+        <translation>Aucun nœud n’est indiqué.</translation>
+    </message>
+    <message>
+        <source>All of the nodes report the same migrations.</source>
+        <translation>Tous les nœuds déclarent les mêmes migrations.</translation>
+    </message>
+    <message>
+        <source>All migrations from before are there. New ones: {added}.</source>
+        <translation>Toutes les migrations antérieures sont présentes. Nouvelles : {added}.</translation>
+    </message>
+    <message>
+        <source>The watch is paused.</source>
+        <translation>La surveillance est en pause.</translation>
+    </message>
+    <message>
+        <source>This computer has no connection to the cluster.</source>
+        <translation>Cet ordinateur n’a pas de connexion au cluster.</translation>
+    </message>
+    <message>
+        <source>{person} confirmed it; it cannot be seen from outside.</source>
+        <translation>{person} l’a confirmé ; ce n’est pas visible de l’extérieur.</translation>
+    </message>
+    <message>
+        <source>The cluster file has no entry for {nodes}.</source>
+        <translation>Le fichier de cluster n’a pas d’entrée pour {nodes}.</translation>
+    </message>
+    <message>
+        <source>Nobody has pasted the output or confirmed it yet.</source>
+        <translation>Personne n’a encore collé la sortie ni confirmé.</translation>
+    </message>
+    <message>
+        <source>Nobody has confirmed it yet.</source>
+        <translation>Personne ne l’a encore confirmé.</translation>
+    </message>
+    <message>
+        <source>{person} confirmed it.</source>
+        <translation>{person} l’a confirmé.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has not been asked since.</source>
+        <translation>
+            <numerusform>{nodes} n’a pas été interrogé depuis.</numerusform>
+            <numerusform>{nodes} n’ont pas été interrogés depuis.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses connections, but another of its ports answers.</source>
+        <translation>
+            <numerusform>{nodes} refuse les connexions, mais un autre de ses ports répond.</numerusform>
+            <numerusform>{nodes} refusent les connexions, mais un autre de leurs ports répond.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses connections.</source>
+        <translation>
+            <numerusform>{nodes} refuse les connexions.</numerusform>
+            <numerusform>{nodes} refusent les connexions.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The jump host cannot connect to {nodes}.</source>
+        <translation>
+            <numerusform>Le bastion ne peut pas joindre {nodes}.</numerusform>
+            <numerusform>Le bastion ne peut pas joindre {nodes}.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is silent. A stopped service refuses connections: this one hangs, or its machine is off.</source>
+        <translation>
+            <numerusform>{nodes} reste muet. Un service arrêté refuse les connexions : ici, il est bloqué ou sa machine est éteinte.</numerusform>
+            <numerusform>{nodes} restent muets. Un service arrêté refuse les connexions : ici, il est bloqué ou sa machine est éteinte.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It is not known whether {nodes} stopped: {detail}.</source>
+        <translation>
+            <numerusform>On ignore si {nodes} est arrêté : {detail}.</numerusform>
+            <numerusform>On ignore si {nodes} sont arrêtés : {detail}.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} reports a failure: {components}.</source>
+        <translation>
+            <numerusform>{nodes} signale une défaillance : {components}.</numerusform>
+            <numerusform>{nodes} signalent une défaillance : {components}.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is not ready to serve yet.</source>
+        <translation>
+            <numerusform>{nodes} n’est pas encore prêt.</numerusform>
+            <numerusform>{nodes} ne sont pas encore prêts.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not report itself healthy.</source>
+        <translation>
+            <numerusform>{nodes} ne se déclare pas sain.</numerusform>
+            <numerusform>{nodes} ne se déclarent pas sains.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is healthy.</source>
+        <translation>
+            <numerusform>{nodes} est sain.</numerusform>
+            <numerusform>{nodes} sont sains.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is healthy, and so are {components}.</source>
+        <translation>
+            <numerusform>{nodes} est sain, tout comme ces composants : {components}.</numerusform>
+            <numerusform>{nodes} sont sains, tout comme ces composants : {components}.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has not been asked for its metrics since.</source>
+        <translation>
+            <numerusform>Les métriques de {nodes} n’ont pas été relevées depuis.</numerusform>
+            <numerusform>Les métriques de {nodes} n’ont pas été relevées depuis.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} gives no metrics.</source>
+        <translation>
+            <numerusform>{nodes} n’expose pas de métriques.</numerusform>
+            <numerusform>{nodes} n’exposent pas de métriques.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} still answers.</source>
+        <translation>
+            <numerusform>{nodes} répond encore.</numerusform>
+            <numerusform>{nodes} répondent encore.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer yet.</source>
+        <translation>
+            <numerusform>{nodes} ne répond pas encore.</numerusform>
+            <numerusform>{nodes} ne répondent pas encore.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was restarted.</source>
+        <translation>
+            <numerusform>{nodes} a été redémarré.</numerusform>
+            <numerusform>{nodes} ont été redémarrés.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} restarted at about the time when this step began. Whether it was before or after cannot be told.</source>
+        <translation>
+            <numerusform>{nodes} a redémarré vers le début de cette étape. Impossible de dire si c’était avant ou après.</numerusform>
+            <numerusform>{nodes} ont redémarré vers le début de cette étape. Impossible de dire si c’était avant ou après.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} still runs the same process.</source>
+        <translation>
+            <numerusform>{nodes} exécute toujours le même processus.</numerusform>
+            <numerusform>{nodes} exécutent toujours le même processus.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers, but not when asked about its database and file store: one of them hangs.</source>
+        <translation>
+            <numerusform>{nodes} répond, sauf au sujet de la base de données et du stockage de fichiers : l’un des deux est bloqué.</numerusform>
+            <numerusform>{nodes} répondent, sauf au sujet de la base de données et du stockage de fichiers : l’un des deux est bloqué.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers. Its database and file store have not been asked since.</source>
+        <translation>
+            <numerusform>{nodes} répond. La base de données et le stockage de fichiers n’ont pas été interrogés depuis.</numerusform>
+            <numerusform>{nodes} répondent. La base de données et le stockage de fichiers n’ont pas été interrogés depuis.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has not reported its version since.</source>
+        <translation>
+            <numerusform>{nodes} n’a pas communiqué sa version depuis.</numerusform>
+            <numerusform>{nodes} n’ont pas communiqué leur version depuis.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}.</source>
+        <translation>
+            <numerusform>{nodes} est en {version}.</numerusform>
+            <numerusform>{nodes} sont en {version}.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has far more goroutines than the others, or more than allowed.</source>
+        <translation>
+            <numerusform>{nodes} a bien plus de goroutines que les autres, ou plus que la limite.</numerusform>
+            <numerusform>{nodes} ont bien plus de goroutines que les autres, ou plus que la limite.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has about as many goroutines as the others.</source>
+        <translation>
+            <numerusform>{nodes} a à peu près autant de goroutines que les autres.</numerusform>
+            <numerusform>{nodes} ont à peu près autant de goroutines que les autres.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The requests to {nodes} are being counted.</source>
+        <translation>
+            <numerusform>Le comptage des requêtes vers {nodes} est en cours.</numerusform>
+            <numerusform>Le comptage des requêtes vers {nodes} est en cours.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} got about {requests} requests from others in {time}.</source>
+        <translation>
+            <numerusform>{nodes} a reçu environ {requests} requêtes de tiers en {time}.</numerusform>
+            <numerusform>{nodes} ont reçu environ {requests} requêtes de tiers en {time}.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} gets no more requests. Open WebSockets: {sockets}; they stay until it stops.</source>
+        <translation>
+            <numerusform>{nodes} ne reçoit plus de requêtes. WebSockets ouverts : {sockets} ; ils le resteront jusqu’à l’arrêt.</numerusform>
+            <numerusform>{nodes} ne reçoivent plus de requêtes. WebSockets ouverts : {sockets} ; ils le resteront jusqu’à l’arrêt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The clock of {nodes} is off.</source>
+        <translation>
+            <numerusform>L’horloge est décalée sur {nodes}.</numerusform>
+            <numerusform>L’horloge est décalée sur {nodes}.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The clock of {nodes} agrees with the others.</source>
+        <translation>
+            <numerusform>{nodes} est à la même heure que les autres.</numerusform>
+            <numerusform>{nodes} sont à la même heure que les autres.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This is not the output of pg_restore -l: its head is missing.</source>
+        <translation>Ce n’est pas la sortie de pg_restore -l : l’en-tête manque.</translation>
+    </message>
+    <message>
+        <source>This is a dump of the database {name}, not of {expected}.</source>
+        <translation>C’est un dump de la base {name}, et non de {expected}.</translation>
+    </message>
+    <message>
+        <source>The listing does not say when the dump was made.</source>
+        <translation>La liste n’indique pas la date du dump.</translation>
+    </message>
+    <message>
+        <source>This dump is from {date}. Make a new one before the upgrade.</source>
+        <translation>Ce dump date du {date}. Refaites-en un avant la mise à niveau.</translation>
+    </message>
+    <message>
+        <source>The dump does not hold the posts: the data of that table is missing.</source>
+        <translation>Le dump ne contient pas les messages : les données de la table posts manquent.</translation>
+    </message>
+    <message>
+        <source>The dump of the database {name} from {date} holds the data of {tables} tables.</source>
+        <translation>Le dump de la base {name} du {date} contient les données de {tables} tables.</translation>
+    </message>
+    <message>
+        <source>The checksum does not match: download the file again.</source>
+        <translation>La somme de contrôle ne correspond pas : téléchargez à nouveau le fichier.</translation>
+    </message>
+    <message>
+        <source>The checksum of the downloaded file is right.</source>
+        <translation>La somme de contrôle du fichier téléchargé est correcte.</translation>
+    </message>
+    <message>
+        <source>This is not the output of sha256sum -c: no line ends in OK.</source>
+        <translation>Ce n’est pas la sortie de sha256sum -c : aucune ligne ne finit par OK.</translation>
+    </message>
+    <message>
+        <source>No line of this output contains the version.</source>
+        <translation>Aucune ligne de cette sortie ne contient la version.</translation>
+    </message>
+    <message>
+        <source>The installed version is {version}, not {expected}.</source>
+        <translation>La version installée est la {version}, et non la {expected}.</translation>
+    </message>
+    <message>
+        <source>The installed version is {version}.</source>
+        <translation>La version installée est la {version}.</translation>
+    </message>
+    <message>
+        <source>nginx refuses this configuration. Do not reload it.</source>
+        <translation>nginx refuse cette configuration. Ne le rechargez pas.</translation>
+    </message>
+    <message>
+        <source>nginx accepts the configuration.</source>
+        <translation>nginx accepte la configuration.</translation>
+    </message>
+    <message>
+        <source>This is not the output of nginx -t: it does not say how the test went.</source>
+        <translation>Ce n’est pas la sortie de nginx -t : le résultat du test n’y figure pas.</translation>
+    </message>
+    <message>
+        <source>This text is too long to be the output of the command.</source>
+        <translation>Ce texte est trop long pour être la sortie de la commande.</translation>
+    </message>
+    <message>
+        <source>The cluster file names no proxy (publicUrl).</source>
+        <translation>Le fichier de cluster n’indique pas de proxy (publicUrl).</translation>
+    </message>
+    <message>
+        <source>Which node the proxy leads to cannot be told: the answers of the nodes are alike, and the proxy names none. With nginx, add_header X-Upstream $upstream_addr always; would tell.</source>
+        <translation>Impossible de savoir à quel nœud mène le proxy : les réponses des nœuds se ressemblent et le proxy n’en nomme aucun. Avec nginx, add_header X-Upstream $upstream_addr always; l’indiquerait.</translation>
+    </message>
+    <message>
+        <source>The proxy still leads to {node}.</source>
+        <translation>Le proxy mène encore à {node}.</translation>
+    </message>
+    <message>
+        <source>None of the last {count} new connections through the proxy reached {nodes}.</source>
+        <translation>Aucune des {count} dernières connexions ouvertes via le proxy n’a atteint {nodes}.</translation>
+    </message>
+    <message>
+        <source>New connections through the proxy so far: {seen} of {count}.</source>
+        <translation>Nouvelles connexions via le proxy jusqu’ici : {seen} sur {count}.</translation>
+    </message>
+    <message>
+        <source>The proxy leads to {nodes} again.</source>
+        <translation>Le proxy mène de nouveau à {nodes}.</translation>
+    </message>
+    <message>
+        <source>The proxy has not been asked since.</source>
+        <translation>Le proxy n’a pas été interrogé depuis.</translation>
+    </message>
+    <message>
+        <source>The proxy refuses connections.</source>
+        <translation>Le proxy refuse les connexions.</translation>
+    </message>
+    <message>
+        <source>The proxy answers {status} by itself: it sends nobody to a node.</source>
+        <translation>Le proxy répond lui-même {status} : il n’envoie personne vers un nœud.</translation>
+    </message>
+    <message>
+        <source>The proxy still answers.</source>
+        <translation>Le proxy répond encore.</translation>
+    </message>
+    <message>
+        <source>The proxy is silent. A stopped one refuses connections.</source>
+        <translation>Le proxy reste muet. Arrêté, il refuserait les connexions.</translation>
+    </message>
+    <message>
+        <source>A node answers through the proxy.</source>
+        <translation>Un nœud répond via le proxy.</translation>
+    </message>
+    <message>
+        <source>No node answers through the proxy.</source>
+        <translation>Aucun nœud ne répond via le proxy.</translation>
+    </message>
+    <message>
+        <source>{decision}. {way}.</source>
+        <translation>{decision}. {way}.</translation>
+    </message>
+    <message>
+        <source>Reasons</source>
+        <translation>Motifs</translation>
+    </message>
+    <message>
+        <source>Cannot be undone ({count})</source>
+        <translation>Irréversible ({count})</translation>
+    </message>
+    <message>
+        <source>Other changes ({count})</source>
+        <translation>Autres changements ({count})</translation>
+    </message>
+    <message>
+        <source>Only in the changelogs ({count})</source>
+        <translation>Seulement dans les changelogs ({count})</translation>
+    </message>
+    <message>
+        <source>Does not concern this cluster ({count})</source>
+        <translation>Ne concerne pas ce cluster ({count})</translation>
+    </message>
+    <message>
+        <source>Good to know</source>
+        <translation>Bon à savoir</translation>
+    </message>
+    <message>
+        <source>Upgrade rules as of {date}, from {source}</source>
+        <translation>Règles de mise à niveau au {date}, d’après {source}</translation>
+    </message>
+    <message>
+        <source>{release} (newest patch)</source>
+        <translation>{release} (dernier correctif)</translation>
+    </message>
+    <message>
+        <source>Path: {stages}</source>
+        <translation>Parcours : {stages}</translation>
+    </message>
+    <message>
+        <source>{reason} [{source}]</source>
+        <translation>{reason} [{source}]</translation>
+    </message>
+    <message>
+        <source>{version}: {summary}</source>
+        <translation>{version} : {summary}</translation>
+    </message>
+    <message>
+        <source>{version}: {summary} (Concerns: {condition})</source>
+        <translation>{version} : {summary} (Concerne : {condition})</translation>
+    </message>
+    <message>
+        <source>{version}: {summary} (Does this apply? {condition})</source>
+        <translation>{version} : {summary} (Est-ce votre cas ? {condition})</translation>
+    </message>
+    <message>
+        <source>Before the upgrade ({count})</source>
+        <translation>Avant la mise à niveau ({count})</translation>
+    </message>
+    <message>
+        <source>After the upgrade ({count})</source>
+        <translation>Après la mise à niveau ({count})</translation>
+    </message>
+    <message>
+        <source>Every node already runs {to}.</source>
+        <translation>Tous les nœuds sont déjà en {to}.</translation>
+    </message>
+    <message>
+        <source>{from} is running, and {to} is older. Going back is a procedure of its own: it stops every node and undoes migrations.</source>
+        <translation>La version {from} est en service, et la {to} est plus ancienne. Le retour arrière est une procédure à part : il arrête tous les nœuds et annule des migrations.</translation>
+    </message>
+    <message>
+        <source>{release} was never released.</source>
+        <translation>La version {release} n’a jamais été publiée.</translation>
+    </message>
+    <message>
+        <source>No node says which version it runs.</source>
+        <translation>Aucun nœud n’indique sa version.</translation>
+    </message>
+    <message>
+        <source>Which version runs on {nodes} is not known, so the plan may not hold there.</source>
+        <translation>La version exécutée sur {nodes} est inconnue ; le plan pourrait ne pas s’y appliquer.</translation>
+    </message>
+    <message>
+        <source>The nodes run different versions ({versions}). The plan begins at the lowest, {from}.</source>
+        <translation>Les nœuds exécutent des versions différentes ({versions}). Le plan part de la plus ancienne, la {from}.</translation>
+    </message>
+    <message>
+        <source>{to} was not known on {date}, when the upgrade rules were written. Check that it exists, and read its upgrade notes.</source>
+        <translation>La version {to} était inconnue le {date}, lors de la rédaction des règles. Vérifiez qu’elle existe et lisez ses notes de mise à niveau.</translation>
+    </message>
+    <message>
+        <source>Upgrade notes of versions before {release} are not included here. Read them in the vendor&apos;s documents.</source>
+        <translation>Les notes de mise à niveau antérieures à la version {release} ne figurent pas ici. Lisez-les dans la documentation de l’éditeur.</translation>
+    </message>
+    <message>
+        <source>Nodes running {from} and {to} must not be mixed: a rolling upgrade goes one minor release at a time. Go in stages, or upgrade with downtime.</source>
+        <translation>Des nœuds en {from} et en {to} ne doivent pas coexister : une mise à niveau progressive avance d’une version mineure à la fois. Procédez par paliers, ou avec interruption.</translation>
+    </message>
+    <message>
+        <source>{from} and {to} belong to different major versions. The documents allow nodes one minor release apart, and do not say whether this counts as one.</source>
+        <translation>{from} et {to} relèvent de versions majeures différentes. La documentation tolère une version mineure d’écart entre nœuds, sans préciser si ce cas en fait partie.</translation>
+    </message>
+    <message>
+        <source>The documents disagree on whether {from} and {to} may run together. High availability: at most one minor release apart. Upgrade notes: one extended release can be rolled out over the previous one.</source>
+        <translation>La documentation se contredit sur la coexistence de {from} et {to}. Haute disponibilité : une version mineure d’écart au plus. Notes de mise à niveau : une version à support étendu peut remplacer progressivement la précédente.</translation>
+    </message>
+    <message>
+        <source>Do not skip {extended}: a new schema stays usable for old nodes back to the previous extended release only.</source>
+        <translation>Ne sautez pas la {extended} : un nouveau schéma ne reste compatible avec les anciens nœuds que jusqu’à la précédente version à support étendu.</translation>
+    </message>
+    <message>
+        <source>Gossip encryption is being changed ({settings}). Nodes with and without it cannot talk to each other, so stop every node before you change it.</source>
+        <translation>Le chiffrement du gossip change ({settings}). Les nœuds avec et sans chiffrement ne peuvent pas communiquer : arrêtez-les tous avant de le modifier.</translation>
+    </message>
+    <message>
+        <source>Check whether this applies ({condition}). {why} {remedy}</source>
+        <translation>Vérifiez si c’est votre cas ({condition}). {why} {remedy}</translation>
+    </message>
+    <message>
+        <source>{why} {remedy}</source>
+        <translation>{why} {remedy}</translation>
+    </message>
+    <message>
+        <source>The documents disagree on {about}. {says}. This plan goes by: {used}.</source>
+        <translation>La documentation se contredit sur ce point : {about}. {says}. Ce plan retient : {used}.</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {version} or later. Check which version you run: it cannot be seen from outside.</source>
+        <translation>La version {release} exige au moins {software} {version}. Vérifiez votre version : elle n’est pas visible de l’extérieur.</translation>
+    </message>
+    <message>
+        <source>Check whether this applies ({condition}). While old and new nodes run together: {summary} {before}</source>
+        <translation>Vérifiez si c’est votre cas ({condition}). Tant qu’anciens et nouveaux nœuds coexistent : {summary} {before}</translation>
+    </message>
+    <message>
+        <source>While old and new nodes run together: {summary} {before}</source>
+        <translation>Tant qu’anciens et nouveaux nœuds coexistent : {summary} {before}</translation>
+    </message>
+    <message>
+        <source>{to} cannot be reached in one step. Stop at {stops}, and wait at each until all background migrations are finished.</source>
+        <translation>Impossible de passer directement en {to}. Passez par {stops} et attendez à chaque palier la fin de toutes les migrations d’arrière-plan.</translation>
+    </message>
+    <message>
+        <source>The stop at {stop} is only needed in one case ({condition}). It does no harm otherwise.</source>
+        <translation>Le palier {stop} n’est requis que dans un cas ({condition}). Il est sans risque dans les autres.</translation>
+    </message>
+    <message>
+        <source>No supported way leads to {to}. This plan leads to {end} instead, the next extended release within reach.</source>
+        <translation>Aucun parcours pris en charge ne mène à la {to}. Ce plan mène donc à la {end}, prochaine version à support étendu accessible.</translation>
+    </message>
+    <message>
+        <source>No supported way from {from} to {to} was known on {date}.</source>
+        <translation>Aucun parcours pris en charge de {from} vers {to} n’était connu au {date}.</translation>
+    </message>
+    <message>
+        <source>{latest} is the newest patch of {release}.</source>
+        <translation>{latest} est le dernier correctif de la version {release}.</translation>
+    </message>
+    <message>
+        <source>Support for {release} ended on {date}.</source>
+        <translation>Le support de la version {release} a pris fin le {date}.</translation>
+    </message>
+    <message>
+        <source>Upgrade of {cluster} to {to}</source>
+        <translation>Mise à niveau du cluster {cluster} vers {to}</translation>
+    </message>
+    <message>
+        <source>Upgrade of {cluster} from {from} to {to}</source>
+        <translation>Mise à niveau du cluster {cluster} de {from} vers {to}</translation>
+    </message>
+    <message>
+        <source>Go</source>
+        <translation>Feu vert</translation>
+    </message>
+    <message>
+        <source>Go, with warnings</source>
+        <translation>Feu vert, avec avertissements</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>Refusé</translation>
+    </message>
+    <message>
+        <source>With downtime: every node stops</source>
+        <translation>Avec interruption : tous les nœuds s’arrêtent</translation>
+    </message>
+    <message>
+        <source>Rolling, one node at a time</source>
+        <translation>Progressivement, un nœud à la fois</translation>
+    </message>
+    <message>
+        <source>Rolling, all but one node together</source>
+        <translation>Progressivement, tous les nœuds ensemble sauf un</translation>
+    </message>
+    <message>
+        <source>The watch reports: {finding}</source>
+        <translation>La surveillance signale : {finding}</translation>
+    </message>
+    <message>
+        <source>The cluster was not watched for a while.</source>
+        <translation>Le cluster est resté un moment sans surveillance.</translation>
+    </message>
+    <message>
+        <source>Aborted at {time}: {reason}</source>
+        <translation>Procédure abandonnée ({time}) : {reason}</translation>
+    </message>
+    <message>
+        <source>Not complete yet.</source>
+        <translation>Procédure inachevée.</translation>
+    </message>
+    <message>
+        <source>Complete. Every gate held.</source>
+        <translation>Procédure terminée. Toutes les conditions ont été remplies.</translation>
+    </message>
+    <message>
+        <source>Complete, with gates that were overridden.</source>
+        <translation>Procédure terminée, avec des conditions forcées.</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>from {from} to {to}</source>
+        <translation>de {from} à {to}</translation>
+    </message>
+    <message>
+        <source>Who</source>
+        <translation>Intervenant</translation>
+    </message>
+    <message>
+        <source>Began</source>
+        <translation>Début</translation>
+    </message>
+    <message>
+        <source>Ended</source>
+        <translation>Fin</translation>
+    </message>
+    <message>
+        <source>Overridden gates</source>
+        <translation>Conditions forcées</translation>
+    </message>
+    <message>
+        <source>How long each server was away</source>
+        <translation>Indisponibilité de chaque serveur</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>Serveur</translation>
+    </message>
+    <message>
+        <source>Out of the proxy</source>
+        <translation>Hors du proxy</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>Arrêté</translation>
+    </message>
+    <message>
+        <source>{begin} to {end}</source>
+        <translation>{begin} – {end}</translation>
+    </message>
+    <message>
+        <source>held</source>
+        <translation>remplie</translation>
+    </message>
+    <message>
+        <source>did not hold</source>
+        <translation>non remplie</translation>
+    </message>
+    <message>
+        <source>confirmed, not proven</source>
+        <translation>confirmée, non prouvée</translation>
+    </message>
+    <message>
+        <source>overridden</source>
+        <translation>forcée</translation>
+    </message>
+    <message>
+        <source>No result from {host} yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Finished on {host} with exit status 0.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failed on {host} with exit status {status}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancelled on {host}. It may be partly done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Timed out on {host} and was stopped. It may be partly done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ended on {host} without an exit status. It may be partly done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{host} rebooted before the command had a result. It may be partly done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Could not log in to {host}. The command did not run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{host} has no record of the command. It probably never started.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{host} asks for a password. Run the command in a terminal.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No longer waiting for {host}. The command may still be running.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has not told its list yet</source>
+        <translation>
+            <numerusform>{nodes} n’a pas encore communiqué sa liste</numerusform>
+            <numerusform>{nodes} n’ont pas encore communiqué leur liste</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the gossip of {nodes} has not been asked yet</source>
+        <translation>le gossip n’a pas encore été interrogé sur {nodes}</translation>
+    </message>
+    <message>
+        <source>without a token the API of {nodes} tells no list</source>
+        <translation>sans jeton, l’API ne fournit pas de liste sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the API of {nodes} rejects the credentials</source>
+        <translation>l’API refuse les identifiants sur {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>the token may not read the list of {nodes} (missing permission: {words})</source>
+        <translation>
+            <numerusform>le jeton ne permet pas de lire la liste sur {nodes} (permission manquante : {words})</numerusform>
+            <numerusform>le jeton ne permet pas de lire les listes sur {nodes} (permission manquante : {words})</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the version or edition of {nodes} tells no list</source>
+        <translation>la version ou l’édition installée sur {nodes} ne fournit pas de liste</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer: its list is unknown, or as it was last</source>
+        <translation>
+            <numerusform>{nodes} ne répond pas : sa liste est inconnue ou date du dernier contact</numerusform>
+            <numerusform>{nodes} ne répondent pas : leurs listes sont inconnues ou datent du dernier contact</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the gossip port of {nodes} does not answer</source>
+        <translation>
+            <numerusform>le port gossip ne répond pas sur {nodes}</numerusform>
+            <numerusform>le port gossip ne répond pas sur {nodes}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the API of {nodes} gave no usable list</source>
+        <translation>l’API n’a pas fourni de liste exploitable sur {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>the gossip port of {nodes} gave no usable list</source>
+        <translation>
+            <numerusform>le port gossip n’a pas fourni de liste exploitable sur {nodes}</numerusform>
+            <numerusform>le port gossip n’a pas fourni de liste exploitable sur {nodes}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the gossip of {nodes} is not asked: the cluster file switches it off</source>
+        <translation>le gossip n’est pas interrogé sur {nodes} : le fichier de cluster le désactive</translation>
+    </message>
+    <message>
+        <source>the gossip of {nodes} is encrypted and no key is given</source>
+        <translation>le gossip est chiffré sur {nodes} et aucune clé n’est fournie</translation>
+    </message>
+    <message>
+        <source>the gossip of {nodes} is encrypted with another key than the one given</source>
+        <translation>le gossip est chiffré sur {nodes} avec une autre clé que celle fournie</translation>
+    </message>
+    <message numerus="yes">
+        <source>a gossip key is given, but {nodes} does not encrypt: its answer counts for nothing</source>
+        <translation>
+            <numerusform>une clé gossip est fournie, mais {nodes} ne chiffre pas : sa réponse est ignorée</numerusform>
+            <numerusform>une clé gossip est fournie, mais {nodes} ne chiffrent pas : leur réponse est ignorée</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the gossip of {nodes} refuses to tell its list: {words}</source>
+        <translation>le gossip refuse de fournir sa liste sur {nodes} : {words}</translation>
+    </message>
+    <message numerus="yes">
+        <source>all {count} nodes</source>
+        <translation>
+            <numerusform>{count} nœud</numerusform>
+            <numerusform>les {count} nœuds</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Blocked UDP between two members cannot be seen from here: as long as TCP gets through, they keep each other alive over it. The servers&apos; logs tell.</source>
+        <translation>Un blocage UDP entre deux membres est invisible d’ici : tant que TCP passe, ils gardent le contact par ce biais. Les logs des serveurs le révèlent.</translation>
+    </message>
+    <message>
+        <source>{from} does not see {to}</source>
+        <translation>{from} ne voit pas {to}</translation>
+    </message>
+    <message>
+        <source>{from} sees {to}</source>
+        <translation>{from} voit {to}</translation>
+    </message>
+    <message>
+        <source>{from} suspects {to}</source>
+        <translation>{from} suspecte {to}</translation>
+    </message>
+    <message>
+        <source>{from} reports {to} as dead</source>
+        <translation>{from} déclare {to} mort</translation>
+    </message>
+    <message>
+        <source>{from} reports that {to} left</source>
+        <translation>{from} déclare {to} parti</translation>
+    </message>
+    <message>
+        <source>whether {from} sees {to} is not known</source>
+        <translation>on ignore si {from} voit {to}</translation>
+    </message>
+    <message>
+        <source>not seen</source>
+        <translation>non vu</translation>
+    </message>
+    <message>
+        <source>seen</source>
+        <translation>vu</translation>
+    </message>
+    <message>
+        <source>suspected</source>
+        <translation>suspecté</translation>
+    </message>
+    <message>
+        <source>dead</source>
+        <translation>mort</translation>
+    </message>
+    <message>
+        <source>left</source>
+        <translation>parti</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>inconnu</translation>
+    </message>
+    <message>
+        <source>{node} sees nobody and nobody sees it</source>
+        <translation>{node} ne voit personne et personne ne le voit</translation>
+    </message>
+    <message>
+        <source>it elects itself leader and runs the scheduled jobs a second time</source>
+        <translation>il s’élit leader et exécute les tâches planifiées en double</translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more</source>
+        <translation>
+            <numerusform>{count} autre</numerusform>
+            <numerusform>{count} autres</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{count} islands: {islands}</source>
+        <translation>{count} îlots : {islands}</translation>
+    </message>
+    <message>
+        <source>each elects its own leader and runs the scheduled jobs</source>
+        <translation>chacun élit son leader et exécute les tâches planifiées</translation>
+    </message>
+    <message>
+        <source>{one} and {other} do not see each other</source>
+        <translation>{one} et {other} ne se voient pas</translation>
+    </message>
+    <message>
+        <source>all others report {node} as dead</source>
+        <translation>tous les autres déclarent {node} mort</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} reports {node} as dead</source>
+        <translation>
+            <numerusform>{by} déclare {node} mort</numerusform>
+            <numerusform>{by} déclarent {node} mort</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{node} has left, as all others report</source>
+        <translation>{node} est parti, selon tous les autres</translation>
+    </message>
+    <message numerus="yes">
+        <source>{node} has left, as {by} reports</source>
+        <translation>
+            <numerusform>{node} est parti, selon {by}</numerusform>
+            <numerusform>{node} est parti, selon {by}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>nobody sees {node}</source>
+        <translation>personne ne voit {node}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} does not see {node}</source>
+        <translation>
+            <numerusform>{by} ne voit pas {node}</numerusform>
+            <numerusform>{by} ne voient pas {node}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{node} does not see {others} either</source>
+        <translation>{node} ne voit pas non plus {others}</translation>
+    </message>
+    <message>
+        <source>{node} does see everyone</source>
+        <translation>{node}, lui, voit tout le monde</translation>
+    </message>
+    <message>
+        <source>{node} does see {others}</source>
+        <translation>{node}, lui, voit {others}</translation>
+    </message>
+    <message>
+        <source>{node} sees nobody</source>
+        <translation>{node} ne voit personne</translation>
+    </message>
+    <message>
+        <source>{node} does not see {others}</source>
+        <translation>{node} ne voit pas {others}</translation>
+    </message>
+    <message>
+        <source>all others do see {node}</source>
+        <translation>tous les autres voient pourtant {node}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{others} does see {node}</source>
+        <translation>
+            <numerusform>{others} voit pourtant {node}</numerusform>
+            <numerusform>{others} voient pourtant {node}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more link is missing</source>
+        <translation>
+            <numerusform>il manque {count} autre liaison</numerusform>
+            <numerusform>il manque {count} autres liaisons</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>all others suspect {node} of having failed</source>
+        <translation>tous les autres suspectent {node} d’être en panne</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} suspects {node} of having failed</source>
+        <translation>
+            <numerusform>{by} suspecte {node} d’être en panne</numerusform>
+            <numerusform>{by} suspectent {node} d’être en panne</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>unless it answers in time, it is declared dead</source>
+        <translation>s’il ne répond pas à temps, il sera déclaré mort</translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more is suspected</source>
+        <translation>
+            <numerusform>{count} autre est suspecté</numerusform>
+            <numerusform>{count} autres sont suspectés</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{name} ({address})</source>
+        <translation>{name} ({address})</translation>
+    </message>
+    <message>
+        <source>all list {member}, which is no node of the file</source>
+        <translation>tous listent {member}, qui n’est pas un nœud du fichier</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} lists {member}, which is no node of the file</source>
+        <translation>
+            <numerusform>{by} liste {member}, qui n’est pas un nœud du fichier</numerusform>
+            <numerusform>{by} listent {member}, qui n’est pas un nœud du fichier</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more member is no node of the file</source>
+        <translation>
+            <numerusform>{count} autre membre ne figure pas dans le fichier</numerusform>
+            <numerusform>{count} autres membres ne figurent pas dans le fichier</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} is the only node: there is nobody else to see</source>
+        <translation>{nodes} est le seul nœud : il n’y en a pas d’autre à voir</translation>
+    </message>
+    <message>
+        <source>{nodes} sees all the others; what they see is not known</source>
+        <translation>{nodes} voit tous les autres ; on ignore ce qu’ils voient</translation>
+    </message>
+    <message>
+        <source>{nodes} see each other and all the others; what those see is not known</source>
+        <translation>{nodes} se voient et voient tous les autres ; on ignore ce que voient ces derniers</translation>
+    </message>
+    <message>
+        <source>{nodes} see each other</source>
+        <translation>{nodes} se voient</translation>
+    </message>
+    <message numerus="yes">
+        <source>all {count} nodes see each other</source>
+        <translation>
+            <numerusform>{count} nœud se voit</numerusform>
+            <numerusform>les {count} nœuds se voient</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} lists {node} in its API, but its gossip reports it as dead</source>
+        <translation>
+            <numerusform>{by} liste {node} dans son API, mais son gossip le déclare mort</numerusform>
+            <numerusform>{by} listent {node} dans leur API, mais leur gossip le déclare mort</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} lists {node} in its API, but in its gossip it has left</source>
+        <translation>
+            <numerusform>{by} liste {node} dans son API, mais son gossip le déclare parti</numerusform>
+            <numerusform>{by} listent {node} dans leur API, mais leur gossip le déclare parti</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} does not list {node} in its API, but its gossip sees it</source>
+        <translation>
+            <numerusform>{by} ne liste pas {node} dans son API, mais son gossip le voit</numerusform>
+            <numerusform>{by} ne listent pas {node} dans leur API, mais leur gossip le voit</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} lists {node} in its API, but its gossip does not know it</source>
+        <translation>
+            <numerusform>{by} liste {node} dans son API, mais son gossip ne le connaît pas</numerusform>
+            <numerusform>{by} listent {node} dans leur API, mais leur gossip ne le connaît pas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more difference between API and gossip</source>
+        <translation>
+            <numerusform>{count} autre écart entre API et gossip</numerusform>
+            <numerusform>{count} autres écarts entre API et gossip</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>API: {clause}</source>
+        <translation>API : {clause}</translation>
+    </message>
+    <message>
+        <source>gossip: {clause}</source>
+        <translation>gossip : {clause}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} rejects the credentials</source>
+        <translation>
+            <numerusform>{nodes} refuse les identifiants</numerusform>
+            <numerusform>{nodes} refusent les identifiants</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} requires a second factor, which the token&apos;s account has not set up</source>
+        <translation>
+            <numerusform>{nodes} exige un second facteur, non configuré pour le compte du jeton</numerusform>
+            <numerusform>{nodes} exigent un second facteur, non configuré pour le compte du jeton</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses these credentials a part of the answers</source>
+        <translation>
+            <numerusform>{nodes} refuse une partie des réponses à ces identifiants</numerusform>
+            <numerusform>{nodes} refusent une partie des réponses à ces identifiants</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>second factor missing</source>
+        <translation>second facteur manquant</translation>
+    </message>
+    <message>
+        <source>permission missing</source>
+        <translation>permission manquante</translation>
+    </message>
+    <message numerus="yes">
+        <source>the permission {permissions} is missing</source>
+        <translation>
+            <numerusform>il manque la permission {permissions}</numerusform>
+            <numerusform>il manque les permissions {permissions}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Try the token by hand: run this, paste it, and press Enter. It stays out of the history.
+A name: Rollcall&apos;s reference holds another token; an error: it expired or was revoked.</source>
+        <translation>Testez le jeton à la main : exécutez ceci, collez-le et appuyez sur Entrée. Il ne restera pas dans l’historique.
+Un nom : la référence de Rollcall contient un autre jeton ; une erreur : il a expiré ou a été révoqué.</translation>
+    </message>
+    <message>
+        <source>Create a new token, preferably for a bot account: that one works even where personal ones are switched off.</source>
+        <translation>Créez un nouveau jeton, de préférence pour un compte de bot : il fonctionne même si les jetons personnels sont désactivés.</translation>
+    </message>
+    <message>
+        <source>The other nodes accept it. See which database this one uses, and compare with {peer}; the password is cut off.
+They differ: take the node out of the proxy; equal: restart it.</source>
+        <translation>Les autres nœuds l’acceptent. Vérifiez quelle base celui-ci utilise et comparez avec {peer} ; le mot de passe est omis.
+Différentes : retirez le nœud du proxy ; identiques : redémarrez-le.</translation>
+    </message>
+    <message>
+        <source>Try the token by hand: run this, paste it, and press Enter.
+200: Rollcall&apos;s reference holds another one; 401: it expired, or lacks the scope.</source>
+        <translation>Testez le jeton à la main : exécutez ceci, collez-le et appuyez sur Entrée.
+200 : la référence de Rollcall en contient un autre ; 401 : il a expiré ou n’a pas la portée requise.</translation>
+    </message>
+    <message>
+        <source>See which roles the token&apos;s user has: run this, paste the token, and press Enter.
+No system_read_only_admin: assign it (Viewer) in the system console, under Delegated Granular Administration; it is there: its rights were edited.</source>
+        <translation>Vérifiez les rôles de l’utilisateur du jeton : exécutez ceci, collez le jeton et appuyez sur Entrée.
+Pas de system_read_only_admin : attribuez-le (Viewer) dans la console système, sous Delegated Granular Administration ; présent : ses droits ont été modifiés.</translation>
+    </message>
+    <message>
+        <source>The same for a bot, without the console.</source>
+        <translation>La même chose pour un bot, sans la console.</translation>
+    </message>
+    <message>
+        <source>Use the token of a bot account: bots need no second factor. Give it the same role.</source>
+        <translation>Utilisez le jeton d’un compte de bot : les bots sont dispensés de second facteur. Donnez-lui le même rôle.</translation>
+    </message>
+    <message>
+        <source>Or sign in as the token&apos;s user once, and set up the second factor. The token stays the same.</source>
+        <translation>Ou connectez-vous une fois avec le compte du jeton et configurez le second facteur. Le jeton reste le même.</translation>
+    </message>
+    <message>
+        <source>See which address GitLab takes the requests for coming from.
+Yours: go on; the proxy&apos;s: ask the node directly, or set real_ip in its NGINX.</source>
+        <translation>Vérifiez de quelle adresse GitLab voit venir les requêtes.
+La vôtre : continuez ; celle du proxy : interrogez le nœud directement, ou définissez real_ip dans son NGINX.</translation>
+    </message>
+    <message>
+        <source>Add this line to /etc/gitlab/gitlab.rb, with the addresses that are there already; then sudo gitlab-ctl reconfigure, which may restart services: gitlab_rails[&apos;monitoring_whitelist&apos;] = [&apos;127.0.0.0/8&apos;, &apos;::1/128&apos;, &apos;{localAddress}&apos;]</source>
+        <translation>Ajoutez cette ligne à /etc/gitlab/gitlab.rb en gardant les adresses déjà présentes, puis lancez sudo gitlab-ctl reconfigure, qui peut redémarrer des services : gitlab_rails[&apos;monitoring_whitelist&apos;] = [&apos;127.0.0.0/8&apos;, &apos;::1/128&apos;, &apos;{localAddress}&apos;]</translation>
+    </message>
+    <message>
+        <source>See whether the container publishes the port of the health checks, 9201.
+It is missing: publish it.</source>
+        <translation>Vérifiez si le conteneur publie le port des contrôles de santé, 9201.
+Absent : publiez-le.</translation>
+    </message>
+    <message>
+        <source>credentials rejected</source>
+        <translation>identifiants refusés</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses monitoring requests from this computer&apos;s address</source>
+        <translation>
+            <numerusform>{nodes} refuse les requêtes de supervision venant de l’adresse de cet ordinateur</numerusform>
+            <numerusform>{nodes} refusent les requêtes de supervision venant de l’adresse de cet ordinateur</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>this address is not allowed</source>
+        <translation>adresse non autorisée</translation>
+    </message>
+    <message>
+        <source>this computer</source>
+        <translation>cet ordinateur</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} redirects {endpoints} to {redirectTo}</source>
+        <translation>
+            <numerusform>{nodes} redirige {endpoints} vers {redirectTo}</numerusform>
+            <numerusform>{nodes} redirigent {endpoints} vers {redirectTo}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers {endpoints} with a web page: a login page or another program may stand in front</source>
+        <translation>
+            <numerusform>{nodes} répond à {endpoints} par une page web : une page de connexion ou un autre programme s’interpose peut-être</numerusform>
+            <numerusform>{nodes} répondent à {endpoints} par une page web : une page de connexion ou un autre programme s’interpose peut-être</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>unexpected answer from {nodes} to {endpoints}: {detail}</source>
+        <translation>réponse inattendue à {endpoints} sur {nodes} : {detail}</translation>
+    </message>
+    <message>
+        <source>unexpected answer from {nodes} to {endpoints}</source>
+        <translation>réponse inattendue à {endpoints} sur {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer {endpoint} in time</source>
+        <translation>
+            <numerusform>{nodes} ne répond pas à temps sur {endpoint}</numerusform>
+            <numerusform>{nodes} ne répondent pas à temps sur {endpoint}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers slowly ({ms} for {endpoint})</source>
+        <translation>
+            <numerusform>{nodes} répond lentement ({ms} pour {endpoint})</numerusform>
+            <numerusform>{nodes} répondent lentement ({ms} pour {endpoint})</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See what answers.
+X-Version-Id: it is Mattermost, and the answer was cut off; HTML or Location: a wrong port, or a proxy or login page in front of the node.</source>
+        <translation>Regardez ce qui répond.
+X-Version-Id : c’est Mattermost, et la réponse a été tronquée ; HTML ou Location : mauvais port, ou proxy ou page de connexion devant le nœud.</translation>
+    </message>
+    <message>
+        <source>Put the address that it redirects to into the node&apos;s url in the cluster file: {redirectTo}. Rollcall follows no redirect, so that no secret goes astray.</source>
+        <translation>Dans le fichier de cluster, mettez l’adresse de redirection dans l’url du nœud : {redirectTo}. Rollcall ne suit aucune redirection, pour qu’aucun secret ne s’égare.</translation>
+    </message>
+    <message>
+        <source>See what answers.
+Something else: correct the node&apos;s url; a huge page of metrics: set &quot;metrics&quot;: false in the cluster file.</source>
+        <translation>Regardez ce qui répond.
+Autre chose : corrigez l’url du nœud ; une énorme page de métriques : mettez &quot;metrics&quot;: false dans le fichier de cluster.</translation>
+    </message>
+    <message>
+        <source>See who limits the rate.
+Lines with ratelimit: the server; none: the proxy in front of it, see limit_req.</source>
+        <translation>Cherchez qui limite le débit.
+Des lignes avec ratelimit : le serveur ; aucune : le proxy frontal, voir limit_req.</translation>
+    </message>
+    <message>
+        <source>Ask the nodes directly instead of through a proxy, or raise RateLimitSettings.PerSec, which needs a restart.</source>
+        <translation>Interrogez les nœuds directement plutôt que via un proxy, ou augmentez RateLimitSettings.PerSec, ce qui exige un redémarrage.</translation>
+    </message>
+    <message>
+        <source>Ask the server on its own machine.
+Quick there: the network between is slow; slow there, too: go on.</source>
+        <translation>Interrogez le serveur depuis sa propre machine.
+Rapide : c’est le réseau qui est lent ; lent là aussi : continuez.</translation>
+    </message>
+    <message>
+        <source>If only this node is slow, see whether it is overloaded: a load far above the number of its processors.</source>
+        <translation>Si seul ce nœud est lent, vérifiez s’il est surchargé : une charge bien supérieure à son nombre de processeurs.</translation>
+    </message>
+    <message>
+        <source>the answer of {nodes} to {endpoints} cannot be read</source>
+        <translation>la réponse à {endpoints} est illisible sur {nodes}</translation>
+    </message>
+    <message>
+        <source>unreadable answer</source>
+        <translation>réponse illisible</translation>
+    </message>
+    <message>
+        <source>the answer of {nodes} to {endpoints} is too large</source>
+        <translation>la réponse à {endpoints} est trop volumineuse sur {nodes}</translation>
+    </message>
+    <message>
+        <source>answer too large</source>
+        <translation>réponse trop volumineuse</translation>
+    </message>
+    <message>
+        <source>unexpected answer</source>
+        <translation>réponse inattendue</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} limits the rate of requests</source>
+        <translation>
+            <numerusform>{nodes} limite le débit des requêtes</numerusform>
+            <numerusform>{nodes} limitent le débit des requêtes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>rate limited</source>
+        <translation>débit limité</translation>
+    </message>
+    <message>
+        <source>slow</source>
+        <translation>lent</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} is expired or not yet valid</source>
+        <translation>le certificat présenté par {nodes} est expiré ou pas encore valide</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} expires within a day</source>
+        <translation>le certificat présenté par {nodes} expire dans moins d’un jour</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} expires in {daysLeft} day</source>
+        <translation>
+            <numerusform>le certificat présenté par {nodes} expire dans {daysLeft} jour</numerusform>
+            <numerusform>le certificat présenté par {nodes} expire dans {daysLeft} jours</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>certificate not valid now</source>
+        <translation>certificat hors validité</translation>
+    </message>
+    <message numerus="yes">
+        <source>certificate expires in {daysLeft} day</source>
+        <translation>
+            <numerusform>le certificat expire dans {daysLeft} jour</numerusform>
+            <numerusform>le certificat expire dans {daysLeft} jours</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} is not trusted</source>
+        <translation>le certificat présenté par {nodes} n’est pas approuvé</translation>
+    </message>
+    <message>
+        <source>certificate not trusted</source>
+        <translation>certificat non approuvé</translation>
+    </message>
+    <message>
+        <source>if this is the expected server, pin its key: {pin}</source>
+        <translation>si c’est bien le serveur attendu, épinglez sa clé : {pin}</translation>
+    </message>
+    <message>
+        <source>if this is the expected server, name the CA&apos;s certificate in tls.caFile, or pin the server&apos;s key: {pin}</source>
+        <translation>si c’est bien le serveur attendu, indiquez le certificat de l’AC dans tls.caFile ou épinglez la clé du serveur : {pin}</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} is for another name</source>
+        <translation>le certificat présenté par {nodes} est émis pour un autre nom</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} is for {names}, not for {expected}</source>
+        <translation>
+            <numerusform>{nodes} présente un certificat émis pour {names}, et non pour {expected}</numerusform>
+            <numerusform>{nodes} présentent un certificat émis pour {names}, et non pour {expected}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>pinned is {oldPin}, now it is {newPin}</source>
+        <translation>la clé épinglée est {oldPin}, l’actuelle {newPin}</translation>
+    </message>
+    <message>
+        <source>See when the files end.
+Later than what is served: load them with sudo systemctl reload nginx; the same: renew.</source>
+        <translation>Vérifiez la date d’expiration des fichiers.
+Postérieure à celle du certificat servi : chargez-les avec sudo systemctl reload nginx ; identique : renouvelez.</translation>
+    </message>
+    <message>
+        <source>See why the renewal does not work.
+No timer: renew by hand. The trial changes nothing.</source>
+        <translation>Cherchez pourquoi le renouvellement échoue.
+Pas de timer : renouvelez à la main. L’essai ne modifie rien.</translation>
+    </message>
+    <message>
+        <source>See who issued it.
+A public authority, code 21: the server has to send its whole chain (fullchain.pem); your company&apos;s: set tls.caFile in the cluster file; itself, code 18: go on.</source>
+        <translation>Vérifiez qui l’a émis.
+Une autorité publique, code 21 : le serveur doit envoyer toute sa chaîne (fullchain.pem) ; celle de votre entreprise : définissez tls.caFile dans le fichier de cluster ; lui-même, code 18 : continuez.</translation>
+    </message>
+    <message>
+        <source>If it is self-signed, compare its fingerprint on the server&apos;s console, and only then set tls.pin.</source>
+        <translation>S’il est autosigné, comparez son empreinte sur la console du serveur, et ne définissez tls.pin qu’ensuite.</translation>
+    </message>
+    <message>
+        <source>Let the server send its whole chain, intermediate certificates included (fullchain.pem), and reload it.
+Below stands what it sends now.</source>
+        <translation>Faites envoyer au serveur toute sa chaîne, certificats intermédiaires compris (fullchain.pem), et rechargez-le.
+Ci-dessous, ce qu’il envoie actuellement.</translation>
+    </message>
+    <message>
+        <source>Compare the clock of the server with this computer&apos;s.
+One is wrong: set it by NTP; both are right: the certificate was installed too early.</source>
+        <translation>Comparez l’horloge du serveur à celle de cet ordinateur.
+L’une est fausse : réglez-la par NTP ; les deux sont justes : le certificat a été installé trop tôt.</translation>
+    </message>
+    <message>
+        <source>See which TLS versions and ciphers the server is set to, and allow TLS 1.2 and 1.3.</source>
+        <translation>Vérifiez les versions TLS et les suites de chiffrement du serveur, et autorisez TLS 1.2 et 1.3.</translation>
+    </message>
+    <message>
+        <source>Use http:// in the url of the cluster file, or the port that offers TLS.</source>
+        <translation>Utilisez http:// dans l’url du fichier de cluster, ou le port qui propose TLS.</translation>
+    </message>
+    <message>
+        <source>Have a new certificate issued, with a key of at least 2048 bits (RSA) and signed with SHA-256.</source>
+        <translation>Faites émettre un nouveau certificat, avec une clé d’au moins 2048 bits (RSA) et une signature SHA-256.</translation>
+    </message>
+    <message>
+        <source>Name a client certificate that the server accepts, and that is still valid, in tls.clientCertificate of the cluster file.</source>
+        <translation>Dans tls.clientCertificate du fichier de cluster, indiquez un certificat client encore valide et accepté par le serveur.</translation>
+    </message>
+    <message>
+        <source>The server&apos;s own certificate is still valid. Replace the CA certificate in the chain that the server sends, or in the CA file of this computer.
+Below stands what it sends now.</source>
+        <translation>Le certificat du serveur lui-même est encore valide. Remplacez le certificat d’AC dans la chaîne envoyée par le serveur, ou dans le fichier d’AC de cet ordinateur.
+Ci-dessous, ce que le serveur envoie actuellement.</translation>
+    </message>
+    <message>
+        <source>See which names it has.
+One of them is the node&apos;s: put that into url, and the address into connectTo; none: the node needs another certificate.</source>
+        <translation>Vérifiez les noms qu’il couvre.
+L’un est celui du nœud : mettez-le dans url, et l’adresse dans connectTo ; aucun : il faut un autre certificat au nœud.</translation>
+    </message>
+    <message>
+        <source>Compute the pin on the server&apos;s own console.
+It equals the new one: the key was renewed, so change tls.pin; it does not: somebody may be in between, so stop and tell your security team.</source>
+        <translation>Calculez l’empreinte de la clé sur la console du serveur.
+Égale à la nouvelle : la clé a été renouvelée, modifiez tls.pin ; différente : quelqu’un s’interpose peut-être, arrêtez-vous et prévenez votre équipe de sécurité.</translation>
+    </message>
+    <message>
+        <source>certificate for another name</source>
+        <translation>certificat pour un autre nom</translation>
+    </message>
+    <message>
+        <source>the public key of {nodes} is not the pinned one</source>
+        <translation>la clé publique présentée par {nodes} n’est pas la clé épinglée</translation>
+    </message>
+    <message>
+        <source>public key changed</source>
+        <translation>clé publique modifiée</translation>
+    </message>
+    <message>
+        <source>the database fails on {nodes}</source>
+        <translation>la base de données est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the database {instance} fails on {nodes}</source>
+        <translation>la base de données {instance} est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>database failed</source>
+        <translation>base de données en échec</translation>
+    </message>
+    <message>
+        <source>the file store fails on {nodes}</source>
+        <translation>le stockage de fichiers est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the file store {instance} fails on {nodes}</source>
+        <translation>le stockage de fichiers {instance} est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>file store failed</source>
+        <translation>stockage de fichiers en échec</translation>
+    </message>
+    <message>
+        <source>Redis fails on {nodes}</source>
+        <translation>Redis est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Redis {instance} fails on {nodes}</source>
+        <translation>Redis {instance} est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Redis failed</source>
+        <translation>Redis en échec</translation>
+    </message>
+    <message>
+        <source>Gitaly fails on {nodes}</source>
+        <translation>Gitaly est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Gitaly {instance} fails on {nodes}</source>
+        <translation>Gitaly {instance} est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Gitaly failed</source>
+        <translation>Gitaly en échec</translation>
+    </message>
+    <message>
+        <source>the registry fails on {nodes}</source>
+        <translation>le registre est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the registry {instance} fails on {nodes}</source>
+        <translation>le registre {instance} est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>registry failed</source>
+        <translation>registre en échec</translation>
+    </message>
+    <message>
+        <source>Clair fails on {nodes}</source>
+        <translation>Clair est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Clair {instance} fails on {nodes}</source>
+        <translation>Clair {instance} est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Clair failed</source>
+        <translation>Clair en échec</translation>
+    </message>
+    <message>
+        <source>the LDAP server fails on {nodes}</source>
+        <translation>le serveur LDAP est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the LDAP server {instance} fails on {nodes}</source>
+        <translation>le serveur LDAP {instance} est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>LDAP server failed</source>
+        <translation>serveur LDAP en échec</translation>
+    </message>
+    <message numerus="yes">
+        <source>the database does not answer; {nodes} waits for it</source>
+        <translation>
+            <numerusform>la base de données ne répond pas ; {nodes} l’attend</numerusform>
+            <numerusform>la base de données ne répond pas ; {nodes} l’attendent</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the file store does not answer; {nodes} waits for it</source>
+        <translation>
+            <numerusform>le stockage de fichiers ne répond pas ; {nodes} l’attend</numerusform>
+            <numerusform>le stockage de fichiers ne répond pas ; {nodes} l’attendent</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>CApp {component} fails on {nodes}</source>
+        <translation>la CApp {component} est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>{component} fails on {nodes}</source>
+        <translation>{component} est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>component {component} {instance} fails on {nodes}</source>
+        <translation>le composant {component} {instance} est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>component {component} fails on {nodes}</source>
+        <translation>le composant {component} est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>{component} failed</source>
+        <translation>{component} en échec</translation>
+    </message>
+    <message>
+        <source>probe {probe} fails on {nodes} ({got}; expected: {expected})</source>
+        <translation>la sonde {probe} échoue sur {nodes} ({got} ; attendu : {expected})</translation>
+    </message>
+    <message>
+        <source>probe {probe} fails ({got}; expected: {expected})</source>
+        <translation>la sonde {probe} échoue ({got} ; attendu : {expected})</translation>
+    </message>
+    <message>
+        <source>probe {probe} fails on {nodes}</source>
+        <translation>la sonde {probe} échoue sur {nodes}</translation>
+    </message>
+    <message>
+        <source>probe {probe} fails</source>
+        <translation>la sonde {probe} échoue</translation>
+    </message>
+    <message>
+        <source>probe {probe} failed</source>
+        <translation>sonde {probe} en échec</translation>
+    </message>
+    <message>
+        <source>The other nodes reach the database, so look at this one&apos;s way there.
+SYN-SENT: a firewall or the network; no line: refused, or another port; many ESTAB: its connections are used up.</source>
+        <translation>Les autres nœuds joignent la base : examinez le chemin depuis celui-ci.
+SYN-SENT : un pare-feu ou le réseau ; aucune ligne : refus, ou autre port ; beaucoup d’ESTAB : ses connexions sont épuisées.</translation>
+    </message>
+    <message>
+        <source>Its log says why the database turned it away.</source>
+        <translation>Son log indique pourquoi la base de données l’a refusé.</translation>
+    </message>
+    <message>
+        <source>All nodes miss it. See whether the database accepts connections.
+no response: its service, or a full disk; rejecting: it recovers, wait; accepting: go on.</source>
+        <translation>Aucun nœud n’y accède. Vérifiez si la base accepte les connexions.
+no response : son service, ou un disque plein ; rejecting : récupération en cours, patientez ; accepting : continuez.</translation>
+    </message>
+    <message>
+        <source>See whether it can be written to.
+t or on: the nodes talk to a standby, so point them to the primary.</source>
+        <translation>Vérifiez si elle est accessible en écriture.
+t ou on : les nœuds utilisent un standby, pointez-les vers le primaire.</translation>
+    </message>
+    <message>
+        <source>See where the files lie, here and on {peer}.
+A local disk here and nfs there: the mount is missing, so take the node out of the proxy at once, because uploads go astray; ro: the storage.</source>
+        <translation>Vérifiez où sont les fichiers, ici et sur {peer}.
+Disque local ici, nfs là-bas : le montage manque, retirez aussitôt le nœud du proxy, car les fichiers envoyés s’égarent ; ro : le stockage.</translation>
+    </message>
+    <message>
+        <source>See whether it is full.
+No answer within five seconds: the NFS server hangs.</source>
+        <translation>Vérifiez s’il est plein.
+Pas de réponse en cinq secondes : le serveur NFS est bloqué.</translation>
+    </message>
+    <message>
+        <source>See whether the server may write there.
+No ok: the owner is wrong, often after an upgrade.</source>
+        <translation>Vérifiez si le serveur peut y écrire.
+Pas de ok : mauvais propriétaire, fréquent après une mise à niveau.</translation>
+    </message>
+    <message>
+        <source>All nodes miss it, so look at the storage itself.
+124: the NFS server hangs; 0: it is full, or the rights are wrong. With S3: its keys, its policy, or clocks over 15 minutes off.</source>
+        <translation>Aucun nœud n’y accède : examinez le stockage lui-même.
+124 : le serveur NFS est bloqué ; 0 : il est plein, ou les droits sont incorrects. Avec S3 : ses clés, sa politique, ou des horloges décalées de plus de 15 minutes.</translation>
+    </message>
+    <message>
+        <source>See how its database cluster stands.
+No Leader: it has no quorum, so look at Consul; one Leader: PgBouncer on the way there.</source>
+        <translation>Vérifiez l’état de son cluster de base de données.
+Pas de Leader : pas de quorum, examinez Consul ; un Leader : PgBouncer, sur le chemin.</translation>
+    </message>
+    <message>
+        <source>See whether PgBouncer runs.</source>
+        <translation>Vérifiez si PgBouncer tourne.</translation>
+    </message>
+    <message>
+        <source>Ask Redis on its own machine.
+PONG: the network or Sentinel; NOAUTH: it runs; refused: it is down.</source>
+        <translation>Interrogez Redis depuis sa propre machine.
+PONG : le réseau ou Sentinel ; NOAUTH : il tourne ; refused : il est en panne.</translation>
+    </message>
+    <message>
+        <source>If it is down, see why: a full disk stops its writes.</source>
+        <translation>S’il est en panne, cherchez pourquoi : un disque plein bloque ses écritures.</translation>
+    </message>
+    <message>
+        <source>Let GitLab check each Gitaly.
+refused or unavailable: start it on its machine; permission denied: compare the clocks first, then the tokens.</source>
+        <translation>Faites contrôler chaque Gitaly par GitLab.
+refused ou unavailable : démarrez-le sur sa machine ; permission denied : comparez d’abord les horloges, puis les jetons.</translation>
+    </message>
+    <message>
+        <source>See whether migrations wait.
+Lines with down: back the database up, then run db:migrate the same way, which changes the schema; an error of the connection: look at the database&apos;s container.</source>
+        <translation>Vérifiez si des migrations sont en attente.
+Des lignes avec down : sauvegardez la base, puis lancez db:migrate de la même façon, ce qui modifie le schéma ; une erreur de connexion : examinez le conteneur de la base.</translation>
+    </message>
+    <message>
+        <source>Ask the registry from inside the container, because Portus needs a name that is valid there.
+200 or 401: Portus does not trust its certificate; not resolved or refused: use the name of its service, such as registry:5000.</source>
+        <translation>Interrogez le registre depuis le conteneur, car Portus a besoin d’un nom qui y soit valide.
+200 ou 401 : Portus ne fait pas confiance à son certificat ; non résolu ou refusé : utilisez le nom de son service, par exemple registry:5000.</translation>
+    </message>
+    <message>
+        <source>Portus itself works without it. Its log names the address that it tried, and the answer.</source>
+        <translation>Portus lui-même peut s’en passer. Son log indique l’adresse essayée et la réponse.</translation>
+    </message>
+    <message>
+        <source>Its log names the data source or the user store, and why it was refused: the network, a password, or used up connections.</source>
+        <translation>Son log indique la source de données ou le magasin d’utilisateurs, et la cause du refus : réseau, mot de passe ou connexions épuisées.</translation>
+    </message>
+    <message>
+        <source>See whether the server listens there.
+It does: a firewall; it does not: that part did not start, and the log says why.</source>
+        <translation>Vérifiez si le serveur écoute sur ce port.
+Oui : un pare-feu ; non : ce composant n’a pas démarré, et le log dit pourquoi.</translation>
+    </message>
+    <message>
+        <source>The log says why it was not deployed.
+Duplicate: two versions lie in carbonapps; a missing connector, class or data source: deploy that first.</source>
+        <translation>Le log indique pourquoi le déploiement a échoué.
+Duplicate : carbonapps contient deux versions ; connecteur, classe ou source de données manquants : déployez-les d’abord.</translation>
+    </message>
+    <message>
+        <source>Compare the archives with those on {peer}.
+Other sizes: the copy failed.</source>
+        <translation>Comparez les archives à celles de {peer}.
+Tailles différentes : la copie a échoué.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s log says what it tried and how that failed.</source>
+        <translation>Le log du nœud indique ce qu’il a tenté et l’erreur obtenue.</translation>
+    </message>
+    <message>
+        <source>See what it answers now.
+What the probe expects is there: correct the expectation in the cluster file; a value over its limit: it is real; nothing: it was renamed, or the address is wrong.</source>
+        <translation>Regardez sa réponse actuelle.
+Ce qu’attend la sonde y figure : corrigez la réponse attendue dans le fichier de cluster ; une valeur hors limite : le problème est réel ; rien : l’élément a été renommé, ou l’adresse est fausse.</translation>
+    </message>
+    <message>
+        <source>See whether something listens there.
+Nothing: start the service; something: a firewall.</source>
+        <translation>Vérifiez si un processus écoute sur ce port.
+Non : démarrez le service ; oui : un pare-feu.</translation>
+    </message>
+    <message>
+        <source>this computer cannot ask {nodes}: {reason}</source>
+        <translation>cet ordinateur ne peut pas interroger {nodes} : {reason}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{clause}, so {unknown} is unknown</source>
+        <translation>
+            <numerusform>{clause}, ce qui empêche de déterminer {unknown}</numerusform>
+            <numerusform>{clause}, ce qui empêche de déterminer {unknown}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{secret} is missing</source>
+        <translation>{secret} est introuvable</translation>
+    </message>
+    <message>
+        <source>{secret} is empty</source>
+        <translation>{secret} est vide</translation>
+    </message>
+    <message>
+        <source>{secret} is not used, because other users can read it</source>
+        <translation>{secret} est inutilisable, car lisible par d’autres utilisateurs</translation>
+    </message>
+    <message>
+        <source>{secret} is in a locked keychain</source>
+        <translation>{secret} est dans un trousseau verrouillé</translation>
+    </message>
+    <message>
+        <source>{secret} holds no gossip key</source>
+        <translation>{secret} ne contient pas de clé gossip</translation>
+    </message>
+    <message>
+        <source>{secret} has not been read yet</source>
+        <translation>{secret} est en attente de lecture</translation>
+    </message>
+    <message>
+        <source>{secret} cannot be read</source>
+        <translation>{secret} est illisible</translation>
+    </message>
+    <message>
+        <source>nobody has agreed yet to send {secret} to {nodes}</source>
+        <translation>personne n’a encore accepté d’envoyer {secret} vers {nodes}</translation>
+    </message>
+    <message>
+        <source>See whether the file is there and who may read it.
+No such file: correct its path in the cluster file (tls.caFile or tls.clientCertificate); no permission: give your user the right to read it.</source>
+        <translation>Vérifiez si le fichier existe et qui peut le lire.
+Introuvable : corrigez son chemin dans le fichier de cluster (tls.caFile ou tls.clientCertificate) ; permission refusée : donnez le droit de lecture à votre utilisateur.</translation>
+    </message>
+    <message>
+        <source>See what it holds.
+No CERTIFICATE: it is another file; no PRIVATE KEY: name the key in tls.clientKey; ENCRYPTED: a key with a passphrase cannot be used.</source>
+        <translation>Vérifiez son contenu.
+Pas de CERTIFICATE : ce n’est pas le bon fichier ; pas de PRIVATE KEY : indiquez la clé dans tls.clientKey ; ENCRYPTED : une clé avec phrase secrète est inutilisable.</translation>
+    </message>
+    <message>
+        <source>Correct how the cluster file leads to the nodes: url, connectTo, httpProxy, jumpHost or tls. The reason stands in the finding.</source>
+        <translation>Corrigez l’accès aux nœuds dans le fichier de cluster : url, connectTo, httpProxy, jumpHost ou tls. La cause figure dans le constat.</translation>
+    </message>
+    <message>
+        <source>See whether the file is there and who may read it.
+No such file: correct its path in the cluster file; others may read it: take that right away with chmod 600; size 0: write the secret into it.</source>
+        <translation>Vérifiez si le fichier existe et qui peut le lire.
+Introuvable : corrigez son chemin dans le fichier de cluster ; lisible par d’autres : retirez ce droit avec chmod 600 ; taille 0 : écrivez-y le secret.</translation>
+    </message>
+    <message>
+        <source>Unlock the keychain, or set the variable {secret} before Rollcall starts; whichever the cluster file names.</source>
+        <translation>Selon ce qu’indique le fichier de cluster, déverrouillez le trousseau ou définissez la variable {secret} avant de lancer Rollcall.</translation>
+    </message>
+    <message>
+        <source>Look at what would be sent where, and agree if that is right: in the window, or with rollcall trust and the cluster file.</source>
+        <translation>Examinez ce qui serait envoyé et à qui, puis acceptez si c’est correct : dans la fenêtre, ou avec rollcall trust suivi du fichier de cluster.</translation>
+    </message>
+    <message>
+        <source>See which way packets to the nodes take.
+Another interface than usual, or unreachable: reconnect the network or the VPN.</source>
+        <translation>Vérifiez la route des paquets vers les nœuds.
+Interface inhabituelle, ou unreachable : reconnectez le réseau ou le VPN.</translation>
+    </message>
+    <message>
+        <source>If the way is as usual, try the public address.
+0: only the nodes&apos; network is cut off; anything else: this computer has no network.</source>
+        <translation>Si la route est normale, testez l’adresse publique.
+0 : seul le réseau des nœuds est coupé ; sinon : cet ordinateur n’a pas de réseau.</translation>
+    </message>
+    <message>
+        <source>this workstation has no network</source>
+        <translation>ce poste n’a pas de réseau</translation>
+    </message>
+    <message>
+        <source>no network here</source>
+        <translation>pas de réseau ici</translation>
+    </message>
+    <message>
+        <source>no target answers in any way</source>
+        <translation>aucune cible ne donne signe de vie</translation>
+    </message>
+    <message>
+        <source>cannot be asked from here</source>
+        <translation>impossible à interroger d’ici</translation>
+    </message>
+    <message>
+        <source>a secret cannot be read</source>
+        <translation>un secret est illisible</translation>
+    </message>
+    <message>
+        <source>waits for your agreement</source>
+        <translation>attend votre accord</translation>
+    </message>
+    <message>
+        <source>the nodes run different versions: {versions}</source>
+        <translation>les nœuds exécutent des versions différentes : {versions}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {others} {theirs}</source>
+        <translation>
+            <numerusform>{nodes} est en {version}, {others} en {theirs}</numerusform>
+            <numerusform>{nodes} sont en {version}, {others} en {theirs}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {others} {theirs}, the other {count} {common}</source>
+        <translation>
+            <numerusform>{nodes} est en {version}, {others} en {theirs}, les {count} autres en {common}</numerusform>
+            <numerusform>{nodes} sont en {version}, {others} en {theirs}, les {count} autres en {common}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {others} {theirs}, {count} others {common}</source>
+        <translation>
+            <numerusform>{nodes} est en {version}, {others} en {theirs}, {count} autres en {common}</numerusform>
+            <numerusform>{nodes} sont en {version}, {others} en {theirs}, {count} autres en {common}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, the other {count} {common}</source>
+        <translation>
+            <numerusform>{nodes} est en {version}, les {count} autres en {common}</numerusform>
+            <numerusform>{nodes} sont en {version}, les {count} autres en {common}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {count} others {common}</source>
+        <translation>
+            <numerusform>{nodes} est en {version}, {count} autres en {common}</numerusform>
+            <numerusform>{nodes} sont en {version}, {count} autres en {common}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>versions differ</source>
+        <translation>versions différentes</translation>
+    </message>
+    <message>
+        <source>{version} instead of {common}</source>
+        <translation>{version} au lieu de {common}</translation>
+    </message>
+    <message>
+        <source>the members {members} have different configurations</source>
+        <translation>les membres {members} ont des configurations différentes</translation>
+    </message>
+    <message numerus="yes">
+        <source>the member {members} has another configuration than {count} others</source>
+        <translation>
+            <numerusform>le membre {members} n’a pas la même configuration que {count} autres</numerusform>
+            <numerusform>les membres {members} n’ont pas la même configuration que {count} autres</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} have different configurations</source>
+        <translation>{nodes} ont des configurations différentes</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another configuration than the other {count}</source>
+        <translation>
+            <numerusform>{nodes} n’a pas la même configuration que les {count} autres</numerusform>
+            <numerusform>{nodes} n’ont pas la même configuration que les {count} autres</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another configuration than {count} others</source>
+        <translation>
+            <numerusform>{nodes} n’a pas la même configuration que {count} autres</numerusform>
+            <numerusform>{nodes} n’ont pas la même configuration que {count} autres</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>in a value that is masked or hidden from this token</source>
+        <translation>l’écart porte sur une valeur masquée ou inaccessible à ce jeton</translation>
+    </message>
+    <message>
+        <source>in a value that is masked, or only in each node&apos;s own addresses and folders</source>
+        <translation>l’écart porte sur une valeur masquée, ou seulement sur les adresses et dossiers propres à chaque nœud</translation>
+    </message>
+    <message>
+        <source>in a value that is masked</source>
+        <translation>l’écart porte sur une valeur masquée</translation>
+    </message>
+    <message>
+        <source>{nodes} have different client configurations, so browsers reload again and again</source>
+        <translation>{nodes} ont des configurations client différentes, si bien que les navigateurs rechargent sans cesse la page</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another client configuration than the other {count}, so browsers reload again and again</source>
+        <translation>
+            <numerusform>{nodes} n’a pas la même configuration client que les {count} autres, si bien que les navigateurs rechargent sans cesse la page</numerusform>
+            <numerusform>{nodes} n’ont pas la même configuration client que les {count} autres, si bien que les navigateurs rechargent sans cesse la page</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another client configuration than {count} others, so browsers reload again and again</source>
+        <translation>
+            <numerusform>{nodes} n’a pas la même configuration client que {count} autres, si bien que les navigateurs rechargent sans cesse la page</numerusform>
+            <numerusform>{nodes} n’ont pas la même configuration client que {count} autres, si bien que les navigateurs rechargent sans cesse la page</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the nodes have different database schemas: {versions}</source>
+        <translation>les nœuds ont des schémas de base de données différents : {versions}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{without} has no licence, unlike {with}</source>
+        <translation>
+            <numerusform>{without} n’a pas de licence, contrairement à {with}</numerusform>
+            <numerusform>{without} n’ont pas de licence, contrairement à {with}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{setting} differs: {values}</source>
+        <translation>{setting} diffère : {values}</translation>
+    </message>
+    <message>
+        <source>the licence differs</source>
+        <translation>la licence diffère</translation>
+    </message>
+    <message>
+        <source>{setting} differs</source>
+        <translation>{setting} diffère</translation>
+    </message>
+    <message>
+        <source>not running</source>
+        <translation>arrêté</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>en démarrage</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>actif</translation>
+    </message>
+    <message>
+        <source>failed to start</source>
+        <translation>échec du démarrage</translation>
+    </message>
+    <message>
+        <source>keeps crashing</source>
+        <translation>plante en boucle</translation>
+    </message>
+    <message>
+        <source>stopping</source>
+        <translation>en cours d’arrêt</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} has different versions on different nodes</source>
+        <translation>la version du plugin {plugin} diffère selon les nœuds</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} is in different states on different nodes</source>
+        <translation>l’état du plugin {plugin} diffère selon les nœuds</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} has different versions: {versions}</source>
+        <translation>la version du plugin {plugin} diffère : {versions}</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} is in different states: {states}</source>
+        <translation>l’état du plugin {plugin} diffère : {states}</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} differs</source>
+        <translation>le plugin {plugin} diffère</translation>
+    </message>
+    <message>
+        <source>the clock of {nodes} stands at {date}</source>
+        <translation>l’horloge indique {date} sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the clocks of {nodes} are {offset} apart, as with a wrong time zone</source>
+        <translation>les horloges ont {offset} d’écart entre {nodes}, comme avec un mauvais fuseau horaire</translation>
+    </message>
+    <message>
+        <source>the clocks of {nodes} are {offset} apart</source>
+        <translation>les horloges ont {offset} d’écart entre {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>the clock of {nodes} is off by {offset}, as with a wrong time zone</source>
+        <translation>
+            <numerusform>l’horloge est décalée de {offset} sur {nodes}, comme avec un mauvais fuseau horaire</numerusform>
+            <numerusform>l’horloge est décalée de {offset} sur {nodes}, comme avec un mauvais fuseau horaire</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the clock of {nodes} is off by {offset}</source>
+        <translation>
+            <numerusform>l’horloge est décalée de {offset} sur {nodes}</numerusform>
+            <numerusform>l’horloge est décalée de {offset} sur {nodes}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See whether the old program still runs.
+It ends in (deleted): the new files are there, so restart {node}, which cuts its users off; it does not: upgrade {node}.</source>
+        <translation>Vérifiez si l’ancien programme tourne encore.
+La ligne finit par (deleted) : les nouveaux fichiers sont là, redémarrez {node}, ce qui déconnecte ses utilisateurs ; sinon : mettez {node} à niveau.</translation>
+    </message>
+    <message>
+        <source>See which version is installed.</source>
+        <translation>Vérifiez la version installée.</translation>
+    </message>
+    <message>
+        <source>See which version is installed.
+The new one: restart GitLab on {node}, which interrupts it; the old one: upgrade {node}.</source>
+        <translation>Vérifiez la version installée.
+La nouvelle : redémarrez GitLab sur {node}, ce qui l’interrompt ; l’ancienne : mettez {node} à niveau.</translation>
+    </message>
+    <message>
+        <source>Compare the image with that on {peer}.
+They differ: deploy the same one; equal: a tag such as latest was pulled at different times.</source>
+        <translation>Comparez l’image à celle de {peer}.
+Différentes : déployez la même ; identiques : un tag tel que latest a été récupéré à des moments différents.</translation>
+    </message>
+    <message>
+        <source>See which pack runs, here and on {peer}, and install the same one.</source>
+        <translation>Vérifiez quel pack tourne, ici et sur {peer}, et installez le même.</translation>
+    </message>
+    <message>
+        <source>Load it into the running server: since 5.38 a changed file is not read by itself. Or restart the node.</source>
+        <translation>Chargez-le dans le serveur en marche : depuis la 5.38, un fichier modifié n’est plus relu automatiquement. Ou redémarrez le nœud.</translation>
+    </message>
+    <message>
+        <source>Compare the files: run this on {node} and on {peer}.
+Equal: the file was not loaded, so go to the last step; different: it was changed on one node only.</source>
+        <translation>Comparez les fichiers : exécutez ceci sur {node} et sur {peer}.
+Identiques : le fichier n’a pas été chargé, passez à la dernière étape ; différents : il n’a été modifié que sur un nœud.</translation>
+    </message>
+    <message>
+        <source>See which value each node has: run this on {node} and on {peer}. Choose one, and copy it.</source>
+        <translation>Relevez la valeur de chaque nœud : exécutez ceci sur {node} et sur {peer}. Choisissez-en une et copiez-la.</translation>
+    </message>
+    <message>
+        <source>If the files are equal, an environment variable of one node may say otherwise. This lists their names alone.</source>
+        <translation>Si les fichiers sont identiques, une variable d’environnement prend peut-être le dessus sur un nœud. Ceci n’en liste que les noms.</translation>
+    </message>
+    <message>
+        <source>A secret differs.
+This prints a short fingerprint of each: the data source, the encryption key, the salt of public links, the S3 key, the mail password. Run it on {node} and on {peer}, and copy the one that differs.</source>
+        <translation>Un secret diffère.
+Ceci affiche une courte empreinte de chacun : source de données, clé de chiffrement, sel des liens publics, clé S3, mot de passe de messagerie. Exécutez la commande sur {node} et sur {peer}, et copiez le secret qui diffère.</translation>
+    </message>
+    <message>
+        <source>Compare what the nodes tell browsers.
+Only the long part differs: the configuration; the last part, true or false: a licence on one node only.</source>
+        <translation>Comparez ce que les nœuds annoncent aux navigateurs.
+Seule la partie longue diffère : la configuration ; la dernière partie, true ou false : une licence sur un seul nœud.</translation>
+    </message>
+    <message>
+        <source>Compare the plugins in the file store with those on {peer}.
+They differ: the nodes do not share one file store; equal: go on.</source>
+        <translation>Comparez les plugins du stockage de fichiers à ceux de {peer}.
+Différents : les nœuds ne partagent pas le même stockage ; identiques : continuez.</translation>
+    </message>
+    <message>
+        <source>Its log names the reason: a signature, no space, or the rights.</source>
+        <translation>Son log indique la cause : signature, manque d’espace ou droits.</translation>
+    </message>
+    <message>
+        <source>Restart {node}: it fetches its plugins when it starts, and cuts its users off.</source>
+        <translation>Redémarrez {node} : il récupère ses plugins au démarrage. Ses utilisateurs seront déconnectés.</translation>
+    </message>
+    <message>
+        <source>Its log says why it does not run there.</source>
+        <translation>Son log indique pourquoi il n’y tourne pas.</translation>
+    </message>
+    <message>
+        <source>Switch the plugin off and on again. This affects all nodes, and interrupts what it does.</source>
+        <translation>Désactivez puis réactivez le plugin. Cela touche tous les nœuds et interrompt son activité.</translation>
+    </message>
+    <message>
+        <source>Take {node} out of the proxy now: what is uploaded there is lost to the others.</source>
+        <translation>Retirez {node} du proxy sans attendre : les fichiers qui y sont envoyés sont perdus pour les autres.</translation>
+    </message>
+    <message>
+        <source>Compare the archives with those on {peer}, and copy what is missing.</source>
+        <translation>Comparez les archives à celles de {peer} et copiez ce qui manque.</translation>
+    </message>
+    <message>
+        <source>See what {node} says of its licence.
+false: it has none, so go on; true: it got one meanwhile.</source>
+        <translation>Vérifiez ce que {node} dit de sa licence.
+false : il n’en a pas, continuez ; true : il en a reçu une entre-temps.</translation>
+    </message>
+    <message>
+        <source>Restart {node}: it reads the licence when it starts, and its users reconnect elsewhere.
+Still none: the others have theirs from a file or an environment variable, so copy it.</source>
+        <translation>Redémarrez {node} : il lit la licence au démarrage, et ses utilisateurs se reconnecteront ailleurs.
+Toujours rien : les autres tiennent la leur d’un fichier ou d’une variable d’environnement, copiez-la.</translation>
+    </message>
+    <message>
+        <source>Nothing is wrong: go on with the upgrade. Until it is done, requests may behave differently from node to node.</source>
+        <translation>Rien d’anormal : poursuivez la mise à niveau. D’ici la fin, les requêtes peuvent se comporter différemment selon le nœud.</translation>
+    </message>
+    <message>
+        <source>See whether the clock is synchronised.
+NTP=no: switch it on with sudo timedatectl set-ntp true, which moves the clock; both yes: compare with {peer}.</source>
+        <translation>Vérifiez si l’horloge est synchronisée.
+NTP=no : activez-le avec sudo timedatectl set-ntp true, ce qui recale l’horloge ; deux fois yes : comparez avec {peer}.</translation>
+    </message>
+    <message>
+        <source>If it is on and does not synchronise, see which servers it reaches.
+None: UDP port 123 is blocked.</source>
+        <translation>S’il est activé sans se synchroniser, vérifiez quels serveurs il joint.
+Aucun : le port UDP 123 est bloqué.</translation>
+    </message>
+    <message>
+        <source>another configuration</source>
+        <translation>configuration différente</translation>
+    </message>
+    <message>
+        <source>another client configuration</source>
+        <translation>configuration client différente</translation>
+    </message>
+    <message>
+        <source>another schema version</source>
+        <translation>version de schéma différente</translation>
+    </message>
+    <message>
+        <source>the upgrade from {from} to {to} is in progress, and the nodes run both</source>
+        <translation>la mise à niveau de {from} vers {to} est en cours, et les deux versions coexistent</translation>
+    </message>
+    <message>
+        <source>upgrade in progress</source>
+        <translation>mise à niveau en cours</translation>
+    </message>
+    <message>
+        <source>clock is off</source>
+        <translation>horloge décalée</translation>
+    </message>
+    <message>
+        <source>{to} receives no posts, not even its own</source>
+        <translation>{to} ne reçoit aucun message, pas même les siens</translation>
+    </message>
+    <message>
+        <source>no post on one node reaches another</source>
+        <translation>aucun message ne passe d’un nœud à l’autre</translation>
+    </message>
+    <message>
+        <source>{to} receives nothing from {from}</source>
+        <translation>{to} ne reçoit rien depuis {from}</translation>
+    </message>
+    <message>
+        <source>posts on {from} do not reach {to}</source>
+        <translation>les messages publiés sur {from} n’atteignent pas {to}</translation>
+    </message>
+    <message>
+        <source>posts are slow to reach {to} ({ms}), its own too</source>
+        <translation>les messages tardent à atteindre {to} ({ms}), y compris les siens</translation>
+    </message>
+    <message>
+        <source>posts are slow between all nodes ({ms})</source>
+        <translation>les messages circulent lentement entre tous les nœuds ({ms})</translation>
+    </message>
+    <message>
+        <source>posts on {from} are slow to reach {to} ({ms})</source>
+        <translation>les messages publiés sur {from} tardent à atteindre {to} ({ms})</translation>
+    </message>
+    <message>
+        <source>If the port is open, see how much waits in the receiver, twice.
+It grows: its hub is stuck, so restart it; 0: look at the member lists on the gossip page.</source>
+        <translation>Si le port est ouvert, relevez deux fois la file d’attente du destinataire.
+Elle grossit : son hub est bloqué, redémarrez-le ; 0 : consultez les listes de membres sur la page Gossip.</translation>
+    </message>
+    <message>
+        <source>Not even the sender hears its own posts, so they may not be saved: see whether a table is locked.</source>
+        <translation>Même l’expéditeur ne reçoit pas ses messages, qui ne sont donc peut-être pas enregistrés : vérifiez si une table est verrouillée.</translation>
+    </message>
+    <message>
+        <source>If not, see whether the canary&apos;s user may still write to its channel, and whether that is archived.</source>
+        <translation>Sinon, vérifiez si l’utilisateur du canari peut encore écrire dans son canal, et si celui-ci est archivé.</translation>
+    </message>
+    <message>
+        <source>posts do not arrive</source>
+        <translation>les messages n’arrivent pas</translation>
+    </message>
+    <message>
+        <source>posts arrive slowly</source>
+        <translation>les messages tardent</translation>
+    </message>
+    <message numerus="yes">
+        <source>the gossip port of {nodes} does not answer: {reason}</source>
+        <translation>
+            <numerusform>le port gossip ne répond pas sur {nodes} : {reason}</numerusform>
+            <numerusform>le port gossip ne répond pas sur {nodes} : {reason}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} suspects {nodes} of having failed</source>
+        <translation>
+            <numerusform>{by} suspecte {nodes} d’être en panne</numerusform>
+            <numerusform>{by} suspectent {nodes} d’être en panne</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} reports {nodes} as dead</source>
+        <translation>
+            <numerusform>{by} signale la mort de {nodes}</numerusform>
+            <numerusform>{by} signalent la mort de {nodes}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} reports {nodes} as dead, though it answers</source>
+        <translation>
+            <numerusform>{by} signale la mort de {nodes}, qui répond pourtant</numerusform>
+            <numerusform>{by} signalent la mort de {nodes}, qui répond pourtant</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} reports {nodes} as dead, though they answer</source>
+        <translation>
+            <numerusform>{by} signale la mort de {nodes}, qui répondent pourtant</numerusform>
+            <numerusform>{by} signalent la mort de {nodes}, qui répondent pourtant</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Try the port from {peer}.
+0: only this computer is shut out, so allow it, or set &quot;gossip&quot;: false in the cluster file; anything else: the nodes are cut off from each other, which is urgent.</source>
+        <translation>Testez le port depuis {peer}.
+0 : seul cet ordinateur est bloqué, autorisez-le ou mettez &quot;gossip&quot;: false dans le fichier de cluster ; sinon : les nœuds sont coupés les uns des autres, c’est urgent.</translation>
+    </message>
+    <message>
+        <source>See whether the server listens there.
+Nothing: clustering is off, or it uses another port.</source>
+        <translation>Vérifiez si le serveur écoute sur ce port.
+Rien : le mode cluster est désactivé ou utilise un autre port.</translation>
+    </message>
+    <message>
+        <source>Read the key into a file, and copy that here: it is a secret, and lets its holder join the cluster.
+Then name the file: &quot;gossip&quot;: { &quot;key&quot;: { &quot;file&quot;: &quot;gossip.key&quot; } }. Without the key all other checks go on.</source>
+        <translation>Extrayez la clé dans un fichier et copiez-le ici : c’est un secret, qui permet à son détenteur de rejoindre le cluster.
+Indiquez ensuite le fichier : &quot;gossip&quot;: { &quot;key&quot;: { &quot;file&quot;: &quot;gossip.key&quot; } }. Sans la clé, tous les autres contrôles continuent.</translation>
+    </message>
+    <message>
+        <source>Read the key again and compare.
+Another one: use that; the same: this node has another database, or was not restarted since the key changed.</source>
+        <translation>Relisez la clé et comparez.
+Différente : utilisez celle-là ; identique : ce nœud a une autre base de données, ou n’a pas redémarré depuis le changement de clé.</translation>
+    </message>
+    <message>
+        <source>Count how often it reached the others over TCP only.
+Above 0: UDP on port {gossipPort} is blocked or loses packets.</source>
+        <translation>Comptez les fois où il n’a joint les autres qu’en TCP.
+Plus de 0 : UDP est bloqué ou perd des paquets sur le port {gossipPort}.</translation>
+    </message>
+    <message>
+        <source>If not, see whether it is overloaded: a load far above the number of its processors. Snapshots of virtual machines pause a node, too.</source>
+        <translation>Sinon, vérifiez s’il est surchargé : une charge bien supérieure à son nombre de processeurs. Les snapshots de machines virtuelles figent aussi un nœud.</translation>
+    </message>
+    <message>
+        <source>See whether it answers.
+No answer: it is down; an answer: it runs, and is cut off from its peers.</source>
+        <translation>Vérifiez s’il répond.
+Non : il est en panne ; oui : il tourne, mais il est coupé de ses pairs.</translation>
+    </message>
+    <message>
+        <source>gossip does not answer</source>
+        <translation>le gossip ne répond pas</translation>
+    </message>
+    <message>
+        <source>gossip is encrypted</source>
+        <translation>gossip chiffré</translation>
+    </message>
+    <message>
+        <source>suspected by its peers</source>
+        <translation>suspecté par ses pairs</translation>
+    </message>
+    <message>
+        <source>dead to its peers</source>
+        <translation>mort selon ses pairs</translation>
+    </message>
+    <message>
+        <source>{value} on {nodes}</source>
+        <translation>{value} sur {nodes}</translation>
+    </message>
+    <message>
+        <source>{value} on the other {count}</source>
+        <translation>{value} sur les {count} autres</translation>
+    </message>
+    <message>
+        <source>{value} on {count} others</source>
+        <translation>{value} sur {count} autres</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has {goroutines} goroutines, over the threshold of {threshold}</source>
+        <translation>
+            <numerusform>{nodes} a {goroutines} goroutines, au-delà du seuil de {threshold}</numerusform>
+            <numerusform>{nodes} ont {goroutines} goroutines, au-delà du seuil de {threshold}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has {goroutines} goroutines, over its own threshold</source>
+        <translation>
+            <numerusform>{nodes} a {goroutines} goroutines, au-delà de son propre seuil</numerusform>
+            <numerusform>{nodes} ont {goroutines} goroutines, au-delà de leur propre seuil</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is over its goroutine threshold</source>
+        <translation>
+            <numerusform>{nodes} dépasse son seuil de goroutines</numerusform>
+            <numerusform>{nodes} dépassent leur seuil de goroutines</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{goroutines} goroutines, over the threshold</source>
+        <translation>{goroutines} goroutines, seuil dépassé</translation>
+    </message>
+    <message>
+        <source>over the goroutine threshold</source>
+        <translation>seuil de goroutines dépassé</translation>
+    </message>
+    <message>
+        <source>{nodes} answers {ratio} of its API requests with an error (the others {median})</source>
+        <translation>le taux d’erreur de l’API atteint {ratio} sur {nodes} (contre {median} sur les autres)</translation>
+    </message>
+    <message>
+        <source>the goroutines of {nodes} rise by {perMinute} a minute</source>
+        <translation>les goroutines augmentent de {perMinute} par minute sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the goroutines of {nodes} rise by {perMinute} a minute and reach the threshold in about {timeToThreshold} (not before {earliestSeconds})</source>
+        <translation>les goroutines augmentent de {perMinute} par minute sur {nodes} et atteindront le seuil dans environ {timeToThreshold} (pas avant {earliestSeconds})</translation>
+    </message>
+    <message>
+        <source>the goroutines of {nodes} rise by {perMinute} a minute and reach the threshold in about {timeToThreshold} (between {earliestSeconds} and {latestSeconds})</source>
+        <translation>les goroutines augmentent de {perMinute} par minute sur {nodes} et atteindront le seuil dans environ {timeToThreshold} (entre {earliestSeconds} et {latestSeconds})</translation>
+    </message>
+    <message>
+        <source>{waiting} goroutines of {nodes} wait in {function}, {before} earlier</source>
+        <translation>{waiting} goroutines de {nodes} attendent dans {function}, contre {before} auparavant</translation>
+    </message>
+    <message>
+        <source>{waiting} of {goroutines} goroutines of {nodes} wait in {function}</source>
+        <translation>{waiting} des {goroutines} goroutines de {nodes} attendent dans {function}</translation>
+    </message>
+    <message>
+        <source>Compare with {peer}.
+Both figures alike: the threshold is too low, so raise GoroutineHealthThreshold; many more goroutines at as many WebSockets: something hangs or leaks.</source>
+        <translation>Comparez avec {peer}.
+Les deux valeurs sont comparables : le seuil est trop bas, augmentez GoroutineHealthThreshold ; bien plus de goroutines pour autant de WebSockets : blocage ou fuite.</translation>
+    </message>
+    <message>
+        <source>Take the node out of the proxy, then restart it: its users reconnect elsewhere.</source>
+        <translation>Retirez le nœud du proxy, puis redémarrez-le : ses utilisateurs se reconnecteront ailleurs.</translation>
+    </message>
+    <message>
+        <source>Go by what they wait for.
+database/sql: a lock or too few connections, so look at the database; sync: they wait for each other, which only a restart ends; plugin: disable that plugin.</source>
+        <translation>Agissez selon ce qu’elles attendent.
+database/sql : un verrou ou trop peu de connexions, examinez la base ; sync : elles s’attendent mutuellement, seul un redémarrage y met fin ; plugin : désactivez ce plugin.</translation>
+    </message>
+    <message>
+        <source>See which errors, twice.
+401 or 404 grow: a bot or an old client; 500: the node, so read its log.</source>
+        <translation>Relevez les erreurs à deux reprises.
+Les 401 ou 404 augmentent : un bot ou un ancien client ; les 500 : le nœud, lisez son log.</translation>
+    </message>
+    <message>
+        <source>The last errors in its log.</source>
+        <translation>Les dernières erreurs de son log.</translation>
+    </message>
+    <message>
+        <source>See what the port says.
+404: the licence has no metrics, and goroutines are still counted; 000: go on.</source>
+        <translation>Regardez ce que répond le port.
+404 : la licence n’inclut pas les métriques, mais les goroutines restent comptées ; 000 : continuez.</translation>
+    </message>
+    <message>
+        <source>See whether the server listens there.
+Nothing: set MetricsSettings.Enable, and restart; it listens: a firewall.</source>
+        <translation>Vérifiez si le serveur écoute sur ce port.
+Rien : activez MetricsSettings.Enable et redémarrez ; il écoute : un pare-feu.</translation>
+    </message>
+    <message>
+        <source>more API errors than its peers</source>
+        <translation>plus d’erreurs d’API que ses pairs</translation>
+    </message>
+    <message>
+        <source>goroutines rise by {perMinute} a minute</source>
+        <translation>goroutines en hausse de {perMinute} par minute</translation>
+    </message>
+    <message>
+        <source>{nodes} has {goroutines} goroutines (the others about {median})</source>
+        <translation>il y a {goroutines} goroutines sur {nodes} (environ {median} sur les autres)</translation>
+    </message>
+    <message>
+        <source>{goroutines} goroutines, peers {median}</source>
+        <translation>{goroutines} goroutines, pairs : {median}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} offers no metrics, so there is no trend</source>
+        <translation>
+            <numerusform>{nodes} n’expose pas de métriques, il n’y a donc pas de tendance</numerusform>
+            <numerusform>{nodes} n’exposent pas de métriques, il n’y a donc pas de tendance</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no metrics</source>
+        <translation>pas de métriques</translation>
+    </message>
+    <message>
+        <source>{waiting} goroutines wait for the same</source>
+        <translation>{waiting} goroutines attendent la même chose</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} lost its connection to the database</source>
+        <translation>
+            <numerusform>{nodes} a perdu la connexion à la base de données</numerusform>
+            <numerusform>{nodes} ont perdu la connexion à la base de données</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} could not use the database</source>
+        <translation>la base de données était inutilisable depuis {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} could not connect to the database: {reason}</source>
+        <translation>la connexion à la base de données a échoué depuis {nodes} : {reason}</translation>
+    </message>
+    <message>
+        <source>the database refused the user or password of {nodes}</source>
+        <translation>la base de données a refusé l’utilisateur ou le mot de passe de {nodes}</translation>
+    </message>
+    <message>
+        <source>{nodes} asked for a database that does not exist</source>
+        <translation>la base de données demandée par {nodes} n’existe pas</translation>
+    </message>
+    <message>
+        <source>the database does not accept connections from {nodes}</source>
+        <translation>la base de données n’accepte pas les connexions depuis {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} uses all {most} database connections that it may open</source>
+        <translation>
+            <numerusform>{nodes} a atteint sa limite de {most} connexions à la base</numerusform>
+            <numerusform>{nodes} ont atteint leur limite de {most} connexions à la base</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the database had no connection left for {nodes}</source>
+        <translation>la base de données n’avait plus de connexion libre pour {nodes}</translation>
+    </message>
+    <message>
+        <source>See whether the database accepts connections.
+no response: its service is down, or a disk is full; rejecting: it recovers, so wait; accepting: look at the way from the node.</source>
+        <translation>Vérifiez si la base accepte les connexions.
+no response : son service est arrêté ou un disque est plein ; rejecting : récupération en cours, patientez ; accepting : examinez le chemin depuis le nœud.</translation>
+    </message>
+    <message>
+        <source>See the node&apos;s connections to the database.
+SYN-SENT: a firewall or the network; no line: refused, or another port; many ESTAB: it is connected.</source>
+        <translation>Examinez les connexions du nœud à la base.
+SYN-SENT : un pare-feu ou le réseau ; aucune ligne : refus, ou autre port ; beaucoup d’ESTAB : il est connecté.</translation>
+    </message>
+    <message>
+        <source>Compare the address and name of the database with those of a node that works; the password is cut off.
+The same on both: the user or password differs, or pg_hba.conf lacks this node&apos;s address.</source>
+        <translation>Comparez l’adresse et le nom de la base à ceux d’un nœud qui fonctionne ; le mot de passe est omis.
+Identiques : l’utilisateur ou le mot de passe diffère, ou l’adresse de ce nœud manque dans pg_hba.conf.</translation>
+    </message>
+    <message>
+        <source>See whether the nodes talk to a standby.
+t or on: point their address to the primary; f and off: it was a failover that is over.</source>
+        <translation>Vérifiez si les nœuds utilisent un standby.
+t ou on : pointez-les vers le primaire ; f et off : c’était une bascule, désormais terminée.</translation>
+    </message>
+    <message>
+        <source>Compare with what the nodes may open together: MaxOpenConns, times the data sources, times the nodes. The database&apos;s max_connections has to be higher.</source>
+        <translation>Comparez au total que les nœuds peuvent ouvrir : MaxOpenConns × sources de données × nœuds. Le max_connections de la base doit être supérieur.</translation>
+    </message>
+    <message>
+        <source>Read which migration failed and why. Start no other node of the new version before that is mended.</source>
+        <translation>Regardez quelle migration a échoué et pourquoi. Ne démarrez aucun autre nœud dans la nouvelle version avant d’avoir corrigé.</translation>
+    </message>
+    <message>
+        <source>See which process has port {port} now.
+Another program, or an old server: end it; nobody: start the server again.</source>
+        <translation>Vérifiez quel processus occupe le port {port}.
+Un autre programme ou un ancien serveur : arrêtez-le ; aucun : relancez le serveur.</translation>
+    </message>
+    <message>
+        <source>If nobody has it, an outgoing connection may have taken it while the server was down. Reserve the server&apos;s ports, so that this cannot happen again.</source>
+        <translation>S’il est libre, une connexion sortante l’a peut-être pris pendant l’arrêt du serveur. Réservez les ports du serveur pour que cela ne se reproduise pas.</translation>
+    </message>
+    <message>
+        <source>See what the kernel ended, and how much memory is left.
+No line: the process itself asked for more than it may have, as in a container with a limit.</source>
+        <translation>Vérifiez ce que le noyau a tué et combien il reste de mémoire.
+Aucune ligne : le processus a demandé plus que son quota, par exemple dans un conteneur limité.</translation>
+    </message>
+    <message>
+        <source>See how many files the server may open.
+Below 65536: raise LimitNOFILE with systemctl edit, and restart it; enough: it leaks connections, so look at its goroutines.</source>
+        <translation>Vérifiez combien de fichiers le serveur peut ouvrir.
+Moins de 65536 : augmentez LimitNOFILE avec systemctl edit et redémarrez-le ; assez : fuite de connexions, examinez ses goroutines.</translation>
+    </message>
+    <message>
+        <source>See which disk is full, and whether it is out of space or out of inodes.</source>
+        <translation>Vérifiez quel disque est plein, et s’il manque d’espace ou d’inodes.</translation>
+    </message>
+    <message>
+        <source>See where the files are, and compare with another node.
+A local disk here and nfs there: the mount is missing, so take the node out of the proxy; no answer: the file server hangs.</source>
+        <translation>Vérifiez où sont les fichiers et comparez avec un autre nœud.
+Disque local ici, nfs là-bas : le montage manque, retirez le nœud du proxy ; pas de réponse : le serveur de fichiers est bloqué.</translation>
+    </message>
+    <message>
+        <source>See whether UDP packets arrive on port {gossipPort}.
+Only outgoing ones: a firewall drops them; allow UDP besides TCP, between all nodes and in both directions.</source>
+        <translation>Vérifiez si des paquets UDP arrivent sur le port {gossipPort}.
+Sortants uniquement : un pare-feu les bloque ; autorisez UDP en plus de TCP, entre tous les nœuds et dans les deux sens.</translation>
+    </message>
+    <message>
+        <source>Look at what the other node did at that time. If its log has a gap there, it hung or was killed; if it went on, the network between the two failed.</source>
+        <translation>Regardez ce que faisait l’autre nœud à ce moment-là. Si son log présente un trou, il était bloqué ou a été tué ; sinon, le réseau entre les deux est tombé.</translation>
+    </message>
+    <message>
+        <source>Compare these settings of all nodes.
+They differ: make them equal; the same: a node was not restarted since encryption changed. It only changes with all nodes stopped.</source>
+        <translation>Comparez ces paramètres sur tous les nœuds.
+Différents : alignez-les ; identiques : un nœud n’a pas redémarré depuis le changement de chiffrement. Celui-ci ne se modifie que tous nœuds arrêtés.</translation>
+    </message>
+    <message>
+        <source>Give each node a name of its own with ClusterSettings.OverrideHostname, and restart it.</source>
+        <translation>Donnez à chaque nœud un nom distinct avec ClusterSettings.OverrideHostname, puis redémarrez-le.</translation>
+    </message>
+    <message>
+        <source>See whether the node is overloaded: a load far above the number of its processors.</source>
+        <translation>Vérifiez si le nœud est surchargé : une charge bien supérieure à son nombre de processeurs.</translation>
+    </message>
+    <message>
+        <source>Upgrade to Mattermost 11.9 or a newer patch of 11.7 or 11.8: these send such messages over TCP. Until then other nodes miss them.</source>
+        <translation>Passez à Mattermost 11.9 ou à un correctif plus récent de 11.7 ou 11.8, qui envoient ces messages en TCP. D’ici là, les autres nœuds ne les reçoivent pas.</translation>
+    </message>
+    <message>
+        <source>Restart the nodes one at a time, so that all of them use the new settings.</source>
+        <translation>Redémarrez les nœuds un à un pour que tous appliquent les nouveaux paramètres.</translation>
+    </message>
+    <message>
+        <source>See who is limited.
+Always the proxy&apos;s address: all users share one limit, so let the limit go by the header with the real address.</source>
+        <translation>Vérifiez qui est limité.
+Toujours l’adresse du proxy : tous les utilisateurs partagent une même limite, basez-la sur l’en-tête portant l’adresse réelle.</translation>
+    </message>
+    <message>
+        <source>See how much waits for the WebSockets, twice.
+It grows: the node is overloaded, or its hub is stuck; 0: single clients with a slow network.</source>
+        <translation>Relevez deux fois la file d’attente des WebSockets.
+Elle grossit : le nœud est surchargé ou son hub bloqué ; 0 : quelques clients au réseau lent.</translation>
+    </message>
+    <message>
+        <source>Read which plugin it is and what it says.</source>
+        <translation>Regardez de quel plugin il s’agit et ce qu’il signale.</translation>
+    </message>
+    <message>
+        <source>See which mail server is configured, and try its port from the node.</source>
+        <translation>Vérifiez quel serveur de messagerie est configuré et testez son port depuis le nœud.</translation>
+    </message>
+    <message>
+        <source>database not reached</source>
+        <translation>base injoignable</translation>
+    </message>
+    <message>
+        <source>rejected by the database</source>
+        <translation>refusé par la base</translation>
+    </message>
+    <message>
+        <source>the database let {nodes} read but not write</source>
+        <translation>la base de données a laissé {nodes} lire, mais pas écrire</translation>
+    </message>
+    <message>
+        <source>database is read-only</source>
+        <translation>base en lecture seule</translation>
+    </message>
+    <message>
+        <source>no database connection left</source>
+        <translation>connexions à la base épuisées</translation>
+    </message>
+    <message>
+        <source>database queries of {nodes} took too long or blocked each other</source>
+        <translation>des requêtes SQL de {nodes} ont trop duré ou se sont bloquées mutuellement</translation>
+    </message>
+    <message>
+        <source>database queries too slow</source>
+        <translation>requêtes SQL trop lentes</translation>
+    </message>
+    <message>
+        <source>{nodes} could not migrate the database</source>
+        <translation>la migration de la base a échoué sur {nodes}</translation>
+    </message>
+    <message>
+        <source>migration failed</source>
+        <translation>échec de la migration</translation>
+    </message>
+    <message>
+        <source>another process had the port that {nodes} needed</source>
+        <translation>un autre processus occupait le port requis par {nodes}</translation>
+    </message>
+    <message>
+        <source>port in use</source>
+        <translation>port occupé</translation>
+    </message>
+    <message>
+        <source>{nodes} ran out of memory</source>
+        <translation>la mémoire a manqué sur {nodes}</translation>
+    </message>
+    <message>
+        <source>out of memory</source>
+        <translation>mémoire épuisée</translation>
+    </message>
+    <message>
+        <source>{nodes} could open no more files or connections</source>
+        <translation>il n’était plus possible d’ouvrir de fichiers ni de connexions sur {nodes}</translation>
+    </message>
+    <message>
+        <source>too many open files</source>
+        <translation>trop de fichiers ouverts</translation>
+    </message>
+    <message>
+        <source>{nodes} had no space left on a disk</source>
+        <translation>un disque était plein sur {nodes}</translation>
+    </message>
+    <message>
+        <source>disk full</source>
+        <translation>disque plein</translation>
+    </message>
+    <message>
+        <source>the server on {nodes} crashed</source>
+        <translation>le serveur a planté sur {nodes}</translation>
+    </message>
+    <message>
+        <source>crashed</source>
+        <translation>a planté</translation>
+    </message>
+    <message>
+        <source>the server on {nodes} ended without shutting down, as if killed</source>
+        <translation>le serveur s’est arrêté brutalement sur {nodes}, comme s’il avait été tué</translation>
+    </message>
+    <message>
+        <source>ended suddenly</source>
+        <translation>arrêt brutal</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} started {starts} times within ten minutes</source>
+        <translation>
+            <numerusform>{nodes} a démarré {starts} fois en dix minutes</numerusform>
+            <numerusform>{nodes} ont démarré {starts} fois en dix minutes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>started again and again</source>
+        <translation>démarrages en boucle</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} could not use its file store</source>
+        <translation>
+            <numerusform>{nodes} n’a pas pu utiliser son stockage de fichiers</numerusform>
+            <numerusform>{nodes} n’ont pas pu utiliser leur stockage de fichiers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} reached another node over TCP but not over UDP</source>
+        <translation>
+            <numerusform>{nodes} a joint un autre nœud en TCP, mais pas en UDP</numerusform>
+            <numerusform>{nodes} ont joint un autre nœud en TCP, mais pas en UDP</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>UDP does not get through</source>
+        <translation>UDP ne passe pas</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} lost contact with another node</source>
+        <translation>
+            <numerusform>{nodes} a perdu le contact avec un autre nœud</numerusform>
+            <numerusform>{nodes} ont perdu le contact avec un autre nœud</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>lost contact with a node</source>
+        <translation>contact perdu avec un nœud</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} could not read the gossip of another node: encryption differs</source>
+        <translation>
+            <numerusform>{nodes} n’a pas pu lire le gossip d’un autre nœud : le chiffrement diffère</numerusform>
+            <numerusform>{nodes} n’ont pas pu lire le gossip d’un autre nœud : le chiffrement diffère</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>gossip encryption differs</source>
+        <translation>chiffrement gossip différent</translation>
+    </message>
+    <message>
+        <source>{nodes} saw two nodes with the same name</source>
+        <translation>deux nœuds de même nom ont été vus par {nodes}</translation>
+    </message>
+    <message>
+        <source>two nodes with one name</source>
+        <translation>deux nœuds de même nom</translation>
+    </message>
+    <message>
+        <source>{nodes} dropped gossip messages, because too many came at once</source>
+        <translation>des messages gossip ont été abandonnés sur {nodes}, car il en arrivait trop à la fois</translation>
+    </message>
+    <message>
+        <source>gossip messages dropped</source>
+        <translation>messages gossip abandonnés</translation>
+    </message>
+    <message>
+        <source>{nodes} could not send cluster messages that are too large for UDP</source>
+        <translation>des messages de cluster trop gros pour UDP n’ont pas pu être envoyés par {nodes}</translation>
+    </message>
+    <message>
+        <source>cluster messages too large</source>
+        <translation>messages de cluster trop gros</translation>
+    </message>
+    <message>
+        <source>{nodes} reported changed cluster settings that need a restart</source>
+        <translation>des paramètres de cluster modifiés exigent un redémarrage, selon {nodes}</translation>
+    </message>
+    <message>
+        <source>settings need a restart</source>
+        <translation>paramètres : redémarrage requis</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refused requests over its rate limit</source>
+        <translation>
+            <numerusform>{nodes} a refusé des requêtes dépassant sa limite de débit</numerusform>
+            <numerusform>{nodes} ont refusé des requêtes dépassant leur limite de débit</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>rate limit reached</source>
+        <translation>limite de débit atteinte</translation>
+    </message>
+    <message>
+        <source>{nodes} dropped messages to clients that were too slow</source>
+        <translation>des messages destinés à des clients trop lents ont été abandonnés sur {nodes}</translation>
+    </message>
+    <message>
+        <source>slow clients</source>
+        <translation>clients lents</translation>
+    </message>
+    <message>
+        <source>a plugin failed on {nodes}</source>
+        <translation>un plugin a échoué sur {nodes}</translation>
+    </message>
+    <message>
+        <source>plugin failed</source>
+        <translation>plugin en échec</translation>
+    </message>
+    <message>
+        <source>{nodes} could not send e-mail</source>
+        <translation>l’envoi d’e-mails a échoué sur {nodes}</translation>
+    </message>
+    <message>
+        <source>e-mail failed</source>
+        <translation>échec d’envoi d’e-mail</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is missing from the cluster: the gossip of {by} does not hold it</source>
+        <translation>
+            <numerusform>{nodes} est absent du cluster : le gossip de {by} ne le connaît pas</numerusform>
+            <numerusform>{nodes} sont absents du cluster : le gossip de {by} ne les connaît pas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is missing from the cluster: {by} does not list it</source>
+        <translation>
+            <numerusform>{nodes} est absent du cluster : {by} ne le liste pas</numerusform>
+            <numerusform>{nodes} est absent du cluster : {by} ne le listent pas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} are missing from the cluster: {by} does not list them</source>
+        <translation>
+            <numerusform>{nodes} sont absents du cluster : {by} ne les liste pas</numerusform>
+            <numerusform>{nodes} sont absents du cluster : {by} ne les listent pas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{by} could not ask {nodes} over the cluster</source>
+        <translation>impossible pour {by} d’interroger {nodes} via le cluster</translation>
+    </message>
+    <message>
+        <source>{by} could not ask the member {member} over the cluster</source>
+        <translation>impossible pour {by} d’interroger le membre {member} via le cluster</translation>
+    </message>
+    <message>
+        <source>the cluster lists {member}, which is no node of the file</source>
+        <translation>le cluster liste {member}, qui n’est pas un nœud du fichier</translation>
+    </message>
+    <message>
+        <source>members such as {member} match no address or name in the file, so it cannot be told which node is which</source>
+        <translation>des membres tels que {member} ne correspondent à aucune adresse ni à aucun nom du fichier, ce qui empêche d’identifier les nœuds</translation>
+    </message>
+    <message>
+        <source>the member lists differ: each of these has its own: {groups}</source>
+        <translation>les listes de membres diffèrent, chaque groupe a la sienne : {groups}</translation>
+    </message>
+    <message>
+        <source>the cluster is split: {one} on one side, {other} on the other, and each side elects its own leader and runs the scheduled jobs</source>
+        <translation>le cluster est scindé : {one} d’un côté, {other} de l’autre, et chaque côté élit son leader et exécute les tâches planifiées</translation>
+    </message>
+    <message>
+        <source>the cluster is split into {count} parts: {parts}; each elects its own leader and runs the scheduled jobs</source>
+        <translation>le cluster est scindé en {count} parties : {parts} ; chacune élit son leader et exécute les tâches planifiées</translation>
+    </message>
+    <message>
+        <source>{node} is split off from {others}: it sees nobody, nobody sees it, and it elects itself leader and runs the scheduled jobs a second time</source>
+        <translation>{node} est coupé de {others} : il ne voit personne, personne ne le voit, il s’élit leader et exécute les tâches planifiées en double</translation>
+    </message>
+    <message numerus="yes">
+        <source>{node} sees nobody, though {others} sees it</source>
+        <translation>
+            <numerusform>{node} ne voit personne, alors que {others} le voit</numerusform>
+            <numerusform>{node} ne voit personne, alors que {others} le voient</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{node} is seen by nobody, though it sees {others}</source>
+        <translation>personne ne voit {node}, alors qu’il voit {others}</translation>
+    </message>
+    <message>
+        <source>the member lists differ: {links}</source>
+        <translation>les listes de membres diffèrent : {links}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is alone: it lists no member</source>
+        <translation>
+            <numerusform>{nodes} est seul : il ne liste aucun membre</numerusform>
+            <numerusform>{nodes} sont seuls : ils ne listent aucun membre</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is alone: it lists only itself</source>
+        <translation>
+            <numerusform>{nodes} est seul : il ne liste que lui-même</numerusform>
+            <numerusform>{nodes} sont seuls : chacun ne liste que lui-même</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If the port is open, its log says more.
+Decrypt or not encrypted: the nodes&apos; encryption differs; Conflicting address: two nodes have one name; probes failed: UDP is blocked.</source>
+        <translation>Si le port est ouvert, son log en dit plus.
+Decrypt ou not encrypted : le chiffrement diffère entre les nœuds ; Conflicting address : deux nœuds ont le même nom ; probes failed : UDP est bloqué.</translation>
+    </message>
+    <message>
+        <source>If the port is open, see how fast the node answers itself.
+Over two seconds: it is overloaded; quick: its version may be too far from the others&apos;.</source>
+        <translation>Si le port est ouvert, mesurez le temps de réponse du nœud en local.
+Plus de deux secondes : il est surchargé ; rapide : sa version est peut-être trop éloignée de celle des autres.</translation>
+    </message>
+    <message>
+        <source>See what it is.
+It answers and is yours: add it to the cluster file; it is an old server: stop it, because it runs jobs on your database.</source>
+        <translation>Identifiez-le.
+Il répond et vous appartient : ajoutez-le au fichier de cluster ; c’est un ancien serveur : arrêtez-le, car il exécute des tâches sur votre base.</translation>
+    </message>
+    <message>
+        <source>Try the gossip port between the sides, from {peer} first, then the other way.
+124: a firewall or the link between them; 0 both ways: go on.</source>
+        <translation>Testez le port gossip entre les deux côtés, d’abord depuis {peer}, puis en sens inverse.
+124 : un pare-feu ou la liaison entre eux ; 0 dans les deux sens : continuez.</translation>
+    </message>
+    <message>
+        <source>If all that is well, restart the nodes of the smaller side, one after the other: they join anew.</source>
+        <translation>Si tout cela est correct, redémarrez un à un les nœuds du côté minoritaire : ils rejoindront le cluster.</translation>
+    </message>
+    <message>
+        <source>Try the gossip port in both directions. The one that does not give 0 is the rule to mend.</source>
+        <translation>Testez le port gossip dans les deux sens. Celui qui ne donne pas 0 désigne la règle à corriger.</translation>
+    </message>
+    <message>
+        <source>If both are open, watch the packets.
+Only outgoing ones: UDP towards this node is dropped.</source>
+        <translation>Si les deux sont ouverts, observez les paquets.
+Sortants uniquement : le trafic UDP vers ce nœud est bloqué.</translation>
+    </message>
+    <message>
+        <source>If both are well, restart this node alone: it joins anew, and its users reconnect elsewhere.</source>
+        <translation>Si les deux sont corrects, redémarrez ce seul nœud : il rejoindra le cluster et ses utilisateurs se reconnecteront ailleurs.</translation>
+    </message>
+    <message>
+        <source>This is no fault: containers and address translation give the nodes inner addresses.
+To have them told apart, set ClusterSettings.OverrideHostname of each node to its name in the cluster file, and restart one after the other.</source>
+        <translation>Ce n’est pas une panne : les conteneurs et le NAT donnent aux nœuds des adresses internes.
+Pour les distinguer, réglez ClusterSettings.OverrideHostname de chaque nœud sur son nom dans le fichier de cluster, puis redémarrez-les un à un.</translation>
+    </message>
+    <message>
+        <source>A single server needs no cluster.
+Several without one lose messages: see whether the licence allows it. false: the licence; true: set ClusterSettings.Enable on each node and restart it.</source>
+        <translation>Un serveur unique n’a pas besoin de cluster.
+Sans cluster, plusieurs serveurs perdent des messages : vérifiez si la licence le permet. false : la licence ; true : activez ClusterSettings.Enable sur chaque nœud et redémarrez-le.</translation>
+    </message>
+    <message>
+        <source>missing from the cluster</source>
+        <translation>absent du cluster</translation>
+    </message>
+    <message>
+        <source>its peers could not ask it</source>
+        <translation>ses pairs n’ont pas pu l’interroger</translation>
+    </message>
+    <message>
+        <source>a member that is no node of the file</source>
+        <translation>un membre absent du fichier</translation>
+    </message>
+    <message>
+        <source>the cluster is split</source>
+        <translation>le cluster est scindé</translation>
+    </message>
+    <message>
+        <source>alone in its cluster</source>
+        <translation>seul dans son cluster</translation>
+    </message>
+    <message>
+        <source>its members cannot be told apart</source>
+        <translation>membres impossibles à distinguer</translation>
+    </message>
+    <message>
+        <source>no node lists a member: this is no cluster, as far as can be told</source>
+        <translation>aucun nœud ne liste de membre : ce n’est apparemment pas un cluster</translation>
+    </message>
+    <message>
+        <source>not clustered</source>
+        <translation>pas en cluster</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is down: {reason}, twice</source>
+        <translation>
+            <numerusform>{nodes} est en panne : {reason}, deux fois</numerusform>
+            <numerusform>{nodes} sont en panne : {reason}, deux fois</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is down: {reason}, twice in {retryAfterMs}</source>
+        <translation>
+            <numerusform>{nodes} est en panne : {reason}, deux fois en {retryAfterMs}</numerusform>
+            <numerusform>{nodes} sont en panne : {reason}, deux fois en {retryAfterMs}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is down: {reason}, {attempts} times in a row</source>
+        <translation>
+            <numerusform>{nodes} est en panne : {reason}, {attempts} fois de suite</numerusform>
+            <numerusform>{nodes} sont en panne : {reason}, {attempts} fois de suite</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is down: {reason}</source>
+        <translation>
+            <numerusform>{nodes} est en panne : {reason}</numerusform>
+            <numerusform>{nodes} sont en panne : {reason}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>it still answers {answersOn}</source>
+        <translation>
+            <numerusform>il répond encore sur {answersOn}</numerusform>
+            <numerusform>ils répondent encore sur {answersOn}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is starting</source>
+        <translation>
+            <numerusform>{nodes} démarre</numerusform>
+            <numerusform>{nodes} démarrent</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is in maintenance</source>
+        <translation>
+            <numerusform>{nodes} est en maintenance</numerusform>
+            <numerusform>{nodes} sont en maintenance</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers with an error ({message})</source>
+        <translation>
+            <numerusform>{nodes} renvoie une erreur ({message})</numerusform>
+            <numerusform>{nodes} renvoient une erreur ({message})</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers with an error (HTTP {status})</source>
+        <translation>
+            <numerusform>{nodes} renvoie une erreur (HTTP {status})</numerusform>
+            <numerusform>{nodes} renvoient une erreur (HTTP {status})</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>HTTP {status}</source>
+        <translation>HTTP {status}</translation>
+    </message>
+    <message>
+        <source>reports itself unhealthy</source>
+        <translation>se déclare défaillant</translation>
+    </message>
+    <message>
+        <source>The machine is up, but nothing listens on port {port}. See how the service ended.
+inactive: somebody stopped it; failed or auto-restart: it crashes; activating: it still starts.</source>
+        <translation>La machine tourne, mais rien n’écoute sur le port {port}. Vérifiez comment le service s’est arrêté.
+inactive : quelqu’un l’a arrêté ; failed ou auto-restart : il plante ; activating : il est en cours de démarrage.</translation>
+    </message>
+    <message>
+        <source>See which services run.
+down: nginx: read its log, below; all down: GitLab was stopped, or did not start after a reboot.</source>
+        <translation>Vérifiez quels services tournent.
+down: nginx : lisez son log, ci-dessous ; tous down : GitLab a été arrêté, ou ne s’est pas relancé au redémarrage de la machine.</translation>
+    </message>
+    <message>
+        <source>The last errors of GitLab&apos;s web server name the reason.</source>
+        <translation>Les dernières erreurs du serveur web de GitLab indiquent la cause.</translation>
+    </message>
+    <message>
+        <source>See on which ports the server listens.
+All shifted by the same number: set portOffset in the cluster file; none: it still boots, or ended.</source>
+        <translation>Vérifiez sur quels ports le serveur écoute.
+Tous décalés du même nombre : définissez portOffset dans le fichier de cluster ; aucun : il est en cours de démarrage, ou arrêté.</translation>
+    </message>
+    <message>
+        <source>Read how its last start went.
+&quot;started in&quot; comes last: it runs; ERROR or FATAL: read that line.</source>
+        <translation>Regardez comment s’est passé son dernier démarrage.
+« started in » en dernier : il tourne ; ERROR ou FATAL : lisez cette ligne.</translation>
+    </message>
+    <message>
+        <source>Its other port answers, so it runs. See whether the container publishes the port of the health checks, 9201.
+It is missing: publish it; it is there: start the server with -DenableReadinessProbe=true.</source>
+        <translation>Son autre port répond, il tourne donc. Vérifiez si le conteneur publie le port des contrôles de santé, 9201.
+Absent : publiez-le ; présent : démarrez le serveur avec -DenableReadinessProbe=true.</translation>
+    </message>
+    <message>
+        <source>If packets are lost, ask the machine from {peer}.
+0: a firewall blocks port {port}; 124: the machine is off or cut off, so use its hypervisor or console.</source>
+        <translation>Si des paquets se perdent, testez la machine depuis {peer}.
+0 : un pare-feu bloque le port {port} ; 124 : la machine est éteinte ou isolée, passez par son hyperviseur ou sa console.</translation>
+    </message>
+    <message>
+        <source>If the process hangs, take the node out of the proxy, which goes on sending to it, and restart it. This cuts its users off.</source>
+        <translation>Si le processus est bloqué, retirez le nœud du proxy, qui continue de le solliciter, puis redémarrez le nœud. Ses utilisateurs seront déconnectés.</translation>
+    </message>
+    <message>
+        <source>All nodes fell silent: look at the way there first.
+0: the public address answers, and only the nodes&apos; network is cut off; anything else: this computer&apos;s network or VPN.</source>
+        <translation>Plus aucun nœud ne répond : examinez d’abord le chemin réseau.
+0 : l’adresse publique répond, seul le réseau des nœuds est coupé ; sinon : le réseau ou le VPN de cet ordinateur.</translation>
+    </message>
+    <message>
+        <source>See which way packets to the node take.
+Another interface than usual, or unreachable: reconnect the VPN; as usual: a router on the way, or the machine is off.</source>
+        <translation>Vérifiez la route des paquets vers le nœud.
+Interface inhabituelle, ou unreachable : reconnectez le VPN ; route normale : un routeur sur le chemin, ou la machine est éteinte.</translation>
+    </message>
+    <message>
+        <source>Look the name up here, then on {peer}.
+Unknown only here: the VPN&apos;s name service or the search domain; unknown there, too: the DNS record is gone.</source>
+        <translation>Résolvez le nom ici, puis sur {peer}.
+Inconnu ici seulement : le DNS du VPN ou le domaine de recherche ; inconnu là-bas aussi : l’enregistrement DNS a disparu.</translation>
+    </message>
+    <message>
+        <source>Until that is mended, give the node its address in the cluster file: &quot;connectTo&quot;: &quot;ADDRESS:{port}&quot;.</source>
+        <translation>En attendant, indiquez l’adresse du nœud dans le fichier de cluster : &quot;connectTo&quot;: &quot;ADRESSE:{port}&quot;.</translation>
+    </message>
+    <message>
+        <source>See which scheme the port speaks.
+Only one gives a code: that one belongs into the node&apos;s url; both give 000: something cuts the connection.</source>
+        <translation>Vérifiez quel protocole le port utilise.
+Un seul donne un code : mettez-le dans l’url du nœud ; les deux donnent 000 : quelque chose coupe la connexion.</translation>
+    </message>
+    <message>
+        <source>See whether it still starts.
+activating: it migrates the database before it opens its port; wait, and do not restart it, because the migration would begin anew.</source>
+        <translation>Vérifiez s’il est encore en train de démarrer.
+activating : il migre la base avant d’ouvrir son port ; patientez sans le redémarrer, sinon la migration repartirait de zéro.</translation>
+    </message>
+    <message>
+        <source>Its APIs are still being deployed, which may take ten minutes.
+See which control plane it reads them from, and whether it gets there: without it none is ever loaded.</source>
+        <translation>Ses API sont en cours de déploiement, ce qui peut prendre dix minutes.
+Vérifiez sur quel Control Plane il les lit et s’il y accède : sans lui, aucune ne sera chargée.</translation>
+    </message>
+    <message>
+        <source>Count the errors twice, a minute apart.
+The number rises: read them.</source>
+        <translation>Comptez les erreurs deux fois, à une minute d’intervalle.
+Leur nombre augmente : lisez-les.</translation>
+    </message>
+    <message>
+        <source>See for how long the machine&apos;s processes have run.
+Under five minutes: wait; longer: read the journal.</source>
+        <translation>Vérifiez depuis quand tournent les processus de la machine.
+Moins de cinq minutes : patientez ; davantage : lisez le journal.</translation>
+    </message>
+    <message>
+        <source>Wait a minute: it tells its balancer to send nothing, because it is being stopped or restarted.</source>
+        <translation>Patientez une minute : il demande à son répartiteur de ne rien lui envoyer, car il s’arrête ou redémarre.</translation>
+    </message>
+    <message>
+        <source>If it stays so, look for workers whose parent is 1: they are left over from an earlier run. Restarting Puma ends them, and interrupts requests.</source>
+        <translation>Si cela persiste, cherchez les workers dont le parent est 1 : ce sont les restes d’une exécution précédente. Redémarrer Puma les arrête, mais interrompt des requêtes.</translation>
+    </message>
+    <message>
+        <source>See whether the deploy page is up.
+down: maintenance mode is on in the admin area.</source>
+        <translation>Vérifiez si la page de déploiement est active.
+down : le mode maintenance est activé dans l’espace d’administration.</translation>
+    </message>
+    <message>
+        <source>Once the work is over, take the page away: this opens GitLab to its users.</source>
+        <translation>Une fois l’intervention terminée, retirez la page : cela rouvre GitLab aux utilisateurs.</translation>
+    </message>
+    <message>
+        <source>Its log names the part that fails: the database, the file store, or the number of goroutines.</source>
+        <translation>Son log indique l’élément en cause : base de données, stockage de fichiers ou nombre de goroutines.</translation>
+    </message>
+    <message>
+        <source>See which service is in trouble.
+Only seconds of uptime at puma or gitlab-workhorse: it crashes again and again; down: it was stopped; minutes: it still boots.</source>
+        <translation>Cherchez le service en difficulté.
+Quelques secondes d’uptime pour puma ou gitlab-workhorse : il plante en boucle ; down : il a été arrêté ; quelques minutes : il est en cours de démarrage.</translation>
+    </message>
+    <message>
+        <source>See whether the machine ran out of memory.
+No line: read /var/log/gitlab/puma/puma_stderr.log.</source>
+        <translation>Vérifiez si la machine a manqué de mémoire.
+Aucune ligne : lisez /var/log/gitlab/puma/puma_stderr.log.</translation>
+    </message>
+    <message>
+        <source>See how the service ended the last time.
+oom-kill: it needs more memory; exit-code: it crashes on start; success: a person or a script restarts it.</source>
+        <translation>Vérifiez comment le service s’est arrêté la dernière fois.
+oom-kill : il manque de mémoire ; exit-code : il plante au démarrage ; success : une personne ou un script le redémarre.</translation>
+    </message>
+    <message>
+        <source>See how the container ended the last time.
+true: it needs more memory; false and a number other than 0: it crashes.</source>
+        <translation>Vérifiez comment le conteneur s’est arrêté la dernière fois.
+true : il manque de mémoire ; false et un nombre autre que 0 : il plante.</translation>
+    </message>
+    <message>
+        <source>Ask for a WebSocket as a browser does.
+101: it passes; 400 or 403 only with this Origin: the site&apos;s address differs from SiteURL, or is missing in AllowCorsFrom.</source>
+        <translation>Demandez un WebSocket comme le fait un navigateur.
+101 : il passe ; 400 ou 403 avec cet Origin seulement : l’adresse du site diffère de SiteURL ou manque dans AllowCorsFrom.</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is draining</source>
+        <translation>
+            <numerusform>{nodes} est en cours de drainage</numerusform>
+            <numerusform>{nodes} sont en cours de drainage</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>draining</source>
+        <translation>en drainage</translation>
+    </message>
+    <message>
+        <source>in maintenance</source>
+        <translation>en maintenance</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} restarted {restarts} times in ten minutes</source>
+        <translation>
+            <numerusform>{nodes} a redémarré {restarts} fois en dix minutes</numerusform>
+            <numerusform>{nodes} ont redémarré {restarts} fois en dix minutes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>restarts again and again</source>
+        <translation>redémarre en boucle</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses WebSockets</source>
+        <translation>
+            <numerusform>{nodes} refuse les WebSockets</numerusform>
+            <numerusform>{nodes} refusent les WebSockets</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>WebSockets refused</source>
+        <translation>WebSockets refusés</translation>
+    </message>
+    <message numerus="yes">
+        <source>the proxy still sends people to {hanging}, which does not answer ({failed} of {connections} requests failed)</source>
+        <translation>
+            <numerusform>le proxy dirige encore des utilisateurs vers {hanging}, qui ne répond pas (requêtes en échec : {failed} sur {connections})</numerusform>
+            <numerusform>le proxy dirige encore des utilisateurs vers {hanging}, qui ne répondent pas (requêtes en échec : {failed} sur {connections})</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the proxy answers HTTP {status}, and no node made that answer</source>
+        <translation>le proxy répond HTTP {status}, et cette réponse ne vient d’aucun nœud</translation>
+    </message>
+    <message>
+        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}, and no node made that answer</source>
+        <translation>des requêtes via le proxy ({failed} sur {connections}) ont échoué avec HTTP {status}, et cette réponse ne vient d’aucun nœud</translation>
+    </message>
+    <message>
+        <source>{failed} of {connections} requests through the proxy got no answer</source>
+        <translation>des requêtes via le proxy ({failed} sur {connections}) sont restées sans réponse</translation>
+    </message>
+    <message>
+        <source>{part} of the requests fail</source>
+        <translation>{part} des requêtes échouent</translation>
+    </message>
+    <message>
+        <source>the proxy sends {strange} of {connections} connections to a server on {version} that is no node of this cluster</source>
+        <translation>le proxy envoie des connexions ({strange} sur {connections}) à un serveur en {version} étranger à ce cluster</translation>
+    </message>
+    <message>
+        <source>the proxy leads to a server on {version} that is no node of this cluster</source>
+        <translation>le proxy mène à un serveur en {version} étranger à ce cluster</translation>
+    </message>
+    <message>
+        <source>the proxy sends nothing to {nodes}</source>
+        <translation>le proxy n’envoie rien à {nodes}</translation>
+    </message>
+    <message>
+        <source>the proxy sends no HTTP requests to {nodes}</source>
+        <translation>le proxy n’envoie aucune requête HTTP à {nodes}</translation>
+    </message>
+    <message>
+        <source>the proxy opens no WebSockets to {nodes}</source>
+        <translation>le proxy n’ouvre aucun WebSocket vers {nodes}</translation>
+    </message>
+    <message>
+        <source>all that went through the proxy led to {only}, nothing to {nodes} (so it is from this workstation: a proxy that binds an address to one node looks the same)</source>
+        <translation>tout le trafic passé par le proxy a abouti à {only}, rien à {nodes} (vu de ce poste : un proxy qui lie chaque adresse à un nœud donne le même résultat)</translation>
+    </message>
+    <message>
+        <source>all HTTP requests through the proxy led to {only}, nothing to {nodes} (so it is from this workstation: a proxy that binds an address to one node looks the same)</source>
+        <translation>toutes les requêtes HTTP passées par le proxy ont abouti à {only}, aucune à {nodes} (vu de ce poste : un proxy qui lie chaque adresse à un nœud donne le même résultat)</translation>
+    </message>
+    <message>
+        <source>all WebSockets through the proxy led to {only}, nothing to {nodes} (so it is from this workstation: a proxy that binds an address to one node looks the same)</source>
+        <translation>tous les WebSockets passés par le proxy ont abouti à {only}, aucun à {nodes} (vu de ce poste : un proxy qui lie chaque adresse à un nœud donne le même résultat)</translation>
+    </message>
+    <message>
+        <source>See whether its configuration is valid and whether it runs.
+The test fails: mend the line that it names; inactive: start it; active: a firewall, its address, or the name {publicHost}.</source>
+        <translation>Vérifiez si sa configuration est valide et s’il tourne.
+Le test échoue : corrigez la ligne indiquée ; inactive : démarrez-le ; active : un pare-feu, son adresse ou le nom {publicHost}.</translation>
+    </message>
+    <message>
+        <source>See where the name leads.</source>
+        <translation>Vérifiez vers quoi pointe le nom.</translation>
+    </message>
+    <message>
+        <source>See why the proxy does not get through.
+111: a node refuses; 110: a node hangs; 113: no route; 13: SELinux forbids it, see getsebool httpd_can_network_connect.</source>
+        <translation>Cherchez pourquoi le proxy ne joint pas les nœuds.
+111 : un nœud refuse ; 110 : un nœud est bloqué ; 113 : aucune route ; 13 : SELinux l’interdit, voir getsebool httpd_can_network_connect.</translation>
+    </message>
+    <message>
+        <source>Ask a node from the proxy.
+200: the proxy&apos;s addresses or ports are wrong; 000: a firewall between them.</source>
+        <translation>Interrogez un nœud depuis le proxy.
+200 : les adresses ou les ports sont faux dans le proxy ; 000 : un pare-feu entre les deux.</translation>
+    </message>
+    <message>
+        <source>See which servers the proxy knows.
+One is no node of yours: correct its address, then sudo nginx -t &amp;&amp; sudo systemctl reload nginx; all are yours: go on.</source>
+        <translation>Vérifiez quels serveurs le proxy connaît.
+L’un n’est pas un de vos nœuds : corrigez son adresse, puis sudo nginx -t &amp;&amp; sudo systemctl reload nginx ; tous sont à vous : continuez.</translation>
+    </message>
+    <message>
+        <source>See where the name leads. An old address sends people to an old server.</source>
+        <translation>Vérifiez vers quoi pointe le nom. Une ancienne adresse dirige les utilisateurs vers un ancien serveur.</translation>
+    </message>
+    <message>
+        <source>See whether the proxy knows {node}.
+Missing or down: put it back, then sudo nginx -t &amp;&amp; sudo systemctl reload nginx; listed: go on.</source>
+        <translation>Vérifiez si le proxy connaît {node}.
+Absent ou down : remettez-le, puis sudo nginx -t &amp;&amp; sudo systemctl reload nginx ; listé : continuez.</translation>
+    </message>
+    <message>
+        <source>Ask the node from the proxy.
+000: a firewall; 200: the proxy binds each address to one node, which is no fault.</source>
+        <translation>Interrogez le nœud depuis le proxy.
+000 : un pare-feu ; 200 : le proxy lie chaque adresse à un nœud, ce qui n’est pas une panne.</translation>
+    </message>
+    <message>
+        <source>See which headers the proxy passes on.
+No Upgrade $http_upgrade: add it to the location that ends in websocket, and reload. A balancer in front may take it away, too.</source>
+        <translation>Vérifiez quels en-têtes le proxy transmet.
+Pas d’Upgrade $http_upgrade : ajoutez-le au bloc location finissant par websocket, puis rechargez. Un répartiteur frontal peut aussi le supprimer.</translation>
+    </message>
+    <message>
+        <source>leads to another server</source>
+        <translation>mène à un autre serveur</translation>
+    </message>
+    <message>
+        <source>the proxy leaves a node out</source>
+        <translation>le proxy ignore un nœud</translation>
+    </message>
+    <message>
+        <source>WebSockets do not pass the proxy</source>
+        <translation>les WebSockets ne traversent pas le proxy</translation>
+    </message>
+    <message>
+        <source>no route to host</source>
+        <translation>aucune route vers l’hôte</translation>
+    </message>
+    <message>
+        <source>connection refused</source>
+        <translation>connexion refusée</translation>
+    </message>
+    <message>
+        <source>no answer within {timeoutMs}</source>
+        <translation>pas de réponse en {timeoutMs}</translation>
+    </message>
+    <message>
+        <source>no answer in time</source>
+        <translation>pas de réponse à temps</translation>
+    </message>
+    <message numerus="yes">
+        <source>its name does not resolve</source>
+        <translation>
+            <numerusform>nom non résolu</numerusform>
+            <numerusform>noms non résolus</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>connection reset</source>
+        <translation>connexion réinitialisée</translation>
+    </message>
+    <message>
+        <source>connection closed before the answer was complete</source>
+        <translation>connexion fermée avant la fin de la réponse</translation>
+    </message>
+    <message>
+        <source>no answer</source>
+        <translation>pas de réponse</translation>
+    </message>
+    <message>
+        <source>the set of CApps</source>
+        <translation>la liste des CApps</translation>
+    </message>
+    <message>
+        <source>whether messages arrive</source>
+        <translation>si les messages arrivent</translation>
+    </message>
+    <message>
+        <source>the member list</source>
+        <translation>la liste des membres</translation>
+    </message>
+    <message>
+        <source>which settings differ</source>
+        <translation>quels paramètres diffèrent</translation>
+    </message>
+    <message>
+        <source>the client configuration</source>
+        <translation>la configuration client</translation>
+    </message>
+    <message>
+        <source>what the gossip layer holds</source>
+        <translation>ce que sait la couche gossip</translation>
+    </message>
+    <message>
+        <source>the licence</source>
+        <translation>la licence</translation>
+    </message>
+    <message>
+        <source>the state of the plugins</source>
+        <translation>l’état des plugins</translation>
+    </message>
+    <message>
+        <source>the schema version</source>
+        <translation>la version du schéma</translation>
+    </message>
+    <message>
+        <source>whether the APIs are deployed</source>
+        <translation>si les API sont déployées</translation>
+    </message>
+    <message>
+        <source>the version</source>
+        <translation>la version</translation>
+    </message>
+    <message>
+        <source>the probe {probe}</source>
+        <translation>le résultat de la sonde {probe}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{unknown} is unknown</source>
+        <translation>
+            <numerusform>impossible de déterminer {unknown}</numerusform>
+            <numerusform>impossible de déterminer {unknown}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{clause} ({words})</source>
+        <translation>{clause} ({words})</translation>
+    </message>
+    <message>
+        <source>Set LogSettings.FileLevel back to INFO once the search is over: such a log costs time and disk space, and holds more about users.</source>
+        <translation>Remettez LogSettings.FileLevel à INFO une fois l’analyse terminée : un tel log coûte du temps et de l’espace disque, et en révèle plus sur les utilisateurs.</translation>
+    </message>
+    <message>
+        <source>Set SqlSettings.Trace to false, and restart the node: every query is written to the log.</source>
+        <translation>Mettez SqlSettings.Trace à false et redémarrez le nœud : chaque requête est écrite dans le log.</translation>
+    </message>
+    <message>
+        <source>Set ServiceSettings.EnableDeveloper to false, and restart the node.</source>
+        <translation>Mettez ServiceSettings.EnableDeveloper à false et redémarrez le nœud.</translation>
+    </message>
+    <message>
+        <source>See what that folder is.
+nfs or another network file system, the same on all nodes: all is well; a local disk: use shared storage or S3, and copy the files there.</source>
+        <translation>Vérifiez la nature de ce dossier.
+nfs ou un autre système de fichiers réseau, le même sur tous les nœuds : tout va bien ; un disque local : utilisez un stockage partagé ou S3, et copiez-y les fichiers.</translation>
+    </message>
+    <message>
+        <source>the log file of {nodes} is set to {level}</source>
+        <translation>le fichier de log est au niveau {level} sur {nodes}</translation>
+    </message>
+    <message>
+        <source>log level {level}</source>
+        <translation>niveau de log {level}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} writes every database query to its log</source>
+        <translation>
+            <numerusform>{nodes} consigne chaque requête SQL dans son log</numerusform>
+            <numerusform>{nodes} consignent chaque requête SQL dans leur log</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>SQL tracing is on</source>
+        <translation>traçage SQL activé</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs in developer mode</source>
+        <translation>
+            <numerusform>{nodes} tourne en mode développeur</numerusform>
+            <numerusform>{nodes} tournent en mode développeur</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>developer mode</source>
+        <translation>mode développeur</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} stores files in a local folder ({folder}): unless it is shared, the other nodes miss them</source>
+        <translation>
+            <numerusform>{nodes} stocke les fichiers dans un dossier local ({folder}) : s’il n’est pas partagé, ils manquent aux autres nœuds</numerusform>
+            <numerusform>{nodes} stockent les fichiers dans un dossier local ({folder}) : s’il n’est pas partagé, ils manquent aux autres nœuds</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>files in a local folder</source>
+        <translation>fichiers dans un dossier local</translation>
+    </message>
+    <message>
+        <source>See how the service ended.
+inactive: somebody stopped it; failed or auto-restart: it crashes; activating: it still starts.</source>
+        <translation>Vérifiez comment le service s’est arrêté.
+inactive : quelqu’un l’a arrêté ; failed ou auto-restart : il plante ; activating : il est en cours de démarrage.</translation>
+    </message>
+    <message>
+        <source>If it crashes, the last lines of its journal name the reason.</source>
+        <translation>S’il plante, les dernières lignes de son journal indiquent la cause.</translation>
+    </message>
+    <message>
+        <source>If it runs, see who listens on port {port}.
+Another process: end it; only 127.0.0.1: correct the listen address; nobody: it still starts.</source>
+        <translation>S’il tourne, vérifiez qui écoute sur le port {port}.
+Un autre processus : arrêtez-le ; 127.0.0.1 seulement : corrigez l’adresse d’écoute ; personne : il est en cours de démarrage.</translation>
+    </message>
+    <message>
+        <source>See what became of the container.
+Exited (137): it was killed, often for memory; Restarting: it crashes; Up without a port: the port is not published.</source>
+        <translation>Vérifiez ce qu’est devenu le conteneur.
+Exited (137) : il a été tué, souvent faute de mémoire ; Restarting : il plante ; Up sans port : le port n’est pas publié.</translation>
+    </message>
+    <message>
+        <source>The last lines of its log name the reason.</source>
+        <translation>Les dernières lignes de son log indiquent la cause.</translation>
+    </message>
+    <message>
+        <source>See how far a request gets: the first 0 after dns is the stage that fails.
+tcp above 0: the port is open and the process hangs; tcp 0: packets are lost on the way.</source>
+        <translation>Vérifiez jusqu’où va une requête : le premier 0 après dns désigne la phase en échec.
+tcp supérieur à 0 : le port est ouvert et le processus bloqué ; tcp à 0 : les paquets se perdent en route.</translation>
+    </message>
+    <message>
+        <source>Ask the server on its own machine.
+A quick 200: the network or a firewall is at fault; the same trouble as from here: the server is.</source>
+        <translation>Interrogez le serveur depuis sa propre machine.
+Un 200 rapide : le réseau ou un pare-feu est en cause ; même problème que d’ici : c’est le serveur.</translation>
+    </message>
+    <message>
+        <source>See what the process does.
+T: it was stopped by a signal; D: it waits for a disk or NFS; a high share of the processor: it is busy.</source>
+        <translation>Regardez ce que fait le processus.
+T : il a été suspendu par un signal ; D : il attend un disque ou NFS ; forte consommation CPU : il est occupé.</translation>
+    </message>
+    <message>
+        <source>Keep what it waits for before any restart, because that is lost with the process.
+The largest group in the file comes first: its functions tell (database/sql, Hub, plugin).</source>
+        <translation>Avant tout redémarrage, enregistrez ce qu’il attend, car l’information disparaît avec le processus.
+Le plus gros groupe est en tête du fichier : ses fonctions révèlent la cause (database/sql, Hub, plugin).</translation>
+    </message>
+    <message>
+        <source>Try the gossip port from {peer}.
+0: it is open; 1: refused or no route; 124: a firewall drops it.</source>
+        <translation>Testez le port gossip depuis {peer}.
+0 : ouvert ; 1 : refus ou aucune route ; 124 : un pare-feu le bloque.</translation>
+    </message>
+    <message>
+        <source>See how each node announces itself; one that is alive was seen less than two minutes ago.
+No fresh row: clustering is off, or it uses another database; an address that the others cannot reach: set OverrideHostname or AdvertiseAddress.</source>
+        <translation>Vérifiez comment chaque nœud s’annonce ; un nœud vivant a été vu il y a moins de deux minutes.
+Pas de ligne récente : le mode cluster est désactivé, ou le nœud utilise une autre base ; une adresse injoignable pour les autres : définissez OverrideHostname ou AdvertiseAddress.</translation>
+    </message>
+    <message>
+        <source>See whether one session blocks the others: its number stands in blocked_by of many rows.
+No rows: it is no lock.</source>
+        <translation>Vérifiez si une session bloque les autres : son numéro figure alors dans blocked_by sur de nombreuses lignes.
+Aucune ligne : ce n’est pas un verrou.</translation>
+    </message>
+    <message>
+        <source>See whether the connections are used up, and by whom: their sum is near max.</source>
+        <translation>Vérifiez si les connexions sont épuisées, et par qui : leur total approche alors max.</translation>
+    </message>
+    <message>
+        <source>See where the proxy sends requests, what is marked down, and which headers it passes on.</source>
+        <translation>Vérifiez où le proxy envoie les requêtes, ce qui est marqué down et quels en-têtes il transmet.</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} is self-signed</source>
+        <translation>
+            <numerusform>{nodes} présente un certificat autosigné</numerusform>
+            <numerusform>{nodes} présentent un certificat autosigné</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>self-signed certificate</source>
+        <translation>certificat autosigné</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} comes from a CA that this computer does not know: {about}</source>
+        <translation>
+            <numerusform>{nodes} présente un certificat émis par une AC inconnue de cet ordinateur : {about}</numerusform>
+            <numerusform>{nodes} présentent un certificat émis par une AC inconnue de cet ordinateur : {about}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>unknown CA</source>
+        <translation>AC inconnue</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} sends an incomplete certificate chain: the intermediate certificate {about} is missing</source>
+        <translation>
+            <numerusform>{nodes} envoie une chaîne de certificats incomplète : il manque le certificat intermédiaire {about}</numerusform>
+            <numerusform>{nodes} envoient une chaîne de certificats incomplète : il manque le certificat intermédiaire {about}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>incomplete certificate chain</source>
+        <translation>chaîne de certificats incomplète</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} expired on {date}</source>
+        <translation>
+            <numerusform>{nodes} présente un certificat expiré depuis le {date}</numerusform>
+            <numerusform>{nodes} présentent un certificat expiré depuis le {date}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>certificate expired</source>
+        <translation>certificat expiré</translation>
+    </message>
+    <message>
+        <source>the CA certificate {about} behind {nodes} expired on {date}</source>
+        <translation>le certificat d’AC {about} utilisé pour {nodes} a expiré le {date}</translation>
+    </message>
+    <message>
+        <source>CA certificate expired</source>
+        <translation>certificat d’AC expiré</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} is not valid before {date} (is a clock wrong, here or there?)</source>
+        <translation>
+            <numerusform>{nodes} présente un certificat qui ne sera valide que le {date} (une horloge est-elle déréglée, ici ou là-bas ?)</numerusform>
+            <numerusform>{nodes} présentent un certificat qui ne sera valide que le {date} (une horloge est-elle déréglée, ici ou là-bas ?)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>certificate not valid yet</source>
+        <translation>certificat pas encore valide</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} uses a certificate with a key that is too short: {about}</source>
+        <translation>
+            <numerusform>{nodes} utilise un certificat dont la clé est trop courte : {about}</numerusform>
+            <numerusform>{nodes} utilisent un certificat dont la clé est trop courte : {about}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>weak certificate</source>
+        <translation>certificat faible</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} uses a certificate with an outdated signature, MD5 or SHA-1: {about}</source>
+        <translation>
+            <numerusform>{nodes} utilise un certificat à signature obsolète, MD5 ou SHA-1 : {about}</numerusform>
+            <numerusform>{nodes} utilisent un certificat à signature obsolète, MD5 ou SHA-1 : {about}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} is not trusted: {about}</source>
+        <translation>
+            <numerusform>{nodes} présente un certificat non approuvé : {about}</numerusform>
+            <numerusform>{nodes} présentent un certificat non approuvé : {about}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} offers only {about}; at least TLS 1.2 is required</source>
+        <translation>
+            <numerusform>{nodes} propose seulement {about} ; il faut au moins TLS 1.2</numerusform>
+            <numerusform>{nodes} proposent seulement {about} ; il faut au moins TLS 1.2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>outdated TLS version</source>
+        <translation>version TLS obsolète</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers without TLS at an https address, so there is no certificate</source>
+        <translation>
+            <numerusform>{nodes} répond sans TLS à une adresse https, il n’y a donc pas de certificat</numerusform>
+            <numerusform>{nodes} répondent sans TLS à une adresse https, il n’y a donc pas de certificat</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no TLS</source>
+        <translation>pas de TLS</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} offers no TLS cipher that this computer accepts</source>
+        <translation>
+            <numerusform>{nodes} ne propose aucune suite de chiffrement TLS acceptée par cet ordinateur</numerusform>
+            <numerusform>{nodes} ne proposent aucune suite de chiffrement TLS acceptée par cet ordinateur</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no common TLS cipher</source>
+        <translation>aucune suite TLS commune</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} requires a client certificate</source>
+        <translation>
+            <numerusform>{nodes} exige un certificat client</numerusform>
+            <numerusform>{nodes} exigent un certificat client</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>client certificate required</source>
+        <translation>certificat client requis</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses the client certificate: {about}</source>
+        <translation>
+            <numerusform>{nodes} refuse le certificat client : {about}</numerusform>
+            <numerusform>{nodes} refusent le certificat client : {about}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>client certificate refused</source>
+        <translation>certificat client refusé</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses the client certificate, which expired on {date}</source>
+        <translation>
+            <numerusform>{nodes} refuse le certificat client, expiré le {date}</numerusform>
+            <numerusform>{nodes} refusent le certificat client, expiré le {date}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>client certificate expired</source>
+        <translation>certificat client expiré</translation>
+    </message>
+    <message numerus="yes">
+        <source>the TLS handshake with {nodes} failed: {about}</source>
+        <translation>
+            <numerusform>la négociation TLS avec {nodes} a échoué : {about}</numerusform>
+            <numerusform>la négociation TLS avec {nodes} a échoué : {about}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>TLS handshake failed</source>
+        <translation>échec de la négociation TLS</translation>
+    </message>
+    <message>
+        <source>the CA file {about} does not exist</source>
+        <translation>le fichier d’AC {about} n’existe pas</translation>
+    </message>
+    <message>
+        <source>the CA file {about} cannot be read</source>
+        <translation>le fichier d’AC {about} est illisible</translation>
+    </message>
+    <message>
+        <source>the CA file {about} holds no PEM certificate</source>
+        <translation>le fichier d’AC {about} ne contient aucun certificat PEM</translation>
+    </message>
+    <message>
+        <source>the client certificate {about} does not exist</source>
+        <translation>le certificat client {about} n’existe pas</translation>
+    </message>
+    <message>
+        <source>the client certificate {about} cannot be read</source>
+        <translation>le certificat client {about} est illisible</translation>
+    </message>
+    <message>
+        <source>the client certificate {about} holds no PEM certificate</source>
+        <translation>le fichier de certificat client {about} ne contient aucun certificat PEM</translation>
+    </message>
+    <message>
+        <source>the client certificate {about} has no private key</source>
+        <translation>le certificat client {about} n’a pas de clé privée</translation>
+    </message>
+    <message>
+        <source>the private key of the client certificate {about} is not readable as PEM</source>
+        <translation>la clé privée du certificat client {about} n’est pas lisible au format PEM</translation>
+    </message>
+    <message>
+        <source>the private key of the client certificate {about} is encrypted</source>
+        <translation>la clé privée du certificat client {about} est chiffrée</translation>
+    </message>
+    <message>
+        <source>the private key does not belong to the client certificate {about}</source>
+        <translation>la clé privée ne correspond pas au certificat client {about}</translation>
+    </message>
+    <message>
+        <source>OpenSSL refuses the client certificate: {about}</source>
+        <translation>OpenSSL refuse le certificat client : {about}</translation>
+    </message>
+    <message>
+        <source>TLS 1.0 or 1.1</source>
+        <translation>TLS 1.0 ou 1.1</translation>
+    </message>
+    <message>
+        <source>{list}, {next}</source>
+        <translation>{list}, {next}</translation>
+    </message>
+    <message>
+        <source>{list} and {last}</source>
+        <translation>{list} et {last}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{list} and {count} more</source>
+        <translation>
+            <numerusform>{list} et {count} autre</numerusform>
+            <numerusform>{list} et {count} autres</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the proxy</source>
+        <translation>le proxy</translation>
+    </message>
+    <message>
+        <source>{number} %</source>
+        <translation>{number} %</translation>
+    </message>
+    <message>
+        <source>two</source>
+        <translation>deux</translation>
+    </message>
+    <message>
+        <source>three</source>
+        <translation>trois</translation>
+    </message>
+    <message>
+        <source>four</source>
+        <translation>quatre</translation>
+    </message>
+    <message>
+        <source>five</source>
+        <translation>cinq</translation>
+    </message>
+    <message>
+        <source>six</source>
+        <translation>six</translation>
+    </message>
+    <message>
+        <source>seven</source>
+        <translation>sept</translation>
+    </message>
+    <message>
+        <source>eight</source>
+        <translation>huit</translation>
+    </message>
+    <message>
+        <source>nine</source>
+        <translation>neuf</translation>
+    </message>
+    <message>
+        <source>ten</source>
+        <translation>dix</translation>
+    </message>
+    <message>
+        <source>{number} ms</source>
+        <translation>{number} ms</translation>
+    </message>
+    <message>
+        <source>{number} s</source>
+        <translation>{number} s</translation>
+    </message>
+    <message>
+        <source>{number} min</source>
+        <translation>{number} min</translation>
+    </message>
+    <message>
+        <source>{number} h</source>
+        <translation>{number} h</translation>
+    </message>
+    <message numerus="yes">
+        <source>{number} days</source>
+        <translation>
+            <numerusform>{number} jour</numerusform>
+            <numerusform>{number} jours</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>; </source>
+        <translation> ; </translation>
+    </message>
+    <message>
+        <source>{clauses}.</source>
+        <translation>{clauses}.</translation>
+    </message>
+    <message>
+        <source>the file {name}</source>
+        <translation>le fichier {name}</translation>
+    </message>
+    <message>
+        <source>the variable {name}</source>
+        <translation>la variable {name}</translation>
+    </message>
+    <message>
+        <source>the keychain entry {name}</source>
+        <translation>l’entrée de trousseau {name}</translation>
+    </message>
+    <message>
+        <source>the request {name}</source>
+        <translation>la requête {name}</translation>
+    </message>
+    <message>
+        <source>test messages for the channel {name}</source>
+        <translation>des messages de test pour le canal {name}</translation>
+    </message>
+    <message>
+        <source>the read-only commands</source>
+        <translation>les commandes en lecture seule</translation>
+    </message>
+    <message>
+        <source>a secret</source>
+        <translation>un secret</translation>
+    </message>
+    <message>
+        <source>requests fail seemingly at random</source>
+        <translation>des requêtes échouent de façon apparemment aléatoire</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is not listed by {by}</source>
+        <translation>
+            <numerusform>{nodes} n’est pas listé par {by}</numerusform>
+            <numerusform>{nodes} ne sont pas listés par {by}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>all fell silent, so either the cluster or this computer&apos;s connection to it has failed</source>
+        <translation>plus aucun ne répond, la panne vient donc du cluster ou de sa liaison avec cet ordinateur</translation>
+    </message>
+    <message>
+        <source>no node is left to serve</source>
+        <translation>plus aucun nœud n’assure le service</translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more is critical</source>
+        <translation>
+            <numerusform>{count} autre est critique</numerusform>
+            <numerusform>{count} autres sont critiques</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more has a warning</source>
+        <translation>
+            <numerusform>{count} autre est en alerte</numerusform>
+            <numerusform>{count} autres sont en alerte</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers</source>
+        <translation>
+            <numerusform>{nodes} répond</numerusform>
+            <numerusform>{nodes} répondent</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} did not answer and is being asked again</source>
+        <translation>
+            <numerusform>{nodes} n’a pas répondu, nouvel essai en cours</numerusform>
+            <numerusform>{nodes} n’ont pas répondu, nouvel essai en cours</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>nothing is known yet: no target has answered</source>
+        <translation>aucune information pour l’instant : aucune cible n’a répondu</translation>
+    </message>
+    <message>
+        <source>nothing is known yet of {nodes}</source>
+        <translation>aucune information pour l’instant sur {nodes}</translation>
+    </message>
+    <message>
+        <source>both nodes are healthy on {version}</source>
+        <translation>les deux nœuds sont sains, en {version}</translation>
+    </message>
+    <message>
+        <source>both nodes are healthy</source>
+        <translation>les deux nœuds sont sains</translation>
+    </message>
+    <message numerus="yes">
+        <source>all {count} nodes are healthy on {version}</source>
+        <translation>
+            <numerusform>{count} nœud est sain, en {version}</numerusform>
+            <numerusform>les {count} nœuds sont sains, en {version}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>all {count} nodes are healthy</source>
+        <translation>
+            <numerusform>{count} nœud est sain</numerusform>
+            <numerusform>les {count} nœuds sont sains</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is healthy on {version}</source>
+        <translation>
+            <numerusform>{nodes} est sain, en {version}</numerusform>
+            <numerusform>{nodes} sont sains, en {version}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is healthy</source>
+        <translation>
+            <numerusform>{nodes} est sain</numerusform>
+            <numerusform>{nodes} sont sains</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} other nodes are healthy on {version}</source>
+        <translation>
+            <numerusform>{count} autre nœud est sain, en {version}</numerusform>
+            <numerusform>{count} autres nœuds sont sains, en {version}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} other nodes are healthy</source>
+        <translation>
+            <numerusform>{count} autre nœud est sain</numerusform>
+            <numerusform>{count} autres nœuds sont sains</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>without a token their configurations and plugins cannot be compared</source>
+        <translation>sans jeton, impossible de comparer leurs configurations et leurs plugins</translation>
+    </message>
+    <message>
+        <source>without a token their member lists, configurations and plugins cannot be compared</source>
+        <translation>sans jeton, impossible de comparer leurs listes de membres, leurs configurations et leurs plugins</translation>
+    </message>
+    <message>
+        <source>this workstation has no network: nothing can be said of {node}</source>
+        <translation>ce poste n’a pas de réseau : impossible de se prononcer sur {node}</translation>
+    </message>
+    <message numerus="yes">
+        <source>this workstation has no network: nothing can be said of the {count} nodes</source>
+        <translation>
+            <numerusform>ce poste n’a pas de réseau : impossible de se prononcer sur {count} nœud</numerusform>
+            <numerusform>ce poste n’a pas de réseau : impossible de se prononcer sur les {count} nœuds</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>differs, hidden</source>
+        <translation>différent, masqué</translation>
+    </message>
+    <message>
+        <source>not set on {nodes}</source>
+        <translation>non défini sur {nodes}</translation>
+    </message>
+    <message>
+        <source>empty on {nodes}</source>
+        <translation>vide sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Without a token the member list, the configuration hash, the schema version and the plugins are unknown.</source>
+        <translation>Sans jeton, la liste des membres, le hash de configuration, la version du schéma et les plugins sont inconnus.</translation>
+    </message>
+    <message>
+        <source>Without a token the version is unknown.</source>
+        <translation>Sans jeton, la version est inconnue.</translation>
+    </message>
+    <message>
+        <source>Without a login the version is unknown.</source>
+        <translation>Sans identifiants, la version est inconnue.</translation>
+    </message>
+    <message>
+        <source>Without a login the set of CApps is unknown.</source>
+        <translation>Sans identifiants, la liste des CApps est inconnue.</translation>
+    </message>
+    <message>
+        <source>It does not answer: what is shown is what it said last.</source>
+        <translation>Il ne répond pas : ses dernières données connues sont affichées.</translation>
+    </message>
+    <message>
+        <source>It has not answered yet: nothing is known of it.</source>
+        <translation>Il n’a pas encore répondu : aucune information à son sujet.</translation>
+    </message>
+    <message>
+        <source>{endpoint} is not offered by this version or edition.</source>
+        <translation>{endpoint} n’existe pas dans cette version ou édition.</translation>
+    </message>
+    <message>
+        <source>{endpoint} rejects the credentials.</source>
+        <translation>{endpoint} refuse les identifiants.</translation>
+    </message>
+    <message>
+        <source>{endpoint} is forbidden to this token.</source>
+        <translation>{endpoint} est interdit à ce jeton.</translation>
+    </message>
+    <message>
+        <source>{endpoint} needs the permission {permission}.</source>
+        <translation>{endpoint} exige la permission {permission}.</translation>
+    </message>
+    <message>
+        <source>{endpoint} gave no usable answer.</source>
+        <translation>{endpoint} n’a pas donné de réponse exploitable.</translation>
+    </message>
+    <message>
+        <source>ok</source>
+        <translation>ok</translation>
+    </message>
+    <message>
+        <source>warning</source>
+        <translation>alerte</translation>
+    </message>
+    <message>
+        <source>critical</source>
+        <translation>critique</translation>
+    </message>
+    <message>
+        <source>as {value}</source>
+        <translation>sous le compte {value}</translation>
+    </message>
+    <message>
+        <source>as the user of the ssh configuration</source>
+        <translation>sous le compte défini dans la configuration ssh</translation>
+    </message>
+    <message>
+        <source>connecting to {value}</source>
+        <translation>en se connectant à {value}</translation>
+    </message>
+    <message>
+        <source>connecting to its own address</source>
+        <translation>en se connectant à sa propre adresse</translation>
+    </message>
+    <message>
+        <source>through the jump host {value}</source>
+        <translation>via le bastion {value}</translation>
+    </message>
+    <message>
+        <source>through no jump host</source>
+        <translation>sans bastion</translation>
+    </message>
+    <message>
+        <source>through the proxy {value}</source>
+        <translation>via le proxy {value}</translation>
+    </message>
+    <message>
+        <source>through no proxy</source>
+        <translation>sans proxy</translation>
+    </message>
+    <message>
+        <source>with the pinned key {value}</source>
+        <translation>avec la clé épinglée {value}</translation>
+    </message>
+    <message>
+        <source>with no pinned key</source>
+        <translation>sans clé épinglée</translation>
+    </message>
+    <message>
+        <source>with the CA file {value}</source>
+        <translation>avec le fichier d’AC {value}</translation>
+    </message>
+    <message>
+        <source>with no CA file</source>
+        <translation>sans fichier d’AC</translation>
+    </message>
+    <message>
+        <source>through this computer&apos;s own proxy settings</source>
+        <translation>via les paramètres de proxy de cet ordinateur</translation>
+    </message>
+    <message>
+        <source>{now} (before: {before})</source>
+        <translation>{now} (avant : {before})</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message numerus="yes">
+        <source>and {count} more server like these</source>
+        <translation>
+            <numerusform>et {count} autre serveur semblable</numerusform>
+            <numerusform>et {count} autres serveurs semblables</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and {count} more server unlike these</source>
+        <translation>
+            <numerusform>et {count} autre serveur différent de ceux-ci</numerusform>
+            <numerusform>et {count} autres serveurs différents de ceux-ci</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Add a server</source>
+        <translation>Ajouter un serveur</translation>
+    </message>
+    <message>
+        <source>Add {nodes} to the proxy</source>
+        <translation>Ajouter {nodes} au proxy</translation>
+    </message>
+    <message>
+        <source>After a reboot it would join the cluster.</source>
+        <translation>Après un redémarrage de la machine, il rejoindrait le cluster.</translation>
+    </message>
+    <message>
+        <source>All servers follow by themselves. These settings change: {keys}.</source>
+        <translation>Tous les serveurs suivent automatiquement. Paramètres modifiés : {keys}.</translation>
+    </message>
+    <message>
+        <source>Are configuration, shared files and limits on {nodes} the same as on the other servers?</source>
+        <translation>La configuration, les fichiers partagés et les limites sont-ils les mêmes sur {nodes} que sur les autres serveurs ?</translation>
+    </message>
+    <message>
+        <source>Are the logs of all servers collected?</source>
+        <translation>Les logs de tous les serveurs ont-ils été collectés ?</translation>
+    </message>
+    <message>
+        <source>At least 2 GB are free in addition to the size of the installation. The checksum ends in OK. A package: the candidate is {to}.</source>
+        <translation>Au moins 2 Go sont libres en plus de la taille de l’installation. La somme de contrôle finit par OK. Pour un paquet : le candidat est {to}.</translation>
+    </message>
+    <message>
+        <source>At the level DEBUG the log fills the disk and may hold what users write.</source>
+        <translation>Au niveau DEBUG, le log remplit le disque et peut contenir ce qu’écrivent les utilisateurs.</translation>
+    </message>
+    <message>
+        <source>Back up the database and the configuration</source>
+        <translation>Sauvegarder la base de données et la configuration</translation>
+    </message>
+    <message>
+        <source>Can you log in through the proxy?</source>
+        <translation>Pouvez-vous vous connecter via le proxy ?</translation>
+    </message>
+    <message>
+        <source>Capture a fault in the logs</source>
+        <translation>Capturer une panne dans les logs</translation>
+    </message>
+    <message>
+        <source>Change settings in the database that all servers have to take up at once</source>
+        <translation>Modifier en base des paramètres à appliquer sur tous les serveurs à la fois</translation>
+    </message>
+    <message>
+        <source>Change settings in the database that are read only at startup</source>
+        <translation>Modifier en base des paramètres lus seulement au démarrage</translation>
+    </message>
+    <message>
+        <source>Change settings that all servers have to take up at once</source>
+        <translation>Modifier des paramètres à appliquer sur tous les serveurs à la fois</translation>
+    </message>
+    <message>
+        <source>Change settings that are read only at startup</source>
+        <translation>Modifier des paramètres lus seulement au démarrage</translation>
+    </message>
+    <message>
+        <source>Change the configuration in the database</source>
+        <translation>Modifier la configuration en base</translation>
+    </message>
+    <message>
+        <source>Change the configuration without downtime</source>
+        <translation>Modifier la configuration sans interruption</translation>
+    </message>
+    <message>
+        <source>Change the file on {nodes}, without loading it</source>
+        <translation>Modifier le fichier sur {nodes}, sans le charger</translation>
+    </message>
+    <message>
+        <source>Check the whole cluster</source>
+        <translation>Contrôler tout le cluster</translation>
+    </message>
+    <message>
+        <source>Collect what the servers recorded about it</source>
+        <translation>Collecter ce que les serveurs ont consigné</translation>
+    </message>
+    <message>
+        <source>Copy the configuration</source>
+        <translation>Copier la configuration</translation>
+    </message>
+    <message>
+        <source>Copy the file to {nodes}</source>
+        <translation>Copier le fichier sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Delete what was downloaded</source>
+        <translation>Supprimer les téléchargements</translation>
+    </message>
+    <message>
+        <source>Delete what was downloaded.</source>
+        <translation>Supprimez ce qui a été téléchargé.</translation>
+    </message>
+    <message>
+        <source>Did it happen, and did you note when?</source>
+        <translation>La panne s’est-elle produite, et avez-vous noté l’heure ?</translation>
+    </message>
+    <message>
+        <source>Do the servers log at the level DEBUG?</source>
+        <translation>Les logs des serveurs sont-ils au niveau DEBUG ?</translation>
+    </message>
+    <message>
+        <source>Do the servers log at the level INFO again?</source>
+        <translation>Les logs des serveurs sont-ils revenus au niveau INFO ?</translation>
+    </message>
+    <message>
+        <source>Do what the upgrade notes ask for beforehand</source>
+        <translation>Remplir les prérequis des notes de mise à niveau</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability show all servers in green?</source>
+        <translation>Tous les serveurs sont-ils en vert dans System Console &gt; Environment &gt; High Availability ?</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability show the other servers in green?</source>
+        <translation>Les autres serveurs sont-ils en vert dans System Console &gt; Environment &gt; High Availability ?</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File MD5 for all servers of one version?</source>
+        <translation>Tous les serveurs d’une même version ont-ils le même Config File MD5 dans System Console &gt; Environment &gt; High Availability ?</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File MD5 for all servers?</source>
+        <translation>Tous les serveurs ont-ils le même Config File MD5 dans System Console &gt; Environment &gt; High Availability ?</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability show {nodes} in green?</source>
+        <translation>Voyez-vous {nodes} en vert dans System Console &gt; Environment &gt; High Availability ?</translation>
+    </message>
+    <message>
+        <source>Does System Console show the new values?</source>
+        <translation>La console système affiche-t-elle les nouvelles valeurs ?</translation>
+    </message>
+    <message>
+        <source>Does apt-cache policy name {to} as the candidate?</source>
+        <translation>La commande apt-cache policy indique-t-elle {to} comme candidat ?</translation>
+    </message>
+    <message>
+        <source>Downloading and unpacking change nothing yet, and later save time while a server is away.</source>
+        <translation>Télécharger et décompresser ne modifie encore rien, et abrège ensuite l’indisponibilité du serveur.</translation>
+    </message>
+    <message>
+        <source>From here on users cannot use Mattermost until the proxy runs again.</source>
+        <translation>À partir d’ici, Mattermost est inaccessible aux utilisateurs jusqu’à la relance du proxy.</translation>
+    </message>
+    <message>
+        <source>From here on users reach it.</source>
+        <translation>À partir d’ici, les utilisateurs y accèdent.</translation>
+    </message>
+    <message>
+        <source>Has {nodes} disappeared from System Console &gt; Environment &gt; High Availability?</source>
+        <translation>{nodes} a-t-il disparu de System Console &gt; Environment &gt; High Availability ?</translation>
+    </message>
+    <message>
+        <source>Have the servers log as before</source>
+        <translation>Rétablir le niveau de log des serveurs</translation>
+    </message>
+    <message>
+        <source>Have the servers log as before.</source>
+        <translation>Rétablissez le niveau de log des serveurs.</translation>
+    </message>
+    <message>
+        <source>Have the servers log more</source>
+        <translation>Rendre les logs des serveurs plus détaillés</translation>
+    </message>
+    <message>
+        <source>Install Mattermost {from} on {nodes}</source>
+        <translation>Installer Mattermost {from} sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Is everything done that the upgrade notes for {to} ask for beforehand, and is PostgreSQL new enough for it?</source>
+        <translation>Tous les prérequis des notes de mise à niveau de la {to} sont-ils remplis, et PostgreSQL est-il assez récent ?</translation>
+    </message>
+    <message>
+        <source>Is it deleted?</source>
+        <translation>Est-ce supprimé ?</translation>
+    </message>
+    <message>
+        <source>Is the checksum the same on every server?</source>
+        <translation>La somme de contrôle est-elle la même sur tous les serveurs ?</translation>
+    </message>
+    <message>
+        <source>Is the file saved?</source>
+        <translation>Le fichier est-il enregistré ?</translation>
+    </message>
+    <message>
+        <source>Is the proxy stopped?</source>
+        <translation>Le proxy est-il arrêté ?</translation>
+    </message>
+    <message>
+        <source>Is there a copy of the configuration?</source>
+        <translation>Existe-t-il une copie de la configuration ?</translation>
+    </message>
+    <message>
+        <source>Is there a copy of the configuration? (Kept in the database, it is in the dump.)</source>
+        <translation>Existe-t-il une copie de la configuration ? (Si elle est en base, le dump la contient.)</translation>
+    </message>
+    <message>
+        <source>It is the only server that runs; nobody else can have the old configuration.</source>
+        <translation>C’est le seul serveur en marche ; aucun autre ne peut avoir l’ancienne configuration.</translation>
+    </message>
+    <message>
+        <source>It joins the cluster by itself, and gets no users yet.</source>
+        <translation>Il rejoint le cluster de lui-même et ne reçoit pas encore d’utilisateurs.</translation>
+    </message>
+    <message>
+        <source>Keep the copies of the old version and the dump for a few days; the rest is not needed any more.</source>
+        <translation>Conservez quelques jours les copies de l’ancienne version et le dump ; le reste ne sert plus.</translation>
+    </message>
+    <message>
+        <source>Let Mattermost on {nodes} start with the machine again.</source>
+        <translation>Réactivez le lancement de Mattermost au démarrage sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>Load the new configuration on {nodes}</source>
+        <translation>Charger la nouvelle configuration sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Make the fault happen again</source>
+        <translation>Reproduire la panne</translation>
+    </message>
+    <message>
+        <source>Mattermost reads the configuration again.</source>
+        <translation>Mattermost relit la configuration.</translation>
+    </message>
+    <message>
+        <source>New requests go to the other servers. WebSockets that are open stay until the server stops; then the clients connect to another one.</source>
+        <translation>Les nouvelles requêtes vont aux autres serveurs. Les WebSockets ouverts le restent jusqu’à l’arrêt du serveur ; les clients se connectent alors à un autre.</translation>
+    </message>
+    <message>
+        <source>No output. It takes a few seconds.</source>
+        <translation>Aucune sortie. Cela prend quelques secondes.</translation>
+    </message>
+    <message>
+        <source>No output. Migrations take seconds, or minutes with many posts; journalctl -fu {service} shows them.</source>
+        <translation>Aucune sortie. Les migrations prennent quelques secondes, ou quelques minutes s’il y a beaucoup de messages ; journalctl -fu {service} les affiche.</translation>
+    </message>
+    <message>
+        <source>No output. The server answers after a few seconds.</source>
+        <translation>Aucune sortie. Le serveur répond après quelques secondes.</translation>
+    </message>
+    <message>
+        <source>No output. Two files are in your home folder on each server. They may hold what users write.</source>
+        <translation>Aucune sortie. Deux fichiers se trouvent dans votre dossier personnel sur chaque serveur. Ils peuvent contenir ce qu’écrivent les utilisateurs.</translation>
+    </message>
+    <message>
+        <source>No server may use the database or the old configuration while this changes.</source>
+        <translation>Aucun serveur ne doit utiliser la base ni l’ancienne configuration pendant ce changement.</translation>
+    </message>
+    <message>
+        <source>Note the time, the user and the server: they lead to the right lines.</source>
+        <translation>Notez l’heure, l’utilisateur et le serveur pour retrouver les bonnes lignes.</translation>
+    </message>
+    <message>
+        <source>Paste the output of mattermost version. Or confirm that it names {from}.</source>
+        <translation>Collez la sortie de mattermost version, ou confirmez qu’elle indique {from}.</translation>
+    </message>
+    <message>
+        <source>Paste the output of mattermost version. Or confirm that it names {to} on {nodes}.</source>
+        <translation>Collez la sortie de mattermost version, ou confirmez qu’elle indique {to} sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>Paste the output of pg_restore -l. Or confirm that there is a dump that can be read.</source>
+        <translation>Collez la sortie de pg_restore -l, ou confirmez qu’il existe un dump lisible.</translation>
+    </message>
+    <message>
+        <source>Paste the output of sha256sum. Or confirm that {download}/mattermost-upgrade is there.</source>
+        <translation>Collez la sortie de sha256sum, ou confirmez que {download}/mattermost-upgrade existe.</translation>
+    </message>
+    <message>
+        <source>Prevent Mattermost on {nodes} from starting at boot</source>
+        <translation>Désactiver le lancement de Mattermost au démarrage sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Put the new version on {nodes}, without installing it</source>
+        <translation>Déposer la nouvelle version sur {nodes}, sans l’installer</translation>
+    </message>
+    <message>
+        <source>Put the old file back on {nodes} and load it.</source>
+        <translation>Restaurez l’ancien fichier sur {nodes} et chargez-le.</translation>
+    </message>
+    <message>
+        <source>Put the old file back on {nodes} and restart Mattermost there. Users are cut off for about five seconds.</source>
+        <translation>Restaurez l’ancien fichier sur {nodes} et redémarrez-y Mattermost. Les utilisateurs sont déconnectés environ cinq secondes.</translation>
+    </message>
+    <message>
+        <source>Put the old file back on {nodes}.</source>
+        <translation>Restaurez l’ancien fichier sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>Put the old files back on {nodes}.</source>
+        <translation>Restaurez les anciens fichiers sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>Put {nodes} back into the proxy</source>
+        <translation>Remettre {nodes} dans le proxy</translation>
+    </message>
+    <message>
+        <source>Put {nodes} back into the proxy.</source>
+        <translation>Remettez {nodes} dans le proxy.</translation>
+    </message>
+    <message>
+        <source>Remove Mattermost from {nodes}. Unmount shared files first.</source>
+        <translation>Désinstallez Mattermost sur {nodes}. Démontez d’abord les partages de fichiers.</translation>
+    </message>
+    <message>
+        <source>Remove a server</source>
+        <translation>Retirer un serveur</translation>
+    </message>
+    <message>
+        <source>Replace the software on {nodes}</source>
+        <translation>Remplacer le logiciel sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Restart Mattermost on {nodes}</source>
+        <translation>Redémarrer Mattermost sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Restart one server after the other</source>
+        <translation>Redémarrer les serveurs un à un</translation>
+    </message>
+    <message>
+        <source>Rows that irreversible migrations deleted. Passwords that were changed under version 11 or later cannot be read by version 10.</source>
+        <translation>Les lignes supprimées par des migrations irréversibles. Les mots de passe modifiés en version 11 ou ultérieure sont illisibles pour la version 10.</translation>
+    </message>
+    <message>
+        <source>Running servers do not read the file by themselves. These settings change: {keys}.</source>
+        <translation>Les serveurs en marche ne relisent pas le fichier d’eux-mêmes. Paramètres modifiés : {keys}.</translation>
+    </message>
+    <message>
+        <source>Servers with different configurations have browsers reload again and again.</source>
+        <translation>Si les configurations des serveurs diffèrent, les navigateurs rechargent sans cesse la page.</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in config-before.txt. Settings that are read only at startup also need a restart of each server that has started since.</source>
+        <translation>Rétablissez les anciennes valeurs, notées dans config-before.txt. Pour les paramètres lus seulement au démarrage, redémarrez aussi chaque serveur lancé entre-temps.</translation>
+    </message>
+    <message>
+        <source>Some faults show only under load. If anything turns critical, the waiting time starts again.</source>
+        <translation>Certaines pannes n’apparaissent qu’en charge. Tout passage à l’état critique relance le décompte.</translation>
+    </message>
+    <message>
+        <source>Some releases need a setting, a plugin or a newer PostgreSQL before the first server is upgraded. The version of the database cannot be seen from outside.</source>
+        <translation>Certaines versions exigent un paramètre, un plugin ou un PostgreSQL plus récent avant la mise à niveau du premier serveur. La version de la base n’est pas visible de l’extérieur.</translation>
+    </message>
+    <message>
+        <source>Start Mattermost on {nodes}</source>
+        <translation>Démarrer Mattermost sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Start Mattermost on {nodes} again.</source>
+        <translation>Relancez Mattermost sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>Start Mattermost {to} on {nodes}</source>
+        <translation>Démarrer Mattermost {to} sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Start the proxy</source>
+        <translation>Démarrer le proxy</translation>
+    </message>
+    <message>
+        <source>Start the proxy again.</source>
+        <translation>Relancez le proxy.</translation>
+    </message>
+    <message>
+        <source>Stop Mattermost on {nodes}</source>
+        <translation>Arrêter Mattermost sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Stop the proxy</source>
+        <translation>Arrêter le proxy</translation>
+    </message>
+    <message>
+        <source>Stop the proxy.</source>
+        <translation>Arrêtez le proxy.</translation>
+    </message>
+    <message>
+        <source>Stop {nodes} and put the old configuration back. The old version runs on the new schema if every upgrade note says so, back to the previous extended support release.</source>
+        <translation>Arrêtez {nodes} et restaurez l’ancienne configuration. L’ancienne version fonctionne avec le nouveau schéma si toutes les notes de mise à niveau l’indiquent, jusqu’à la précédente version à support étendu.</translation>
+    </message>
+    <message>
+        <source>Stop {nodes}.</source>
+        <translation>Arrêtez {nodes}.</translation>
+    </message>
+    <message>
+        <source>Take {nodes} out of the proxy</source>
+        <translation>Retirer {nodes} du proxy</translation>
+    </message>
+    <message>
+        <source>Take {nodes} out of the proxy.</source>
+        <translation>Retirez {nodes} du proxy.</translation>
+    </message>
+    <message>
+        <source>The files can only be replaced while Mattermost is stopped.</source>
+        <translation>Les fichiers ne peuvent être remplacés que si Mattermost est arrêté.</translation>
+    </message>
+    <message>
+        <source>The first server with the new version changes the database. Only the dump lets you undo everything.</source>
+        <translation>Le premier serveur mis à niveau modifie la base de données. Seul le dump permet de tout annuler.</translation>
+    </message>
+    <message>
+        <source>The first server with the new version migrates the database before it opens its port. Until then it refuses connections; that is no failure.</source>
+        <translation>Le premier serveur mis à niveau migre la base avant d’ouvrir son port. D’ici là, il refuse les connexions ; ce n’est pas une panne.</translation>
+    </message>
+    <message>
+        <source>The last command names {to}.</source>
+        <translation>La dernière commande indique {to}.</translation>
+    </message>
+    <message>
+        <source>The logs are overwritten with time.</source>
+        <translation>Les logs finissent par être écrasés.</translation>
+    </message>
+    <message>
+        <source>The old files are copied first, then removed, so that nothing of the old version stays behind. Nothing is removed before the copy is whole. Configuration, data, logs and plugins stay.</source>
+        <translation>Les anciens fichiers sont copiés, puis supprimés, pour qu’il ne reste rien de l’ancienne version. Rien n’est supprimé avant la fin de la copie. Configuration, données, logs et plugins sont conservés.</translation>
+    </message>
+    <message>
+        <source>The same checksum on every server.</source>
+        <translation>La même somme de contrôle sur tous les serveurs.</translation>
+    </message>
+    <message>
+        <source>The server does not list its migrations. Does its log say that they were applied without an error?</source>
+        <translation>Le serveur ne liste pas ses migrations. Son log indique-t-il qu’elles ont été appliquées sans erreur ?</translation>
+    </message>
+    <message>
+        <source>The servers do not list their migrations. Do their logs say that they were applied without an error?</source>
+        <translation>Les serveurs ne listent pas leurs migrations. Leurs logs indiquent-ils qu’elles ont été appliquées sans erreur ?</translation>
+    </message>
+    <message>
+        <source>The usual log leaves out what led to an error.</source>
+        <translation>Le log habituel omet ce qui a conduit à une erreur.</translation>
+    </message>
+    <message>
+        <source>The version of PostgreSQL, such as 15.8.</source>
+        <translation>La version de PostgreSQL, par exemple 15.8.</translation>
+    </message>
+    <message>
+        <source>There are no metrics that count goroutines. Does the load on {nodes} look like that on the others?</source>
+        <translation>Aucune métrique ne compte les goroutines. La charge sur {nodes} est-elle comparable à celle des autres ?</translation>
+    </message>
+    <message>
+        <source>There are no metrics that count requests. Does the log of {nodes} show no more requests of users?</source>
+        <translation>Aucune métrique ne compte les requêtes. Les requêtes d’utilisateurs ont-elles cessé dans le log de {nodes} ?</translation>
+    </message>
+    <message>
+        <source>These settings are read only at startup: {keys}. Users are cut off for about five seconds.</source>
+        <translation>Ces paramètres ne sont lus qu’au démarrage : {keys}. Les utilisateurs sont déconnectés environ cinq secondes.</translation>
+    </message>
+    <message>
+        <source>This is done only when Rollcall has seen it: every server healthy, with one configuration, seen by the others, and reached by users.</source>
+        <translation>Ce n’est terminé qu’une fois constaté par Rollcall : chaque serveur est sain, a la même configuration, est vu des autres et reçoit des utilisateurs.</translation>
+    </message>
+    <message>
+        <source>This is done only when Rollcall has seen it: every server healthy, with the new configuration, seen by the others, and reached by users.</source>
+        <translation>Ce n’est terminé qu’une fois constaté par Rollcall : chaque serveur est sain, a la nouvelle configuration, est vu des autres et reçoit des utilisateurs.</translation>
+    </message>
+    <message>
+        <source>This is done only when Rollcall has seen it: every server on {to}, healthy, seen by the others, and reached by users.</source>
+        <translation>Ce n’est terminé qu’une fois constaté par Rollcall : chaque serveur est en {to}, sain, vu des autres, et reçoit des utilisateurs.</translation>
+    </message>
+    <message>
+        <source>To go back, restore the old file.</source>
+        <translation>Pour revenir en arrière, restaurez l’ancien fichier.</translation>
+    </message>
+    <message>
+        <source>Upgrade to {to} while nobody uses Mattermost</source>
+        <translation>Mettre à niveau vers {to} pendant que personne n’utilise Mattermost</translation>
+    </message>
+    <message>
+        <source>Upgrade to {to}, one server after the other</source>
+        <translation>Mettre à niveau vers {to}, un serveur à la fois</translation>
+    </message>
+    <message>
+        <source>Upgrade to {to}, with one server that goes on serving until the others are ready</source>
+        <translation>Mettre à niveau vers {to}, en gardant un serveur en service jusqu’à ce que les autres soient prêts</translation>
+    </message>
+    <message>
+        <source>Users are sent there again.</source>
+        <translation>Les utilisateurs y sont de nouveau dirigés.</translation>
+    </message>
+    <message>
+        <source>Users reach Mattermost again.</source>
+        <translation>Les utilisateurs accèdent de nouveau à Mattermost.</translation>
+    </message>
+    <message>
+        <source>Value changed successfully</source>
+        <translation>Value changed successfully</translation>
+    </message>
+    <message>
+        <source>Version, configuration, limits and shared files have to be those of the other servers.</source>
+        <translation>La version, la configuration, les limites et les fichiers partagés doivent être ceux des autres serveurs.</translation>
+    </message>
+    <message>
+        <source>Watch {nodes} for a while</source>
+        <translation>Observer {nodes} un moment</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Do the logs of {nodes} show requests of users again?</source>
+        <translation>Impossible de voir à quel serveur mène le proxy. Les logs de {nodes} montrent-ils de nouveau des requêtes d’utilisateurs ?</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Does its configuration mark {nodes} as down, and was it reloaded?</source>
+        <translation>Impossible de voir à quel serveur mène le proxy. Sa configuration marque-t-elle {nodes} comme down, et a-t-elle été rechargée ?</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Does its configuration still mark {nodes} as down?</source>
+        <translation>Impossible de voir à quel serveur mène le proxy. Sa configuration marque-t-elle toujours {nodes} comme down ?</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Does the log of {nodes} show requests of users again?</source>
+        <translation>Impossible de voir à quel serveur mène le proxy. Le log de {nodes} montre-t-il de nouveau des requêtes d’utilisateurs ?</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Does the log of {nodes} show requests of users?</source>
+        <translation>Impossible de voir à quel serveur mène le proxy. Le log de {nodes} montre-t-il des requêtes d’utilisateurs ?</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Is none of them marked as down in its configuration?</source>
+        <translation>Impossible de voir à quel serveur mène le proxy. Confirmez-vous qu’aucun n’est marqué down dans sa configuration ?</translation>
+    </message>
+    <message>
+        <source>Without local mode: System Console &gt; Environment &gt; Web Server &gt; Reload Configuration from Disk, on this server&apos;s own address.</source>
+        <translation>Sans le mode local : System Console &gt; Environment &gt; Web Server &gt; Reload Configuration from Disk, à l’adresse propre de ce serveur.</translation>
+    </message>
+    <message>
+        <source>nginx says that the test is successful.</source>
+        <translation>nginx indique que le test a réussi.</translation>
+    </message>
+    <message>
+        <source>pg_restore lists the tables of the dump, posts among them. The other commands print nothing.</source>
+        <translation>pg_restore liste les tables du dump, dont posts. Les autres commandes n’affichent rien.</translation>
+    </message>
+    <message>
+        <source>{from}, and the same checksum on every server.</source>
+        <translation>{from}, et la même somme de contrôle sur tous les serveurs.</translation>
+    </message>
+</context>
+<context>
+    <name>Words</name>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 min</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1 h</translation>
+    </message>
+    <message>
+        <source>%1 d</source>
+        <translation>%1 j</translation>
+    </message>
+    <message>
+        <source>yyyy-MM-dd</source>
+        <extracomment>A date in figures. English uses the ISO form, which reads the same in every country.</extracomment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Generic</source>
+        <translation>Générique</translation>
+    </message>
+    <message>
+        <source>Gateway</source>
+        <translation>Gateway</translation>
+    </message>
+    <message>
+        <source>Traffic Manager</source>
+        <translation>Traffic Manager</translation>
+    </message>
+    <message>
+        <source>Key Manager</source>
+        <translation>Key Manager</translation>
+    </message>
+    <message>
+        <source>Control Plane</source>
+        <translation>Control Plane</translation>
+    </message>
+    <message>
+        <source>All-in-one</source>
+        <translation>Tout-en-un</translation>
+    </message>
+    <message>
+        <source>%1 goroutines</source>
+        <translation>%1 goroutines</translation>
+    </message>
+    <message>
+        <source>%1 threads</source>
+        <translation>%1 threads</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>Production</translation>
+    </message>
+    <message>
+        <source>Staging</source>
+        <translation>Préproduction</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>Test</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Remarque</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Inconnu</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Alerte</translation>
+    </message>
+    <message>
+        <source>Critical</source>
+        <translation>Critique</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>Refusé</translation>
+    </message>
+    <message>
+        <source>Timed out</source>
+        <translation>Délai dépassé</translation>
+    </message>
+    <message>
+        <source>Name not found</source>
+        <translation>Nom introuvable</translation>
+    </message>
+    <message>
+        <source>Reset</source>
+        <translation>Connexion réinitialisée</translation>
+    </message>
+    <message>
+        <source>Connection closed early</source>
+        <translation>Connexion fermée trop tôt</translation>
+    </message>
+    <message>
+        <source>No route</source>
+        <translation>Aucune route</translation>
+    </message>
+    <message>
+        <source>Certificate not trusted</source>
+        <translation>Certificat non approuvé</translation>
+    </message>
+    <message>
+        <source>Certificate for another name</source>
+        <translation>Certificat pour un autre nom</translation>
+    </message>
+    <message>
+        <source>Certificate expired</source>
+        <translation>Certificat expiré</translation>
+    </message>
+    <message>
+        <source>Key differs from the pinned one</source>
+        <translation>Clé différente de la clé épinglée</translation>
+    </message>
+    <message>
+        <source>TLS failed</source>
+        <translation>Échec TLS</translation>
+    </message>
+    <message>
+        <source>Too large</source>
+        <translation>Trop volumineux</translation>
+    </message>
+    <message>
+        <source>Not HTTP</source>
+        <translation>Pas du HTTP</translation>
+    </message>
+    <message>
+        <source>Workstation&apos;s proxy failed</source>
+        <translation>Échec du proxy du poste</translation>
+    </message>
+    <message>
+        <source>Cannot be sent</source>
+        <translation>Envoi impossible</translation>
+    </message>
+    <message>
+        <source>Cancelled</source>
+        <translation>Annulé</translation>
+    </message>
+    <message>
+        <source>Answered</source>
+        <translation>Réponse reçue</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Échec</translation>
+    </message>
+    <message>
+        <source>Not readable</source>
+        <translation>Illisible</translation>
+    </message>
+    <message>
+        <source>Unexpected answer</source>
+        <translation>Réponse inattendue</translation>
+    </message>
+    <message>
+        <source>Rate limited</source>
+        <translation>Débit limité</translation>
+    </message>
+    <message>
+        <source>Token rejected</source>
+        <translation>Jeton refusé</translation>
+    </message>
+    <message>
+        <source>Forbidden</source>
+        <translation>Interdit</translation>
+    </message>
+    <message>
+        <source>Address not allowed</source>
+        <translation>Adresse non autorisée</translation>
+    </message>
+    <message>
+        <source>Not offered</source>
+        <translation>Non proposé</translation>
+    </message>
+    <message>
+        <source>not asked yet</source>
+        <translation>pas encore interrogé</translation>
+    </message>
+    <message>
+        <source>answers</source>
+        <translation>répond</translation>
+    </message>
+    <message>
+        <source>the last attempt failed; retrying</source>
+        <translation>la dernière tentative a échoué ; nouvel essai</translation>
+    </message>
+    <message numerus="yes">
+        <source>does not answer (%n attempt(s))</source>
+        <translation>
+            <numerusform>ne répond pas (%n tentative)</numerusform>
+            <numerusform>ne répond pas (%n tentatives)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>stopped at TLS; nothing was sent</source>
+        <translation>arrêt à l’étape TLS ; rien n’a été envoyé</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::AcknowledgeDialog</name>
+    <message>
+        <source>Acknowledge</source>
+        <translation>Acquitter</translation>
+    </message>
+    <message>
+        <source>What is being done about it, and by whom</source>
+        <translation>Action en cours et personne qui s’en charge</translation>
+    </message>
+    <message>
+        <source>&amp;Reason:</source>
+        <translation>&amp;Motif :</translation>
+    </message>
+    <message>
+        <source>For an hour</source>
+        <translation>Une heure</translation>
+    </message>
+    <message>
+        <source>For four hours</source>
+        <translation>Quatre heures</translation>
+    </message>
+    <message>
+        <source>Until 8 a.m.</source>
+        <translation>Jusqu’à 8 h</translation>
+    </message>
+    <message>
+        <source>For a week</source>
+        <translation>Une semaine</translation>
+    </message>
+    <message>
+        <source>Until it is resolved</source>
+        <translation>Jusqu’à résolution</translation>
+    </message>
+    <message>
+        <source>&amp;Until:</source>
+        <translation>&amp;Durée :</translation>
+    </message>
+    <message>
+        <source>&amp;Acknowledge</source>
+        <translation>Ac&amp;quitter</translation>
+    </message>
+    <message>
+        <source>somebody</source>
+        <translation>quelqu’un</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::AddressField</name>
+    <message>
+        <source>Address of a node or of the site</source>
+        <translation>Adresse d’un nœud ou du site</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::AdvicePanel</name>
+    <message>
+        <source>Do this now</source>
+        <translation>À faire maintenant</translation>
+    </message>
+    <message>
+        <source>Acknowledge…</source>
+        <translation>Acquitter…</translation>
+    </message>
+    <message>
+        <source>Bundle</source>
+        <translation>Diagnostic</translation>
+    </message>
+    <message>
+        <source>Show the steps for the next problem</source>
+        <translation>Afficher les étapes du problème suivant</translation>
+    </message>
+    <message>
+        <source>Copied the command.</source>
+        <translation>Commande copiée.</translation>
+    </message>
+    <message>
+        <source>What there was to do</source>
+        <translation>Ce qu’il fallait faire</translation>
+    </message>
+    <message>
+        <source>Nothing to do.</source>
+        <translation>Rien à faire.</translation>
+    </message>
+    <message>
+        <source>The next steps appear here once a problem is certain.</source>
+        <translation>La marche à suivre s’affiche ici dès qu’un problème est confirmé.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 ›</source>
+        <translation>%1 sur %2 ›</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Announcer</name>
+    <message>
+        <source>%1 is %2</source>
+        <translation>%1 passe à l’état %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>; and %n more change(s)</source>
+        <translation>
+            <numerusform> ; et %n autre changement</numerusform>
+            <numerusform> ; et %n autres changements</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BeliefLegend</name>
+    <message>
+        <source>Marks: %1</source>
+        <translation>Symboles : %1</translation>
+    </message>
+    <message>
+        <source>API and gossip differ</source>
+        <translation>API et gossip divergent</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BeliefPanel</name>
+    <message>
+        <source>Findings from the lists</source>
+        <translation>Constats tirés des listes</translation>
+    </message>
+    <message>
+        <source>&amp;Edit the cluster…</source>
+        <translation>Mo&amp;difier le cluster…</translation>
+    </message>
+    <message>
+        <source>The cluster file holds the token, the gossip port and the gossip key</source>
+        <translation>Le fichier de cluster définit le jeton, le port gossip et la clé gossip</translation>
+    </message>
+    <message>
+        <source>API: the row lists the column</source>
+        <translation>API : la ligne liste la colonne</translation>
+    </message>
+    <message>
+        <source>Gossip: how the row holds the column</source>
+        <translation>Gossip : état de la colonne selon la ligne</translation>
+    </message>
+    <message>
+        <source>API and gossip: the row sees the column</source>
+        <translation>API et gossip : la ligne voit la colonne</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BoardModel</name>
+    <message>
+        <source>presumed leader</source>
+        <translation>leader présumé</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BoardPage</name>
+    <message>
+        <source>Filter</source>
+        <translation>Filtre</translation>
+    </message>
+    <message>
+        <source>Filter ( / )</source>
+        <translation>Filtre ( / )</translation>
+    </message>
+    <message>
+        <source>Name, version, state, reason, cluster or group. !word leaves out what matches.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Tiles</source>
+        <translation>Tuiles</translation>
+    </message>
+    <message>
+        <source>Show tiles</source>
+        <translation>Afficher en tuiles</translation>
+    </message>
+    <message>
+        <source>List</source>
+        <translation>Liste</translation>
+    </message>
+    <message>
+        <source>Show a list</source>
+        <translation>Afficher en liste</translation>
+    </message>
+    <message>
+        <source>Some secrets of this cluster&apos;s file need your consent before they are sent.</source>
+        <translation>L’envoi de certains secrets de ce fichier de cluster nécessite votre accord.</translation>
+    </message>
+    <message>
+        <source>&amp;Review…</source>
+        <translation>E&amp;xaminer…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more notice(s). Choose a cluster to see its own.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No node passes the filter. Escape shows all %n again.</source>
+        <translation>
+            <numerusform>Aucun nœud ne correspond au filtre. Échap réaffiche %n nœud.</numerusform>
+            <numerusform>Aucun nœud ne correspond au filtre. Échap réaffiche les %n nœuds.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Board</source>
+        <translation>Tableau</translation>
+    </message>
+    <message>
+        <source>overview, home, dashboard, nodes, what to do, do this now</source>
+        <translation>vue d’ensemble, accueil, tableau de bord, nœuds, noeuds, que faire, à faire maintenant</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BoardView</name>
+    <message>
+        <source>Board</source>
+        <translation>Tableau</translation>
+    </message>
+    <message>
+        <source>The nodes, worst first</source>
+        <translation>Les nœuds, par gravité décroissante</translation>
+    </message>
+    <message>
+        <source>Presumed leader: it has the lowest id in the cluster. No endpoint names the leader.</source>
+        <translation>Leader présumé : il a le plus petit ID du cluster. Aucun endpoint n’indique le leader.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundleFilesModel</name>
+    <message>
+        <source>Incomplete</source>
+        <translation>Incomplet</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>Refusé</translation>
+    </message>
+    <message>
+        <source>Left out</source>
+        <translation>Omis</translation>
+    </message>
+    <message>
+        <source>Not available</source>
+        <translation>Indisponible</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Fichier</translation>
+    </message>
+    <message>
+        <source>Remarks</source>
+        <translation>Remarques</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Taille</translation>
+    </message>
+    <message>
+        <source>Hidden</source>
+        <translation>Masqué</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundleFindingsModel</name>
+    <message>
+        <source>What the files show</source>
+        <translation>Ce que révèlent les fichiers</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nœuds</translation>
+    </message>
+    <message>
+        <source>Seen in:</source>
+        <translation>Vu dans :</translation>
+    </message>
+    <message>
+        <source>What to do:</source>
+        <translation>Que faire :</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundleForm</name>
+    <message>
+        <source>&amp;Time range:</source>
+        <translation>Pé&amp;riode :</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>Dernière heure</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>Dernières 24 heures</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>7 derniers jours</translation>
+    </message>
+    <message>
+        <source>Last 2 weeks</source>
+        <translation>2 dernières semaines</translation>
+    </message>
+    <message>
+        <source>&amp;Hide:</source>
+        <translation>&amp;Masquer :</translation>
+    </message>
+    <message>
+        <source>Secrets</source>
+        <translation>Secrets</translation>
+    </message>
+    <message>
+        <source>Secrets, names and addresses</source>
+        <translation>Secrets, noms et adresses</translation>
+    </message>
+    <message>
+        <source>Names and addresses of people and hosts are replaced by others, the same ones in all files.</source>
+        <translation>Les noms et adresses des personnes et des hôtes sont remplacés par d’autres, les mêmes dans tous les fichiers.</translation>
+    </message>
+    <message>
+        <source>At &amp;most:</source>
+        <translation>Ma&amp;ximum :</translation>
+    </message>
+    <message>
+        <source>Shared among the nodes. Of longer logs, the latest part is kept.</source>
+        <translation>Réparti entre les nœuds. Seule la fin des logs trop longs est conservée.</translation>
+    </message>
+    <message>
+        <source>&amp;Logs</source>
+        <translation>&amp;Logs</translation>
+    </message>
+    <message>
+        <source>Files of the hosts, over &amp;ssh</source>
+        <translation>Fichiers des &amp;hôtes, par ssh</translation>
+    </message>
+    <message>
+        <source>OpenPGP key; empty: not encrypted</source>
+        <translation>Clé OpenPGP ; vide : non chiffré</translation>
+    </message>
+    <message>
+        <source>&amp;Encrypt to:</source>
+        <translation>Ch&amp;iffrer pour :</translation>
+    </message>
+    <message>
+        <source>Goroutines in the chosen time range</source>
+        <translation>Goroutines sur la période choisie</translation>
+    </message>
+    <message>
+        <source>Drag to choose a time range, double-click to return</source>
+        <translation>Faites glisser pour choisir une période, double-cliquez pour revenir</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 – %2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundleItemsModel</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Collecting…</source>
+        <translation>Collecte…</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Terminé</translation>
+    </message>
+    <message>
+        <source>Not available</source>
+        <translation>Indisponible</translation>
+    </message>
+    <message>
+        <source>Cancelled</source>
+        <translation>Annulé</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Origine</translation>
+    </message>
+    <message>
+        <source>What</source>
+        <translation>Élément</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Progression</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Taille</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>environ %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundlePage</name>
+    <message>
+        <source>What is collected</source>
+        <translation>Éléments collectés</translation>
+    </message>
+    <message>
+        <source>&amp;Open Bundle…</source>
+        <translation>&amp;Ouvrir un diagnostic…</translation>
+    </message>
+    <message>
+        <source>Shows what is in a bundle, or in the vendor&apos;s support packet</source>
+        <translation>Affiche le contenu d’une archive de diagnostic ou du paquet de support de l’éditeur</translation>
+    </message>
+    <message>
+        <source>Open Bundle</source>
+        <translation>Ouvrir un diagnostic</translation>
+    </message>
+    <message>
+        <source>Show &amp;Folder</source>
+        <translation>Voir le &amp;dossier</translation>
+    </message>
+    <message>
+        <source>&amp;New Bundle</source>
+        <translation>&amp;Nouveau diagnostic</translation>
+    </message>
+    <message>
+        <source>Discards what was collected. A saved archive is kept.</source>
+        <translation>Abandonne la collecte. Une archive enregistrée est conservée.</translation>
+    </message>
+    <message>
+        <source>C&amp;ancel</source>
+        <translation>Ann&amp;uler</translation>
+    </message>
+    <message>
+        <source>&amp;Collect</source>
+        <translation>&amp;Collecter</translation>
+    </message>
+    <message>
+        <source>Nothing is saved or sent until you have seen it</source>
+        <translation>Rien n’est enregistré ni envoyé avant que vous l’ayez vu</translation>
+    </message>
+    <message>
+        <source>&amp;Save…</source>
+        <translation>Enre&amp;gistrer…</translation>
+    </message>
+    <message>
+        <source>Writes the archive, and searches it for secrets</source>
+        <translation>Écrit l’archive et y recherche des secrets</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Progression</translation>
+    </message>
+    <message>
+        <source>Cannot open the bundle</source>
+        <translation>Impossible d’ouvrir le diagnostic</translation>
+    </message>
+    <message>
+        <source>Bundle – %1</source>
+        <translation>Diagnostic – %1</translation>
+    </message>
+    <message>
+        <source>Bundle</source>
+        <translation>Diagnostic</translation>
+    </message>
+    <message>
+        <source>Nothing can be collected here, because the cluster is not being watched.</source>
+        <translation>Collecte impossible ici, car le cluster n’est pas surveillé.</translation>
+    </message>
+    <message>
+        <source>No cluster is open. A bundle collects logs, figures and configurations of all nodes in one archive, without secrets.</source>
+        <translation>Aucun cluster n’est ouvert. Un diagnostic réunit les logs, mesures et configurations de tous les nœuds dans une archive, sans secrets.</translation>
+    </message>
+    <message>
+        <source>One archive of all nodes for whoever helps you, without secrets.</source>
+        <translation>Une archive de tous les nœuds, sans secrets, pour la personne qui vous aide.</translation>
+    </message>
+    <message>
+        <source>About %1 before compression.</source>
+        <translation>Environ %1 avant compression.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Collecting: %1 of %n done, %2.</source>
+        <translation>
+            <numerusform>Collecte : %1 sur %n, %2.</numerusform>
+            <numerusform>Collecte : %1 sur %n, %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Collected, but not saved yet. %n place(s) were hidden.</source>
+        <translation>
+            <numerusform>Collecte terminée, pas encore enregistrée. %n passage masqué.</numerusform>
+            <numerusform>Collecte terminée, pas encore enregistrée. %n passages masqués.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Collected, but not saved yet. There was nothing to hide.</source>
+        <translation>Collecte terminée, pas encore enregistrée. Il n’y avait rien à masquer.</translation>
+    </message>
+    <message>
+        <source>Writing the archive, and searching it for secrets…</source>
+        <translation>Écriture de l’archive et recherche de secrets…</translation>
+    </message>
+    <message>
+        <source>Nothing was saved: %1</source>
+        <translation>Rien n’a été enregistré : %1</translation>
+    </message>
+    <message>
+        <source>Saved as %1 (%2). None of the secrets that Rollcall knows is in it.</source>
+        <translation>Enregistré sous %1 (%2). Aucun des secrets connus de Rollcall n’y figure.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n part(s) are missing or incomplete.</source>
+        <translation>
+            <numerusform>%n élément est manquant ou incomplet.</numerusform>
+            <numerusform>%n éléments sont manquants ou incomplets.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No problems found in this archive.</source>
+        <translation>Aucun problème détecté dans cette archive.</translation>
+    </message>
+    <message>
+        <source>Read files on the nodes&apos; machines?</source>
+        <translation>Lire des fichiers sur les machines des nœuds ?</translation>
+    </message>
+    <message>
+        <source>Rollcall can log in with your own ssh keys and run the commands below. They only read. If you decline, the bundle is made without them.</source>
+        <translation>Rollcall peut se connecter avec vos clés ssh et exécuter les commandes ci-dessous, en lecture seule. Si vous refusez, le diagnostic sera créé sans elles.</translation>
+    </message>
+    <message>
+        <source>&amp;Agree</source>
+        <translation>&amp;Accepter</translation>
+    </message>
+    <message>
+        <source>&amp;Without Them</source>
+        <translation>&amp;Continuer sans</translation>
+    </message>
+    <message>
+        <source>This holds until Rollcall ends</source>
+        <translation>Valable jusqu’à la fermeture de Rollcall</translation>
+    </message>
+    <message>
+        <source>Your consent could not be saved, so you will be asked again.</source>
+        <translation>Votre accord n’a pas pu être enregistré ; il vous sera redemandé.</translation>
+    </message>
+    <message>
+        <source>Save Bundle</source>
+        <translation>Enregistrer le diagnostic</translation>
+    </message>
+    <message>
+        <source>support packet, logs, troubleshooting, diagnostics, zip</source>
+        <translation>paquet de support, logs, journaux, dépannage, archive, bundle, zip</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundleReport</name>
+    <message>
+        <source>Findings</source>
+        <translation>Constats</translation>
+    </message>
+    <message>
+        <source>The selected finding</source>
+        <translation>Constat sélectionné</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Fichiers</translation>
+    </message>
+    <message>
+        <source>Text to look at before you pass the archive on</source>
+        <translation>Texte à relire avant de transmettre l’archive</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n finding(s)</source>
+        <translation>
+            <numerusform>%n constat</numerusform>
+            <numerusform>%n constats</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No problems found in these files.</source>
+        <translation>Aucun problème détecté dans ces fichiers.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file(s)</source>
+        <translation>
+            <numerusform>%n fichier</numerusform>
+            <numerusform>%n fichiers</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These lines may contain a secret that Rollcall does not know. Look at them before you pass the archive on:</source>
+        <translation>Ces lignes contiennent peut-être un secret inconnu de Rollcall. Relisez-les avant de transmettre l’archive :</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ChangesModel</name>
+    <message>
+        <source>What was said</source>
+        <translation>Verdict</translation>
+    </message>
+    <message>
+        <source>At</source>
+        <translation>Heure</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>État</translation>
+    </message>
+    <message>
+        <source>Not well</source>
+        <translation>Touchés</translation>
+    </message>
+    <message>
+        <source>%1 (watching started)</source>
+        <translation>%1 (début de la surveillance)</translation>
+    </message>
+    <message>
+        <source>%1 → %2</source>
+        <translation>%1 → %2</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 sur %2</translation>
+    </message>
+    <message>
+        <source>Still: %1</source>
+        <translation>Toujours en cours : %1</translation>
+    </message>
+    <message>
+        <source>New: %1</source>
+        <translation>Nouveau : %1</translation>
+    </message>
+    <message>
+        <source>Over: %1</source>
+        <translation>Terminé : %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ChangesPanel</name>
+    <message>
+        <source>State changes</source>
+        <translation>Changements d’état</translation>
+    </message>
+    <message>
+        <source>The selected change</source>
+        <translation>Changement sélectionné</translation>
+    </message>
+    <message>
+        <source>No history is kept for this cluster.</source>
+        <translation>Aucun historique n’est conservé pour ce cluster.</translation>
+    </message>
+    <message>
+        <source>The recording was full: changes up to %1 were removed before their 90 days were over.</source>
+        <translation>L’enregistrement était plein : les changements antérieurs à %1 ont été supprimés avant la fin de leurs 90 jours.</translation>
+    </message>
+    <message>
+        <source>The state did not change in this span. Each change is kept for 90 days.</source>
+        <translation>L’état n’a pas changé sur cette période. Chaque changement est conservé 90 jours.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ClusterEditor</name>
+    <message>
+        <source>New cluster</source>
+        <translation>Nouveau cluster</translation>
+    </message>
+    <message>
+        <source>Edit cluster file – %1</source>
+        <translation>Modifier le fichier de cluster – %1</translation>
+    </message>
+    <message>
+        <source>&amp;Form</source>
+        <translation>&amp;Formulaire</translation>
+    </message>
+    <message>
+        <source>&amp;JSON</source>
+        <translation>&amp;JSON</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Défaire</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Refaire</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>&amp;Save as…</source>
+        <translation>&amp;Enregistrer sous…</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>&amp;Enregistrer</translation>
+    </message>
+    <message>
+        <source>Parts of the cluster file</source>
+        <translation>Sections du fichier de cluster</translation>
+    </message>
+    <message>
+        <source>Add &amp;Node</source>
+        <translation>Ajouter un &amp;nœud</translation>
+    </message>
+    <message>
+        <source>Add &amp;Probe</source>
+        <translation>Ajouter une &amp;sonde</translation>
+    </message>
+    <message>
+        <source>&amp;Remove</source>
+        <translation>Su&amp;pprimer</translation>
+    </message>
+    <message>
+        <source>&amp;Test Connection</source>
+        <translation>&amp;Tester la connexion</translation>
+    </message>
+    <message>
+        <source>The whole file as JSON</source>
+        <translation>Le fichier entier en JSON</translation>
+    </message>
+    <message>
+        <source>No problems found</source>
+        <translation>Aucun problème détecté</translation>
+    </message>
+    <message>
+        <source>Required</source>
+        <translation>Obligatoire</translation>
+    </message>
+    <message>
+        <source>Fill in “%1” under %2</source>
+        <translation>Renseignez « %1 » sous %2</translation>
+    </message>
+    <message>
+        <source>Correct “%1” under %2</source>
+        <translation>Corrigez « %1 » sous %2</translation>
+    </message>
+    <message>
+        <source>The name is saved in the file, so do not paste the secret here.</source>
+        <translation>Le nom est enregistré dans le fichier : ne collez pas le secret ici.</translation>
+    </message>
+    <message>
+        <source>line %1, column %2: </source>
+        <translation>ligne %1, colonne %2 : </translation>
+    </message>
+    <message>
+        <source>Discard changes</source>
+        <translation>Abandonner les modifications</translation>
+    </message>
+    <message>
+        <source>Your changes to the cluster file have not been saved.</source>
+        <translation>Vos modifications du fichier de cluster ne sont pas enregistrées.</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Abandonner</translation>
+    </message>
+    <message>
+        <source>Keep Editing</source>
+        <translation>Continuer à modifier</translation>
+    </message>
+    <message>
+        <source>Save cluster file</source>
+        <translation>Enregistrer le fichier de cluster</translation>
+    </message>
+    <message>
+        <source>The file has changed</source>
+        <translation>Le fichier a changé</translation>
+    </message>
+    <message>
+        <source>Another program has changed %1 since you opened it here.</source>
+        <translation>Un autre programme a modifié %1 depuis que vous l’avez ouvert ici.</translation>
+    </message>
+    <message>
+        <source>Overwrite it</source>
+        <translation>Écraser</translation>
+    </message>
+    <message>
+        <source>Cannot save the cluster file</source>
+        <translation>Impossible d’enregistrer le fichier de cluster</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ClusterEditorRow</name>
+    <message>
+        <source>Its name, not the secret</source>
+        <translation>Son nom, pas le secret</translation>
+    </message>
+    <message>
+        <source>Enter…</source>
+        <translation>Saisir…</translation>
+    </message>
+    <message>
+        <source>Default (%1)</source>
+        <translation>Par défaut (%1)</translation>
+    </message>
+    <message>
+        <source>On</source>
+        <translation>Activé</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>Désactivé</translation>
+    </message>
+    <message>
+        <source>%1: where it is kept</source>
+        <translation>%1 : emplacement</translation>
+    </message>
+    <message>
+        <source>Keychain entry</source>
+        <translation>Entrée du trousseau</translation>
+    </message>
+    <message>
+        <source>Environment variable</source>
+        <translation>Variable d’environnement</translation>
+    </message>
+    <message>
+        <source>File (mode 0600)</source>
+        <translation>Fichier (mode 0600)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ClusterSecrets</name>
+    <message>
+        <source>the cluster file has changed; close it and open it again</source>
+        <translation>le fichier de cluster a changé ; fermez-le et rouvrez-le</translation>
+    </message>
+    <message>
+        <source>another secret is already named %1</source>
+        <translation>un autre secret s’appelle déjà %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CommandBox</name>
+    <message>
+        <source>On this computer:</source>
+        <translation>Sur cet ordinateur :</translation>
+    </message>
+    <message>
+        <source>On %1:</source>
+        <translation>Sur %1 :</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Copier</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CommandPalette</name>
+    <message>
+        <source>Find</source>
+        <translation>Rechercher</translation>
+    </message>
+    <message>
+        <source>Find a page, node, cluster, action or setting</source>
+        <translation>Rechercher : page, nœud, cluster, action ou paramètre</translation>
+    </message>
+    <message>
+        <source>Found</source>
+        <translation>Résultats</translation>
+    </message>
+    <message>
+        <source>Nothing matches “%1”. Try fewer words, or the name of a node.</source>
+        <translation>Aucun résultat pour « %1 ». Essayez avec moins de mots ou un nom de nœud.</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>%1, on</source>
+        <translation>%1, activé</translation>
+    </message>
+    <message>
+        <source>group of clusters</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cluster</source>
+        <translation>cluster</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>Proxy</translation>
+    </message>
+    <message>
+        <source>node of %1, %2</source>
+        <translation>nœud de %1, %2</translation>
+    </message>
+    <message>
+        <source>open %1</source>
+        <translation>ouvrir %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ComparisonModel</name>
+    <message>
+        <source>What</source>
+        <translation>Élément</translation>
+    </message>
+    <message>
+        <source>This node</source>
+        <translation>Ce nœud</translation>
+    </message>
+    <message>
+        <source>The others</source>
+        <translation>Les autres</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ConnectionReportView</name>
+    <message>
+        <source>a node</source>
+        <translation>un nœud</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Copier</translation>
+    </message>
+    <message>
+        <source>Pinned key:
+%1</source>
+        <translation>Clé épinglée :
+%1</translation>
+    </message>
+    <message>
+        <source>New key:
+%1</source>
+        <translation>Nouvelle clé :
+%1</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>Étape suivante</translation>
+    </message>
+    <message>
+        <source>Pin This &amp;Key</source>
+        <translation>Épin&amp;gler cette clé</translation>
+    </message>
+    <message>
+        <source>&amp;Verify as %1</source>
+        <translation>&amp;Vérifier sous le nom %1</translation>
+    </message>
+    <message>
+        <source>Accept Host &amp;Key</source>
+        <translation>&amp;Accepter la clé d’hôte</translation>
+    </message>
+    <message>
+        <source>&amp;Send and Test</source>
+        <translation>Envo&amp;yer et tester</translation>
+    </message>
+    <message>
+        <source>Choose &amp;CA File…</source>
+        <translation>C&amp;hoisir le fichier d’AC…</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ConnectionTest</name>
+    <message>
+        <source>None was tested</source>
+        <translation>Aucun n’a été testé</translation>
+    </message>
+    <message>
+        <source>Not sent yet</source>
+        <translation>Pas encore envoyé</translation>
+    </message>
+    <message>
+        <source>A secret is only sent to an address that you have agreed to.</source>
+        <translation>Un secret n’est envoyé qu’à une adresse que vous avez acceptée.</translation>
+    </message>
+    <message>
+        <source>Secret</source>
+        <translation>Secret</translation>
+    </message>
+    <message>
+        <source>Goes to</source>
+        <translation>Destination</translation>
+    </message>
+    <message>
+        <source>The secret cannot be read</source>
+        <translation>Le secret est illisible</translation>
+    </message>
+    <message>
+        <source>The node rejects the credentials</source>
+        <translation>Le nœud refuse les identifiants</translation>
+    </message>
+    <message>
+        <source>They may be mistyped, expired or revoked. Use the token itself, not its ID.</source>
+        <translation>Ils sont peut-être mal saisis, expirés ou révoqués. Utilisez le jeton lui-même, pas son ID.</translation>
+    </message>
+    <message>
+        <source>Neither accepted nor rejected</source>
+        <translation>Ni accepté ni refusé</translation>
+    </message>
+    <message>
+        <source>Accepted</source>
+        <translation>Accepté</translation>
+    </message>
+    <message>
+        <source>May read: %1</source>
+        <translation>Peut lire : %1</translation>
+    </message>
+    <message>
+        <source>No usable answer for: %1</source>
+        <translation>Pas de réponse exploitable pour : %1</translation>
+    </message>
+    <message>
+        <source>Not allowed, and will stay unknown: %1</source>
+        <translation>Non autorisé, restera inconnu : %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ConnectionTestDialog</name>
+    <message>
+        <source>Connection test</source>
+        <translation>Test de connexion</translation>
+    </message>
+    <message>
+        <source>Try &amp;Again</source>
+        <translation>Ré&amp;essayer</translation>
+    </message>
+    <message>
+        <source>Testing %1…</source>
+        <translation>Test de %1…</translation>
+    </message>
+    <message>
+        <source>If that name is yours, put it in the node&apos;s URL and this address in connectTo.</source>
+        <translation>Si ce nom vous appartient, mettez-le dans l’URL du nœud, et cette adresse dans connectTo.</translation>
+    </message>
+    <message>
+        <source>The test of %1 stopped</source>
+        <translation>Le test de %1 s’est interrompu</translation>
+    </message>
+    <message>
+        <source>%1 is reachable</source>
+        <translation>%1 est joignable</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CountButton</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>Show only the nodes in this state (%1)</source>
+        <translation>N’afficher que les nœuds dans cet état (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CredentialForm</name>
+    <message>
+        <source>Log &amp;in instead, only to find the nodes</source>
+        <translation>S’&amp;identifier plutôt, juste pour trouver les nœuds</translation>
+    </message>
+    <message>
+        <source>&amp;Send and Test</source>
+        <translation>Envo&amp;yer et tester</translation>
+    </message>
+    <message>
+        <source>&amp;Token</source>
+        <translation>&amp;Jeton</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>&amp;Utilisateur</translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation>&amp;Mot de passe</translation>
+    </message>
+    <message>
+        <source>Co&amp;de</source>
+        <translation>Co&amp;de</translation>
+    </message>
+    <message>
+        <source>&amp;How Do I Get One?</source>
+        <translation>Comment l’&amp;obtenir ?</translation>
+    </message>
+    <message>
+        <source>The secret goes only to the addresses ticked below; to those with http:// it goes unencrypted.</source>
+        <translation>Le secret n’est envoyé qu’aux adresses cochées ci-dessous, et en clair à celles en http://.</translation>
+    </message>
+    <message>
+        <source>The secret goes only to the addresses ticked below.</source>
+        <translation>Le secret n’est envoyé qu’aux adresses cochées ci-dessous.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::DesktopNotices</name>
+    <message>
+        <source>Show</source>
+        <translation>Afficher</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <translation>Acquitter</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::DesktopSession</name>
+    <message>
+        <source>Crash report</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rollcall crashed. The report below contains no secrets and nothing about your clusters, and it was not sent anywhere. It is saved in %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::EmptyBoard</name>
+    <message>
+        <source>No cluster is open</source>
+        <translation>Aucun cluster ouvert</translation>
+    </message>
+    <message>
+        <source>Paste the address of any node or of the site. Rollcall recognises the product and looks for the other nodes.</source>
+        <translation>Collez l’adresse d’un nœud ou du site. Rollcall reconnaît le produit et cherche les autres nœuds.</translation>
+    </message>
+    <message>
+        <source>&amp;Try the built-in cluster</source>
+        <translation>Essayer le cluster &amp;intégré</translation>
+    </message>
+    <message>
+        <source>A cluster inside Rollcall, with faults to try out</source>
+        <translation>Un cluster interne à Rollcall, avec des pannes à essayer</translation>
+    </message>
+    <message>
+        <source>&amp;Open a cluster file…</source>
+        <translation>&amp;Ouvrir un fichier de cluster…</translation>
+    </message>
+    <message>
+        <source>A JSON file that describes a cluster</source>
+        <translation>Un fichier JSON décrivant un cluster</translation>
+    </message>
+    <message>
+        <source>Find &amp;nodes</source>
+        <translation>Trouver les &amp;nœuds</translation>
+    </message>
+    <message>
+        <source>Shows what it finds before anything is saved</source>
+        <translation>Affiche le résultat avant tout enregistrement</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::EmptyGossip</name>
+    <message>
+        <source>Why</source>
+        <translation>Pourquoi</translation>
+    </message>
+    <message>
+        <source>&amp;Open a cluster file…</source>
+        <translation>&amp;Ouvrir un fichier de cluster…</translation>
+    </message>
+    <message>
+        <source>&amp;Edit the cluster…</source>
+        <translation>Mo&amp;difier le cluster…</translation>
+    </message>
+    <message>
+        <source>&amp;Probe now</source>
+        <translation>So&amp;nder</translation>
+    </message>
+    <message>
+        <source>&amp;Back to the board</source>
+        <translation>&amp;Retour au tableau</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::FactsModel</name>
+    <message>
+        <source>ok</source>
+        <translation>ok</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>en panne</translation>
+    </message>
+    <message>
+        <source>Component %1</source>
+        <translation>Composant %1</translation>
+    </message>
+    <message>
+        <source>Gossip holds</source>
+        <translation>Membres gossip</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation>personne</translation>
+    </message>
+    <message>
+        <source>Gossip is</source>
+        <translation>Mode gossip</translation>
+    </message>
+    <message>
+        <source>encrypted</source>
+        <translation>chiffré</translation>
+    </message>
+    <message>
+        <source>not encrypted</source>
+        <translation>non chiffré</translation>
+    </message>
+    <message>
+        <source>compressed</source>
+        <translation>compressé</translation>
+    </message>
+    <message>
+        <source>not compressed</source>
+        <translation>non compressé</translation>
+    </message>
+    <message>
+        <source>%1 of %2 lost</source>
+        <translation>pertes : %1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1 ms, %2</source>
+        <translation>%1 ms, %2</translation>
+    </message>
+    <message>
+        <source>Messages from %1</source>
+        <translation>Messages depuis %1</translation>
+    </message>
+    <message>
+        <source>Messages to %1</source>
+        <translation>Messages vers %1</translation>
+    </message>
+    <message>
+        <source>WebSocket</source>
+        <translation>WebSocket</translation>
+    </message>
+    <message>
+        <source>refused: %1</source>
+        <translation>refusé : %1</translation>
+    </message>
+    <message>
+        <source>opens</source>
+        <translation>s’ouvre</translation>
+    </message>
+    <message>
+        <source>cannot be told: %1</source>
+        <translation>indéterminé : %1</translation>
+    </message>
+    <message>
+        <source>%1 (of %2)</source>
+        <translation>%1 (sur %2)</translation>
+    </message>
+    <message>
+        <source>Fact</source>
+        <translation>Donnée</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Valeur</translation>
+    </message>
+    <message>
+        <source>Told by</source>
+        <translation>Source</translation>
+    </message>
+    <message>
+        <source>Age</source>
+        <translation>Âge</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>oui</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>non</translation>
+    </message>
+    <message>
+        <source>Reached</source>
+        <translation>Joignabilité</translation>
+    </message>
+    <message>
+        <source>Connected to</source>
+        <translation>Connecté à</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Build</source>
+        <translation>Build</translation>
+    </message>
+    <message>
+        <source>Current version</source>
+        <translation>Version actuelle</translation>
+    </message>
+    <message>
+        <source>Client configuration hash</source>
+        <translation>Hash de configuration client</translation>
+    </message>
+    <message>
+        <source>Licensed</source>
+        <translation>Sous licence</translation>
+    </message>
+    <message>
+        <source>Reports itself healthy</source>
+        <translation>Se déclare sain</translation>
+    </message>
+    <message>
+        <source>Says of itself</source>
+        <translation>État déclaré</translation>
+    </message>
+    <message>
+        <source>Search backend</source>
+        <translation>Moteur de recherche</translation>
+    </message>
+    <message>
+        <source>Probe %1</source>
+        <translation>Sonde %1</translation>
+    </message>
+    <message>
+        <source>as expected</source>
+        <translation>conforme</translation>
+    </message>
+    <message>
+        <source>%1; expected: %2</source>
+        <translation>%1 ; attendu : %2</translation>
+    </message>
+    <message>
+        <source>Lists</source>
+        <translation>Membres listés</translation>
+    </message>
+    <message>
+        <source>Sees</source>
+        <translation>Voit</translation>
+    </message>
+    <message>
+        <source>Reaches</source>
+        <translation>Dessert</translation>
+    </message>
+    <message>
+        <source>HTTP connections</source>
+        <translation>Connexions HTTP</translation>
+    </message>
+    <message>
+        <source>WebSockets</source>
+        <translation>WebSockets</translation>
+    </message>
+    <message>
+        <source>Cluster id</source>
+        <translation>ID de cluster</translation>
+    </message>
+    <message>
+        <source>Host name</source>
+        <translation>Nom d’hôte</translation>
+    </message>
+    <message>
+        <source>Gossip address</source>
+        <translation>Adresse gossip</translation>
+    </message>
+    <message>
+        <source>Configuration hash</source>
+        <translation>Hash de configuration</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>presumed: it has the lowest id of the cluster</source>
+        <translation>présumé : il a le plus petit ID du cluster</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutines</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>Threads</translation>
+    </message>
+    <message>
+        <source>API requests since start</source>
+        <translation>Requêtes API depuis le démarrage</translation>
+    </message>
+    <message>
+        <source>API errors since start</source>
+        <translation>Erreurs API depuis le démarrage</translation>
+    </message>
+    <message>
+        <source>WebSocket connections</source>
+        <translation>Connexions WebSocket</translation>
+    </message>
+    <message>
+        <source>Cluster health score</source>
+        <translation>Score de santé du cluster</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>Démarrage</translation>
+    </message>
+    <message>
+        <source>Goroutine threshold</source>
+        <translation>Seuil de goroutines</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <translation>désactivé</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Configuration</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n key(s) compared</source>
+        <translation>
+            <numerusform>%n clé comparée</numerusform>
+            <numerusform>%n clés comparées</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>License</source>
+        <translation>Licence</translation>
+    </message>
+    <message>
+        <source>present</source>
+        <translation>présente</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>néant</translation>
+    </message>
+    <message>
+        <source>License allows a cluster</source>
+        <translation>Cluster autorisé par la licence</translation>
+    </message>
+    <message>
+        <source>Schema version</source>
+        <translation>Version du schéma</translation>
+    </message>
+    <message>
+        <source>Plugins</source>
+        <translation>Plugins</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n row(s)</source>
+        <translation>
+            <numerusform>%n ligne</numerusform>
+            <numerusform>%n lignes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Clock against this computer</source>
+        <translation>Écart d’horloge avec cet ordinateur</translation>
+    </message>
+    <message>
+        <source>%1 (exact to half a second)</source>
+        <translation>%1 (à une demi-seconde près)</translation>
+    </message>
+    <message>
+        <source>Certificate of</source>
+        <translation>Sujet du certificat</translation>
+    </message>
+    <message>
+        <source>Certificate names</source>
+        <translation>Noms du certificat</translation>
+    </message>
+    <message>
+        <source>Certificate issued by</source>
+        <translation>Certificat émis par</translation>
+    </message>
+    <message>
+        <source>Certificate valid from</source>
+        <translation>Certificat valide à partir du</translation>
+    </message>
+    <message>
+        <source>Certificate valid until</source>
+        <translation>Certificat valide jusqu’au</translation>
+    </message>
+    <message>
+        <source>Certificate chain</source>
+        <translation>Chaîne de certificats</translation>
+    </message>
+    <message>
+        <source>Certificate fingerprint</source>
+        <translation>Empreinte du certificat</translation>
+    </message>
+    <message>
+        <source>Public key pin</source>
+        <translation>Empreinte de la clé publique</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::FindingsModel</name>
+    <message>
+        <source>Reason</source>
+        <translation>Motif</translation>
+    </message>
+    <message>
+        <source>Code</source>
+        <translation>Code</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Depuis</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>Preuves</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::FoundServersView</name>
+    <message>
+        <source>This is the &amp;load balancer</source>
+        <translation>C’est le ré&amp;partiteur de charge</translation>
+    </message>
+    <message>
+        <source>Servers found</source>
+        <translation>Serveurs trouvés</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nom</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Source</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>Réponse</translation>
+    </message>
+    <message>
+        <source>Try &amp;Again</source>
+        <translation>Ré&amp;essayer</translation>
+    </message>
+    <message>
+        <source>&amp;Jump host or proxy</source>
+        <translation>&amp;Bastion ou proxy</translation>
+    </message>
+    <message>
+        <source>C&amp;onnect Through It</source>
+        <translation>Se &amp;connecter ainsi</translation>
+    </message>
+    <message>
+        <source>Use one of these forms: %1</source>
+        <translation>Utilisez l’une de ces formes : %1</translation>
+    </message>
+    <message>
+        <source>Choose your CA&apos;s certificate</source>
+        <translation>Choisir le certificat de votre AC</translation>
+    </message>
+    <message>
+        <source>Pasted</source>
+        <translation>Collé</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>Gossip</translation>
+    </message>
+    <message>
+        <source>Member list</source>
+        <translation>Liste des membres</translation>
+    </message>
+    <message>
+        <source>Load balancer</source>
+        <translation>Répartiteur de charge</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>Connexion…</translation>
+    </message>
+    <message>
+        <source>Also listed under its own address</source>
+        <translation>Listé aussi sous sa propre adresse</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GossipPage</name>
+    <message>
+        <source>&amp;Probe now</source>
+        <translation>So&amp;nder</translation>
+    </message>
+    <message>
+        <source>Both</source>
+        <translation>Les deux</translation>
+    </message>
+    <message>
+        <source>Show both the API&apos;s and the gossip layer&apos;s lists</source>
+        <translation>Afficher les listes de l’API et de la couche gossip</translation>
+    </message>
+    <message>
+        <source>API</source>
+        <translation>API</translation>
+    </message>
+    <message>
+        <source>Show the nodes listed by each node&apos;s API</source>
+        <translation>Afficher les nœuds listés par l’API de chaque nœud</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>Gossip</translation>
+    </message>
+    <message>
+        <source>Show the members known to each node&apos;s gossip layer, with their state</source>
+        <translation>Afficher les membres connus de la couche gossip de chaque nœud, avec leur état</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;text</source>
+        <translation>Copier en te&amp;xte</translation>
+    </message>
+    <message>
+        <source>Copy sentences and matrices (Ctrl+C)</source>
+        <translation>Copier les phrases et les matrices (Ctrl+C)</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;Markdown</source>
+        <translation>Copier en &amp;Markdown</translation>
+    </message>
+    <message>
+        <source>Copy sentences and matrices for a ticket</source>
+        <translation>Copier les phrases et les matrices pour un ticket</translation>
+    </message>
+    <message>
+        <source>Copied the matrix as text.</source>
+        <translation>Matrice copiée en texte.</translation>
+    </message>
+    <message>
+        <source>Copied the matrix as Markdown.</source>
+        <translation>Matrice copiée en Markdown.</translation>
+    </message>
+    <message>
+        <source>Read every node&apos;s lists now (F5)</source>
+        <translation>Lire maintenant les listes de tous les nœuds (F5)</translation>
+    </message>
+    <message>
+        <source>Who sees whom</source>
+        <translation>Qui voit qui</translation>
+    </message>
+    <message>
+        <source>No cluster is open</source>
+        <translation>Aucun cluster ouvert</translation>
+    </message>
+    <message>
+        <source>This page shows which nodes of a cluster see each other, and names those that are cut off.</source>
+        <translation>Cette page montre quels nœuds d’un cluster se voient et lesquels sont isolés.</translation>
+    </message>
+    <message>
+        <source>Who sees whom – %1</source>
+        <translation>Qui voit qui – %1</translation>
+    </message>
+    <message>
+        <source>This page shows which nodes see each other, and names those that are cut off.</source>
+        <translation>Cette page montre quels nœuds se voient et lesquels sont isolés.</translation>
+    </message>
+    <message>
+        <source>Reading this moment…</source>
+        <translation>Lecture de cet instant…</translation>
+    </message>
+    <message>
+        <source>These nodes keep no member list</source>
+        <translation>Ces nœuds ne tiennent pas de liste de membres</translation>
+    </message>
+    <message>
+        <source>These products do not report which node sees which. If a product uses memberlist, give its nodes a gossip port in the cluster file, and Rollcall asks there.</source>
+        <translation>Ces produits n’indiquent pas quels nœuds se voient. Si un produit utilise memberlist, donnez un port gossip à ses nœuds dans le fichier de cluster : Rollcall l’interrogera.</translation>
+    </message>
+    <message>
+        <source>No list is known</source>
+        <translation>Aucune liste connue</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n nœud</numerusform>
+            <numerusform>%n nœuds</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>lists known: %1 by API, %2 by gossip</source>
+        <translation>listes connues : %1 par API, %2 par gossip</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) of products without lists</source>
+        <translation>
+            <numerusform>%n nœud d’un produit sans liste</numerusform>
+            <numerusform>%n nœuds de produits sans liste</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>en pause</translation>
+    </message>
+    <message>
+        <source>who sees whom, members, matrix, split brain, partition</source>
+        <translation>qui voit qui, membres, matrice, split brain, partition</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideBand</name>
+    <message>
+        <source>Procedures in progress</source>
+        <translation>Procédures en cours</translation>
+    </message>
+    <message>
+        <source>%1, %2 (paused): %3</source>
+        <translation>%1, %2 (en pause) : %3</translation>
+    </message>
+    <message>
+        <source>%1, %2: %3</source>
+        <translation>%1, %2 : %3</translation>
+    </message>
+    <message>
+        <source>Open the Guide</source>
+        <translation>Ouvrir le Guide</translation>
+    </message>
+    <message>
+        <source>%1: “%2” was interrupted at step %3 of %4.</source>
+        <translation>%1 : la procédure « %2 » a été interrompue à l’étape %3 sur %4.</translation>
+    </message>
+    <message>
+        <source>Continue…</source>
+        <translation>Continuer…</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideDraft</name>
+    <message>
+        <source>%1 (extended support)</source>
+        <translation>%1 (support étendu)</translation>
+    </message>
+    <message>
+        <source>There are no steps for %1 yet; the plan is for doing it by hand.</source>
+        <translation>Il n’y a pas encore d’étapes pour %1 ; le plan est à suivre à la main.</translation>
+    </message>
+    <message>
+        <source>Enter the settings that are to be changed.</source>
+        <translation>Saisissez les paramètres à modifier.</translation>
+    </message>
+    <message>
+        <source>Choose the node.</source>
+        <translation>Choisissez le nœud.</translation>
+    </message>
+    <message>
+        <source>No node says which version it runs.</source>
+        <translation>Aucun nœud n’indique sa version.</translation>
+    </message>
+    <message>
+        <source>The first check of this cluster has not finished yet.</source>
+        <translation>Le premier contrôle de ce cluster n’est pas encore terminé.</translation>
+    </message>
+    <message>
+        <source>Enter the wanted version, such as 10.12.0.</source>
+        <translation>Saisissez la version cible, par exemple 10.12.0.</translation>
+    </message>
+    <message>
+        <source>The plan is refused for the reasons below.</source>
+        <translation>Le plan est refusé pour les motifs ci-dessous.</translation>
+    </message>
+    <message>
+        <source>The configuration of nginx cannot be read: %1</source>
+        <translation>Impossible de lire la configuration de nginx : %1</translation>
+    </message>
+    <message>
+        <source>This is not the output of the command.</source>
+        <translation>Ce n’est pas la sortie de la commande.</translation>
+    </message>
+    <message>
+        <source>The checks now use this output.</source>
+        <translation>Les contrôles utilisent désormais cette sortie.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideForm</name>
+    <message>
+        <source>&amp;Procedure:</source>
+        <translation>Pro&amp;cédure :</translation>
+    </message>
+    <message>
+        <source>To &amp;version:</source>
+        <translation>&amp;Version cible :</translation>
+    </message>
+    <message>
+        <source>&amp;How:</source>
+        <translation>&amp;Méthode :</translation>
+    </message>
+    <message>
+        <source>&amp;Node:</source>
+        <translation>&amp;Nœud :</translation>
+    </message>
+    <message>
+        <source>ServiceSettings.SiteURL, …</source>
+        <translation>ServiceSettings.SiteURL, …</translation>
+    </message>
+    <message>
+        <source>&amp;Settings:</source>
+        <translation>Pa&amp;ramètres :</translation>
+    </message>
+    <message>
+        <source>Configuration in the &amp;database</source>
+        <translation>Configuration en &amp;base</translation>
+    </message>
+    <message>
+        <source>Pro&amp;xy:</source>
+        <translation>Prox&amp;y :</translation>
+    </message>
+    <message>
+        <source>AWS load balancer</source>
+        <translation>Répartiteur AWS</translation>
+    </message>
+    <message>
+        <source>&amp;Installed from:</source>
+        <translation>&amp;Installation :</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>Choisir…</translation>
+    </message>
+    <message>
+        <source>Tarball</source>
+        <translation>Archive tar</translation>
+    </message>
+    <message>
+        <source>Debian package</source>
+        <translation>Paquet Debian</translation>
+    </message>
+    <message>
+        <source>Decides the commands. Kept in the cluster file.</source>
+        <translation>Détermine les commandes. Enregistré dans le fichier de cluster.</translation>
+    </message>
+    <message>
+        <source>&amp;Quiet time:</source>
+        <translation>&amp;Observation :</translation>
+    </message>
+    <message>
+        <source>How long each node is watched before the next one</source>
+        <translation>Durée d’observation de chaque nœud avant de passer au suivant</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n minute(s)</source>
+        <translation>
+            <numerusform>%n minute</numerusform>
+            <numerusform>%n minutes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuidePage</name>
+    <message>
+        <source>This did not work</source>
+        <translation>L’opération a échoué</translation>
+    </message>
+    <message>
+        <source>Copied the command.</source>
+        <translation>Commande copiée.</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Démarrer</translation>
+    </message>
+    <message>
+        <source>&amp;Start</source>
+        <translation>&amp;Démarrer</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Avertissements</translation>
+    </message>
+    <message>
+        <source>Before the upgrade</source>
+        <translation>Avant la mise à niveau</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n task(s) are not ticked as done.</source>
+        <translation>
+            <numerusform>%n tâche n’est pas cochée comme faite.</numerusform>
+            <numerusform>%n tâches ne sont pas cochées comme faites.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Done on the built-in cluster.</source>
+        <translation>Effectué sur le cluster intégré.</translation>
+    </message>
+    <message>
+        <source>Paste the output of the command first.</source>
+        <translation>Collez d’abord la sortie de la commande.</translation>
+    </message>
+    <message>
+        <source>Override</source>
+        <translation>Forcer</translation>
+    </message>
+    <message>
+        <source>Go on although this is not proven? The reason stays visible to the end, and in the report.</source>
+        <translation>Continuer sans que ce soit prouvé ? Le motif restera visible jusqu’à la fin, ainsi que dans le rapport.</translation>
+    </message>
+    <message>
+        <source>&amp;Override</source>
+        <translation>&amp;Forcer</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Motif</translation>
+    </message>
+    <message>
+        <source>A command is still running. Wait for it or stop it before you abort.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing.</source>
+        <translation>Rien.</translation>
+    </message>
+    <message>
+        <source>Abort</source>
+        <translation>Abandonner</translation>
+    </message>
+    <message>
+        <source>End this procedure? It cannot be continued. The commands for undoing it are shown next.</source>
+        <translation>Mettre fin à cette procédure ? Elle ne pourra pas être reprise. Les commandes de retour arrière s’afficheront ensuite.</translation>
+    </message>
+    <message>
+        <source>&amp;Abort</source>
+        <translation>A&amp;bandonner</translation>
+    </message>
+    <message>
+        <source>To be undone, in this order</source>
+        <translation>À annuler, dans cet ordre</translation>
+    </message>
+    <message>
+        <source>Reason (optional)</source>
+        <translation>Motif (facultatif)</translation>
+    </message>
+    <message>
+        <source>Cannot write the file</source>
+        <translation>Impossible d’écrire le fichier</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>Wrote %1</source>
+        <translation>Enregistré : %1</translation>
+    </message>
+    <message>
+        <source>Export the plan</source>
+        <translation>Exporter le plan</translation>
+    </message>
+    <message>
+        <source>Export the report</source>
+        <translation>Exporter le rapport</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Détails</translation>
+    </message>
+    <message>
+        <source>&amp;Export…</source>
+        <translation>E&amp;xporter…</translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation>Pa&amp;use</translation>
+    </message>
+    <message>
+        <source>No step begins or ends until you resume</source>
+        <translation>Aucune étape ne commence ni ne se termine avant la reprise</translation>
+    </message>
+    <message>
+        <source>&amp;Abort…</source>
+        <translation>A&amp;bandonner…</translation>
+    </message>
+    <message>
+        <source>End the procedure, and see what remains to be undone</source>
+        <translation>Mettre fin à la procédure et voir ce qu’il reste à annuler</translation>
+    </message>
+    <message>
+        <source>&amp;Start…</source>
+        <translation>&amp;Démarrer…</translation>
+    </message>
+    <message>
+        <source>&amp;New procedure</source>
+        <translation>&amp;Nouvelle procédure</translation>
+    </message>
+    <message>
+        <source>Close this report. The journal is kept.</source>
+        <translation>Fermer ce rapport. Le journal est conservé.</translation>
+    </message>
+    <message>
+        <source>Guide</source>
+        <translation>Guide</translation>
+    </message>
+    <message>
+        <source>No cluster is open. The guide leads through upgrades, restarts and configuration changes, and proves every step.</source>
+        <translation>Aucun cluster n’est ouvert. Le guide vous accompagne dans les mises à niveau, redémarrages et changements de configuration, et vérifie chaque étape.</translation>
+    </message>
+    <message>
+        <source>Open a Cluster…</source>
+        <translation>Ouvrir un cluster…</translation>
+    </message>
+    <message>
+        <source>Guide – %1</source>
+        <translation>Guide – %1</translation>
+    </message>
+    <message>
+        <source>Is this cluster ready for high availability? %1</source>
+        <translation>Ce cluster est-il prêt pour la haute disponibilité ? %1</translation>
+    </message>
+    <message>
+        <source>%1. %2.</source>
+        <translation>%1. %2.</translation>
+    </message>
+    <message>
+        <source>Begin with the first step; nothing is changed by this</source>
+        <translation>Passer à la première étape ; cela ne modifie rien</translation>
+    </message>
+    <message>
+        <source>Plan, checks and steps as Markdown, for the change ticket</source>
+        <translation>Plan, contrôles et étapes en Markdown, pour le ticket de changement</translation>
+    </message>
+    <message>
+        <source>%1 – %2</source>
+        <translation>%1 – %2</translation>
+    </message>
+    <message>
+        <source>&amp;Resume</source>
+        <translation>&amp;Reprendre</translation>
+    </message>
+    <message>
+        <source>The report so far as HTML, or as JSON if the file&apos;s name ends in .json</source>
+        <translation>Le rapport provisoire en HTML, ou en JSON si le nom du fichier finit par .json</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>en pause</translation>
+    </message>
+    <message>
+        <source>%1 left for the other nodes</source>
+        <translation>encore %1 pour les autres nœuds</translation>
+    </message>
+    <message>
+        <source>The report as HTML, or as JSON if the file&apos;s name ends in .json</source>
+        <translation>Le rapport en HTML, ou en JSON si le nom du fichier finit par .json</translation>
+    </message>
+    <message>
+        <source>Aborted at %1.</source>
+        <translation>Procédure abandonnée (%1).</translation>
+    </message>
+    <message>
+        <source>Aborted at %1: %2</source>
+        <translation>Procédure abandonnée (%1) : %2</translation>
+    </message>
+    <message>
+        <source>Complete at %1. Every condition held.</source>
+        <translation>Procédure terminée (%1). Toutes les conditions ont été remplies.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Complete at %1, with %n overridden condition(s).</source>
+        <translation>
+            <numerusform>Procédure terminée (%1), avec %n condition forcée.</numerusform>
+            <numerusform>Procédure terminée (%1), avec %n conditions forcées.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>upgrade, update, rolling restart, add node, remove node, audit</source>
+        <translation>mise à niveau, mise à jour, montée de version, redémarrage progressif, ajouter un nœud, retirer un nœud, audit</translation>
+    </message>
+    <message>
+        <source>Warning: this held when the step began, but not now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not included: run this yourself on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not included: run this yourself on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>On %1 (ssh %2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open your terminal with these commands?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1. If ssh or sudo needs a password, your terminal opens instead.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>This is production. Type %1 to confirm.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop waiting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the command</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The command may still be running, and its result will not be recorded. Check the host before you run it again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This kills the command, with sudo if necessary, and skips those after it. Its work may be left half done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep Waiting</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideSession</name>
+    <message>
+        <source>The journal cannot be written, so the procedure does not go on: %1</source>
+        <translation>Impossible d’écrire le journal, la procédure ne peut donc pas continuer : %1</translation>
+    </message>
+    <message>
+        <source>Other programs on this computer do not know of the procedure, and may report it as a fault: %1</source>
+        <translation>Les autres programmes de cet ordinateur ne sont pas informés de la procédure et risquent d’y voir une panne : %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideSessions</name>
+    <message>
+        <source>The folder %1 cannot be created.</source>
+        <translation>Impossible de créer le dossier %1.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be renamed.</source>
+        <translation>Impossible de renommer %1.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideSheetView</name>
+    <message>
+        <source>Folded</source>
+        <translation>Replié</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Déplié</translation>
+    </message>
+    <message>
+        <source>Copy command %1</source>
+        <translation>Copier la commande %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideStepList</name>
+    <message>
+        <source>Steps</source>
+        <translation>Étapes</translation>
+    </message>
+    <message>
+        <source>Done, with an overridden condition</source>
+        <translation>Terminé, avec une condition forcée</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Terminé</translation>
+    </message>
+    <message>
+        <source>Current step</source>
+        <translation>Étape en cours</translation>
+    </message>
+    <message>
+        <source>To come</source>
+        <translation>À venir</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Header</name>
+    <message>
+        <source>Find</source>
+        <translation>Rechercher</translation>
+    </message>
+    <message>
+        <source>Find a page, node, cluster, action or setting</source>
+        <translation>Rechercher : page, nœud, cluster, action ou paramètre</translation>
+    </message>
+    <message>
+        <source>Find (%1)</source>
+        <translation>Rechercher (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::HelpWindow</name>
+    <message>
+        <source>No page contains these words.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Search the help (English)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Table of contents</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Fermer</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::HistoryPanel</name>
+    <message>
+        <source>What happened</source>
+        <translation>Ce qui s’est passé</translation>
+    </message>
+    <message>
+        <source>Incidents</source>
+        <translation>Incidents</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::IncidentsModel</name>
+    <message>
+        <source>What to do:</source>
+        <translation>Que faire :</translation>
+    </message>
+    <message>
+        <source>here</source>
+        <translation>ici</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>Ce qui s’est passé</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Depuis</translation>
+    </message>
+    <message>
+        <source>Lasted</source>
+        <translation>Durée</translation>
+    </message>
+    <message>
+        <source>Times</source>
+        <translation>Nombre</translation>
+    </message>
+    <message>
+        <source>Standing</source>
+        <translation>Statut</translation>
+    </message>
+    <message>
+        <source>acknowledged until %1: %2</source>
+        <translation>acquitté jusqu’à %1 : %2</translation>
+    </message>
+    <message>
+        <source>acknowledged: %1</source>
+        <translation>acquitté : %1</translation>
+    </message>
+    <message>
+        <source>in maintenance</source>
+        <translation>en maintenance</translation>
+    </message>
+    <message>
+        <source>comes and goes</source>
+        <translation>intermittent</translation>
+    </message>
+    <message>
+        <source>over</source>
+        <translation>terminé</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>Depuis %1</translation>
+    </message>
+    <message>
+        <source>From %1 to %2</source>
+        <translation>Entre %1 et %2</translation>
+    </message>
+    <message>
+        <source>Acknowledged by %1 at %2: %3</source>
+        <translation>Acquitté par %1 (%2) : %3</translation>
+    </message>
+    <message>
+        <source>Caused by: %1</source>
+        <translation>Causé par : %1</translation>
+    </message>
+    <message>
+        <source>Explains: %1</source>
+        <translation>Explique : %1</translation>
+    </message>
+    <message>
+        <source>the whole cluster</source>
+        <translation>tout le cluster</translation>
+    </message>
+    <message>
+        <source>%1, over: %2</source>
+        <translation>%1, terminé : %2</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 – %2</translation>
+    </message>
+    <message>
+        <source>every day, next %1</source>
+        <translation>chaque jour, prochaine : %1</translation>
+    </message>
+    <message>
+        <source>every week, next %1</source>
+        <translation>chaque semaine, prochaine : %1</translation>
+    </message>
+    <message>
+        <source>%1, %2: %3</source>
+        <translation>%1, %2 : %3</translation>
+    </message>
+    <message>
+        <source>Now: %1</source>
+        <translation>En cours : %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::IncidentsPage</name>
+    <message>
+        <source>Exports the raw answers around the selection, to be opened on another machine</source>
+        <translation>Exporte les réponses brutes autour de la sélection, pour les ouvrir sur une autre machine</translation>
+    </message>
+    <message>
+        <source>Collects logs, figures and configurations of all nodes from this time, without secrets</source>
+        <translation>Collecte les logs, mesures et configurations de tous les nœuds pour cette période, sans secrets</translation>
+    </message>
+    <message>
+        <source>&amp;Show That Moment</source>
+        <translation>&amp;Voir cet instant</translation>
+    </message>
+    <message>
+        <source>Opens the node or the board as it was then (Enter)</source>
+        <translation>Ouvre le nœud ou le tableau tel qu’il était alors (Entrée)</translation>
+    </message>
+    <message>
+        <source>Incidents</source>
+        <translation>Incidents</translation>
+    </message>
+    <message>
+        <source>The selected incident</source>
+        <translation>Incident sélectionné</translation>
+    </message>
+    <message>
+        <source>What is listed</source>
+        <translation>Contenu de la liste</translation>
+    </message>
+    <message>
+        <source>State changes</source>
+        <translation>Changements d’état</translation>
+    </message>
+    <message>
+        <source>Which incidents</source>
+        <translation>Incidents à afficher</translation>
+    </message>
+    <message>
+        <source>Open ones</source>
+        <translation>En cours</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>Dernières 24 heures</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>7 derniers jours</translation>
+    </message>
+    <message>
+        <source>Last 90 days</source>
+        <translation>90 derniers jours</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>Tous</translation>
+    </message>
+    <message>
+        <source>&amp;Acknowledge…</source>
+        <translation>Ac&amp;quitter…</translation>
+    </message>
+    <message>
+        <source>Tell others that you are working on it, and pause reminders (A)</source>
+        <translation>Signaler que vous vous en occupez et suspendre les rappels (A)</translation>
+    </message>
+    <message>
+        <source>&amp;Maintenance…</source>
+        <translation>&amp;Maintenance…</translation>
+    </message>
+    <message>
+        <source>Times when problems of nodes notify nobody</source>
+        <translation>Périodes où les problèmes des nœuds ne sont pas notifiés</translation>
+    </message>
+    <message>
+        <source>&amp;Export…</source>
+        <translation>E&amp;xporter…</translation>
+    </message>
+    <message>
+        <source>Exports the list as CSV or JSON, and incidents also as Markdown</source>
+        <translation>Exporte la liste en CSV ou JSON, et les incidents aussi en Markdown</translation>
+    </message>
+    <message>
+        <source>Incidents – %1</source>
+        <translation>Incidents – %1</translation>
+    </message>
+    <message>
+        <source>No cluster is open. Incidents of its nodes would be listed here.</source>
+        <translation>Aucun cluster n’est ouvert. Les incidents de ses nœuds s’afficheraient ici.</translation>
+    </message>
+    <message>
+        <source>No history is kept for this cluster.</source>
+        <translation>Aucun historique n’est conservé pour ce cluster.</translation>
+    </message>
+    <message>
+        <source>Nothing is wrong now. Choose a longer span to see earlier incidents.</source>
+        <translation>Rien à signaler pour l’instant. Élargissez la période pour voir les incidents passés.</translation>
+    </message>
+    <message>
+        <source>No incidents in this span. A finding becomes an incident when it lasts.</source>
+        <translation>Aucun incident sur cette période. Un constat devient un incident s’il persiste.</translation>
+    </message>
+    <message>
+        <source>Maintenance: %1</source>
+        <translation>Maintenance : %1</translation>
+    </message>
+    <message>
+        <source>Export &amp;Recording Around This Change…</source>
+        <translation>Exporter l’en&amp;registrement du changement…</translation>
+    </message>
+    <message>
+        <source>Export &amp;Recording of This Incident…</source>
+        <translation>Exporter l’en&amp;registrement de l’incident…</translation>
+    </message>
+    <message>
+        <source>&amp;Bundle Around This Change…</source>
+        <translation>&amp;Diagnostic du changement…</translation>
+    </message>
+    <message>
+        <source>&amp;Bundle of This Incident…</source>
+        <translation>&amp;Diagnostic de l’incident…</translation>
+    </message>
+    <message>
+        <source>Around the chosen change</source>
+        <translation>Autour du changement choisi</translation>
+    </message>
+    <message>
+        <source>Around the chosen incident</source>
+        <translation>Autour de l’incident choisi</translation>
+    </message>
+    <message>
+        <source>Exported to %1.</source>
+        <translation>Exporté vers %1.</translation>
+    </message>
+    <message>
+        <source>Acknowledged.</source>
+        <translation>Acquitté.</translation>
+    </message>
+    <message>
+        <source>Export the incidents</source>
+        <translation>Exporter les incidents</translation>
+    </message>
+    <message>
+        <source>Export the state changes</source>
+        <translation>Exporter les changements d’état</translation>
+    </message>
+    <message>
+        <source>Cannot export the list</source>
+        <translation>Impossible d’exporter la liste</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>what happened, alerts, outages, history, log, acknowledge</source>
+        <translation>ce qui s’est passé, alertes, pannes, historique, journal, acquitter</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::JsonView</name>
+    <message>
+        <source>Formatted answer</source>
+        <translation>Réponse mise en forme</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Clé</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Valeur</translation>
+    </message>
+    <message>
+        <source>%1 more in the raw answer</source>
+        <translation>%1 de plus dans la réponse brute</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::JumpRoute</name>
+    <message>
+        <source>The host key of %1 has changed</source>
+        <translation>La clé d’hôte de %1 a changé</translation>
+    </message>
+    <message>
+        <source>Someone may be intercepting the connection. Ask the host&apos;s administrator before you remove the old key from known_hosts.</source>
+        <translation>Quelqu’un intercepte peut-être la connexion. Consultez l’administrateur de l’hôte avant de retirer l’ancienne clé de known_hosts.</translation>
+    </message>
+    <message>
+        <source>Check that ssh logs in to this host without a prompt. A key with a passphrase needs ssh-add.</source>
+        <translation>Vérifiez que ssh se connecte à cet hôte sans rien demander. Une clé avec phrase secrète nécessite ssh-add.</translation>
+    </message>
+    <message>
+        <source>The host key of %1 is not known yet</source>
+        <translation>La clé d’hôte de %1 n’est pas encore connue</translation>
+    </message>
+    <message>
+        <source>Compare the fingerprint with the one from the host&apos;s administrator. Accepting adds the key to %1.</source>
+        <translation>Comparez l’empreinte à celle fournie par l’administrateur de l’hôte. Si vous acceptez, la clé est ajoutée à %1.</translation>
+    </message>
+    <message>
+        <source>Cannot write %1: %2</source>
+        <translation>Impossible d’écrire %1 : %2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::KeychainDialog</name>
+    <message>
+        <source>Secrets of this cluster</source>
+        <translation>Secrets de ce cluster</translation>
+    </message>
+    <message>
+        <source>Enter New &amp;Value…</source>
+        <translation>Nouvelle &amp;valeur…</translation>
+    </message>
+    <message>
+        <source>Re&amp;name…</source>
+        <translation>&amp;Renommer…</translation>
+    </message>
+    <message>
+        <source>&amp;Remove…</source>
+        <translation>&amp;Supprimer…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Fermer</translation>
+    </message>
+    <message>
+        <source>This cluster uses no keychain entry that you have agreed to. To add one, edit the cluster file.</source>
+        <translation>Ce cluster n’utilise aucune entrée du trousseau que vous ayez autorisée. Pour en ajouter une, modifiez le fichier de cluster.</translation>
+    </message>
+    <message>
+        <source>The cluster file refers to these keychain entries.</source>
+        <translation>Le fichier de cluster fait référence à ces entrées du trousseau.</translation>
+    </message>
+    <message>
+        <source>%1 (in memory until Rollcall quits)</source>
+        <translation>%1 (en mémoire jusqu’à la fermeture de Rollcall)</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>En attente du trousseau…</translation>
+    </message>
+    <message>
+        <source>That did not work: %1</source>
+        <translation>L’opération a échoué : %1</translation>
+    </message>
+    <message>
+        <source>Paste the value for “%1”. Another cluster uses it too, and gets the new value right away.</source>
+        <translation>Collez la valeur de « %1 ». Un autre cluster l’utilise aussi et recevra aussitôt la nouvelle valeur.</translation>
+    </message>
+    <message>
+        <source>The value was replaced.</source>
+        <translation>La valeur a été remplacée.</translation>
+    </message>
+    <message>
+        <source>Rename the secret</source>
+        <translation>Renommer le secret</translation>
+    </message>
+    <message>
+        <source>New name, also for the cluster file:</source>
+        <translation>Nouveau nom, repris dans le fichier de cluster :</translation>
+    </message>
+    <message>
+        <source>The secret was copied to the new name, because another cluster uses the old one.</source>
+        <translation>Le secret a été copié sous le nouveau nom, car un autre cluster utilise l’ancien.</translation>
+    </message>
+    <message>
+        <source>The secret was renamed.</source>
+        <translation>Le secret a été renommé.</translation>
+    </message>
+    <message>
+        <source>Remove “%1”? Another cluster uses it too. This cannot be undone, and does not revoke it on the server.</source>
+        <translation>Supprimer « %1 » ? Un autre cluster l’utilise aussi. Cette action est irréversible et ne le révoque pas sur le serveur.</translation>
+    </message>
+    <message>
+        <source>Remove “%1”? This cannot be undone, and does not revoke it on the server.</source>
+        <translation>Supprimer « %1 » ? Cette action est irréversible et ne le révoque pas sur le serveur.</translation>
+    </message>
+    <message>
+        <source>Remove the secret</source>
+        <translation>Supprimer le secret</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Supprimer</translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation>Conserver</translation>
+    </message>
+    <message>
+        <source>The secret was removed. The cluster file still refers to it.</source>
+        <translation>Le secret a été supprimé. Le fichier de cluster y fait toujours référence.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::KeysDialog</name>
+    <message>
+        <source>Keys</source>
+        <translation>Raccourcis clavier</translation>
+    </message>
+    <message>
+        <source>Arrows</source>
+        <translation>Flèches</translation>
+    </message>
+    <message>
+        <source>Move between tiles, between cells</source>
+        <translation>Parcourir les tuiles, les cellules</translation>
+    </message>
+    <message>
+        <source>Home, End</source>
+        <translation>Début, Fin</translation>
+    </message>
+    <message>
+        <source>To the first, the last tile</source>
+        <translation>Première, dernière tuile</translation>
+    </message>
+    <message>
+        <source>Enter</source>
+        <translation>Entrée</translation>
+    </message>
+    <message>
+        <source>Open the node, of a cell that of its row</source>
+        <translation>Ouvrir le nœud ; pour une cellule, celui de sa ligne</translation>
+    </message>
+    <message>
+        <source>Shift+Enter</source>
+        <translation>Maj+Entrée</translation>
+    </message>
+    <message>
+        <source>Open the node of the cell&apos;s column</source>
+        <translation>Ouvrir le nœud de la colonne de la cellule</translation>
+    </message>
+    <message>
+        <source>All clusters: open the node&apos;s cluster</source>
+        <translation>Tous les clusters : ouvrir le cluster du nœud</translation>
+    </message>
+    <message>
+        <source>Ctrl+C</source>
+        <translation>Ctrl+C</translation>
+    </message>
+    <message>
+        <source>Copy rows of a table, or the matrix, as text</source>
+        <translation>Copier en texte les lignes d’un tableau ou la matrice</translation>
+    </message>
+    <message>
+        <source>Tab</source>
+        <translation>Tab</translation>
+    </message>
+    <message>
+        <source>To the next control</source>
+        <translation>Élément suivant</translation>
+    </message>
+    <message>
+        <source>←, →</source>
+        <translation>←, →</translation>
+    </message>
+    <message>
+        <source>Trends: move the crosshair</source>
+        <translation>Tendances : déplacer le réticule</translation>
+    </message>
+    <message>
+        <source>Shift+←, Shift+→</source>
+        <translation>Maj+←, Maj+→</translation>
+    </message>
+    <message>
+        <source>Trends: earlier, later</source>
+        <translation>Tendances : plus tôt, plus tard</translation>
+    </message>
+    <message>
+        <source>+, Backspace</source>
+        <translation>+, Retour arrière</translation>
+    </message>
+    <message>
+        <source>Trends: zoom in, zoom back</source>
+        <translation>Tendances : zoom avant, zoom précédent</translation>
+    </message>
+    <message>
+        <source>P, N</source>
+        <translation>P, N</translation>
+    </message>
+    <message>
+        <source>Trends: to the previous, the next event</source>
+        <translation>Tendances : événement précédent, suivant</translation>
+    </message>
+    <message>
+        <source>1 … 9, Alt+1 … 9</source>
+        <translation>1 … 9, Alt+1 … 9</translation>
+    </message>
+    <message>
+        <source>Trends: show or hide a node, show it alone</source>
+        <translation>Tendances : afficher ou masquer un nœud, l’afficher seul</translation>
+    </message>
+    <message>
+        <source>Menu</source>
+        <translation>Menu</translation>
+    </message>
+    <message>
+        <source>Trends: all that can be done with a chart</source>
+        <translation>Tendances : toutes les actions d’un graphique</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::LiveTimeline</name>
+    <message>
+        <source>The answers of this moment cannot be read: %1</source>
+        <translation>Impossible de lire les réponses de cet instant : %1</translation>
+    </message>
+    <message>
+        <source>You are looking at the past. Press End to return to the present.</source>
+        <translation>Vous consultez le passé. Appuyez sur Fin pour revenir au présent.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::MainWindow</name>
+    <message>
+        <source>&amp;Time</source>
+        <translation>&amp;Temps</translation>
+    </message>
+    <message>
+        <source>Close the cluster</source>
+        <translation>Fermer le cluster</translation>
+    </message>
+    <message>
+        <source>%1 is a production cluster. Once it is closed, Rollcall no longer watches it, records it or notifies you.</source>
+        <translation>%1 est un cluster de production. Si vous le fermez, Rollcall cessera de le surveiller, de l’enregistrer et de vous avertir.</translation>
+    </message>
+    <message>
+        <source>Close Cluster</source>
+        <translation>Fermer le cluster</translation>
+    </message>
+    <message>
+        <source>Keep Watching</source>
+        <translation>Continuer à surveiller</translation>
+    </message>
+    <message>
+        <source>Asking now</source>
+        <translation>Interrogation en cours</translation>
+    </message>
+    <message>
+        <source>Past</source>
+        <translation>Passé</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 – %n critical</source>
+        <translation>
+            <numerusform>%1 – %n critique</numerusform>
+            <numerusform>%1 – %n critiques</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Waiting for %1…</source>
+        <translation>En attente : %1…</translation>
+    </message>
+    <message>
+        <source>Cannot open the cluster file</source>
+        <translation>Impossible d’ouvrir le fichier de cluster</translation>
+    </message>
+    <message>
+        <source>%1 was rejected. None of its nodes is watched.</source>
+        <translation>%1 a été rejeté. Aucun de ses nœuds n’est surveillé.</translation>
+    </message>
+    <message>
+        <source>Reading the recording %1…</source>
+        <translation>Lecture de l’enregistrement %1…</translation>
+    </message>
+    <message>
+        <source>Open a cluster file or a recording</source>
+        <translation>Ouvrir un fichier de cluster ou un enregistrement</translation>
+    </message>
+    <message>
+        <source>Open a recording</source>
+        <translation>Ouvrir un enregistrement</translation>
+    </message>
+    <message>
+        <source>Cannot read the cluster file</source>
+        <translation>Impossible de lire le fichier de cluster</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>Cannot apply the cluster file</source>
+        <translation>Impossible d’appliquer le fichier de cluster</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::MaintenanceDialog</name>
+    <message>
+        <source>Maintenance Windows</source>
+        <translation>Plages de maintenance</translation>
+    </message>
+    <message>
+        <source>During a maintenance window, problems of its nodes are recorded but notify nobody. You are notified of those that remain when the window ends.</source>
+        <translation>Pendant une plage de maintenance, les problèmes des nœuds concernés sont enregistrés sans être notifiés. Ceux qui subsistent à la fin vous sont signalés.</translation>
+    </message>
+    <message>
+        <source>Maintenance windows</source>
+        <translation>Plages de maintenance</translation>
+    </message>
+    <message>
+        <source>Re&amp;move</source>
+        <translation>&amp;Supprimer</translation>
+    </message>
+    <message>
+        <source>The whole cluster</source>
+        <translation>Tout le cluster</translation>
+    </message>
+    <message>
+        <source>&amp;For:</source>
+        <translation>&amp;Pour :</translation>
+    </message>
+    <message>
+        <source>F&amp;rom:</source>
+        <translation>&amp;Début :</translation>
+    </message>
+    <message>
+        <source>&amp;To:</source>
+        <translation>Fi&amp;n :</translation>
+    </message>
+    <message>
+        <source>Once</source>
+        <translation>Une fois</translation>
+    </message>
+    <message>
+        <source>Every day at this time</source>
+        <translation>Chaque jour à cette heure</translation>
+    </message>
+    <message>
+        <source>Every week at this time</source>
+        <translation>Chaque semaine à cette heure</translation>
+    </message>
+    <message>
+        <source>R&amp;epeat:</source>
+        <translation>&amp;Répétition :</translation>
+    </message>
+    <message>
+        <source>What is being done</source>
+        <translation>Nature de l’intervention</translation>
+    </message>
+    <message>
+        <source>Rea&amp;son:</source>
+        <translation>&amp;Motif :</translation>
+    </message>
+    <message>
+        <source>&amp;Add</source>
+        <translation>&amp;Ajouter</translation>
+    </message>
+    <message>
+        <source>The end is before the beginning.</source>
+        <translation>La fin précède le début.</translation>
+    </message>
+    <message>
+        <source>Enter a reason.</source>
+        <translation>Saisissez un motif.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::MembershipPanel</name>
+    <message>
+        <source>Who sees whom</source>
+        <translation>Qui voit qui</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>Gossip</translation>
+    </message>
+    <message>
+        <source>Reading the member lists of this moment…</source>
+        <translation>Lecture des listes de membres de cet instant…</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::NodePage</name>
+    <message>
+        <source>&amp;Probe now</source>
+        <translation>So&amp;nder</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;curl</source>
+        <translation>Copier en &amp;curl</translation>
+    </message>
+    <message>
+        <source>Copy the selected probe as a command; the token stays a variable</source>
+        <translation>Copier la sonde sélectionnée sous forme de commande ; le jeton reste une variable</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;Markdown</source>
+        <translation>Copier en &amp;Markdown</translation>
+    </message>
+    <message>
+        <source>Copy this node&apos;s state and reasons for a ticket</source>
+        <translation>Copier l’état de ce nœud et ses motifs pour un ticket</translation>
+    </message>
+    <message>
+        <source>T&amp;rends</source>
+        <translation>Ten&amp;dances</translation>
+    </message>
+    <message>
+        <source>Show the charts at the time when the problem began</source>
+        <translation>Afficher les graphiques au moment où le problème a commencé</translation>
+    </message>
+    <message>
+        <source>Copied the probe as a curl command.</source>
+        <translation>Sonde copiée sous forme de commande curl.</translation>
+    </message>
+    <message>
+        <source>Copied this node as Markdown.</source>
+        <translation>Nœud copié en Markdown.</translation>
+    </message>
+    <message>
+        <source>Reasons</source>
+        <translation>Motifs</translation>
+    </message>
+    <message>
+        <source>Raw</source>
+        <translation>Brut</translation>
+    </message>
+    <message>
+        <source>Show the answer as it came, with its headers</source>
+        <translation>Afficher la réponse telle que reçue, avec ses en-têtes</translation>
+    </message>
+    <message>
+        <source>Raw answer</source>
+        <translation>Réponse brute</translation>
+    </message>
+    <message>
+        <source>Probes</source>
+        <translation>Sondes</translation>
+    </message>
+    <message>
+        <source>Copied the command.</source>
+        <translation>Commande copiée.</translation>
+    </message>
+    <message>
+        <source>Facts</source>
+        <translation>Données</translation>
+    </message>
+    <message>
+        <source>This node against the others</source>
+        <translation>Ce nœud comparé aux autres</translation>
+    </message>
+    <message>
+        <source>What is unknown and why</source>
+        <translation>Ce qui est inconnu et pourquoi</translation>
+    </message>
+    <message>
+        <source>What to &amp;Do</source>
+        <translation>&amp;Que faire</translation>
+    </message>
+    <message>
+        <source>&amp;Answer</source>
+        <translation>&amp;Réponse</translation>
+    </message>
+    <message>
+        <source>&amp;Facts</source>
+        <translation>D&amp;onnées</translation>
+    </message>
+    <message>
+        <source>&amp;Unknown</source>
+        <translation>Inconn&amp;u</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nœud</translation>
+    </message>
+    <message>
+        <source>This node is not in the cluster file at this time.</source>
+        <translation>Ce nœud ne figure pas dans le fichier de cluster à cet instant.</translation>
+    </message>
+    <message>
+        <source>Run every probe of this node now (F5)</source>
+        <translation>Lancer maintenant toutes les sondes de ce nœud (F5)</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>Proxy</translation>
+    </message>
+    <message>
+        <source>presumed leader</source>
+        <translation>leader présumé</translation>
+    </message>
+    <message>
+        <source>last seen %1</source>
+        <translation>dernier contact %1</translation>
+    </message>
+    <message>
+        <source>never seen</source>
+        <translation>jamais vu</translation>
+    </message>
+    <message>
+        <source>last answer %1 ago</source>
+        <translation>dernière réponse il y a %1</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>en pause</translation>
+    </message>
+    <message>
+        <source>Nothing is known about it at this time.</source>
+        <translation>Aucune information à son sujet à cet instant.</translation>
+    </message>
+    <message>
+        <source>It has not been probed yet.</source>
+        <translation>Il n’a pas encore été sondé.</translation>
+    </message>
+    <message>
+        <source>Nothing indicates a problem.</source>
+        <translation>Rien n’indique un problème.</translation>
+    </message>
+    <message>
+        <source>C&amp;ompare</source>
+        <translation>Compara&amp;ison</translation>
+    </message>
+    <message>
+        <source>C&amp;ompare (%1)</source>
+        <translation>Compara&amp;ison (%1)</translation>
+    </message>
+    <message>
+        <source>Everything that Rollcall asks this node is known.</source>
+        <translation>Tout ce que Rollcall demande à ce nœud est connu.</translation>
+    </message>
+    <message>
+        <source>&amp;Unknown (%1)</source>
+        <translation>Inconn&amp;u (%1)</translation>
+    </message>
+    <message>
+        <source>This probe has no answer yet.</source>
+        <translation>Cette sonde n’a pas encore de réponse.</translation>
+    </message>
+    <message>
+        <source>%1 in all: %2</source>
+        <translation>%1 au total : %2</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::NoticeBar</name>
+    <message>
+        <source>Notices</source>
+        <translation>Messages</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::NotificationLink</name>
+    <message>
+        <source>acknowledged in its notification</source>
+        <translation>acquitté depuis sa notification</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::NotificationSettings</name>
+    <message>
+        <source>&amp;Notify about problems that last</source>
+        <translation>&amp;Notifier les problèmes persistants</translation>
+    </message>
+    <message>
+        <source>Desktop:</source>
+        <translation>Bureau :</translation>
+    </message>
+    <message>
+        <source>Send a &amp;Test Notification</source>
+        <translation>Envo&amp;yer une notification de test</translation>
+    </message>
+    <message>
+        <source>Never</source>
+        <translation>Jamais</translation>
+    </message>
+    <message numerus="yes">
+        <source>After %n minutes, then at growing intervals</source>
+        <translation>
+            <numerusform>Après %n minute, puis à intervalles croissants</numerusform>
+            <numerusform>Après %n minutes, puis à intervalles croissants</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>After %n hours, then at growing intervals</source>
+        <translation>
+            <numerusform>Après %n heure, puis à intervalles croissants</numerusform>
+            <numerusform>Après %n heures, puis à intervalles croissants</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Remind:</source>
+        <translation>&amp;Rappel :</translation>
+    </message>
+    <message>
+        <source>&amp;Quiet from</source>
+        <translation>Silence &amp;de</translation>
+    </message>
+    <message>
+        <source>Beginning of the quiet hours</source>
+        <translation>Début des heures calmes</translation>
+    </message>
+    <message>
+        <source>to</source>
+        <translation>à</translation>
+    </message>
+    <message>
+        <source>End of the quiet hours</source>
+        <translation>Fin des heures calmes</translation>
+    </message>
+    <message>
+        <source>Quiet hours:</source>
+        <translation>Heures calmes :</translation>
+    </message>
+    <message>
+        <source>Hold back &amp;critical problems too</source>
+        <translation>Différer aussi les problèmes &amp;critiques</translation>
+    </message>
+    <message>
+        <source>Run it when the &amp;state of a cluster changes</source>
+        <translation>L’e&amp;xécuter quand un cluster change d’état</translation>
+    </message>
+    <message>
+        <source>Command:</source>
+        <translation>Commande :</translation>
+    </message>
+    <message>
+        <source>Program and its arguments</source>
+        <translation>Programme et arguments</translation>
+    </message>
+    <message>
+        <source>Runs without a shell, with the report as JSON on standard input.</source>
+        <translation>S’exécute sans shell, avec le rapport en JSON sur l’entrée standard.</translation>
+    </message>
+    <message>
+        <source>&amp;Keep watching when the window is closed</source>
+        <translation>Continuer à sur&amp;veiller une fois la fenêtre fermée</translation>
+    </message>
+    <message>
+        <source>Tray:</source>
+        <translation>Zone de notification :</translation>
+    </message>
+    <message>
+        <source>This desktop has no tray: closing the window stops watching.</source>
+        <translation>Ce bureau n’a pas de zone de notification : fermer la fenêtre arrête la surveillance.</translation>
+    </message>
+    <message>
+        <source>No notification service responds on this desktop. Until one appears, problems are shown only in the window.</source>
+        <translation>Aucun service de notification ne répond sur ce bureau. En attendant, les problèmes ne s’affichent que dans la fenêtre.</translation>
+    </message>
+    <message>
+        <source>The desktop&apos;s notification service works and can show buttons.</source>
+        <translation>Le service de notification du bureau fonctionne et peut afficher des boutons.</translation>
+    </message>
+    <message>
+        <source>The desktop&apos;s notification service works but cannot show buttons. Acknowledge problems in the window.</source>
+        <translation>Le service de notification du bureau fonctionne, mais sans boutons. Acquittez les problèmes dans la fenêtre.</translation>
+    </message>
+    <message>
+        <source>Sent…</source>
+        <translation>Envoyée…</translation>
+    </message>
+    <message>
+        <source>No notification service is running. The notification is shown when one starts.</source>
+        <translation>Aucun service de notification n’est actif. La notification s’affichera dès qu’un service démarrera.</translation>
+    </message>
+    <message>
+        <source>The notification service accepted it. If you do not see it, check whether notifications are turned off on this desktop.</source>
+        <translation>Le service de notification l’a acceptée. Si vous ne la voyez pas, vérifiez que les notifications sont activées sur ce bureau.</translation>
+    </message>
+    <message>
+        <source>The notification service rejected it: %1</source>
+        <translation>Le service de notification l’a refusée : %1</translation>
+    </message>
+    <message>
+        <source>It was shown and clicked. Everything works.</source>
+        <translation>Elle s’est affichée et le clic a été reçu. Tout fonctionne.</translation>
+    </message>
+    <message>
+        <source>It was shown and closed.</source>
+        <translation>Elle s’est affichée et a été fermée.</translation>
+    </message>
+    <message>
+        <source>It was shown and disappeared by itself.</source>
+        <translation>Elle s’est affichée et a disparu d’elle-même.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Notifications</name>
+    <message>
+        <source>Rollcall: a test</source>
+        <translation>Rollcall : test</translation>
+    </message>
+    <message>
+        <source>Changes look like this. Click to check that clicks arrive.</source>
+        <translation>Les changements s’affichent ainsi. Cliquez pour vérifier que les clics sont reçus.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::OutputBox</name>
+    <message>
+        <source>Output of the commands</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Page</name>
+    <message>
+        <source>← Back</source>
+        <translation>← Retour</translation>
+    </message>
+    <message>
+        <source>Back to where you came from (Escape)</source>
+        <translation>Revenir à la page précédente (Échap)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ProbeTableModel</name>
+    <message>
+        <source>Probe</source>
+        <translation>Sonde</translation>
+    </message>
+    <message>
+        <source>Endpoint</source>
+        <translation>Endpoint</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Résultat</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Statut</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>Latence</translation>
+    </message>
+    <message>
+        <source>Phases (ms)</source>
+        <translation>Phases (ms)</translation>
+    </message>
+    <message>
+        <source>Age</source>
+        <translation>Âge</translation>
+    </message>
+    <message>
+        <source>name</source>
+        <translation>nom</translation>
+    </message>
+    <message>
+        <source>connect</source>
+        <translation>connexion</translation>
+    </message>
+    <message>
+        <source>TLS</source>
+        <translation>TLS</translation>
+    </message>
+    <message>
+        <source>first byte</source>
+        <translation>premier octet</translation>
+    </message>
+    <message>
+        <source>body</source>
+        <translation>corps</translation>
+    </message>
+    <message>
+        <source>Not asked yet</source>
+        <translation>Pas encore interrogé</translation>
+    </message>
+    <message>
+        <source>On demand</source>
+        <translation>À la demande</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ProductionFrame</name>
+    <message>
+        <source>Production</source>
+        <translation>Production</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Rail</name>
+    <message>
+        <source>Clusters and pages</source>
+        <translation>Clusters et pages</translation>
+    </message>
+    <message>
+        <source>Chooses the cluster</source>
+        <translation>Permet de choisir le cluster</translation>
+    </message>
+    <message>
+        <source>No cluster</source>
+        <translation>Aucun cluster</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>Tous les clusters</translation>
+    </message>
+    <message>
+        <source>%1 open</source>
+        <translation>Ouverts : %1</translation>
+    </message>
+    <message>
+        <source>The whole group</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::RecordedCluster</name>
+    <message>
+        <source>Recording of %1, not live. You see the board as it was at the moment chosen below.</source>
+        <translation>Enregistrement de %1, en différé. Vous voyez le tableau tel qu’il était à l’instant choisi ci-dessous.</translation>
+    </message>
+    <message>
+        <source>Nothing was recorded from %1 to %2.</source>
+        <translation>Rien n’a été enregistré entre %1 et %2.</translation>
+    </message>
+    <message>
+        <source>It can only be read up to %1: %2</source>
+        <translation>Il n’est lisible que jusqu’à %1 : %2</translation>
+    </message>
+    <message>
+        <source>Recording of %1, not live</source>
+        <translation>Enregistrement de %1, en différé</translation>
+    </message>
+    <message>
+        <source>This is a recording: no node can be probed.</source>
+        <translation>Ceci est un enregistrement : aucun nœud ne peut être sondé.</translation>
+    </message>
+    <message>
+        <source>This window shows a recording. Open clusters in the other window.</source>
+        <translation>Cette fenêtre affiche un enregistrement. Ouvrez les clusters dans l’autre fenêtre.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::RecordingDialog</name>
+    <message>
+        <source>Export Recording – %1</source>
+        <translation>Exporter l’enregistrement – %1</translation>
+    </message>
+    <message>
+        <source>One file with the answers from this span. Rollcall can show the board from it on any machine. Secrets were hidden before they were recorded. Names, addresses and figures are included.</source>
+        <translation>Un fichier contenant les réponses de cette période, à partir duquel Rollcall peut afficher le tableau sur toute machine. Les secrets ont été masqués avant l’enregistrement. Les noms, adresses et mesures sont inclus.</translation>
+    </message>
+    <message>
+        <source>Last 15 minutes</source>
+        <translation>15 dernières minutes</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>Dernière heure</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>Dernières 24 heures</translation>
+    </message>
+    <message>
+        <source>From and to below</source>
+        <translation>Début et fin ci-dessous</translation>
+    </message>
+    <message>
+        <source>&amp;Span:</source>
+        <translation>&amp;Période :</translation>
+    </message>
+    <message>
+        <source>F&amp;rom:</source>
+        <translation>&amp;Début :</translation>
+    </message>
+    <message>
+        <source>&amp;To:</source>
+        <translation>Fi&amp;n :</translation>
+    </message>
+    <message>
+        <source>&amp;Browse…</source>
+        <translation>Par&amp;courir…</translation>
+    </message>
+    <message>
+        <source>F&amp;ile:</source>
+        <translation>F&amp;ichier :</translation>
+    </message>
+    <message>
+        <source>Progress of the export</source>
+        <translation>Progression de l’export</translation>
+    </message>
+    <message>
+        <source>&amp;Export</source>
+        <translation>&amp;Exporter</translation>
+    </message>
+    <message>
+        <source>Checking what was recorded…</source>
+        <translation>Vérification des données enregistrées…</translation>
+    </message>
+    <message>
+        <source>Recorded from %1 to %2.</source>
+        <translation>Enregistré entre %1 et %2.</translation>
+    </message>
+    <message>
+        <source>Nothing is recorded in this span.</source>
+        <translation>Rien n’est enregistré sur cette période.</translation>
+    </message>
+    <message>
+        <source>Nothing is recorded yet.</source>
+        <translation>Rien n’est encore enregistré.</translation>
+    </message>
+    <message>
+        <source>The end is before the beginning.</source>
+        <translation>La fin précède le début.</translation>
+    </message>
+    <message>
+        <source>Enter a file name.</source>
+        <translation>Saisissez un nom de fichier.</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>&amp;Annuler</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>&amp;Fermer</translation>
+    </message>
+    <message>
+        <source>Export the recording</source>
+        <translation>Exporter l’enregistrement</translation>
+    </message>
+    <message>
+        <source>Writing…</source>
+        <translation>Écriture…</translation>
+    </message>
+    <message>
+        <source>Replace the file?</source>
+        <translation>Remplacer le fichier ?</translation>
+    </message>
+    <message>
+        <source>%1 already exists.</source>
+        <translation>%1 existe déjà.</translation>
+    </message>
+    <message>
+        <source>&amp;Replace</source>
+        <translation>&amp;Remplacer</translation>
+    </message>
+    <message>
+        <source>Saved: %1, %2.</source>
+        <translation>Enregistré : %1, %2.</translation>
+    </message>
+    <message>
+        <source>Cancelled. Nothing was written.</source>
+        <translation>Annulé. Rien n’a été écrit.</translation>
+    </message>
+    <message>
+        <source>The recording cannot be read: %1</source>
+        <translation>Impossible de lire l’enregistrement : %1</translation>
+    </message>
+    <message>
+        <source>The file cannot be written: %1</source>
+        <translation>Impossible d’écrire le fichier : %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Recordings</name>
+    <message>
+        <source>Cannot open the recording</source>
+        <translation>Impossible d’ouvrir l’enregistrement</translation>
+    </message>
+    <message>
+        <source>%1 cannot be opened.</source>
+        <translation>Impossible d’ouvrir %1.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SecretDialog</name>
+    <message>
+        <source>Enter a secret</source>
+        <translation>Saisir un secret</translation>
+    </message>
+    <message>
+        <source>Paste the value for “%1”. It replaces the one in the keychain right away. Without a keychain, it stays in memory until Rollcall quits.</source>
+        <translation>Collez la valeur de « %1 ». Elle remplace aussitôt celle du trousseau. Sans trousseau, elle reste en mémoire jusqu’à la fermeture de Rollcall.</translation>
+    </message>
+    <message>
+        <source>Token, password or key</source>
+        <translation>Jeton, mot de passe ou clé</translation>
+    </message>
+    <message>
+        <source>Keep in &amp;Memory</source>
+        <translation>Garder en &amp;mémoire</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>En attente du trousseau…</translation>
+    </message>
+    <message>
+        <source>Not stored: %1</source>
+        <translation>Non enregistré : %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SecretQuestions</name>
+    <message>
+        <source>Cannot apply the cluster file</source>
+        <translation>Impossible d’appliquer le fichier de cluster</translation>
+    </message>
+    <message>
+        <source>The cluster keeps using the old secret until its file is corrected.</source>
+        <translation>Le cluster utilise l’ancien secret tant que son fichier n’est pas corrigé.</translation>
+    </message>
+    <message>
+        <source>%1 needs the secret “%2”, but no keychain is running. Paste it here, and it stays in memory until Rollcall quits.</source>
+        <translation>%1 a besoin du secret « %2 », mais aucun trousseau n’est actif. Collez-le ici : il restera en mémoire jusqu’à la fermeture de Rollcall.</translation>
+    </message>
+    <message>
+        <source>Remove the cluster</source>
+        <translation>Supprimer le cluster</translation>
+    </message>
+    <message>
+        <source>Rollcall will stop watching %1 and drop it from the recent files. Its cluster file and history stay on disk.</source>
+        <translation>Rollcall cessera de surveiller %1 et le retirera des fichiers récents. Son fichier de cluster et son historique restent sur le disque.</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Supprimer</translation>
+    </message>
+    <message>
+        <source>Keep Watching</source>
+        <translation>Continuer à surveiller</translation>
+    </message>
+    <message>
+        <source>Remove its secrets too?</source>
+        <translation>Supprimer aussi ses secrets ?</translation>
+    </message>
+    <message>
+        <source>No other open or recent cluster uses these secrets. Removing them cannot be undone, and does not revoke them on the server.</source>
+        <translation>Aucun autre cluster ouvert ou récent n’utilise ces secrets. Leur suppression est irréversible et ne les révoque pas sur le serveur.</translation>
+    </message>
+    <message>
+        <source>Keychain entries</source>
+        <translation>Entrées du trousseau</translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation>Conserver</translation>
+    </message>
+    <message>
+        <source>These secrets were not removed</source>
+        <translation>Ces secrets n’ont pas été supprimés</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SettingsPage</name>
+    <message>
+        <source>Language</source>
+        <translation>Langue</translation>
+    </message>
+    <message>
+        <source>Appearance</source>
+        <translation>Apparence</translation>
+    </message>
+    <message>
+        <source>theme, dark mode, light, contrast, colours, text size, font, zoom</source>
+        <translation>thème, mode sombre, clair, contraste, couleurs, taille du texte, police, zoom</translation>
+    </message>
+    <message>
+        <source>Notifications</source>
+        <translation>Notifications</translation>
+    </message>
+    <message>
+        <source>mute, silence, quiet hours, do not disturb, alerts, reminders, tray, command</source>
+        <translation>sourdine, silence, heures calmes, ne pas déranger, alertes, rappels, zone de notification, commande</translation>
+    </message>
+    <message>
+        <source>language, translation, locale, English, German</source>
+        <translation>langue, language, traduction, locale, français, anglais, allemand</translation>
+    </message>
+    <message>
+        <source>Retention</source>
+        <translation>Rétention</translation>
+    </message>
+    <message>
+        <source>history, keep, disk space, storage, days</source>
+        <translation>historique, conserver, espace disque, stockage, jours</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>nodes, token, interval, timeout</source>
+        <translation>nœuds, noeuds, jeton, intervalle, délai d’attente</translation>
+    </message>
+    <message>
+        <source>Keyboard</source>
+        <translation>Clavier</translation>
+    </message>
+    <message>
+        <source>keys, shortcuts</source>
+        <translation>touches, raccourcis</translation>
+    </message>
+    <message>
+        <source>Search the settings</source>
+        <translation>Rechercher un paramètre</translation>
+    </message>
+    <message>
+        <source>No setting matches. Escape shows all again.</source>
+        <translation>Aucun paramètre ne correspond. Échap les réaffiche tous.</translation>
+    </message>
+    <message>
+        <source>Theme:</source>
+        <translation>Thème :</translation>
+    </message>
+    <message>
+        <source>Like the desktop</source>
+        <translation>Comme le bureau</translation>
+    </message>
+    <message>
+        <source>Light</source>
+        <translation>Clair</translation>
+    </message>
+    <message>
+        <source>Dark</source>
+        <translation>Sombre</translation>
+    </message>
+    <message>
+        <source>High contrast</source>
+        <translation>Contraste élevé</translation>
+    </message>
+    <message>
+        <source>Text size:</source>
+        <translation>Taille du texte :</translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1 %</translation>
+    </message>
+    <message>
+        <source>Language:</source>
+        <translation>Langue :</translation>
+    </message>
+    <message>
+        <source>Every sample:</source>
+        <translation>Chaque mesure :</translation>
+    </message>
+    <message>
+        <source>By minute:</source>
+        <translation>Par minute :</translation>
+    </message>
+    <message>
+        <source>By hour, and incidents:</source>
+        <translation>Par heure, et incidents :</translation>
+    </message>
+    <message>
+        <source>How long the history of %1 is kept. Saved in its cluster file.</source>
+        <translation>Durée de conservation de l’historique de %1. Enregistrée dans son fichier de cluster.</translation>
+    </message>
+    <message>
+        <source>Each cluster has its own retention. Open one to change it.</source>
+        <translation>Chaque cluster a sa propre rétention. Ouvrez-en un pour la modifier.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n jour</numerusform>
+            <numerusform>%n jours</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The retention was not changed</source>
+        <translation>La rétention n’a pas été modifiée</translation>
+    </message>
+    <message>
+        <source>Keep less history</source>
+        <translation>Réduire l’historique</translation>
+    </message>
+    <message>
+        <source>Data of this kind that is older than %1 will be deleted. This cannot be undone.</source>
+        <translation>Les données de ce type datant de plus de %1 seront supprimées. Cette action est irréversible.</translation>
+    </message>
+    <message>
+        <source>Delete Older Data</source>
+        <translation>Supprimer les anciennes données</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Paramètres</translation>
+    </message>
+    <message>
+        <source>preferences, options, configure</source>
+        <translation>préférences, options, réglages, configurer</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SetupDialog</name>
+    <message>
+        <source>New cluster</source>
+        <translation>Nouveau cluster</translation>
+    </message>
+    <message>
+        <source>Paste the address of any node or of the site. You can also paste or drop a list of hosts, an nginx upstream block, Prometheus targets or the output of kubectl get pods -o wide.</source>
+        <translation>Collez l’adresse d’un nœud ou du site. Vous pouvez aussi coller ou déposer une liste d’hôtes, un bloc upstream nginx, des cibles Prometheus ou la sortie de kubectl get pods -o wide.</translation>
+    </message>
+    <message>
+        <source>&amp;Find Nodes</source>
+        <translation>&amp;Trouver les nœuds</translation>
+    </message>
+    <message>
+        <source>This file is not a list of addresses.</source>
+        <translation>Ce fichier n’est pas une liste d’adresses.</translation>
+    </message>
+    <message>
+        <source>Na&amp;me</source>
+        <translation>&amp;Nom</translation>
+    </message>
+    <message>
+        <source>&amp;Environment</source>
+        <translation>En&amp;vironnement</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>&amp;Fichier</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>Production</translation>
+    </message>
+    <message>
+        <source>Staging</source>
+        <translation>Préproduction</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>Test</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>Use the &amp;Editor…</source>
+        <translation>Utiliser &amp;l’éditeur…</translation>
+    </message>
+    <message>
+        <source>&amp;Keep It in Memory</source>
+        <translation>Garder en &amp;mémoire</translation>
+    </message>
+    <message>
+        <source>&amp;Back</source>
+        <translation>&amp;Retour</translation>
+    </message>
+    <message>
+        <source>There is no address in this text. For kubectl, add -o wide.</source>
+        <translation>Ce texte ne contient aucune adresse. Pour kubectl, ajoutez -o wide.</translation>
+    </message>
+    <message>
+        <source>Find the nodes</source>
+        <translation>Trouver les nœuds</translation>
+    </message>
+    <message>
+        <source>Give Rollcall read access (optional)</source>
+        <translation>Donner à Rollcall un accès en lecture (facultatif)</translation>
+    </message>
+    <message>
+        <source>Name the cluster</source>
+        <translation>Nommer le cluster</translation>
+    </message>
+    <message>
+        <source>&amp;Save and Watch</source>
+        <translation>Enregistrer et &amp;surveiller</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>&amp;Suivant</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>En attente du trousseau…</translation>
+    </message>
+    <message>
+        <source>To try it out, use the built-in cluster: %1</source>
+        <translation>Pour essayer, utilisez le cluster intégré : %1</translation>
+    </message>
+    <message>
+        <source>Asking…</source>
+        <translation>Interrogation…</translation>
+    </message>
+    <message>
+        <source>This looks like a load balancer. Paste the nodes behind it, or use a token to list them.</source>
+        <translation>Cela ressemble à un répartiteur de charge. Collez les nœuds qu’il dessert, ou utilisez un jeton pour les lister.</translation>
+    </message>
+    <message>
+        <source>This looks like a load balancer. Paste the nodes behind it.</source>
+        <translation>Cela ressemble à un répartiteur de charge. Collez les nœuds qu’il dessert.</translation>
+    </message>
+    <message>
+        <source>No node can be reached yet. The next step is shown below.</source>
+        <translation>Aucun nœud n’est encore joignable. L’étape suivante figure ci-dessous.</translation>
+    </message>
+    <message>
+        <source>Tick the nodes that you want to watch.</source>
+        <translation>Cochez les nœuds à surveiller.</translation>
+    </message>
+    <message>
+        <source>No product was recognised. Rollcall will only check that these addresses answer.</source>
+        <translation>Aucun produit reconnu. Rollcall vérifiera seulement que ces adresses répondent.</translation>
+    </message>
+    <message>
+        <source>%1 with one node.</source>
+        <translation>%1 avec un nœud.</translation>
+    </message>
+    <message>
+        <source>%1 with %2 nodes.</source>
+        <translation>%1 avec %2 nœuds.</translation>
+    </message>
+    <message>
+        <source>Tick those that do not answer if you want to watch them too.</source>
+        <translation>Cochez ceux qui ne répondent pas pour les surveiller aussi.</translation>
+    </message>
+    <message>
+        <source>If one is missing, paste it too.</source>
+        <translation>S’il en manque un, collez-le aussi.</translation>
+    </message>
+    <message>
+        <source>The secret is stored in the keychain, never in the file. Without a keychain, Rollcall asks for it at each start, so keep a copy.</source>
+        <translation>Le secret est conservé dans le trousseau, jamais dans le fichier. Sans trousseau, Rollcall le demande à chaque lancement : gardez-en une copie.</translation>
+    </message>
+    <message>
+        <source>No credentials are stored. You can add them later by editing the cluster.</source>
+        <translation>Aucun identifiant n’est enregistré. Vous pourrez en ajouter en modifiant le cluster.</translation>
+    </message>
+    <message>
+        <source>The load balancer is left out: it cannot be watched through a jump host or with a pin of its own.</source>
+        <translation>Le répartiteur de charge est omis : il ne peut pas être surveillé via un bastion ni avec sa propre clé épinglée.</translation>
+    </message>
+    <message>
+        <source>%1 already exists. Choose another name.</source>
+        <translation>%1 existe déjà. Choisissez un autre nom.</translation>
+    </message>
+    <message>
+        <source>The secret was not stored: %1</source>
+        <translation>Le secret n’a pas été enregistré : %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Shell</name>
+    <message>
+        <source>notifications are off</source>
+        <translation>notifications désactivées</translation>
+    </message>
+    <message>
+        <source>quiet hours until %1</source>
+        <translation>heures calmes jusqu’à %1</translation>
+    </message>
+    <message>
+        <source>You are looking at the past: %1</source>
+        <translation>Vous consultez le passé : %1</translation>
+    </message>
+    <message>
+        <source>The verdict is from the past (%1). The page below it shows the present.</source>
+        <translation>Le verdict porte sur le passé (%1). La page en dessous montre le présent.</translation>
+    </message>
+    <message>
+        <source>New, right now: %1</source>
+        <translation>Nouveau, en ce moment : %1</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Afficher</translation>
+    </message>
+    <message>
+        <source>Another cluster is critical: %1</source>
+        <translation>Un autre cluster est en état critique : %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::StepRunner</name>
+    <message>
+        <source>The step or its hosts changed in the meantime. Nothing was run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Press Enter to run this, or Ctrl+C to leave it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No terminal was found. Set the variable TERMINAL, or copy the commands.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::StepsView</name>
+    <message>
+        <source>What to do</source>
+        <translation>Que faire</translation>
+    </message>
+    <message>
+        <source>Copy the command of step %1</source>
+        <translation>Copier la commande de l’étape %1</translation>
+    </message>
+    <message>
+        <source>See %1</source>
+        <translation>Voir %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TimeBar</name>
+    <message>
+        <source>Speed</source>
+        <translation>Vitesse</translation>
+    </message>
+    <message>
+        <source>Playback speed, in recorded seconds per second</source>
+        <translation>Vitesse de lecture, en secondes enregistrées par seconde</translation>
+    </message>
+    <message>
+        <source>%1 ×</source>
+        <translation>%1 ×</translation>
+    </message>
+    <message>
+        <source>● LIVE</source>
+        <translation>● DIRECT</translation>
+    </message>
+    <message>
+        <source>Live</source>
+        <translation>Direct</translation>
+    </message>
+    <message>
+        <source>Return to the present (End). Drag the strip to see the last 24 hours.</source>
+        <translation>Revenir au présent (Fin). Faites glisser la frise pour voir les dernières 24 heures.</translation>
+    </message>
+    <message>
+        <source>&amp;Play</source>
+        <translation>&amp;Lecture</translation>
+    </message>
+    <message>
+        <source>P&amp;revious Change</source>
+        <translation>Changement &amp;précédent</translation>
+    </message>
+    <message>
+        <source>&amp;Next Change</source>
+        <translation>Changement &amp;suivant</translation>
+    </message>
+    <message>
+        <source>To the &amp;Start</source>
+        <translation>Aller au &amp;début</translation>
+    </message>
+    <message>
+        <source>Return to &amp;Live</source>
+        <translation>&amp;Revenir au direct</translation>
+    </message>
+    <message>
+        <source>To the &amp;End</source>
+        <translation>Aller à la &amp;fin</translation>
+    </message>
+    <message>
+        <source>Reading up to this moment: %1 %</source>
+        <translation>Chargement jusqu’à cet instant : %1 %</translation>
+    </message>
+    <message>
+        <source>Read: %1 %</source>
+        <translation>Chargé : %1 %</translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation>Pa&amp;use</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TimePlot</name>
+    <message>
+        <source>dotted: from Prometheus</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TimeSlider</name>
+    <message>
+        <source>Time</source>
+        <translation>Temps</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1, %2</translation>
+    </message>
+    <message>
+        <source>not recorded</source>
+        <translation>non enregistré</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Tray</name>
+    <message>
+        <source>&amp;Show</source>
+        <translation>&amp;Afficher</translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation>Pa&amp;use</translation>
+    </message>
+    <message>
+        <source>&amp;Acknowledge All</source>
+        <translation>&amp;Tout acquitter</translation>
+    </message>
+    <message>
+        <source>&amp;Quit</source>
+        <translation>&amp;Quitter</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>No cluster is being watched</source>
+        <translation>Aucun cluster surveillé</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendPanel</name>
+    <message>
+        <source>Trends</source>
+        <translation>Tendances</translation>
+    </message>
+    <message>
+        <source>First samples appear within a minute.</source>
+        <translation>Les premières mesures apparaîtront d’ici une minute.</translation>
+    </message>
+    <message>
+        <source>%1, last hour</source>
+        <translation>%1, dernière heure</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendsModel</name>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 min</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1 h</translation>
+    </message>
+    <message>
+        <source>%1 d</source>
+        <translation>%1 j</translation>
+    </message>
+    <message>
+        <source>%1 y</source>
+        <translation>%1 a</translation>
+    </message>
+    <message>
+        <source>%1 (from Prometheus)</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendsPage</name>
+    <message>
+        <source>Zoom &amp;In</source>
+        <translation>Zoom &amp;avant</translation>
+    </message>
+    <message>
+        <source>Zoom &amp;Back</source>
+        <translation>&amp;Zoom précédent</translation>
+    </message>
+    <message>
+        <source>&amp;Earlier</source>
+        <translation>Plus &amp;tôt</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>Plus ta&amp;rd</translation>
+    </message>
+    <message>
+        <source>Show the Board at This &amp;Time</source>
+        <translation>Voir le ta&amp;bleau à cet instant</translation>
+    </message>
+    <message>
+        <source>&amp;Previous Event</source>
+        <translation>Événement &amp;précédent</translation>
+    </message>
+    <message>
+        <source>&amp;Next Event</source>
+        <translation>Événement &amp;suivant</translation>
+    </message>
+    <message>
+        <source>Show &amp;Alone</source>
+        <translation>Afficher se&amp;ul</translation>
+    </message>
+    <message>
+        <source>Show All N&amp;odes</source>
+        <translation>Afficher tous les &amp;nœuds</translation>
+    </message>
+    <message>
+        <source>&amp;Move the Threshold to %1</source>
+        <translation>&amp;Déplacer le seuil à %1</translation>
+    </message>
+    <message>
+        <source>Set the &amp;Threshold…</source>
+        <translation>Dé&amp;finir le seuil…</translation>
+    </message>
+    <message>
+        <source>Trends – %1</source>
+        <translation>Tendances – %1</translation>
+    </message>
+    <message>
+        <source>Trends</source>
+        <translation>Tendances</translation>
+    </message>
+    <message>
+        <source>No cluster is open</source>
+        <translation>Aucun cluster ouvert</translation>
+    </message>
+    <message>
+        <source>Goroutines, latency and memory of a cluster&apos;s nodes appear here over time.</source>
+        <translation>L’évolution des goroutines, de la latence et de la mémoire des nœuds d’un cluster s’affiche ici.</translation>
+    </message>
+    <message>
+        <source>No history is kept</source>
+        <translation>Aucun historique conservé</translation>
+    </message>
+    <message>
+        <source>Nothing is stored for this cluster.</source>
+        <translation>Rien n’est stocké pour ce cluster.</translation>
+    </message>
+    <message>
+        <source>Reading the history…</source>
+        <translation>Lecture de l’historique…</translation>
+    </message>
+    <message>
+        <source>Collecting history</source>
+        <translation>Collecte de l’historique</translation>
+    </message>
+    <message>
+        <source>First samples appear within a minute.</source>
+        <translation>Les premières mesures apparaîtront d’ici une minute.</translation>
+    </message>
+    <message>
+        <source>&amp;Open a cluster file…</source>
+        <translation>&amp;Ouvrir un fichier de cluster…</translation>
+    </message>
+    <message>
+        <source>&amp;Back to the board</source>
+        <translation>&amp;Retour au tableau</translation>
+    </message>
+    <message>
+        <source>Show %1</source>
+        <translation>Afficher %1</translation>
+    </message>
+    <message>
+        <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
+        <translation>Afficher ou masquer : clic ou %1. Seul : double-clic ou Alt+%1.</translation>
+    </message>
+    <message>
+        <source>Show or hide: click. Alone: double-click.</source>
+        <translation>Afficher ou masquer : clic. Seul : double-clic.</translation>
+    </message>
+    <message>
+        <source>%1 over time</source>
+        <translation>%1 au fil du temps</translation>
+    </message>
+    <message>
+        <source>This is a recording: its threshold cannot be changed.</source>
+        <translation>Ceci est un enregistrement : son seuil n’est pas modifiable.</translation>
+    </message>
+    <message>
+        <source>A node with more goroutines than this is reported. Press Enter to set it.</source>
+        <translation>Tout nœud dépassant ce nombre de goroutines est signalé. Appuyez sur Entrée pour valider.</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 – %2</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>maintenant</translation>
+    </message>
+    <message>
+        <source>No events</source>
+        <translation>Aucun événement</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n event(s)</source>
+        <translation>
+            <numerusform>%n événement</numerusform>
+            <numerusform>%n événements</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is shown</source>
+        <translation>%1 est affiché</translation>
+    </message>
+    <message>
+        <source>%1 is hidden</source>
+        <translation>%1 est masqué</translation>
+    </message>
+    <message>
+        <source>No later event in this range</source>
+        <translation>Aucun événement ultérieur sur cette période</translation>
+    </message>
+    <message>
+        <source>No earlier event in this range</source>
+        <translation>Aucun événement antérieur sur cette période</translation>
+    </message>
+    <message>
+        <source>The threshold was not changed</source>
+        <translation>Le seuil n’a pas été modifié</translation>
+    </message>
+    <message>
+        <source>Move the threshold</source>
+        <translation>Déplacer le seuil</translation>
+    </message>
+    <message>
+        <source>%1 is a production cluster. A node with %2 or more goroutines will be reported.</source>
+        <translation>%1 est un cluster de production. Tout nœud ayant %2 goroutines ou plus sera signalé.</translation>
+    </message>
+    <message>
+        <source>Set to %1</source>
+        <translation>Fixer à %1</translation>
+    </message>
+    <message>
+        <source>goroutines, charts, graphs, metrics, latency, memory, leak, last night, threshold</source>
+        <translation>goroutines, graphiques, courbes, métriques, latence, mémoire, fuite, cette nuit, seuil</translation>
+    </message>
+    <message>
+        <source>Last %1</source>
+        <translation>Depuis %1</translation>
+    </message>
+    <message>
+        <source>&amp;Zoom back</source>
+        <translation>&amp;Zoom précédent</translation>
+    </message>
+    <message>
+        <source>Back to the previous range (Backspace, double-click)</source>
+        <translation>Revenir à la période précédente (Retour arrière, double-clic)</translation>
+    </message>
+    <message>
+        <source>&amp;Follow the moment</source>
+        <translation>Sui&amp;vre l’instant</translation>
+    </message>
+    <message>
+        <source>Move to the chosen moment of the recording and stay there</source>
+        <translation>Aller à l’instant choisi de l’enregistrement et y rester</translation>
+    </message>
+    <message>
+        <source>&amp;Follow now</source>
+        <translation>Sui&amp;vre le direct</translation>
+    </message>
+    <message>
+        <source>Move to now and stay there</source>
+        <translation>Aller au présent et y rester</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>aucun</translation>
+    </message>
+    <message>
+        <source>Threshold of goroutines</source>
+        <translation>Seuil de goroutines</translation>
+    </message>
+    <message>
+        <source>T&amp;hreshold</source>
+        <translation>Seu&amp;il</translation>
+    </message>
+    <message>
+        <source>Set</source>
+        <translation>Définir</translation>
+    </message>
+    <message>
+        <source>&amp;Charts</source>
+        <translation>&amp;Graphiques</translation>
+    </message>
+    <message>
+        <source>Which metrics are shown</source>
+        <translation>Métriques affichées</translation>
+    </message>
+    <message>
+        <source>E&amp;xport</source>
+        <translation>E&amp;xporter</translation>
+    </message>
+    <message>
+        <source>Save the visible charts</source>
+        <translation>Enregistrer les graphiques visibles</translation>
+    </message>
+    <message>
+        <source>As &amp;PNG…</source>
+        <translation>En &amp;PNG…</translation>
+    </message>
+    <message>
+        <source>As &amp;SVG…</source>
+        <translation>En &amp;SVG…</translation>
+    </message>
+    <message>
+        <source>As &amp;CSV…</source>
+        <translation>En &amp;CSV…</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nœuds</translation>
+    </message>
+    <message>
+        <source>Previous event ([ or P)</source>
+        <translation>Événement précédent ([ ou P)</translation>
+    </message>
+    <message>
+        <source>Next event (] or N)</source>
+        <translation>Événement suivant (] ou N)</translation>
+    </message>
+    <message>
+        <source>Events in this range</source>
+        <translation>Événements de cette période</translation>
+    </message>
+    <message>
+        <source>Drag to zoom, double-click to zoom out, drag below a chart to move in time, arrow keys for the crosshair, right-click or Menu key for more.</source>
+        <translation>Glisser pour zoomer, double-clic pour dézoomer, glisser sous un graphique pour parcourir le temps, flèches pour le réticule, clic droit ou touche Menu pour plus d’options.</translation>
+    </message>
+    <message>
+        <source>Cannot save</source>
+        <translation>Impossible d’enregistrer</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>Saved to %1</source>
+        <translation>Enregistré dans %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrustQuestions</name>
+    <message>
+        <source>May “%1” send this?</source>
+        <translation>Autoriser « %1 » à envoyer ceci ?</translation>
+    </message>
+    <message>
+        <source>The cluster file %1 wants to send what is listed here. Whoever runs these servers can then use it. Agree only if you know the file and the servers. If you decline, the cluster is still watched, but some information stays unknown.</source>
+        <translation>Le fichier de cluster %1 demande l’envoi des éléments listés ici. Quiconque exploite ces serveurs pourra les utiliser. N’acceptez que si vous connaissez le fichier et les serveurs. Si vous refusez, le cluster reste surveillé, mais certaines informations resteront inconnues.</translation>
+    </message>
+    <message>
+        <source>Your earlier consent cannot be read any more, so you are asked again.</source>
+        <translation>Votre accord précédent n’est plus lisible ; il vous est donc redemandé.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more question(s) will follow.</source>
+        <translation>
+            <numerusform>%n autre question suivra.</numerusform>
+            <numerusform>%n autres questions suivront.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Agree</source>
+        <translation>&amp;Accepter</translation>
+    </message>
+    <message>
+        <source>&amp;Not Now</source>
+        <translation>&amp;Pas maintenant</translation>
+    </message>
+    <message>
+        <source>This holds until Rollcall ends</source>
+        <translation>Valable jusqu’à la fermeture de Rollcall</translation>
+    </message>
+    <message>
+        <source>Your consent could not be saved, so you will be asked again.</source>
+        <translation>Votre accord n’a pas pu être enregistré ; il vous sera redemandé.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::WindowActions</name>
+    <message>
+        <source>&amp;File</source>
+        <translation>&amp;Fichier</translation>
+    </message>
+    <message>
+        <source>&amp;New Cluster…</source>
+        <translation>&amp;Nouveau cluster…</translation>
+    </message>
+    <message>
+        <source>&amp;Open…</source>
+        <translation>&amp;Ouvrir…</translation>
+    </message>
+    <message>
+        <source>Open Recor&amp;ding…</source>
+        <translation>Ouvrir un &amp;enregistrement…</translation>
+    </message>
+    <message>
+        <source>Open &amp;Recent</source>
+        <translation>Fichiers &amp;récents</translation>
+    </message>
+    <message>
+        <source>&amp;Edit Cluster File…</source>
+        <translation>&amp;Modifier le fichier de cluster…</translation>
+    </message>
+    <message>
+        <source>&amp;Secrets…</source>
+        <translation>&amp;Secrets…</translation>
+    </message>
+    <message>
+        <source>Remo&amp;ve Cluster…</source>
+        <translation>Su&amp;pprimer le cluster…</translation>
+    </message>
+    <message>
+        <source>E&amp;xport Recording…</source>
+        <translation>E&amp;xporter l’enregistrement…</translation>
+    </message>
+    <message>
+        <source>&amp;Close Cluster</source>
+        <translation>&amp;Fermer le cluster</translation>
+    </message>
+    <message>
+        <source>&amp;Close Recording</source>
+        <translation>&amp;Fermer l’enregistrement</translation>
+    </message>
+    <message>
+        <source>&amp;Quit</source>
+        <translation>&amp;Quitter</translation>
+    </message>
+    <message>
+        <source>&amp;All Clusters</source>
+        <translation>Tous les &amp;clusters</translation>
+    </message>
+    <message>
+        <source>B&amp;oard</source>
+        <translation>Ta&amp;bleau</translation>
+    </message>
+    <message>
+        <source>I&amp;ncidents</source>
+        <translation>&amp;Incidents</translation>
+    </message>
+    <message>
+        <source>Tr&amp;ends</source>
+        <translation>T&amp;endances</translation>
+    </message>
+    <message>
+        <source>&amp;Gossip</source>
+        <translation>&amp;Gossip</translation>
+    </message>
+    <message>
+        <source>G&amp;uide</source>
+        <translation>G&amp;uide</translation>
+    </message>
+    <message>
+        <source>&amp;Bundle</source>
+        <translation>&amp;Diagnostic</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Paramètres</translation>
+    </message>
+    <message>
+        <source>&amp;View</source>
+        <translation>&amp;Affichage</translation>
+    </message>
+    <message>
+        <source>&amp;Back</source>
+        <translation>&amp;Retour</translation>
+    </message>
+    <message>
+        <source>&amp;Find…</source>
+        <translation>Rec&amp;hercher…</translation>
+    </message>
+    <message>
+        <source>Fi&amp;lter</source>
+        <translation>&amp;Filtrer</translation>
+    </message>
+    <message>
+        <source>&amp;Tiles</source>
+        <translation>Tuile&amp;s</translation>
+    </message>
+    <message>
+        <source>L&amp;ist</source>
+        <translation>&amp;Liste</translation>
+    </message>
+    <message>
+        <source>&amp;Wall (Full Screen)</source>
+        <translation>&amp;Mur (plein écran)</translation>
+    </message>
+    <message>
+        <source>fullscreen, kiosk, TV, big screen</source>
+        <translation>plein écran, kiosque, TV, grand écran</translation>
+    </message>
+    <message>
+        <source>T&amp;heme</source>
+        <translation>&amp;Thème</translation>
+    </message>
+    <message>
+        <source>colours, theme, mode</source>
+        <translation>couleurs, thème, mode</translation>
+    </message>
+    <message>
+        <source>Like the &amp;Desktop</source>
+        <translation>Comme le &amp;bureau</translation>
+    </message>
+    <message>
+        <source>&amp;Light</source>
+        <translation>&amp;Clair</translation>
+    </message>
+    <message>
+        <source>&amp;Dark</source>
+        <translation>&amp;Sombre</translation>
+    </message>
+    <message>
+        <source>&amp;High Contrast</source>
+        <translation>C&amp;ontraste élevé</translation>
+    </message>
+    <message>
+        <source>&amp;Larger Text</source>
+        <translation>&amp;Agrandir le texte</translation>
+    </message>
+    <message>
+        <source>&amp;Smaller Text</source>
+        <translation>Réduire le te&amp;xte</translation>
+    </message>
+    <message>
+        <source>&amp;Normal Text</source>
+        <translation>Taille &amp;normale</translation>
+    </message>
+    <message>
+        <source>&amp;Watch</source>
+        <translation>&amp;Surveillance</translation>
+    </message>
+    <message>
+        <source>&amp;Probe Now</source>
+        <translation>&amp;Sonder maintenant</translation>
+    </message>
+    <message>
+        <source>P&amp;ause</source>
+        <translation>&amp;Pause</translation>
+    </message>
+    <message>
+        <source>stop, resume, mute</source>
+        <translation>arrêter, reprendre, sourdine</translation>
+    </message>
+    <message>
+        <source>refresh, reload, check, ask</source>
+        <translation>actualiser, recharger, vérifier, interroger</translation>
+    </message>
+    <message>
+        <source>&amp;Maintenance…</source>
+        <translation>&amp;Maintenance…</translation>
+    </message>
+    <message>
+        <source>mute, silence, snooze, downtime, window</source>
+        <translation>sourdine, silence, reporter, interruption, plage, fenêtre</translation>
+    </message>
+    <message>
+        <source>&amp;Notifications…</source>
+        <translation>&amp;Notifications…</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>Aid&amp;e</translation>
+    </message>
+    <message>
+        <source>&amp;Help for This Page</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Keys</source>
+        <translation>&amp;Raccourcis clavier</translation>
+    </message>
+    <message>
+        <source>&amp;About Rollcall</source>
+        <translation>À &amp;propos de Rollcall</translation>
+    </message>
+    <message>
+        <source>About Rollcall</source>
+        <translation>À propos de Rollcall</translation>
+    </message>
+    <message>
+        <source>Rollcall %1</source>
+        <translation>Rollcall %1</translation>
+    </message>
+    <message>
+        <source>Watches the nodes of self-hosted clusters one by one and says what is wrong.
+
+Free software: GNU General Public License, version 3 or later. No account, no telemetry, no calls to anything but the clusters you open.</source>
+        <translation>Surveille un à un les nœuds de clusters auto-hébergés et dit ce qui ne va pas.
+
+Logiciel libre : GNU General Public License, version 3 ou ultérieure. Ni compte, ni télémétrie, ni connexion ailleurs qu’aux clusters que vous ouvrez.</translation>
+    </message>
+    <message>
+        <source>No recent clusters</source>
+        <translation>Aucun cluster récent</translation>
+    </message>
+    <message>
+        <source>This is a recording: it keeps no incidents. The timeline shows the changes.</source>
+        <translation>Ceci est un enregistrement : il ne conserve pas d’incidents. La frise montre les changements.</translation>
+    </message>
+</context>
+</TS>

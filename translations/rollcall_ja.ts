@@ -1,0 +1,13266 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ja" sourcelanguage="en">
+<context>
+    <name>AccessHelp</name>
+    <message>
+        <source>Ask the administrator to give this user read access.</source>
+        <translation>このユーザーへの読み取り権限の付与を管理者に依頼してください。</translation>
+    </message>
+    <message>
+        <source>Health checks need no token. With one, Rollcall also compares the nodes&apos; member lists, configuration, schema and plugins.</source>
+        <translation>ヘルスチェックにトークンは不要です。トークンがあれば、各ノードのメンバーリスト、設定、スキーマ、プラグインも比較できます。</translation>
+    </message>
+    <message>
+        <source>Add the account to the Viewer role in System Console &gt; User Management &gt; Delegated Granular Administration (System Roles before version 10). This needs an Enterprise licence.</source>
+        <translation>システムコンソール &gt; ユーザー管理 &gt; Delegated Granular Administration（バージョン10より前はシステムロール）で、アカウントをViewerロールに追加します。Enterpriseライセンスが必要です。</translation>
+    </message>
+    <message>
+        <source>1. Enable System Console &gt; Integrations &gt; Bot Accounts.
+2. In a team, add the bot &quot;rollcall&quot; under Integrations &gt; Bot Accounts and copy its token.
+3. %1
+Or, after mmctl auth login:</source>
+        <translation>1. システムコンソール &gt; 統合機能 &gt; Botアカウントを有効にします。
+2. チームの統合機能 &gt; BotアカウントでBot「rollcall」を追加し、トークンをコピーします。
+3. %1
+または、mmctl auth loginの後に次を実行します:</translation>
+    </message>
+    <message>
+        <source>Health checks need no credentials. With them, Rollcall also compares the nodes&apos; versions.</source>
+        <translation>ヘルスチェックに認証情報は不要です。認証情報があれば、各ノードのバージョンも比較できます。</translation>
+    </message>
+    <message>
+        <source>As a user without projects, open Edit profile &gt; Access tokens and add a token with only the scope read_user.</source>
+        <translation>プロジェクトを持たないユーザーで「プロファイルを編集 &gt; アクセストークン」を開き、スコープがread_userのみのトークンを追加します。</translation>
+    </message>
+    <message>
+        <source>As a user in no team, create an application token in the profile. Enter it as the password.</source>
+        <translation>チームに属していないユーザーのプロファイルでアプリケーショントークンを作成し、パスワードとして入力します。</translation>
+    </message>
+    <message>
+        <source>Only the start-up check of versions before 4.3 needs a user.</source>
+        <translation>ユーザーが必要なのは、4.3より前のバージョンの起動チェックだけです。</translation>
+    </message>
+    <message>
+        <source>In the Carbon console, add a user under Users and Roles, with only the role Internal/everyone.</source>
+        <translation>CarbonコンソールのUsers and Rolesで、ロールがInternal/everyoneのみのユーザーを追加します。</translation>
+    </message>
+    <message>
+        <source>Health checks need no credentials. With them, Rollcall also lists the deployed applications.</source>
+        <translation>ヘルスチェックに認証情報は不要です。認証情報があれば、デプロイ済みのアプリケーションも表示できます。</translation>
+    </message>
+    <message>
+        <source>Add this to conf/deployment.toml and restart. Older versions ignore the last setting and let every user write.</source>
+        <translation>次の内容をconf/deployment.tomlに追加して再起動します。古いバージョンでは最後の設定が無視され、全ユーザーに書き込みが許可されます。</translation>
+    </message>
+    <message>
+        <source>member list</source>
+        <translation>メンバーリスト</translation>
+    </message>
+    <message>
+        <source>schema version</source>
+        <translation>スキーマバージョン</translation>
+    </message>
+    <message>
+        <source>plugins</source>
+        <translation>プラグイン</translation>
+    </message>
+    <message>
+        <source>configuration</source>
+        <translation>設定</translation>
+    </message>
+    <message>
+        <source>version</source>
+        <translation>バージョン</translation>
+    </message>
+    <message>
+        <source>start-up check</source>
+        <translation>起動チェック</translation>
+    </message>
+    <message>
+        <source>applications</source>
+        <translation>アプリケーション</translation>
+    </message>
+</context>
+<context>
+    <name>Application</name>
+    <message>
+        <source>The built-in cluster cannot be started</source>
+        <translation>内蔵クラスターを起動できません</translation>
+    </message>
+    <message>
+        <source>This is a demonstration. Break something in the Faults menu, or try another product there.</source>
+        <translation>これはデモです。「障害」メニューで障害を起こしたり、別の製品を試したりできます。</translation>
+    </message>
+    <message>
+        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide. To watch your own, choose File &gt; New Cluster.</source>
+        <translation>これはデモです。「障害」メニューで障害を起こしたり、ガイドでアップグレードをリハーサルしたりできます。実際のクラスターを監視するには「ファイル &gt; 新規クラスター」を選択してください。</translation>
+    </message>
+    <message>
+        <source>The built-in cluster is closed.</source>
+        <translation>内蔵クラスターは閉じています。</translation>
+    </message>
+    <message>
+        <source>Not reopened</source>
+        <translation>再度開かなかったファイル</translation>
+    </message>
+    <message>
+        <source>Rollcall stopped unexpectedly while it was opening these files. To try again, open them from the File menu.</source>
+        <translation>これらのファイルを開いている途中でRollcallが予期せず終了しました。再試行するには「ファイル」メニューから開いてください。</translation>
+    </message>
+    <message>
+        <source>All Products in One</source>
+        <translation>全製品の混在構成</translation>
+    </message>
+    <message>
+        <source>Restart As</source>
+        <translation>切り替えて再起動</translation>
+    </message>
+    <message>
+        <source>Restarts the built-in cluster as another product or version</source>
+        <translation>内蔵クラスターを別の製品またはバージョンとして再起動します</translation>
+    </message>
+    <message>
+        <source>Mend Everything</source>
+        <translation>すべて復旧</translation>
+    </message>
+    <message>
+        <source>Removes every fault from the built-in cluster</source>
+        <translation>内蔵クラスターの障害をすべて解除します</translation>
+    </message>
+    <message>
+        <source>F&amp;aults</source>
+        <translation>障害(&amp;A)</translation>
+    </message>
+</context>
+<context>
+    <name>BeliefMatrix</name>
+    <message>
+        <source>%1 itself</source>
+        <translation>%1自身</translation>
+    </message>
+    <message>
+        <source>%1 by its API</source>
+        <translation>%1（API）</translation>
+    </message>
+    <message>
+        <source>%1 by gossip</source>
+        <translation>%1（ゴシップ）</translation>
+    </message>
+    <message>
+        <source>%1, by its API, %2 ago</source>
+        <translation>%1（API、%2前）</translation>
+    </message>
+    <message>
+        <source>%1, by gossip, %2 ago</source>
+        <translation>%1（ゴシップ、%2前）</translation>
+    </message>
+    <message>
+        <source>%1 and not heard since</source>
+        <translation>%1。以降は応答がありません</translation>
+    </message>
+    <message>
+        <source>the two differ</source>
+        <translation>両者は一致しません</translation>
+    </message>
+    <message>
+        <source>Its list is %1 old. It could not be read since then.</source>
+        <translation>リストは%1前のものです。以降は取得できていません。</translation>
+    </message>
+    <message>
+        <source>Its list is not known.</source>
+        <translation>リストは不明です。</translation>
+    </message>
+    <message>
+        <source>not in the cluster file</source>
+        <translation>クラスターファイルに未登録</translation>
+    </message>
+    <message>
+        <source>itself</source>
+        <translation>自身</translation>
+    </message>
+    <message>
+        <source>API: %1, gossip: %2</source>
+        <translation>API: %1、ゴシップ: %2</translation>
+    </message>
+    <message>
+        <source>%1 (old)</source>
+        <translation>%1（古い情報）</translation>
+    </message>
+    <message>
+        <source>row sees column</source>
+        <translation>行が列を認識</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterFile</name>
+    <message>
+        <source>not saved, because it could not be read again: %1</source>
+        <translation>再読み込みできない内容のため、保存しませんでした: %1</translation>
+    </message>
+    <message>
+        <source>cannot be written: %1</source>
+        <translation>書き込めません: %1</translation>
+    </message>
+    <message>
+        <source>an object with caFile, pin, clientCertificate or clientKey</source>
+        <translation>caFile、pin、clientCertificate、clientKeyのいずれかを持つオブジェクト</translation>
+    </message>
+    <message>
+        <source>the path of a PEM file</source>
+        <translation>PEMファイルのパス</translation>
+    </message>
+    <message>
+        <source>&quot;sha256//&quot; and the base64 of the 32 bytes of a public key&apos;s SHA-256</source>
+        <translation>&quot;sha256//&quot;に公開鍵のSHA-256（32バイト）のbase64を続けた値</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;port&quot;: 8067, &quot;path&quot;: &quot;/metrics&quot; }, or false</source>
+        <translation>{ &quot;port&quot;: 8067, &quot;path&quot;: &quot;/metrics&quot; }のようなオブジェクトまたはfalse</translation>
+    </message>
+    <message>
+        <source>a path that begins with /</source>
+        <translation>/で始まるパス</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;port&quot;: 8074, &quot;key&quot;: secret reference }, or false</source>
+        <translation>{ &quot;port&quot;: 8074, &quot;key&quot;: シークレット参照 }のようなオブジェクトまたはfalse</translation>
+    </message>
+    <message>
+        <source>the gossip label: text of 1 to 255 bytes</source>
+        <translation>ゴシップラベル（1～255バイトの文字列）</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;kind&quot;: &quot;tarball&quot;, &quot;service&quot;: &quot;mattermost&quot; }</source>
+        <translation>{ &quot;kind&quot;: &quot;tarball&quot;, &quot;service&quot;: &quot;mattermost&quot; }のようなオブジェクト</translation>
+    </message>
+    <message>
+        <source>an absolute path on the node</source>
+        <translation>ノード上の絶対パス</translation>
+    </message>
+    <message>
+        <source>the name of a service or a container</source>
+        <translation>サービス名またはコンテナー名</translation>
+    </message>
+    <message>
+        <source>an object with raw, minute or hour</source>
+        <translation>raw、minute、hourのいずれかを持つオブジェクト</translation>
+    </message>
+    <message>
+        <source>expected raw to be no longer than minute, and minute no longer than hour</source>
+        <translation>rawはminute以下、minuteはhour以下にしてください</translation>
+    </message>
+    <message>
+        <source>expected a code such as clock.skew</source>
+        <translation>clock.skewのようなコードが必要です</translation>
+    </message>
+    <message>
+        <source>unknown code; the nearest known one is %1</source>
+        <translation>不明なコードです。最も近いコードは%1です</translation>
+    </message>
+    <message>
+        <source>an object from code to info, warning or critical</source>
+        <translation>コードにinfo、warning、criticalのいずれかを対応付けたオブジェクト</translation>
+    </message>
+    <message>
+        <source>an object of thresholds</source>
+        <translation>しきい値のオブジェクト</translation>
+    </message>
+    <message>
+        <source>expected tlsCritical to be no longer than tlsWarning</source>
+        <translation>tlsCriticalはtlsWarning以下にしてください</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;term&quot;: TEXT, &quot;minimum&quot;: 1 }</source>
+        <translation>{ &quot;term&quot;: 文字列, &quot;minimum&quot;: 1 }のようなオブジェクト</translation>
+    </message>
+    <message>
+        <source>a text to search for</source>
+        <translation>検索する文字列</translation>
+    </message>
+    <message>
+        <source>an object { &quot;team&quot;: NAME, &quot;channel&quot;: NAME }</source>
+        <translation>オブジェクト{ &quot;team&quot;: 名前, &quot;channel&quot;: 名前 }</translation>
+    </message>
+    <message>
+        <source>the name of a team</source>
+        <translation>チーム名</translation>
+    </message>
+    <message>
+        <source>the name of a channel</source>
+        <translation>チャンネル名</translation>
+    </message>
+    <message>
+        <source>clientKey needs clientCertificate beside it</source>
+        <translation>clientKeyにはclientCertificateの指定も必要です</translation>
+    </message>
+    <message>
+        <source>an object { &quot;url&quot;: URL, &quot;token&quot;: secret reference }</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>expected token or login, not both</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an object with proxy or database; each node has its own ssh</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>user@host:port, or a host of the ssh configuration</source>
+        <translation>user@host:portまたはssh設定のホスト</translation>
+    </message>
+    <message>
+        <source>user@host, a host of the ssh configuration, or true for the host of url</source>
+        <translation>user@host、ssh設定のホスト、またはtrue（urlのホストを使用）</translation>
+    </message>
+    <message>
+        <source>expected user@host: ssh cannot use the host of url</source>
+        <translation>urlのホストはsshで使えないため、user@hostが必要です</translation>
+    </message>
+    <message>
+        <source>a node: an object with name and url</source>
+        <translation>ノード（nameとurlを持つオブジェクト）</translation>
+    </message>
+    <message>
+        <source>a name: 1 to 200 characters, no space at either end</source>
+        <translation>名前（1～200文字、前後に空白なし）</translation>
+    </message>
+    <message>
+        <source>expected no role: only nodes of the product wso2-apim have one</source>
+        <translation>roleを指定できるのは製品がwso2-apimのノードだけです</translation>
+    </message>
+    <message>
+        <source>host:port, with a port from 1 to 65535</source>
+        <translation>host:port（ポートは1～65535）</translation>
+    </message>
+    <message>
+        <source>the node&apos;s instance label in Prometheus</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a list of nodes</source>
+        <translation>ノードのリスト</translation>
+    </message>
+    <message>
+        <source>expected at least one node</source>
+        <translation>ノードが1台以上必要です</translation>
+    </message>
+    <message>
+        <source>expected a name that no other node has</source>
+        <translation>他のノードと重複しない名前が必要です</translation>
+    </message>
+    <message>
+        <source>expected another name: beside a publicUrl, &quot;proxy&quot; means the proxy</source>
+        <translation>別の名前にしてください。publicUrlがある場合、&quot;proxy&quot;はプロキシを指します</translation>
+    </message>
+    <message>
+        <source>expected another address than that of %1</source>
+        <translation>%1とは異なるアドレスが必要です</translation>
+    </message>
+    <message>
+        <source>the number %1</source>
+        <translation>数値%1</translation>
+    </message>
+    <message>
+        <source>the file has schema %1, this version reads schema %2</source>
+        <translation>ファイルのスキーマは%1ですが、このバージョンが対応するスキーマは%2です</translation>
+    </message>
+    <message>
+        <source>system, none, or an http:// or socks5h:// URL of host and port, without credentials</source>
+        <translation>system、none、またはホストとポートからなるhttp://かsocks5h://のURL（認証情報なし）</translation>
+    </message>
+    <message>
+        <source>larger than 8 MiB; this is no cluster file</source>
+        <translation>8 MiBを超えています。クラスターファイルではありません</translation>
+    </message>
+    <message>
+        <source>encoded as UTF-16; save it as UTF-8</source>
+        <translation>文字コードがUTF-16です。UTF-8で保存してください</translation>
+    </message>
+    <message>
+        <source>a NUL byte; this is no text file</source>
+        <translation>NULバイトがあります。テキストファイルではありません</translation>
+    </message>
+    <message>
+        <source>not UTF-8; save the file as UTF-8</source>
+        <translation>UTF-8ではありません。UTF-8で保存してください</translation>
+    </message>
+    <message>
+        <source>%1: at least %2 more</source>
+        <translation>%1: ほか%2件以上</translation>
+    </message>
+    <message>
+        <source>a URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>this key stands here already</source>
+        <translation>キーが重複しています</translation>
+    </message>
+    <message>
+        <source>not JSON: %1</source>
+        <translation>JSONではありません: %1</translation>
+    </message>
+    <message>
+        <source>a probe: an object with name, and node or url</source>
+        <translation>プローブ（nameと、nodeまたはurlを持つオブジェクト）</translation>
+    </message>
+    <message>
+        <source>a type such as application/json</source>
+        <translation>application/jsonのようなタイプ</translation>
+    </message>
+    <message>
+        <source>a JSON path that begins with $</source>
+        <translation>$で始まるJSONパス</translation>
+    </message>
+    <message>
+        <source>a probe of kind %1 has no such key; it belongs to %2</source>
+        <translation>種類が%1のプローブでは使えません。%2用のキーです</translation>
+    </message>
+    <message>
+        <source> and </source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>expected node or url, not both</source>
+        <translation>nodeとurlはどちらか一方だけ指定してください</translation>
+    </message>
+    <message>
+        <source>expected node or url: what to probe</source>
+        <translation>プローブの対象としてnodeまたはurlが必要です</translation>
+    </message>
+    <message>
+        <source>the name of a node</source>
+        <translation>ノード名</translation>
+    </message>
+    <message>
+        <source>expected the name of a node of this file</source>
+        <translation>このファイルにあるノードの名前が必要です</translation>
+    </message>
+    <message>
+        <source>this node&apos;s url is tcp://…; give the probe a url, or make its kind tcp</source>
+        <translation>このノードのurlはtcp://…です。プローブにurlを指定するか、kindをtcpにしてください</translation>
+    </message>
+    <message>
+        <source>a list of paths</source>
+        <translation>パスのリスト</translation>
+    </message>
+    <message>
+        <source>an object from header name to text or secret reference</source>
+        <translation>ヘッダー名に文字列またはシークレット参照を対応付けたオブジェクト</translation>
+    </message>
+    <message>
+        <source>expected the name of an HTTP header</source>
+        <translation>HTTPヘッダー名が必要です</translation>
+    </message>
+    <message>
+        <source>this header stands here already</source>
+        <translation>ヘッダーが重複しています</translation>
+    </message>
+    <message>
+        <source>text or a secret reference</source>
+        <translation>文字列またはシークレット参照</translation>
+    </message>
+    <message>
+        <source>expected a token in the cluster or its node; none is given</source>
+        <translation>クラスターまたはノードにtokenが必要ですが、指定されていません</translation>
+    </message>
+    <message>
+        <source>expected a login in the cluster or its node; none is given</source>
+        <translation>クラスターまたはノードにloginが必要ですが、指定されていません</translation>
+    </message>
+    <message>
+        <source>expected none: credentials go to the nodes and the proxy only, and this url is neither</source>
+        <translation>noneにしてください。認証情報の送信先はノードとプロキシに限られ、このurlはどちらでもありません</translation>
+    </message>
+    <message>
+        <source>a list such as [200, &quot;300-399&quot;]</source>
+        <translation>[200, &quot;300-399&quot;]のようなリスト</translation>
+    </message>
+    <message>
+        <source>expected at least one code or range</source>
+        <translation>コードまたは範囲が1つ以上必要です</translation>
+    </message>
+    <message>
+        <source>expected a code from 100 to 599, or a range such as &quot;200-299&quot;</source>
+        <translation>100～599のコード、または&quot;200-299&quot;のような範囲が必要です</translation>
+    </message>
+    <message>
+        <source>the text that the answer contains, not empty</source>
+        <translation>応答に含まれる文字列（空は不可）</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;$.status&quot;: &quot;ok&quot; }</source>
+        <translation>{ &quot;$.status&quot;: &quot;ok&quot; }のようなオブジェクト</translation>
+    </message>
+    <message>
+        <source>expected at least one path and value</source>
+        <translation>パスと値が1組以上必要です</translation>
+    </message>
+    <message>
+        <source>expected a JSON path that begins with $</source>
+        <translation>$で始まるJSONパスが必要です</translation>
+    </message>
+    <message>
+        <source>text, a number, true, false or null</source>
+        <translation>文字列、数値、true、false、nullのいずれか</translation>
+    </message>
+    <message>
+        <source>the name of a metric</source>
+        <translation>メトリクス名</translation>
+    </message>
+    <message>
+        <source>expected a metric beside warn and critical</source>
+        <translation>warnとcriticalにはmetricの指定も必要です</translation>
+    </message>
+    <message>
+        <source>a list of probes</source>
+        <translation>プローブのリスト</translation>
+    </message>
+    <message>
+        <source>expected a name that no other probe of this node has</source>
+        <translation>このノードの他のプローブと重複しない名前が必要です</translation>
+    </message>
+    <message>
+        <source>expected %1</source>
+        <translation>%1が必要です</translation>
+    </message>
+    <message>
+        <source>an http:// or https:// URL</source>
+        <translation>http://かhttps://のURL</translation>
+    </message>
+    <message>
+        <source>an http:// or https:// URL, or tcp://host:port</source>
+        <translation>http://かhttps://のURL、またはtcp://host:port</translation>
+    </message>
+    <message>
+        <source>%1 without user or password; credentials go into token or login</source>
+        <translation>ユーザーとパスワードを含まない%1（認証情報はtokenまたはloginに指定）</translation>
+    </message>
+    <message>
+        <source>%1; tcp:// is for the product generic</source>
+        <translation>%1（tcp://は製品generic専用）</translation>
+    </message>
+    <message>
+        <source>%1 without a fragment (#)</source>
+        <translation>フラグメント（#）を含まない%1</translation>
+    </message>
+    <message>
+        <source>%1 without a query (?)</source>
+        <translation>クエリ（?）を含まない%1</translation>
+    </message>
+    <message>
+        <source>a number</source>
+        <translation>数値</translation>
+    </message>
+    <message>
+        <source>text</source>
+        <translation>文字列</translation>
+    </message>
+    <message>
+        <source>a list</source>
+        <translation>リスト</translation>
+    </message>
+    <message>
+        <source>an object</source>
+        <translation>オブジェクト</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation>値なし</translation>
+    </message>
+    <message>
+        <source>expected %1, found %2</source>
+        <translation>%1が必要ですが、%2になっています</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1または%2</translation>
+    </message>
+    <message>
+        <source>expected %1, without line breaks or control characters</source>
+        <translation>改行や制御文字を含まない%1が必要です</translation>
+    </message>
+    <message>
+        <source>a whole number from %1 to %2</source>
+        <translation>%1～%2の整数</translation>
+    </message>
+    <message>
+        <source>a number from %1 to %2</source>
+        <translation>%1～%2の数値</translation>
+    </message>
+    <message>
+        <source>a duration such as &quot;15s&quot;</source>
+        <translation>&quot;15s&quot;のような時間</translation>
+    </message>
+    <message>
+        <source>expected a duration from %1 to %2</source>
+        <translation>%1～%2の時間を指定してください</translation>
+    </message>
+    <message>
+        <source>a secret reference: { &quot;keychain&quot;: NAME }, { &quot;env&quot;: VARIABLE } or { &quot;file&quot;: PATH }</source>
+        <translation>シークレット参照（{ &quot;keychain&quot;: 名前 }、{ &quot;env&quot;: 変数 }、{ &quot;file&quot;: パス }のいずれか）</translation>
+    </message>
+    <message>
+        <source>expected %1; a text here would be a secret in the file</source>
+        <translation>%1が必要です。文字列を直接書くと、シークレットがファイルに残ってしまいます</translation>
+    </message>
+    <message>
+        <source>expected exactly one of keychain, env or file</source>
+        <translation>keychain、env、fileのいずれか1つだけを指定してください</translation>
+    </message>
+    <message>
+        <source>the name of a keychain entry</source>
+        <translation>キーチェーン項目の名前</translation>
+    </message>
+    <message>
+        <source>the name of an environment variable (letters, digits and _)</source>
+        <translation>環境変数名（英数字と_）</translation>
+    </message>
+    <message>
+        <source>the path of a file</source>
+        <translation>ファイルのパス</translation>
+    </message>
+    <message>
+        <source>this key is required</source>
+        <translation>このキーは必須です</translation>
+    </message>
+    <message>
+        <source>unknown key; known here: %1</source>
+        <translation>不明なキーです。使用できるキー: %1</translation>
+    </message>
+    <message>
+        <source>unknown key; the nearest known one is %1</source>
+        <translation>不明なキーです。最も近いキーは%1です</translation>
+    </message>
+    <message>
+        <source>the file is empty; expected {</source>
+        <translation>ファイルが空です。「{」が必要です</translation>
+    </message>
+    <message>
+        <source>nothing may follow the end of the document</source>
+        <translation>ドキュメントの終端より後には何も記述できません</translation>
+    </message>
+    <message>
+        <source>expected , or }</source>
+        <translation>「,」または「}」が必要です</translation>
+    </message>
+    <message>
+        <source>expected , or ]</source>
+        <translation>「,」または「]」が必要です</translation>
+    </message>
+    <message>
+        <source>no comma may stand before the end of a list</source>
+        <translation>リストの末尾にカンマは置けません</translation>
+    </message>
+    <message>
+        <source>expected a key in double quotes</source>
+        <translation>二重引用符で囲んだキーが必要です</translation>
+    </message>
+    <message>
+        <source>expected : after the key</source>
+        <translation>キーの後に「:」が必要です</translation>
+    </message>
+    <message>
+        <source>expected a value</source>
+        <translation>値が必要です</translation>
+    </message>
+    <message>
+        <source>nested too deeply</source>
+        <translation>ネストが深すぎます</translation>
+    </message>
+    <message>
+        <source>expected a value; text stands in double quotes</source>
+        <translation>値が必要です。文字列は二重引用符で囲んでください</translation>
+    </message>
+    <message>
+        <source>half of a character (an unpaired surrogate)</source>
+        <translation>文字が不完全です（対になっていないサロゲート）</translation>
+    </message>
+    <message>
+        <source>a line break, tab or control character inside a text; write it as \n, \t or \u…</source>
+        <translation>文字列に改行、タブ、または制御文字があります。\n、\t、\u…の形式で記述してください</translation>
+    </message>
+    <message>
+        <source>this text has no closing quote</source>
+        <translation>文字列を閉じる引用符がありません</translation>
+    </message>
+    <message>
+        <source>expected a character after \</source>
+        <translation>\の後に文字が必要です</translation>
+    </message>
+    <message>
+        <source>unknown escape; known are \&quot; \\ \/ \b \f \n \r \t \u0000</source>
+        <translation>不明なエスケープです。使用可能: \&quot; \\ \/ \b \f \n \r \t \u0000</translation>
+    </message>
+    <message>
+        <source>expected four hexadecimal digits after \u</source>
+        <translation>\uの後に4桁の16進数が必要です</translation>
+    </message>
+    <message>
+        <source>a number must not begin with 0</source>
+        <translation>数値の先頭に0は付けられません</translation>
+    </message>
+    <message>
+        <source>not a number</source>
+        <translation>数値ではありません</translation>
+    </message>
+    <message>
+        <source>the file ends too early: %1</source>
+        <translation>ファイルが途中で終わっています: %1</translation>
+    </message>
+    <message>
+        <source>%1; JSON has no comments</source>
+        <translation>%1。JSONにコメントは書けません</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterForms</name>
+    <message>
+        <source>Name</source>
+        <translation>名前</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A customer or a region, if you watch many clusters</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Environment</source>
+        <translation>環境</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>製品</translation>
+    </message>
+    <message>
+        <source>Public URL</source>
+        <translation>公開URL</translation>
+    </message>
+    <message>
+        <source>The proxy or load balancer, if there is one</source>
+        <translation>プロキシまたはロードバランサー（ある場合）</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>トークン</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>なし</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>ユーザー</translation>
+    </message>
+    <message>
+        <source>For WSO2 and Portus</source>
+        <translation>WSO2、Portus用</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>パスワード</translation>
+    </message>
+    <message>
+        <source>HTTP proxy</source>
+        <translation>HTTPプロキシ</translation>
+    </message>
+    <message>
+        <source>system (default), none, http://… or socks5h://…</source>
+        <translation>system（既定）、none、http://…、socks5h://…</translation>
+    </message>
+    <message>
+        <source>Jump host</source>
+        <translation>踏み台ホスト</translation>
+    </message>
+    <message>
+        <source>user@host:port, or a host from your ssh configuration</source>
+        <translation>user@host:portまたはssh設定のホスト</translation>
+    </message>
+    <message>
+        <source>ssh to the proxy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>user@host, for running steps of the guide</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ssh to the database</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>CA file</source>
+        <translation>CAファイル</translation>
+    </message>
+    <message>
+        <source>Path of a PEM file</source>
+        <translation>PEMファイルのパス</translation>
+    </message>
+    <message>
+        <source>Pinned key</source>
+        <translation>ピン留めした鍵</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>クライアント証明書</translation>
+    </message>
+    <message>
+        <source>Client key</source>
+        <translation>クライアント秘密鍵</translation>
+    </message>
+    <message>
+        <source>Interval</source>
+        <translation>間隔</translation>
+    </message>
+    <message>
+        <source>Timeout</source>
+        <translation>タイムアウト</translation>
+    </message>
+    <message>
+        <source>Retry after</source>
+        <translation>再試行までの時間</translation>
+    </message>
+    <message>
+        <source>Time to start up</source>
+        <translation>起動猶予時間</translation>
+    </message>
+    <message>
+        <source>Product default</source>
+        <translation>製品の既定値</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation>メトリクス</translation>
+    </message>
+    <message>
+        <source>Metrics port</source>
+        <translation>メトリクスのポート</translation>
+    </message>
+    <message>
+        <source>Metrics path</source>
+        <translation>メトリクスのパス</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>ゴシップ</translation>
+    </message>
+    <message>
+        <source>Gossip port</source>
+        <translation>ゴシップポート</translation>
+    </message>
+    <message>
+        <source>Gossip key</source>
+        <translation>ゴシップ鍵</translation>
+    </message>
+    <message>
+        <source>Gossip label</source>
+        <translation>ゴシップラベル</translation>
+    </message>
+    <message>
+        <source>Clock skew</source>
+        <translation>時刻のずれ</translation>
+    </message>
+    <message>
+        <source>Slow answer</source>
+        <translation>応答遅延</translation>
+    </message>
+    <message>
+        <source>Goroutine threshold</source>
+        <translation>goroutineしきい値</translation>
+    </message>
+    <message>
+        <source>Goroutines, times the median</source>
+        <translation>goroutine（中央値の倍率）</translation>
+    </message>
+    <message>
+        <source>Errors, times the median</source>
+        <translation>エラー（中央値の倍率）</translation>
+    </message>
+    <message>
+        <source>Certificate expiry: warning</source>
+        <translation>証明書の期限: 警告</translation>
+    </message>
+    <message>
+        <source>Certificate expiry: critical</source>
+        <translation>証明書の期限: 重大</translation>
+    </message>
+    <message>
+        <source>Slow delivery</source>
+        <translation>配信遅延</translation>
+    </message>
+    <message>
+        <source>Upgrade time limit</source>
+        <translation>アップグレードの制限時間</translation>
+    </message>
+    <message>
+        <source>Severities, one per line</source>
+        <translation>重大度（1行に1つ）</translation>
+    </message>
+    <message>
+        <source>Keep every sample for</source>
+        <translation>全サンプルの保持期間</translation>
+    </message>
+    <message>
+        <source>Keep minute values for</source>
+        <translation>1分値の保持期間</translation>
+    </message>
+    <message>
+        <source>Keep hourly values for</source>
+        <translation>1時間値の保持期間</translation>
+    </message>
+    <message>
+        <source>Team</source>
+        <translation>チーム</translation>
+    </message>
+    <message>
+        <source>Its name as in URLs</source>
+        <translation>URLで使われる名前</translation>
+    </message>
+    <message>
+        <source>Post test messages in</source>
+        <translation>テストメッセージの投稿先</translation>
+    </message>
+    <message>
+        <source>The channel&apos;s name as in URLs</source>
+        <translation>URLで使われるチャンネル名</translation>
+    </message>
+    <message>
+        <source>Search users for</source>
+        <translation>ユーザーの検索語</translation>
+    </message>
+    <message>
+        <source>Users expected</source>
+        <translation>想定ユーザー数</translation>
+    </message>
+    <message>
+        <source>Search channels for</source>
+        <translation>チャンネルの検索語</translation>
+    </message>
+    <message>
+        <source>Channels expected</source>
+        <translation>想定チャンネル数</translation>
+    </message>
+    <message>
+        <source>Installed as</source>
+        <translation>インストール形式</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>フォルダー</translation>
+    </message>
+    <message>
+        <source>Service or container</source>
+        <translation>サービスまたはコンテナー</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>Connect to</source>
+        <translation>接続先</translation>
+    </message>
+    <message>
+        <source>host:port, if different from the URL</source>
+        <translation>host:port（URLと異なる場合）</translation>
+    </message>
+    <message>
+        <source>Same as the cluster</source>
+        <translation>クラスターと同じ</translation>
+    </message>
+    <message>
+        <source>Role (WSO2)</source>
+        <translation>ロール（WSO2）</translation>
+    </message>
+    <message>
+        <source>Port offset</source>
+        <translation>ポートオフセット</translation>
+    </message>
+    <message>
+        <source>ssh access</source>
+        <translation>sshアクセス</translation>
+    </message>
+    <message>
+        <source>user@host, or true for the URL&apos;s host</source>
+        <translation>user@host（URLのホストを使う場合はtrue）</translation>
+    </message>
+    <message>
+        <source>Instance in Prometheus</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Found by address or name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Health token (GitLab)</source>
+        <translation>ヘルストークン（GitLab）</translation>
+    </message>
+    <message>
+        <source>Where this node differs from the cluster</source>
+        <translation>このノード固有の設定</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>種類</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>ノード</translation>
+    </message>
+    <message>
+        <source>Instead of a node</source>
+        <translation>ノードの代わりに指定</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>ポート</translation>
+    </message>
+    <message>
+        <source>Method</source>
+        <translation>メソッド</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>パス</translation>
+    </message>
+    <message>
+        <source>Paths to try on 404</source>
+        <translation>404時に試すパス</translation>
+    </message>
+    <message>
+        <source>Headers, one per line</source>
+        <translation>ヘッダー（1行に1つ）</translation>
+    </message>
+    <message>
+        <source>Credentials</source>
+        <translation>認証情報</translation>
+    </message>
+    <message>
+        <source>Expected answer</source>
+        <translation>期待する応答</translation>
+    </message>
+    <message>
+        <source>Status codes</source>
+        <translation>ステータスコード</translation>
+    </message>
+    <message>
+        <source>Content type</source>
+        <translation>コンテンツタイプ</translation>
+    </message>
+    <message>
+        <source>Body contains</source>
+        <translation>本文に含む文字列</translation>
+    </message>
+    <message>
+        <source>JSON values, one per line</source>
+        <translation>JSON値（1行に1つ）</translation>
+    </message>
+    <message>
+        <source>Path to components</source>
+        <translation>コンポーネントのパス</translation>
+    </message>
+    <message>
+        <source>Metric</source>
+        <translation>メトリクス</translation>
+    </message>
+    <message>
+        <source>Warning threshold</source>
+        <translation>警告しきい値</translation>
+    </message>
+    <message>
+        <source>Critical threshold</source>
+        <translation>重大しきい値</translation>
+    </message>
+    <message>
+        <source>General</source>
+        <translation>全般</translation>
+    </message>
+    <message>
+        <source>Network and TLS</source>
+        <translation>ネットワークとTLS</translation>
+    </message>
+    <message>
+        <source>Metrics and gossip</source>
+        <translation>メトリクスとゴシップ</translation>
+    </message>
+    <message>
+        <source>Thresholds</source>
+        <translation>しきい値</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>履歴</translation>
+    </message>
+    <message>
+        <source>Canary</source>
+        <translation>カナリア</translation>
+    </message>
+    <message>
+        <source>Installation</source>
+        <translation>インストール</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>ノード %1</translation>
+    </message>
+    <message>
+        <source>Probe %1</source>
+        <translation>プローブ %1</translation>
+    </message>
+</context>
+<context>
+    <name>Comparison</name>
+    <message>
+        <source>Version</source>
+        <translation>バージョン</translation>
+    </message>
+    <message>
+        <source>Build</source>
+        <translation>ビルド</translation>
+    </message>
+    <message>
+        <source>Schema version</source>
+        <translation>スキーマバージョン</translation>
+    </message>
+    <message>
+        <source>Configuration hash</source>
+        <translation>設定ハッシュ</translation>
+    </message>
+    <message>
+        <source>Client configuration hash</source>
+        <translation>クライアント設定ハッシュ</translation>
+    </message>
+    <message>
+        <source>Clock</source>
+        <translation>時刻</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>レイテンシ</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>goroutine数</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>スレッド数</translation>
+    </message>
+    <message>
+        <source>WebSocket connections</source>
+        <translation>WebSocket接続数</translation>
+    </message>
+    <message>
+        <source>Licensed</source>
+        <translation>ライセンス適用</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>はい</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>いいえ</translation>
+    </message>
+    <message>
+        <source>Search backend</source>
+        <translation>検索バックエンド</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>不明</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%nノード</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1～%2</translation>
+    </message>
+    <message>
+        <source>hidden</source>
+        <translation>マスク済み</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>未設定</translation>
+    </message>
+    <message>
+        <source>%1, not running</source>
+        <translation>%1、未稼働</translation>
+    </message>
+    <message>
+        <source>Plugin %1</source>
+        <translation>プラグイン %1</translation>
+    </message>
+    <message>
+        <source>not installed</source>
+        <translation>未インストール</translation>
+    </message>
+</context>
+<context>
+    <name>ConnectionReport</name>
+    <message>
+        <source>Name lookup</source>
+        <translation>名前解決</translation>
+    </message>
+    <message>
+        <source>Route</source>
+        <translation>経路</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>トークン</translation>
+    </message>
+    <message>
+        <source>Rights</source>
+        <translation>権限</translation>
+    </message>
+    <message>
+        <source>Nothing was sent. Correct the setting and try again.</source>
+        <translation>何も送信していません。設定を修正して再試行してください。</translation>
+    </message>
+    <message>
+        <source>Not encrypted</source>
+        <translation>暗号化なし</translation>
+    </message>
+    <message>
+        <source>Issued by %1</source>
+        <translation>発行者: %1</translation>
+    </message>
+    <message>
+        <source>The key matches the pin</source>
+        <translation>鍵はピンと一致しています</translation>
+    </message>
+    <message>
+        <source>Check the address. If it is in a private network, use your VPN, a jump host or a proxy.</source>
+        <translation>アドレスを確認してください。プライベートネットワーク内の場合は、VPN、踏み台ホスト、またはプロキシを使用してください。</translation>
+    </message>
+    <message>
+        <source>This computer cannot resolve %1</source>
+        <translation>この端末では%1の名前を解決できません</translation>
+    </message>
+    <message>
+        <source>Not needed on this computer</source>
+        <translation>この端末では不要</translation>
+    </message>
+    <message>
+        <source>The proxy asks for a login</source>
+        <translation>プロキシがログインを要求しています</translation>
+    </message>
+    <message>
+        <source>Check the proxy or jump host.</source>
+        <translation>プロキシまたは踏み台ホストを確認してください。</translation>
+    </message>
+    <message>
+        <source>No route to %1</source>
+        <translation>%1への経路がありません</translation>
+    </message>
+    <message>
+        <source>Direct</source>
+        <translation>直接</translation>
+    </message>
+    <message>
+        <source>Through the jump host</source>
+        <translation>踏み台ホスト経由</translation>
+    </message>
+    <message>
+        <source>Through the proxy %1</source>
+        <translation>プロキシ%1経由</translation>
+    </message>
+    <message>
+        <source>Port %1 refuses the connection</source>
+        <translation>ポート%1で接続が拒否されました</translation>
+    </message>
+    <message>
+        <source>Check the port, and that the service is running.</source>
+        <translation>ポートとサービスの稼働状態を確認してください。</translation>
+    </message>
+    <message>
+        <source>No answer on port %1</source>
+        <translation>ポート%1から応答がありません</translation>
+    </message>
+    <message>
+        <source>Unknown: the answer may be the proxy&apos;s own</source>
+        <translation>不明: プロキシ自身の応答の可能性があります</translation>
+    </message>
+    <message>
+        <source>Port %1 is open</source>
+        <translation>ポート%1は開いています</translation>
+    </message>
+    <message>
+        <source>Check whether this port expects http:// or https://.</source>
+        <translation>このポートがhttp://用かhttps://用かを確認してください。</translation>
+    </message>
+    <message>
+        <source>Issued to</source>
+        <translation>発行先</translation>
+    </message>
+    <message>
+        <source>Issued by</source>
+        <translation>発行者</translation>
+    </message>
+    <message>
+        <source>Valid until</source>
+        <translation>有効期限</translation>
+    </message>
+    <message>
+        <source>The server&apos;s key has changed</source>
+        <translation>サーバーの鍵が変更されています</translation>
+    </message>
+    <message>
+        <source>Nothing was sent. Someone may be intercepting the connection. Change the pin only after the server&apos;s administrator has confirmed the new key.</source>
+        <translation>何も送信していません。通信が傍受されているおそれがあります。ピンは、必ずサーバー管理者に新しい鍵を確認してから変更してください。</translation>
+    </message>
+    <message>
+        <source>The certificate is for another name</source>
+        <translation>証明書の名前が一致しません</translation>
+    </message>
+    <message>
+        <source>If that name is yours, Rollcall can connect to this address and verify the name.</source>
+        <translation>自組織の名前であれば、このアドレスに接続し、その名前で検証できます。</translation>
+    </message>
+    <message>
+        <source>This computer does not trust the certificate</source>
+        <translation>この端末では証明書が信頼されていません</translation>
+    </message>
+    <message>
+        <source>Use your CA&apos;s certificate file, or compare the fingerprint with the server&apos;s and pin its key.</source>
+        <translation>CAの証明書ファイルを使用するか、フィンガープリントをサーバーのものと照合して鍵をピン留めしてください。</translation>
+    </message>
+    <message>
+        <source>Check the certificates and this computer&apos;s clock.</source>
+        <translation>証明書とこの端末の時刻を確認してください。</translation>
+    </message>
+    <message>
+        <source>Answers with status %1</source>
+        <translation>ステータス%1で応答</translation>
+    </message>
+    <message>
+        <source>Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
+        <translation>gitlab.rbのgitlab_rails[&apos;monitoring_whitelist&apos;]にこの端末のアドレスを追加してください。</translation>
+    </message>
+    <message>
+        <source>Answers in %1 ms</source>
+        <translation>%1 msで応答</translation>
+    </message>
+    <message>
+        <source>Answers, but not like the expected product</source>
+        <translation>応答はありますが、想定した製品のものと異なります</translation>
+    </message>
+    <message>
+        <source>Check the address and the product.</source>
+        <translation>アドレスと製品を確認してください。</translation>
+    </message>
+</context>
+<context>
+    <name>CopyText</name>
+    <message>
+        <source>At</source>
+        <translation>日時</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>バージョン</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>レイテンシ</translation>
+    </message>
+    <message>
+        <source>No problems found.</source>
+        <translation>問題は見つかりませんでした。</translation>
+    </message>
+    <message>
+        <source>Probe</source>
+        <translation>プローブ</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>結果</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>ステータス</translation>
+    </message>
+    <message>
+        <source>Age</source>
+        <translation>経過時間</translation>
+    </message>
+    <message>
+        <source>Connected to %1 in %2.</source>
+        <translation>%1に%2で接続しました。</translation>
+    </message>
+    <message>
+        <source>The answer has %1 bytes:</source>
+        <translation>応答は%1バイトです:</translation>
+    </message>
+    <message>
+        <source>It opened in %1.</source>
+        <translation>%1で接続が確立しました。</translation>
+    </message>
+    <message>
+        <source>No complete answer: %1</source>
+        <translation>完全な応答がありません: %1</translation>
+    </message>
+    <message>
+        <source>… cut here; the whole body has %1 bytes</source>
+        <translation>… 以下省略（本文全体は%1バイト）</translation>
+    </message>
+</context>
+<context>
+    <name>DialogPrompts</name>
+    <message>
+        <source>Details</source>
+        <translation>詳細</translation>
+    </message>
+    <message>
+        <source>Cluster files (*.json)</source>
+        <translation>クラスターファイル (*.json)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>すべてのファイル (*)</translation>
+    </message>
+    <message>
+        <source>Cluster files and recordings (*.json *.recording)</source>
+        <translation>クラスターファイルと記録 (*.json *.recording)</translation>
+    </message>
+    <message>
+        <source>Recordings (*.recording)</source>
+        <translation>記録 (*.recording)</translation>
+    </message>
+    <message>
+        <source>%1 files (*.%2)</source>
+        <translation>%1ファイル (*.%2)</translation>
+    </message>
+    <message>
+        <source>Type the name to continue</source>
+        <translation>続行するには名前を入力してください</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>コピー</translation>
+    </message>
+</context>
+<context>
+    <name>Faults</name>
+    <message>
+        <source>APIs are not deployed</source>
+        <translation>APIが未デプロイ</translation>
+    </message>
+    <message>
+        <source>The gateway&apos;s health checks answer 500 while its version answers 200.</source>
+        <translation>ゲートウェイがヘルスチェックには500、バージョン照会には200を返します。</translation>
+    </message>
+    <message>
+        <source>Health check wants a login</source>
+        <translation>ヘルスチェックのログイン要求</translation>
+    </message>
+    <message>
+        <source>The gateway&apos;s startup check answers 401, as at an older update level.</source>
+        <translation>古いアップデートレベルと同様に、ゲートウェイの起動チェックが401を返します。</translation>
+    </message>
+    <message>
+        <source>WebSocket ports are closed</source>
+        <translation>WebSocketポートの閉塞</translation>
+    </message>
+    <message>
+        <source>The gateway refuses connections to 9099 and 8099; the rest is well.</source>
+        <translation>ゲートウェイが9099と8099への接続を拒否します。他は正常です。</translation>
+    </message>
+    <message>
+        <source>Throttle data is not received</source>
+        <translation>スロットリングデータの受信不可</translation>
+    </message>
+    <message>
+        <source>The node refuses connections to 9611; its other ports are open.</source>
+        <translation>ノードが9611への接続を拒否します。他のポートは開いています。</translation>
+    </message>
+    <message>
+        <source>Message broker is down</source>
+        <translation>メッセージブローカーのダウン</translation>
+    </message>
+    <message>
+        <source>The node refuses connections to 5672; its other ports are open.</source>
+        <translation>ノードが5672への接続を拒否します。他のポートは開いています。</translation>
+    </message>
+    <message>
+        <source>Node runs another version</source>
+        <translation>ノードのバージョン不一致</translation>
+    </message>
+    <message>
+        <source>The node runs 4.5.0, the others 4.6.0.</source>
+        <translation>このノードは4.5.0、他は4.6.0で稼働します。</translation>
+    </message>
+    <message>
+        <source>Certificate has changed</source>
+        <translation>証明書の変更</translation>
+    </message>
+    <message>
+        <source>The node shows another public key than the pinned one.</source>
+        <translation>ピン留めしたものと異なる公開鍵をノードが提示します。</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>ノード</translation>
+    </message>
+    <message>
+        <source>Database, Storage and Services</source>
+        <translation>データベース、ストレージ、サービス</translation>
+    </message>
+    <message>
+        <source>Gossip and Delivery</source>
+        <translation>ゴシップと配信</translation>
+    </message>
+    <message>
+        <source>Proxy and Ports</source>
+        <translation>プロキシとポート</translation>
+    </message>
+    <message>
+        <source>Versions and Settings</source>
+        <translation>バージョンと設定</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>アクセス</translation>
+    </message>
+    <message>
+        <source>Answers</source>
+        <translation>応答</translation>
+    </message>
+    <message>
+        <source>Upgrade</source>
+        <translation>アップグレード</translation>
+    </message>
+    <message>
+        <source>Status is not the expected one</source>
+        <translation>想定外のステータス</translation>
+    </message>
+    <message>
+        <source>The node&apos;s status says failing where ok is expected; it still answers 200.</source>
+        <translation>ノードのステータスがokではなくfailingになります。応答は200のままです。</translation>
+    </message>
+    <message>
+        <source>Component is down</source>
+        <translation>コンポーネントのダウン</translation>
+    </message>
+    <message>
+        <source>One component of the node&apos;s status is down, with a message.</source>
+        <translation>ノードのステータスで、コンポーネントの1つがメッセージ付きでダウンになります。</translation>
+    </message>
+    <message>
+        <source>Figure is too high</source>
+        <translation>測定値の超過</translation>
+    </message>
+    <message>
+        <source>The node&apos;s queue is far over the critical threshold.</source>
+        <translation>ノードのキューが重大しきい値を大きく超えます。</translation>
+    </message>
+    <message>
+        <source>Port is closed</source>
+        <translation>ポートの閉塞</translation>
+    </message>
+    <message>
+        <source>The node refuses connections to its second port; the first answers.</source>
+        <translation>ノードが2番目のポートへの接続を拒否します。最初のポートは応答します。</translation>
+    </message>
+    <message>
+        <source>Database unreachable from a node</source>
+        <translation>ノードからデータベースに到達不能</translation>
+    </message>
+    <message>
+        <source>The thorough readiness answers 500 with the exception; the plain one is 200.</source>
+        <translation>詳細なreadinessが例外とともに500を返します。通常のreadinessは200です。</translation>
+    </message>
+    <message>
+        <source>Redis does not answer</source>
+        <translation>Redisの無応答</translation>
+    </message>
+    <message>
+        <source>The thorough readiness answers 503: its checks of Redis time out.</source>
+        <translation>Redisのチェックがタイムアウトし、詳細なreadinessが503を返します。</translation>
+    </message>
+    <message>
+        <source>Redis refuses connections</source>
+        <translation>Redisの接続拒否</translation>
+    </message>
+    <message>
+        <source>The thorough readiness answers 500 with the exception and no list of checks.</source>
+        <translation>詳細なreadinessが例外とともに500を返し、チェックの一覧を返しません。</translation>
+    </message>
+    <message>
+        <source>One Gitaly shard is down</source>
+        <translation>Gitalyシャード1つのダウン</translation>
+    </message>
+    <message>
+        <source>One of two shards fails, and GitLab still calls itself ready with 200.</source>
+        <translation>2つのシャードの一方で障害が起きますが、GitLabは200で準備完了と報告し続けます。</translation>
+    </message>
+    <message>
+        <source>Node drains</source>
+        <translation>ノードのドレイン</translation>
+    </message>
+    <message>
+        <source>Readiness is 503 for its master check alone; health stays 200.</source>
+        <translation>masterチェックだけが原因でreadinessが503になります。healthは200のままです。</translation>
+    </message>
+    <message>
+        <source>Deploy page is up</source>
+        <translation>デプロイページの表示</translation>
+    </message>
+    <message>
+        <source>Every path answers 200 with an HTML page.</source>
+        <translation>すべてのパスが200でHTMLページを返します。</translation>
+    </message>
+    <message>
+        <source>Address is not on the allow list</source>
+        <translation>許可リストにないアドレス</translation>
+    </message>
+    <message>
+        <source>The monitoring paths answer 404, as to an address that is not allowed.</source>
+        <translation>未許可のアドレスに対するのと同様に、監視用パスが404を返します。</translation>
+    </message>
+    <message>
+        <source>Puma is down</source>
+        <translation>Pumaのダウン</translation>
+    </message>
+    <message>
+        <source>Workhorse answers 502 to everything.</source>
+        <translation>Workhorseが常に502を返します。</translation>
+    </message>
+    <message>
+        <source>Workhorse is down</source>
+        <translation>Workhorseのダウン</translation>
+    </message>
+    <message>
+        <source>The node&apos;s own nginx answers 502 to everything.</source>
+        <translation>ノード自身のnginxが常に502を返します。</translation>
+    </message>
+    <message>
+        <source>The node runs 18.2.0-ee, the others 18.1.1-ee.</source>
+        <translation>このノードは18.2.0-ee、他は18.1.1-eeで稼働します。</translation>
+    </message>
+    <message>
+        <source>Node limits the rate</source>
+        <translation>ノードのレート制限</translation>
+    </message>
+    <message>
+        <source>The node answers 429 to its API; the monitoring paths are exempt.</source>
+        <translation>ノードのAPIが429を返します。監視用パスは対象外です。</translation>
+    </message>
+    <message>
+        <source>Token is not accepted</source>
+        <translation>トークンの拒否</translation>
+    </message>
+    <message>
+        <source>The node answers 401 to the token.</source>
+        <translation>ノードがトークンに対して401を返します。</translation>
+    </message>
+    <message>
+        <source>Node crashes</source>
+        <translation>ノードのクラッシュ</translation>
+    </message>
+    <message>
+        <source>The node refuses connections and leaves its peers&apos; lists.</source>
+        <translation>ノードが接続を拒否し、他のノードのリストから消えます。</translation>
+    </message>
+    <message>
+        <source>Node hangs</source>
+        <translation>ノードのハング</translation>
+    </message>
+    <message>
+        <source>The node accepts connections and never answers.</source>
+        <translation>ノードは接続を受け付けますが、応答しません。</translation>
+    </message>
+    <message>
+        <source>The node calls its database unhealthy; its plain ping stays well.</source>
+        <translation>ノードがデータベースの異常を報告します。通常のpingは正常のままです。</translation>
+    </message>
+    <message>
+        <source>File store unreachable from a node</source>
+        <translation>ノードからファイルストアに到達不能</translation>
+    </message>
+    <message>
+        <source>The node calls its file store unhealthy when asked thoroughly, once a minute.</source>
+        <translation>毎分の詳細チェックで、ノードがファイルストアの異常を報告します。</translation>
+    </message>
+    <message>
+        <source>Goroutines leak</source>
+        <translation>goroutineリーク</translation>
+    </message>
+    <message>
+        <source>The node&apos;s goroutines jump far above its peers&apos; and go on climbing.</source>
+        <translation>ノードのgoroutine数が他のノードを大きく上回り、増え続けます。</translation>
+    </message>
+    <message>
+        <source>Goroutines over the threshold</source>
+        <translation>goroutineのしきい値超過</translation>
+    </message>
+    <message>
+        <source>The node calls itself unhealthy while database and file store are fine.</source>
+        <translation>データベースとファイルストアは正常ですが、ノードが自身の異常を報告します。</translation>
+    </message>
+    <message>
+        <source>The node runs another minor version: more failing requests and far more goroutines than its peers.</source>
+        <translation>ノードが別のマイナーバージョンで稼働します。他のノードよりリクエストの失敗が増え、goroutineも大幅に増えます。</translation>
+    </message>
+    <message>
+        <source>Configuration differs</source>
+        <translation>設定の不一致</translation>
+    </message>
+    <message>
+        <source>The node&apos;s configuration hash and three of its settings differ.</source>
+        <translation>ノードの設定ハッシュと3つの設定項目が他と異なります。</translation>
+    </message>
+    <message>
+        <source>Configuration differs in a secret</source>
+        <translation>設定内のシークレットの不一致</translation>
+    </message>
+    <message>
+        <source>The node&apos;s configuration hash differs; everything that can be read is equal.</source>
+        <translation>ノードの設定ハッシュが異なりますが、読み取れる項目はすべて同じです。</translation>
+    </message>
+    <message>
+        <source>Cluster splits</source>
+        <translation>クラスターの分断</translation>
+    </message>
+    <message>
+        <source>The nodes form two islands: each lists only its own members.</source>
+        <translation>ノードが2つのグループに分かれ、それぞれ自分側のメンバーだけをリストに載せます。</translation>
+    </message>
+    <message>
+        <source>Clock is off</source>
+        <translation>時刻のずれ</translation>
+    </message>
+    <message>
+        <source>The node&apos;s clock is 90 seconds ahead.</source>
+        <translation>ノードの時計が90秒進みます。</translation>
+    </message>
+    <message>
+        <source>Proxy answers 502</source>
+        <translation>プロキシの502応答</translation>
+    </message>
+    <message>
+        <source>The proxy reaches no node; the nodes are fine.</source>
+        <translation>プロキシがどのノードにも到達できません。ノードは正常です。</translation>
+    </message>
+    <message>
+        <source>Node is slow</source>
+        <translation>ノードの応答遅延</translation>
+    </message>
+    <message>
+        <source>The node takes 2.4 seconds for each answer.</source>
+        <translation>ノードの応答に毎回2.4秒かかります。</translation>
+    </message>
+    <message>
+        <source>Answers are cut short</source>
+        <translation>応答の途切れ</translation>
+    </message>
+    <message>
+        <source>The node&apos;s JSON ends in the middle.</source>
+        <translation>ノードのJSONが途中で切れます。</translation>
+    </message>
+    <message>
+        <source>The node answers 429 to every request.</source>
+        <translation>ノードがすべてのリクエストに429を返します。</translation>
+    </message>
+    <message>
+        <source>Token lacks a permission</source>
+        <translation>トークンの権限不足</translation>
+    </message>
+    <message>
+        <source>The node answers 403 to what needs a permission.</source>
+        <translation>権限が必要なリクエストにノードが403を返します。</translation>
+    </message>
+    <message>
+        <source>Messages do not arrive</source>
+        <translation>メッセージの不達</translation>
+    </message>
+    <message>
+        <source>Posts on other nodes do not reach this node&apos;s WebSockets. Needs the canary.</source>
+        <translation>他のノードの投稿がこのノードのWebSocketに届きません。カナリアが必要です。</translation>
+    </message>
+    <message>
+        <source>Messages arrive late</source>
+        <translation>メッセージの遅延</translation>
+    </message>
+    <message>
+        <source>Posts on other nodes reach this node&apos;s WebSockets after 2.5 seconds. Needs the canary.</source>
+        <translation>他のノードの投稿がこのノードのWebSocketに2.5秒遅れて届きます。カナリアが必要です。</translation>
+    </message>
+    <message>
+        <source>File store not shared</source>
+        <translation>ファイルストアが未共有</translation>
+    </message>
+    <message>
+        <source>The node keeps files on a disk of its own: nobody else reads them. Needs the canary.</source>
+        <translation>ノードが自身のディスクにファイルを保存し、他からは読めなくなります。カナリアが必要です。</translation>
+    </message>
+    <message>
+        <source>WebSockets refused</source>
+        <translation>WebSocketの拒否</translation>
+    </message>
+    <message>
+        <source>The node answers 400 to each WebSocket.</source>
+        <translation>ノードがすべてのWebSocketに400を返します。</translation>
+    </message>
+    <message>
+        <source>Node does not hear a peer</source>
+        <translation>ノード間の片方向の通信断</translation>
+    </message>
+    <message>
+        <source>The node holds the next one for dead and drops it; that one still lists it.</source>
+        <translation>ノードが隣のノードをダウンと判定して除外します。相手のリストには残ります。</translation>
+    </message>
+    <message>
+        <source>Node is cut off</source>
+        <translation>ノードの孤立</translation>
+    </message>
+    <message>
+        <source>The node lists only itself; the others hold it for dead and drop it.</source>
+        <translation>ノードのリストは自身だけになり、他のノードからはダウンと判定されて除外されます。</translation>
+    </message>
+    <message>
+        <source>Node is suspected</source>
+        <translation>ノード障害の疑い</translation>
+    </message>
+    <message>
+        <source>The node&apos;s peers suspect it again and again in gossip; all still list it.</source>
+        <translation>ゴシップで他のノードから繰り返し障害を疑われますが、全ノードのリストに残ります。</translation>
+    </message>
+    <message>
+        <source>Gossip port is closed</source>
+        <translation>ゴシップポートの閉塞</translation>
+    </message>
+    <message>
+        <source>The node refuses connections to its gossip port; everything else is well.</source>
+        <translation>ノードがゴシップポートへの接続を拒否します。他はすべて正常です。</translation>
+    </message>
+    <message>
+        <source>Node left the cluster</source>
+        <translation>ノードのクラスター離脱</translation>
+    </message>
+    <message>
+        <source>The node said goodbye to its peers: nobody lists it, and it still answers.</source>
+        <translation>ノードが離脱を通知します。どのリストからも消えますが、応答は続けます。</translation>
+    </message>
+    <message>
+        <source>Proxy leaves out a node</source>
+        <translation>プロキシの振り分け漏れ</translation>
+    </message>
+    <message>
+        <source>The proxy sends nothing to the node, which is fine.</source>
+        <translation>ノードは正常ですが、プロキシが何も振り分けません。</translation>
+    </message>
+    <message>
+        <source>Node does not start</source>
+        <translation>ノードの起動失敗</translation>
+    </message>
+    <message>
+        <source>The node&apos;s next start fails: it goes on refusing connections.</source>
+        <translation>ノードが次回の起動に失敗し、接続を拒否し続けます。</translation>
+    </message>
+    <message>
+        <source>Old version stays installed</source>
+        <translation>旧バージョンの残存</translation>
+    </message>
+    <message>
+        <source>After its upgrade the node starts with the version that it had before.</source>
+        <translation>アップグレード後も、ノードが以前のバージョンで起動します。</translation>
+    </message>
+    <message>
+        <source>Configuration is not copied</source>
+        <translation>設定のコピー漏れ</translation>
+    </message>
+    <message>
+        <source>The node&apos;s next start or reload reads an old configuration file: its hash and two of its settings differ.</source>
+        <translation>次回の起動や再読み込みでノードが古い設定ファイルを読み、ハッシュと2つの設定項目が不一致になります。</translation>
+    </message>
+    <message>
+        <source>Migrations take long</source>
+        <translation>長時間のマイグレーション</translation>
+    </message>
+    <message>
+        <source>As the first with a newer version, the node refuses connections for two minutes.</source>
+        <translation>最初に新バージョンになったノードが、2分間接続を拒否します。</translation>
+    </message>
+    <message>
+        <source>Proxy still uses a drained node</source>
+        <translation>ドレイン済みノードへの振り分け</translation>
+    </message>
+    <message>
+        <source>The proxy was not reloaded: it goes on sending requests to the node although it is drained.</source>
+        <translation>プロキシが再読み込みされておらず、ドレイン済みのノードにリクエストを送り続けます。</translation>
+    </message>
+    <message>
+        <source>Proxy fails some requests</source>
+        <translation>プロキシで一部のリクエストが失敗</translation>
+    </message>
+    <message>
+        <source>The proxy answers every third request with 502; the nodes are fine.</source>
+        <translation>プロキシが3回に1回502を返します。ノードは正常です。</translation>
+    </message>
+    <message>
+        <source>Proxy leads elsewhere</source>
+        <translation>プロキシの転送先の誤り</translation>
+    </message>
+    <message>
+        <source>The proxy leads to a server of another cluster.</source>
+        <translation>プロキシが別のクラスターのサーバーに転送します。</translation>
+    </message>
+    <message>
+        <source>Licence missing on a node</source>
+        <translation>ノードのライセンス欠落</translation>
+    </message>
+    <message>
+        <source>The node has no licence; the others have one.</source>
+        <translation>このノードだけライセンスがありません。</translation>
+    </message>
+    <message>
+        <source>Nodes run in containers</source>
+        <translation>コンテナー内で稼働</translation>
+    </message>
+    <message>
+        <source>All nodes list each other at inner addresses and names. Nothing is wrong.</source>
+        <translation>全ノードが互いを内部のアドレスと名前でリストに載せます。異常ではありません。</translation>
+    </message>
+    <message>
+        <source>Node answers with web pages</source>
+        <translation>Webページでの応答</translation>
+    </message>
+    <message>
+        <source>The node answers every question with the same web page.</source>
+        <translation>ノードがどの問い合わせにも同じWebページを返します。</translation>
+    </message>
+    <message>
+        <source>Log has no end</source>
+        <translation>終わらないログ</translation>
+    </message>
+    <message>
+        <source>The node&apos;s log goes on for ever when it is downloaded.</source>
+        <translation>ノードのログのダウンロードがいつまでも終わりません。</translation>
+    </message>
+    <message>
+        <source>Application is faulty</source>
+        <translation>アプリケーションの異常</translation>
+    </message>
+    <message>
+        <source>The node is not ready and names one faulty composite application.</source>
+        <translation>ノードが準備完了にならず、異常な複合アプリケーションを1つ報告します。</translation>
+    </message>
+    <message>
+        <source>Not ready without a reason</source>
+        <translation>理由不明の準備未完了</translation>
+    </message>
+    <message>
+        <source>The node&apos;s health answers 500 with nothing in it.</source>
+        <translation>ノードのhealthが本文なしで500を返します。</translation>
+    </message>
+    <message>
+        <source>Application is missing</source>
+        <translation>アプリケーションの欠落</translation>
+    </message>
+    <message>
+        <source>The node is ready and lacks an application that the others have.</source>
+        <translation>ノードは準備完了ですが、他のノードにあるアプリケーションが1つ欠けています。</translation>
+    </message>
+    <message>
+        <source>Probe port is closed</source>
+        <translation>プローブポートの閉塞</translation>
+    </message>
+    <message>
+        <source>The node refuses connections to its internal port; its traffic port is open.</source>
+        <translation>ノードが内部ポートへの接続を拒否します。トラフィック用ポートは開いています。</translation>
+    </message>
+    <message>
+        <source>No liveness path</source>
+        <translation>livenessパスなし</translation>
+    </message>
+    <message>
+        <source>The node&apos;s liveness answers 404, as in versions 4.0 and 4.1.</source>
+        <translation>バージョン4.0や4.1と同様に、ノードのlivenessが404を返します。</translation>
+    </message>
+    <message>
+        <source>Node restarts and deploys</source>
+        <translation>ノードの再起動とデプロイ</translation>
+    </message>
+    <message>
+        <source>The node restarts, and is not ready for 15 seconds after its first answer.</source>
+        <translation>ノードが再起動し、最初の応答から15秒間は準備完了になりません。</translation>
+    </message>
+    <message>
+        <source>The node runs 4.3.0, the others 4.2.0.</source>
+        <translation>このノードは4.3.0、他は4.2.0で稼働します。</translation>
+    </message>
+    <message>
+        <source>Metrics are off</source>
+        <translation>メトリクス無効</translation>
+    </message>
+    <message>
+        <source>The node&apos;s metrics answer 404, as without the flag that starts them.</source>
+        <translation>有効化フラグがない場合と同様に、ノードのメトリクスが404を返します。</translation>
+    </message>
+    <message>
+        <source>Login is not accepted</source>
+        <translation>ログインの拒否</translation>
+    </message>
+    <message>
+        <source>The node&apos;s management answers 401 to the login.</source>
+        <translation>ノードの管理APIがログインに401を返します。</translation>
+    </message>
+    <message>
+        <source>Health answers 503: the node cannot connect to its database.</source>
+        <translation>ノードがデータベースに接続できず、healthが503を返します。</translation>
+    </message>
+    <message>
+        <source>Migrations are pending</source>
+        <translation>マイグレーション未適用</translation>
+    </message>
+    <message>
+        <source>Health answers 503: the node calls its database initializing.</source>
+        <translation>ノードがデータベースを初期化中と報告し、healthが503を返します。</translation>
+    </message>
+    <message>
+        <source>Registry is down</source>
+        <translation>レジストリのダウン</translation>
+    </message>
+    <message>
+        <source>Health answers 503: the registry refuses connections.</source>
+        <translation>レジストリが接続を拒否し、healthが503を返します。</translation>
+    </message>
+    <message>
+        <source>No registry is configured</source>
+        <translation>レジストリ未設定</translation>
+    </message>
+    <message>
+        <source>Health answers 503 as on a fresh installation without a registry.</source>
+        <translation>レジストリのない新規インストールと同様に、healthが503を返します。</translation>
+    </message>
+    <message>
+        <source>Registry&apos;s TLS fails</source>
+        <translation>レジストリのTLSエラー</translation>
+    </message>
+    <message>
+        <source>Health answers 503: no TLS connection to the registry.</source>
+        <translation>レジストリにTLS接続できず、healthが503を返します。</translation>
+    </message>
+    <message>
+        <source>Clair is down</source>
+        <translation>Clairのダウン</translation>
+    </message>
+    <message>
+        <source>Health answers 503 for the scanner alone.</source>
+        <translation>スキャナーだけが原因でhealthが503を返します。</translation>
+    </message>
+    <message>
+        <source>LDAP refuses the login</source>
+        <translation>LDAPのログイン拒否</translation>
+    </message>
+    <message>
+        <source>Health answers 503: the directory does not accept the node&apos;s credentials.</source>
+        <translation>ディレクトリがノードの認証情報を受け付けず、healthが503を返します。</translation>
+    </message>
+    <message>
+        <source>Page instead of an answer</source>
+        <translation>応答の代わりにページを表示</translation>
+    </message>
+    <message>
+        <source>Every path answers 404 with an HTML page, as before version 2.3.</source>
+        <translation>2.3より前のバージョンと同様に、すべてのパスが404でHTMLページを返します。</translation>
+    </message>
+    <message>
+        <source>Health is slow</source>
+        <translation>healthの遅延</translation>
+    </message>
+    <message>
+        <source>Health takes 6.7 seconds, as on a busy machine; the ping is quick.</source>
+        <translation>高負荷のマシンのように、healthに6.7秒かかります。pingはすぐに応答します。</translation>
+    </message>
+    <message>
+        <source>The node runs 2.4.2, the others 2.4.3.</source>
+        <translation>このノードは2.4.2、他は2.4.3で稼働します。</translation>
+    </message>
+    <message>
+        <source>The node answers 401 to the application token.</source>
+        <translation>ノードがアプリケーショントークンに対して401を返します。</translation>
+    </message>
+    <message>
+        <source>Every port of the node refuses connections.</source>
+        <translation>ノードの全ポートが接続を拒否します。</translation>
+    </message>
+</context>
+<context>
+    <name>FileText</name>
+    <message>
+        <source>an object { &quot;user&quot;: NAME, &quot;password&quot;: secret reference }</source>
+        <translation>オブジェクト{ &quot;user&quot;: 名前, &quot;password&quot;: シークレット参照 }</translation>
+    </message>
+    <message>
+        <source>a user name</source>
+        <translation>ユーザー名</translation>
+    </message>
+</context>
+<context>
+    <name>GuideRuns</name>
+    <message>
+        <source>No connection to %1. That does not stop the command; Rollcall keeps trying to get its result.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stopping the command on %1…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Running command %1 of %2 on %3…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the command…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop waiting…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the remaining commands…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run this step again…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run this step…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows what will run where over ssh, and asks first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run in a terminal…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>For commands that ask for a password or other input</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>GuideSections</name>
+    <message>
+        <source>See %1</source>
+        <translation>参照: %1</translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Cannot be undone (%1)</source>
+        <translation>元に戻せない変更（%1）</translation>
+    </message>
+    <message>
+        <source>Other changes (%1)</source>
+        <translation>その他の変更（%1）</translation>
+    </message>
+    <message>
+        <source>Mentioned only in the changelogs (%1)</source>
+        <translation>変更履歴にのみ記載（%1）</translation>
+    </message>
+    <message>
+        <source>Does not concern this cluster (%1)</source>
+        <translation>このクラスターは対象外（%1）</translation>
+    </message>
+    <message>
+        <source>Good to know</source>
+        <translation>参考情報</translation>
+    </message>
+    <message>
+        <source>%1 (newest patch)</source>
+        <translation>%1（最新パッチ）</translation>
+    </message>
+    <message>
+        <source>Plan %1 first</source>
+        <translation>先に%1を計画</translation>
+    </message>
+    <message>
+        <source>Make the first stage the wanted version</source>
+        <translation>最初の段階を目標バージョンにします</translation>
+    </message>
+    <message numerus="yes">
+        <source>Path in %n stage(s)</source>
+        <translation>
+            <numerusform>%n段階のアップグレードパス</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only you can tell</source>
+        <translation>ご自身で判断が必要な項目</translation>
+    </message>
+    <message>
+        <source>Tick what does not apply to this cluster. Its notes and warnings then no longer count.</source>
+        <translation>このクラスターに該当しない項目にチェックを入れてください。その注意事項と警告は対象外になります。</translation>
+    </message>
+    <message>
+        <source>Since %1. Concerns: %2</source>
+        <translation>%1以降。対象: %2</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>%1以降</translation>
+    </message>
+    <message>
+        <source>Before the upgrade (%1)</source>
+        <translation>アップグレード前（%1）</translation>
+    </message>
+    <message>
+        <source>After the upgrade (%1)</source>
+        <translation>アップグレード後（%1）</translation>
+    </message>
+    <message>
+        <source>Checks that did not pass (%1)</source>
+        <translation>未合格のチェック（%1）</translation>
+    </message>
+    <message>
+        <source>Checks that passed (%1)</source>
+        <translation>合格したチェック（%1）</translation>
+    </message>
+    <message>
+        <source>To answer the unknown checks</source>
+        <translation>結果が不明なチェックの確認方法</translation>
+    </message>
+    <message>
+        <source>Run these commands, which change nothing, and paste what they print.</source>
+        <translation>次のコマンドを実行し、出力を貼り付けてください。実行しても何も変更されません。</translation>
+    </message>
+    <message>
+        <source>Output from %1</source>
+        <translation>%1の出力</translation>
+    </message>
+    <message>
+        <source>Use for the checks</source>
+        <translation>チェックに使用</translation>
+    </message>
+    <message>
+        <source>Steps (%1)</source>
+        <translation>ステップ（%1）</translation>
+    </message>
+    <message>
+        <source>Upgrade rules as of %1, from %2</source>
+        <translation>%1時点のアップグレードルール（出典: %2）</translation>
+    </message>
+    <message>
+        <source>Proven</source>
+        <translation>検証済み</translation>
+    </message>
+    <message>
+        <source>Confirmed by %1, not proven</source>
+        <translation>%1が確認（未検証）</translation>
+    </message>
+    <message>
+        <source>Confirmed, not proven</source>
+        <translation>手動確認済み（未検証）</translation>
+    </message>
+    <message>
+        <source>Not yet</source>
+        <translation>未成立</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>不明</translation>
+    </message>
+    <message>
+        <source>Overridden by %1 at %2: %3</source>
+        <translation>%1が%2にスキップ: %3</translation>
+    </message>
+    <message>
+        <source>Conditions from earlier steps that no longer hold</source>
+        <translation>以前のステップの条件のうち成立しなくなったもの</translation>
+    </message>
+    <message>
+        <source>Wait until this holds</source>
+        <translation>成立待ちの条件</translation>
+    </message>
+    <message>
+        <source>Held before</source>
+        <translation>成立済みの前提条件</translation>
+    </message>
+    <message>
+        <source>Done when</source>
+        <translation>完了条件</translation>
+    </message>
+    <message>
+        <source>Then run</source>
+        <translation>その後に実行</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>実行</translation>
+    </message>
+    <message>
+        <source>Expected: %1</source>
+        <translation>期待する結果: %1</translation>
+    </message>
+    <message>
+        <source>Do it in the rehearsal</source>
+        <translation>リハーサルで実行</translation>
+    </message>
+    <message>
+        <source>Does this on the built-in cluster, as the commands would on real machines</source>
+        <translation>実機でのコマンドと同じ操作を内蔵クラスターで行います</translation>
+    </message>
+    <message>
+        <source>seen %1 ago</source>
+        <translation>%1前に確認</translation>
+    </message>
+    <message>
+        <source>Paste the output here</source>
+        <translation>ここに出力を貼り付け</translation>
+    </message>
+    <message>
+        <source>Check the output</source>
+        <translation>出力をチェック</translation>
+    </message>
+    <message>
+        <source>Yes, confirm</source>
+        <translation>はい、確認しました</translation>
+    </message>
+    <message>
+        <source>The report says that you confirmed it, and that it was not proven</source>
+        <translation>レポートには、手動で確認したことと未検証であることが記載されます</translation>
+    </message>
+    <message>
+        <source>Override…</source>
+        <translation>スキップ…</translation>
+    </message>
+    <message>
+        <source>Go on although this does not hold; the reason stays in the report</source>
+        <translation>条件が未成立のまま続行します。理由はレポートに残ります</translation>
+    </message>
+    <message>
+        <source>Quiet time: %1 left</source>
+        <translation>経過観察: 残り%1</translation>
+    </message>
+    <message>
+        <source>Any critical finding starts it again.</source>
+        <translation>重大な問題が検出されると、最初からやり直します。</translation>
+    </message>
+    <message>
+        <source>The way back</source>
+        <translation>切り戻し方法</translation>
+    </message>
+    <message>
+        <source>Overridden (%1)</source>
+        <translation>スキップ済み（%1）</translation>
+    </message>
+    <message>
+        <source>By %1 at %2</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>Confirmed by people, not proven (%1)</source>
+        <translation>手動確認済み・未検証（%1）</translation>
+    </message>
+    <message>
+        <source>How long each node was away</source>
+        <translation>各ノードの切り離し時間</translation>
+    </message>
+    <message>
+        <source>%1: out of the proxy for %2, stopped for %3</source>
+        <translation>%1: プロキシからの切り離し%2、停止%3</translation>
+    </message>
+    <message>
+        <source>%1: still away. Out of the proxy for %2 so far, stopped for %3</source>
+        <translation>%1: 未復帰。現時点でプロキシからの切り離し%2、停止%3</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>ステップ</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1～%2</translation>
+    </message>
+    <message>
+        <source>Not finished</source>
+        <translation>未完了</translation>
+    </message>
+    <message>
+        <source>“%1” was interrupted.</source>
+        <translation>「%1」は中断されました。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>all steps are done</source>
+        <translation>全ステップ完了</translation>
+    </message>
+    <message>
+        <source>Started: %1</source>
+        <translation>開始: %1</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>続行</translation>
+    </message>
+    <message>
+        <source>Continues where it stopped; nothing that was proven is lost</source>
+        <translation>中断した所から続行します。検証済みの内容は失われません</translation>
+    </message>
+    <message>
+        <source>Set aside</source>
+        <translation>見送り</translation>
+    </message>
+    <message>
+        <source>No longer offers it; the journal is kept</source>
+        <translation>今後は候補に表示しません。作業ログは残ります</translation>
+    </message>
+    <message>
+        <source>Still to be undone, in this order</source>
+        <translation>残りの切り戻し作業（実施順）</translation>
+    </message>
+    <message>
+        <source>Nothing.</source>
+        <translation>ありません。</translation>
+    </message>
+</context>
+<context>
+    <name>GuideWords</name>
+    <message>
+        <source>Rolling upgrade</source>
+        <translation>ローリングアップグレード</translation>
+    </message>
+    <message>
+        <source>Upgrade with downtime</source>
+        <translation>停止を伴うアップグレード</translation>
+    </message>
+    <message>
+        <source>Configuration change</source>
+        <translation>設定変更</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>再起動</translation>
+    </message>
+    <message>
+        <source>Add a node</source>
+        <translation>ノードの追加</translation>
+    </message>
+    <message>
+        <source>Remove a node</source>
+        <translation>ノードの削除</translation>
+    </message>
+    <message>
+        <source>Capture a fault in the logs</source>
+        <translation>障害時のログ採取</translation>
+    </message>
+    <message>
+        <source>Check for high availability</source>
+        <translation>高可用性チェック</translation>
+    </message>
+    <message>
+        <source>As the settings need it</source>
+        <translation>設定項目に応じて選択</translation>
+    </message>
+    <message>
+        <source>One node at a time</source>
+        <translation>1台ずつ</translation>
+    </message>
+    <message>
+        <source>All but one together</source>
+        <translation>1台を残して一括</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>再読み込み</translation>
+    </message>
+    <message>
+        <source>Reload, configuration in the database</source>
+        <translation>再読み込み（設定はデータベース内）</translation>
+    </message>
+    <message>
+        <source>Restart, configuration in the database</source>
+        <translation>再起動（設定はデータベース内）</translation>
+    </message>
+    <message>
+        <source>Stop all nodes</source>
+        <translation>全ノード停止</translation>
+    </message>
+    <message>
+        <source>Stop all nodes, configuration in the database</source>
+        <translation>全ノード停止（設定はデータベース内）</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>停止済み</translation>
+    </message>
+    <message>
+        <source>Restarted</source>
+        <translation>再起動済み</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>正常</translation>
+    </message>
+    <message>
+        <source>Version %1</source>
+        <translation>バージョン%1</translation>
+    </message>
+    <message>
+        <source>Same configuration</source>
+        <translation>設定が一致</translation>
+    </message>
+    <message>
+        <source>New configuration in use</source>
+        <translation>新しい設定を適用済み</translation>
+    </message>
+    <message>
+        <source>Database migrated</source>
+        <translation>マイグレーション済み</translation>
+    </message>
+    <message>
+        <source>In the cluster</source>
+        <translation>クラスターに参加</translation>
+    </message>
+    <message>
+        <source>Out of the cluster</source>
+        <translation>クラスターから離脱</translation>
+    </message>
+    <message>
+        <source>Load like the others</source>
+        <translation>負荷が他と同程度</translation>
+    </message>
+    <message>
+        <source>Out of the proxy</source>
+        <translation>プロキシから切り離し</translation>
+    </message>
+    <message>
+        <source>Reached through the proxy</source>
+        <translation>プロキシ経由で到達</translation>
+    </message>
+    <message>
+        <source>No more requests from users</source>
+        <translation>ユーザーのリクエストなし</translation>
+    </message>
+    <message>
+        <source>Clocks agree</source>
+        <translation>時刻が一致</translation>
+    </message>
+    <message>
+        <source>Proxy stopped</source>
+        <translation>プロキシ停止済み</translation>
+    </message>
+    <message>
+        <source>Proxy leads to a node</source>
+        <translation>プロキシからノードに到達</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>ステップ</translation>
+    </message>
+    <message>
+        <source>On this computer:</source>
+        <translation>この端末で実行:</translation>
+    </message>
+    <message>
+        <source>On %1:</source>
+        <translation>%1で実行:</translation>
+    </message>
+    <message>
+        <source>Checks that did not pass</source>
+        <translation>未合格のチェック</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>ステップ%1/%2</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1～%2</translation>
+    </message>
+</context>
+<context>
+    <name>Headline</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>All %1 nodes in %2 clusters are healthy.</source>
+        <translation>%2クラスターの全%1ノードが正常です。</translation>
+    </message>
+    <message>
+        <source>No alarms in %1 clusters.</source>
+        <translation>%1クラスターのいずれにもアラームはありません。</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>全クラスター</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%nノード</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was recorded before %1.</source>
+        <translation>%1より前の記録はありません。</translation>
+    </message>
+    <message>
+        <source>Nothing was recorded from %1 to %2.</source>
+        <translation>%1から%2までの記録はありません。</translation>
+    </message>
+    <message>
+        <source>asked %1 earlier</source>
+        <translation>その%1前に問い合わせ</translation>
+    </message>
+    <message>
+        <source>asked %1 ago</source>
+        <translation>%1前に問い合わせ</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n problem(s) not confirmed yet</source>
+        <translation>
+            <numerusform>未確定の問題%n件</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>IncidentTimeline</name>
+    <message>
+        <source>%1 from %2 to %3 (%4)</source>
+        <translation>%1: %2～%3（%4）</translation>
+    </message>
+    <message>
+        <source>Gone</source>
+        <translation>解消</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>現在</translation>
+    </message>
+    <message>
+        <source>Open the whole time: %1</source>
+        <translation>全期間で継続: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Occurred %n time(s) since %1, gone for %2 of %3</source>
+        <translation>
+            <numerusform>%1以降に%n回発生、%3のうち%2は解消</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>MemberLookup</name>
+    <message>
+        <source>The code is wrong or already used. Enter the next one.</source>
+        <translation>コードが間違っているか、使用済みです。次のコードを入力してください。</translation>
+    </message>
+    <message>
+        <source>Enter the code from your authenticator app.</source>
+        <translation>認証アプリのコードを入力してください。</translation>
+    </message>
+    <message>
+        <source>The account is locked after too many attempts.</source>
+        <translation>試行回数が多すぎるため、アカウントがロックされています。</translation>
+    </message>
+    <message>
+        <source>Wrong user or password. Accounts with single sign-on need a token instead.</source>
+        <translation>ユーザーまたはパスワードが違います。シングルサインオンのアカウントではトークンを使用してください。</translation>
+    </message>
+    <message>
+        <source>The login failed (%1).</source>
+        <translation>ログインに失敗しました（%1）。</translation>
+    </message>
+    <message>
+        <source>Nodes in the member list: %1.</source>
+        <translation>メンバーリスト内のノード: %1。</translation>
+    </message>
+    <message>
+        <source>The member list cannot be read (%1).</source>
+        <translation>メンバーリストを取得できません（%1）。</translation>
+    </message>
+    <message>
+        <source>You are logged out again.</source>
+        <translation>ログアウトしました。</translation>
+    </message>
+    <message>
+        <source>Logging out failed. End the session under Profile &gt; Security.</source>
+        <translation>ログアウトに失敗しました。「プロフィール &gt; セキュリティ」でセッションを終了してください。</translation>
+    </message>
+</context>
+<context>
+    <name>NoticeBody</name>
+    <message>
+        <source>here</source>
+        <translation>ローカル</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>%1以降</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 · %2 of %n nodes</source>
+        <translation>
+            <numerusform>%1 · %nノード中%2台</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Notifier</name>
+    <message>
+        <source>Comes and goes: %1</source>
+        <translation>断続的に発生: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>ほか%n件</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It comes and goes: %n time(s) so far</source>
+        <translation>
+            <numerusform>断続的に発生しています（これまでに%n回）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n problems are resolved</source>
+        <translation>
+            <numerusform>%1: %n件の問題が解消しました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: this computer&apos;s network is back after %2</source>
+        <translation>%1: この端末のネットワークが%2後に復旧しました</translation>
+    </message>
+    <message>
+        <source>%1: %2 is back after %3</source>
+        <translation>%1: %2が%3後に復旧しました</translation>
+    </message>
+    <message>
+        <source>%1: resolved after %2</source>
+        <translation>%1: %2後に解消しました</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n problems came and went during the quiet hours</source>
+        <translation>
+            <numerusform>%1: 通知休止時間中に%n件の問題が発生し、解消しました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, held back during the quiet hours: %2</source>
+        <translation>%1（通知休止時間中に保留）: %2</translation>
+    </message>
+    <message>
+        <source>Over again:</source>
+        <translation>解消済み:</translation>
+    </message>
+    <message>
+        <source>Still %1</source>
+        <translation>継続中: %1</translation>
+    </message>
+</context>
+<context>
+    <name>OpenClusters</name>
+    <message>
+        <source>The file of this cluster cannot be changed here.</source>
+        <translation>このクラスターのファイルは、ここでは変更できません。</translation>
+    </message>
+    <message>
+        <source>The threshold of this cluster cannot be changed here.</source>
+        <translation>このクラスターのしきい値は、ここでは変更できません。</translation>
+    </message>
+</context>
+<context>
+    <name>Secrets</name>
+    <message>
+        <source>the environment variable %1 is not set</source>
+        <translation>環境変数%1が設定されていません</translation>
+    </message>
+    <message>
+        <source>the environment variable %1 is empty</source>
+        <translation>環境変数%1が空です</translation>
+    </message>
+    <message>
+        <source>the secret file %1 does not exist</source>
+        <translation>シークレットファイル%1が存在しません</translation>
+    </message>
+    <message>
+        <source>the secret file %1 is larger than %2 KiB; this is no secret</source>
+        <translation>シークレットファイル%1が%2 KiBを超えています。シークレットではありません</translation>
+    </message>
+    <message>
+        <source>you may not read the secret file %1</source>
+        <translation>シークレットファイル%1の読み取り権限がありません</translation>
+    </message>
+    <message>
+        <source>the secret file %1 cannot be read (%2)</source>
+        <translation>シークレットファイル%1を読み取れません（%2）</translation>
+    </message>
+    <message>
+        <source>the secret file %1 is a symbolic link; name the file itself</source>
+        <translation>シークレットファイル%1はシンボリックリンクです。実体を指定してください</translation>
+    </message>
+    <message>
+        <source>the secret file %1 is not a regular file</source>
+        <translation>シークレットファイル%1は通常のファイルではありません</translation>
+    </message>
+    <message>
+        <source>the secret file %1 has mode 0%2, so that others may read it, and does not look like a secret: is it the right file?</source>
+        <translation>シークレットファイル%1はモードが0%2で他のユーザーも読み取れるうえ、シークレットではないようです。正しいファイルか確認してください</translation>
+    </message>
+    <message>
+        <source>the secret file %1 has mode 0%2, so that others may read it; keep the secret in a file of its own with mode 0600</source>
+        <translation>シークレットファイル%1はモードが0%2で、他のユーザーも読み取れます。シークレットはモード0600の専用ファイルに保存してください</translation>
+    </message>
+    <message>
+        <source>the secret file %1 has mode 0%2, so that others may read it; run: chmod 600 %1</source>
+        <translation>シークレットファイル%1はモードが0%2で、他のユーザーも読み取れます。次を実行してください: chmod 600 %1</translation>
+    </message>
+    <message>
+        <source>the secret file %1 belongs to another user; it must belong to the one who runs this program</source>
+        <translation>シークレットファイル%1の所有者が別のユーザーです。このプログラムの実行ユーザーが所有している必要があります</translation>
+    </message>
+    <message>
+        <source>the secret file %1 is empty</source>
+        <translation>シークレットファイル%1が空です</translation>
+    </message>
+    <message>
+        <source>access to the keychain entry %1 was denied</source>
+        <translation>キーチェーン項目%1へのアクセスが拒否されました</translation>
+    </message>
+    <message>
+        <source>no keychain answers, so %1 could not be read from it (%2); start one (gnome-keyring, KWallet), or name the secret by env or file</source>
+        <translation>キーチェーンが応答しないため、%1を読み取れませんでした（%2）。キーチェーン（gnome-keyring、KWallet）を起動するか、envまたはfileでシークレットを指定してください</translation>
+    </message>
+    <message>
+        <source>no keychain answers, so %1 could not be changed (%2)</source>
+        <translation>キーチェーンが応答しないため、%1を変更できませんでした（%2）</translation>
+    </message>
+    <message>
+        <source>the keychain reported an error for %1: %2</source>
+        <translation>キーチェーンが%1についてエラーを返しました: %2</translation>
+    </message>
+    <message>
+        <source>the keychain entry %1 is empty</source>
+        <translation>キーチェーン項目%1が空です</translation>
+    </message>
+    <message>
+        <source>the keychain is locked, so %1 could not be read from it; unlock it and try again</source>
+        <translation>キーチェーンがロックされているため、%1を読み取れませんでした。ロックを解除して再試行してください</translation>
+    </message>
+    <message>
+        <source>the keychain is locked, so %1 could not be changed; unlock it and try again</source>
+        <translation>キーチェーンがロックされているため、%1を変更できませんでした。ロックを解除して再試行してください</translation>
+    </message>
+    <message>
+        <source>the keychain gave no answer for %1 within %2 s; is a prompt of it waiting for a password?</source>
+        <translation>%1について、キーチェーンが%2秒以内に応答しませんでした。パスワードの入力待ちになっていないか確認してください</translation>
+    </message>
+    <message>
+        <source>the keychain has no entry %1 of the service rollcall</source>
+        <translation>キーチェーンにサービスrollcallの項目%1がありません</translation>
+    </message>
+    <message>
+        <source>there is no keychain</source>
+        <translation>キーチェーンがありません</translation>
+    </message>
+    <message>
+        <source>another secret is already named %1</source>
+        <translation>%1という名前のシークレットは既に存在します</translation>
+    </message>
+    <message>
+        <source>keychain entry &quot;%1&quot;</source>
+        <translation>キーチェーン項目「%1」</translation>
+    </message>
+    <message>
+        <source>environment variable %1</source>
+        <translation>環境変数%1</translation>
+    </message>
+    <message>
+        <source>file %1</source>
+        <translation>ファイル%1</translation>
+    </message>
+    <message>
+        <source>%1: there is nothing here that could read it</source>
+        <translation>%1: この環境には読み取る手段がありません</translation>
+    </message>
+    <message>
+        <source>%1: no answer yet; what needs it is not asked until then</source>
+        <translation>%1: まだ応答がありません。これを必要とする問い合わせは応答があるまで保留します</translation>
+    </message>
+</context>
+<context>
+    <name>Silence</name>
+    <message>
+        <source>paused</source>
+        <translation>一時停止中</translation>
+    </message>
+    <message>
+        <source>maintenance until %1</source>
+        <translation>%1までメンテナンス</translation>
+    </message>
+    <message>
+        <source>maintenance of %1 until %2</source>
+        <translation>%1は%2までメンテナンス</translation>
+    </message>
+    <message>
+        <source>guided work on %1</source>
+        <translation>%1でガイド作業中</translation>
+    </message>
+    <message>
+        <source>guided work</source>
+        <translation>ガイド作業中</translation>
+    </message>
+    <message>
+        <source>acknowledged by %1</source>
+        <translation>%1が確認済み</translation>
+    </message>
+    <message>
+        <source>acknowledged by %1 until %2</source>
+        <translation>%1が確認済み（%2まで）</translation>
+    </message>
+</context>
+<context>
+    <name>Tile</name>
+    <message>
+        <source>%1, proxy</source>
+        <translation>%1、プロキシ</translation>
+    </message>
+    <message>
+        <source>this computer is offline</source>
+        <translation>この端末はオフラインです</translation>
+    </message>
+    <message>
+        <source>presumed leader</source>
+        <translation>推定リーダー</translation>
+    </message>
+    <message>
+        <source>latency %1</source>
+        <translation>レイテンシ%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n restart(s) in the last 30 minutes</source>
+        <translation>
+            <numerusform>過去30分に%n回再起動</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>一時停止中</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>プロキシ</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, reaches %n node(s)</source>
+        <translation>
+            <numerusform>%1、%nノードに到達</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, cannot tell which nodes it reaches</source>
+        <translation>%1、到達先ノードは判別不能</translation>
+    </message>
+    <message>
+        <source>Not asked yet</source>
+        <translation>問い合わせ前</translation>
+    </message>
+    <message>
+        <source>No data</source>
+        <translation>データなし</translation>
+    </message>
+    <message>
+        <source>No answer, asking again</source>
+        <translation>応答なし、再試行中</translation>
+    </message>
+    <message>
+        <source>never seen</source>
+        <translation>応答履歴なし</translation>
+    </message>
+    <message>
+        <source>last seen %1</source>
+        <translation>最終応答 %1</translation>
+    </message>
+    <message>
+        <source>%1 old</source>
+        <translation>%1前</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>ノード</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状態</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>製品</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>レイテンシ</translation>
+    </message>
+    <message>
+        <source>Load</source>
+        <translation>負荷</translation>
+    </message>
+    <message>
+        <source>30 min</source>
+        <translation>30分</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>備考</translation>
+    </message>
+    <message>
+        <source>This computer is offline</source>
+        <translation>この端末はオフラインです</translation>
+    </message>
+    <message>
+        <source>%1 of %2 shown</source>
+        <translation>%2件中%1件を表示</translation>
+    </message>
+</context>
+<context>
+    <name>TimePlot</name>
+    <message>
+        <source>Threshold %1, above the visible range</source>
+        <translation>しきい値%1（表示範囲より上）</translation>
+    </message>
+    <message>
+        <source>Threshold %1</source>
+        <translation>しきい値%1</translation>
+    </message>
+    <message>
+        <source>forecast</source>
+        <translation>予測</translation>
+    </message>
+    <message>
+        <source>No data for this time</source>
+        <translation>この期間のデータはありません</translation>
+    </message>
+</context>
+<context>
+    <name>Trends</name>
+    <message>
+        <source>Goroutines</source>
+        <translation>goroutine数</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>スレッド数</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>レイテンシ</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>メモリ</translation>
+    </message>
+    <message>
+        <source>Database connections</source>
+        <translation>データベース接続数</translation>
+    </message>
+    <message>
+        <source>WebSockets</source>
+        <translation>WebSocket数</translation>
+    </message>
+    <message>
+        <source>Gossip health score (0 is best)</source>
+        <translation>ゴシップのヘルススコア（0が最良）</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1秒</translation>
+    </message>
+    <message>
+        <source>MMM yyyy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>d MMM</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster</source>
+        <translation>クラスター</translation>
+    </message>
+    <message>
+        <source>The proxy</source>
+        <translation>プロキシ</translation>
+    </message>
+    <message>
+        <source>%1 restarted</source>
+        <translation>%1が再起動</translation>
+    </message>
+    <message>
+        <source>%1: version %2 became %3</source>
+        <translation>%1: バージョンが%2から%3に変化</translation>
+    </message>
+    <message>
+        <source>%1: configuration changed</source>
+        <translation>%1: 設定変更</translation>
+    </message>
+    <message>
+        <source>Step of a guide: %1</source>
+        <translation>ガイドのステップ: %1</translation>
+    </message>
+    <message>
+        <source>%1: %2 (began)</source>
+        <translation>%1: %2（発生）</translation>
+    </message>
+    <message>
+        <source>%1: %2 (over)</source>
+        <translation>%1: %2（解消）</translation>
+    </message>
+    <message>
+        <source>Rollcall started watching</source>
+        <translation>Rollcallが監視を開始</translation>
+    </message>
+    <message>
+        <source>The clock of this computer was set back by %1</source>
+        <translation>この端末の時計が%1戻されました</translation>
+    </message>
+</context>
+<context>
+    <name>Wording</name>
+    <message>
+        <source>{nodes} ({value})</source>
+        <translation>{nodes}（{value}）</translation>
+    </message>
+    <message>
+        <source>no node answers</source>
+        <translation>どのノードも応答しません</translation>
+    </message>
+    <message>
+        <source>clustering is enabled on every node</source>
+        <translation>全ノードでクラスタリングが有効です</translation>
+    </message>
+    <message>
+        <source>it is unknown whether clustering is enabled on {nodes}</source>
+        <translation>{nodes}でクラスタリングが有効かは不明です</translation>
+    </message>
+    <message>
+        <source>clustering is disabled on {nodes} (ClusterSettings.Enable)</source>
+        <translation>{nodes}でクラスタリングが無効です（ClusterSettings.Enable）</translation>
+    </message>
+    <message>
+        <source>all nodes have the same cluster name: {name}</source>
+        <translation>全ノードのクラスター名が一致しています: {name}</translation>
+    </message>
+    <message>
+        <source>the cluster name of {nodes} is unknown</source>
+        <translation>{nodes}のクラスター名は不明です</translation>
+    </message>
+    <message>
+        <source>the nodes need the same cluster name, and it must not be empty: {nodes}</source>
+        <translation>全ノードに、空でない同一のクラスター名が必要です: {nodes}</translation>
+    </message>
+    <message>
+        <source>several nodes use the same name in the cluster: {names}; set ClusterSettings.OverrideHostname</source>
+        <translation>クラスター内でノード名が重複しています: {names}。ClusterSettings.OverrideHostnameを設定してください</translation>
+    </message>
+    <message>
+        <source>no member list could be read, so the nodes&apos; names in the cluster are unknown</source>
+        <translation>メンバーリストを取得できなかったため、クラスター内のノード名は不明です</translation>
+    </message>
+    <message>
+        <source>every node has a unique name in the cluster</source>
+        <translation>クラスター内のノード名に重複はありません</translation>
+    </message>
+    <message>
+        <source>no node lists any other, so they do not form a cluster</source>
+        <translation>どのノードのリストにも他のノードがなく、クラスターが形成されていません</translation>
+    </message>
+    <message>
+        <source>every node sees every other</source>
+        <translation>全ノードが互いを認識しています</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} can see every other node</source>
+        <translation>{nodes}が他の全ノードを認識できるかは不明です</translation>
+    </message>
+    <message>
+        <source>the gossip port is open on every node</source>
+        <translation>全ノードでゴシップポートが開いています</translation>
+    </message>
+    <message>
+        <source>the gossip port of {nodes} did not answer this computer; it may still be open between the nodes</source>
+        <translation>{nodes}のゴシップポートはこの端末に応答しませんでした。ノード間では開いている可能性があります</translation>
+    </message>
+    <message numerus="yes">
+        <source>the gossip port of {nodes} is closed; it is needed for TCP and UDP</source>
+        <translation>
+            <numerusform>{nodes}のゴシップポートが閉じています。TCPとUDPの両方で必要です</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the gossip layer reports every node as alive</source>
+        <translation>ゴシップ層は全ノードを稼働中と報告しています</translation>
+    </message>
+    <message>
+        <source>the gossip member list of {nodes} is unknown</source>
+        <translation>{nodes}のゴシップのメンバーリストは不明です</translation>
+    </message>
+    <message>
+        <source>gossip is encrypted on every node</source>
+        <translation>全ノードでゴシップが暗号化されています</translation>
+    </message>
+    <message>
+        <source>gossip is not encrypted on any node</source>
+        <translation>どのノードでもゴシップは暗号化されていません</translation>
+    </message>
+    <message>
+        <source>it is unknown whether gossip is encrypted on {nodes}</source>
+        <translation>{nodes}でゴシップが暗号化されているかは不明です</translation>
+    </message>
+    <message>
+        <source>gossip is encrypted on some nodes only, so they cannot talk to each other: {nodes}</source>
+        <translation>一部のノードだけゴシップが暗号化されているため、互いに通信できません: {nodes}</translation>
+    </message>
+    <message>
+        <source>configuration files are read-only for the System Console</source>
+        <translation>設定ファイルはシステムコンソールからは読み取り専用です</translation>
+    </message>
+    <message>
+        <source>ClusterSettings.ReadOnlyConfig of {nodes} is unknown</source>
+        <translation>{nodes}のClusterSettings.ReadOnlyConfigは不明です</translation>
+    </message>
+    <message>
+        <source>ClusterSettings.ReadOnlyConfig is off on {nodes}: unless the configuration is stored in the database, a change in the System Console reaches only one node&apos;s file</source>
+        <translation>{nodes}でClusterSettings.ReadOnlyConfigが無効です。設定をデータベースに保存していない場合、システムコンソールでの変更は1台のファイルにしか反映されません</translation>
+    </message>
+    <message>
+        <source>the licence covers clustering</source>
+        <translation>ライセンスはクラスタリングに対応しています</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the licence on {nodes} covers clustering</source>
+        <translation>{nodes}のライセンスがクラスタリングに対応しているかは不明です</translation>
+    </message>
+    <message numerus="yes">
+        <source>the nodes form a cluster, but {nodes} reports no licence for it</source>
+        <translation>
+            <numerusform>クラスターは形成されていますが、{nodes}は対応するライセンスがないと報告しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has no licence for clustering</source>
+        <translation>
+            <numerusform>{nodes}にはクラスタリングのライセンスがありません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{source}, {type}</source>
+        <translation>{source}、{type}</translation>
+    </message>
+    <message>
+        <source>all nodes share their file storage: {nodes}</source>
+        <translation>全ノードがファイルストレージを共有しています: {nodes}</translation>
+    </message>
+    <message numerus="yes">
+        <source>it is unknown whether {nodes} shares its file storage with the others</source>
+        <translation>
+            <numerusform>{nodes}が他のノードとファイルストレージを共有しているかは不明です</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the nodes mount their file storage from different sources: {nodes}</source>
+        <translation>ファイルストレージのマウント元がノード間で異なります: {nodes}</translation>
+    </message>
+    <message>
+        <source>files are stored on local disks, so uploads to one node are missing on the others: {nodes}</source>
+        <translation>ファイルがローカルディスクに保存されるため、アップロードを他のノードから参照できません: {nodes}</translation>
+    </message>
+    <message>
+        <source>the database is PostgreSQL</source>
+        <translation>データベースはPostgreSQLです</translation>
+    </message>
+    <message>
+        <source>the database driver of {nodes} is unknown</source>
+        <translation>{nodes}のデータベースドライバーは不明です</translation>
+    </message>
+    <message>
+        <source>Mattermost 11 and later require PostgreSQL: {nodes}</source>
+        <translation>Mattermost 11以降にはPostgreSQLが必要です: {nodes}</translation>
+    </message>
+    <message>
+        <source>the database has read replicas</source>
+        <translation>データベースにリードレプリカがあります</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} has read replicas of the database</source>
+        <translation>{nodes}にリードレプリカが設定されているかは不明です</translation>
+    </message>
+    <message>
+        <source>no read replicas are configured on {nodes}; a failover that the database handles by itself is not visible here</source>
+        <translation>{nodes}にリードレプリカが設定されていません。データベース側で行うフェイルオーバーは、ここでは確認できません</translation>
+    </message>
+    <message>
+        <source>the job scheduler is enabled on every node</source>
+        <translation>全ノードでジョブスケジューラーが有効です</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the job scheduler is enabled on {nodes}</source>
+        <translation>{nodes}でジョブスケジューラーが有効かは不明です</translation>
+    </message>
+    <message>
+        <source>JobSettings.RunScheduler is off on {nodes}: no recurring jobs run while such a node is the leader</source>
+        <translation>{nodes}でJobSettings.RunSchedulerが無効です。該当ノードがリーダーの間は定期ジョブが実行されません</translation>
+    </message>
+    <message>
+        <source>jobs are enabled on every node</source>
+        <translation>全ノードでジョブが有効です</translation>
+    </message>
+    <message>
+        <source>it is unknown whether jobs are enabled on {nodes}</source>
+        <translation>{nodes}でジョブが有効かは不明です</translation>
+    </message>
+    <message>
+        <source>jobs are disabled on {nodes} (JobSettings.RunJobs), so none run while the other nodes are down</source>
+        <translation>{nodes}でジョブが無効なため（JobSettings.RunJobs）、他のノードの停止中はジョブが実行されません</translation>
+    </message>
+    <message>
+        <source>jobs are disabled on {nodes} (JobSettings.RunJobs)</source>
+        <translation>{nodes}でジョブが無効です（JobSettings.RunJobs）</translation>
+    </message>
+    <message>
+        <source>every node provides metrics</source>
+        <translation>全ノードがメトリクスを提供しています</translation>
+    </message>
+    <message numerus="yes">
+        <source>it is unknown whether {nodes} provides metrics</source>
+        <translation>
+            <numerusform>{nodes}がメトリクスを提供しているかは不明です</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} provides no metrics, so leaks and overload are noticed late</source>
+        <translation>
+            <numerusform>{nodes}がメトリクスを提供していないため、リークや過負荷の発見が遅れます</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the service is running on every node and starts at boot</source>
+        <translation>全ノードでサービスが稼働しており、自動起動も有効です</translation>
+    </message>
+    <message>
+        <source>the state of the service on {nodes} is unknown</source>
+        <translation>{nodes}のサービスの状態は不明です</translation>
+    </message>
+    <message>
+        <source>the service does not start at boot: {nodes}</source>
+        <translation>サービスの自動起動が無効です: {nodes}</translation>
+    </message>
+    <message>
+        <source>the service is not running: {nodes}</source>
+        <translation>サービスが稼働していません: {nodes}</translation>
+    </message>
+    <message>
+        <source>{open} of {limit}</source>
+        <translation>{open}/{limit}</translation>
+    </message>
+    <message>
+        <source>the limit on open files is high enough on every node</source>
+        <translation>全ノードでオープンファイル数の上限は十分です</translation>
+    </message>
+    <message>
+        <source>the limit on open files on {nodes} is unknown</source>
+        <translation>{nodes}のオープンファイル数の上限は不明です</translation>
+    </message>
+    <message>
+        <source>the limit on open files is below 65536 on {nodes}; systemd uses the last LimitNOFILE line of the unit</source>
+        <translation>{nodes}のオープンファイル数の上限が65536未満です。systemdはユニット内の最後のLimitNOFILE行を使用します</translation>
+    </message>
+    <message>
+        <source>the server has nearly reached its limit on open files on {nodes}</source>
+        <translation>{nodes}のオープンファイル数が上限に迫っています</translation>
+    </message>
+    <message>
+        <source>the process limit is high enough on every node</source>
+        <translation>全ノードでプロセス数の上限は十分です</translation>
+    </message>
+    <message>
+        <source>the process limit on {nodes} is unknown</source>
+        <translation>{nodes}のプロセス数の上限は不明です</translation>
+    </message>
+    <message>
+        <source>the process limit is below 8192 on {nodes} (LimitNPROC)</source>
+        <translation>{nodes}のプロセス数の上限が8192未満です（LimitNPROC）</translation>
+    </message>
+    <message>
+        <source>{name} is {value} instead of {wanted}</source>
+        <translation>{name}が{value}（推奨値は{wanted}）</translation>
+    </message>
+    <message>
+        <source>the kernel settings match the recommendations on every node</source>
+        <translation>全ノードのカーネル設定は推奨どおりです</translation>
+    </message>
+    <message>
+        <source>the kernel settings of {nodes} are unknown</source>
+        <translation>{nodes}のカーネル設定は不明です</translation>
+    </message>
+    <message>
+        <source>kernel settings differ from the recommendations on {nodes}: {settings}</source>
+        <translation>{nodes}のカーネル設定が推奨値と異なります: {settings}</translation>
+    </message>
+    <message>
+        <source>the server&apos;s ports are reserved on every node</source>
+        <translation>全ノードでサーバーのポートが予約されています</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the server&apos;s ports are reserved on {nodes}</source>
+        <translation>{nodes}でサーバーのポートが予約されているかは不明です</translation>
+    </message>
+    <message>
+        <source>an outgoing connection can take the server&apos;s port while it is stopped, and then it cannot start; add the ports to net.ipv4.ip_local_reserved_ports on {nodes}</source>
+        <translation>停止中に外向きの接続にポートを使われ、サーバーが起動できなくなるおそれがあります。{nodes}のnet.ipv4.ip_local_reserved_portsにポートを追加してください</translation>
+    </message>
+    <message>
+        <source>the clock is synchronised on every node</source>
+        <translation>全ノードで時刻が同期されています</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the clock is synchronised on {nodes}</source>
+        <translation>{nodes}で時刻が同期されているかは不明です</translation>
+    </message>
+    <message>
+        <source>the clock is not synchronised with a time server on {nodes}</source>
+        <translation>{nodes}の時刻がタイムサーバーと同期されていません</translation>
+    </message>
+    <message>
+        <source>the server has the permissions for its port on every node</source>
+        <translation>全ノードでサーバーにポートの使用権限があります</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the server on {nodes} has the permissions for its port</source>
+        <translation>{nodes}のサーバーにポートの使用権限があるかは不明です</translation>
+    </message>
+    <message>
+        <source>the server lacks cap_net_bind_service for its port below 1024 and will fail to start: {nodes}; every upgrade removes this capability</source>
+        <translation>1024未満のポートに必要なcap_net_bind_serviceがないため、サーバーは起動に失敗します: {nodes}。このケーパビリティはアップグレードのたびに失われます</translation>
+    </message>
+    <message>
+        <source>unlimited</source>
+        <translation>無制限</translation>
+    </message>
+    <message>
+        <source>{path}: {free} GiB free</source>
+        <translation>{path}: 空き{free} GiB</translation>
+    </message>
+    <message>
+        <source>there is enough disk space on every node</source>
+        <translation>全ノードでディスクの空き容量は十分です</translation>
+    </message>
+    <message>
+        <source>the free disk space on {nodes} is unknown</source>
+        <translation>{nodes}のディスクの空き容量は不明です</translation>
+    </message>
+    <message>
+        <source>disk space is running low on {nodes}</source>
+        <translation>{nodes}のディスクの空き容量が少なくなっています</translation>
+    </message>
+    <message>
+        <source>there is not enough disk space on {nodes}</source>
+        <translation>{nodes}のディスクの空き容量が不足しています</translation>
+    </message>
+    <message>
+        <source>nginx has every node in its upstream block</source>
+        <translation>全ノードがnginxのupstreamブロックに登録されています</translation>
+    </message>
+    <message>
+        <source>{nodes} could not be identified among the upstream servers of nginx: {strangers}</source>
+        <translation>{nodes}をnginxのupstreamサーバーの中から特定できませんでした: {strangers}</translation>
+    </message>
+    <message>
+        <source>nginx sends no requests to {nodes}</source>
+        <translation>{nodes}にはnginxからリクエストが振り分けられません</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is missing from the upstream block of nginx</source>
+        <translation>
+            <numerusform>{nodes}がnginxのupstreamブロックにありません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the upstream block of nginx contains servers that are not nodes of this cluster: {strangers}</source>
+        <translation>このクラスターのノードではないサーバーがnginxのupstreamブロックにあります: {strangers}</translation>
+    </message>
+    <message>
+        <source>nginx does not forward WebSocket upgrades: location {location} needs proxy_set_header Upgrade $http_upgrade and proxy_set_header Connection &quot;upgrade&quot;</source>
+        <translation>WebSocketへのアップグレードをnginxが転送しません。location {location}にproxy_set_header Upgrade $http_upgradeとproxy_set_header Connection &quot;upgrade&quot;が必要です</translation>
+    </message>
+    <message>
+        <source>before version 1.29.7, nginx forwards WebSocket upgrades only with proxy_http_version 1.1, which location {location} lacks</source>
+        <translation>1.29.7より前のnginxでWebSocketへのアップグレードを転送するにはproxy_http_version 1.1が必要ですが、location {location}にありません</translation>
+    </message>
+    <message>
+        <source>nginx forwards WebSocket upgrades</source>
+        <translation>WebSocketへのアップグレードはnginxで転送されます</translation>
+    </message>
+    <message>
+        <source>the health checks of nginx use {path}</source>
+        <translation>nginxのヘルスチェックは{path}を使用しています</translation>
+    </message>
+    <message>
+        <source>the health checks of nginx use {path} instead of /api/v4/system/ping</source>
+        <translation>nginxのヘルスチェックは/api/v4/system/pingではなく{path}を使用しています</translation>
+    </message>
+    <message>
+        <source>nginx keeps sending requests to failed nodes (max_fails=0)</source>
+        <translation>障害中のノードにもnginxがリクエストを送り続けます（max_fails=0）</translation>
+    </message>
+    <message>
+        <source>nginx skips nodes whose requests fail; no active health checks are configured</source>
+        <translation>リクエストが失敗するノードはnginxが除外します。アクティブヘルスチェックは未設定です</translation>
+    </message>
+    <message>
+        <source>{number} MiB</source>
+        <translation>{number} MiB</translation>
+    </message>
+    <message>
+        <source>nginx accepts uploads of the maximum file size</source>
+        <translation>最大ファイルサイズのアップロードもnginxで受け付けられます</translation>
+    </message>
+    <message>
+        <source>nginx rejects uploads above {limit}, but Mattermost allows {wanted} (client_max_body_size)</source>
+        <translation>Mattermostは{wanted}まで許可していますが、nginxは{limit}を超えるアップロードを拒否します（client_max_body_size）</translation>
+    </message>
+    <message>
+        <source>nginx rejects uploads above {limit}, but Mattermost allows {wanted} by default (client_max_body_size)</source>
+        <translation>Mattermostは既定で{wanted}まで許可しますが、nginxは{limit}を超えるアップロードを拒否します（client_max_body_size）</translation>
+    </message>
+    <message>
+        <source>nginx reuses its connections to the nodes</source>
+        <translation>ノードへの接続はnginxで再利用されています</translation>
+    </message>
+    <message>
+        <source>nginx opens a new connection for each request; to reuse them, set keepalive in the upstream block, proxy_http_version 1.1 and proxy_set_header Connection &quot;&quot;</source>
+        <translation>リクエストごとにnginxが新しい接続を開いています。再利用するには、upstreamブロックのkeepalive、proxy_http_version 1.1、proxy_set_header Connection &quot;&quot;を設定してください</translation>
+    </message>
+    <message>
+        <source>the nginx configuration includes files that were not provided; nginx -T prints all of them</source>
+        <translation>提供されていないファイルをnginxの設定がincludeしています。nginx -Tですべて出力できます</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s configuration is unknown; if it is nginx, it can be checked here</source>
+        <translation>プロキシの設定は不明です。nginxであれば、ここでチェックできます</translation>
+    </message>
+    <message>
+        <source>the nginx configuration does not show where it sends requests for Mattermost</source>
+        <translation>Mattermost宛てのリクエストの転送先をnginxの設定から判別できません</translation>
+    </message>
+    <message>
+        <source>the cluster file contains only one node, so nothing takes over when it stops</source>
+        <translation>クラスターファイルにノードが1台しかなく、停止時の引き継ぎ先がありません</translation>
+    </message>
+    <message>
+        <source>{count} nodes are running</source>
+        <translation>{count}ノードが稼働しています</translation>
+    </message>
+    <message>
+        <source>it is unknown whether at least two nodes are running</source>
+        <translation>2台以上のノードが稼働しているかは不明です</translation>
+    </message>
+    <message>
+        <source>fewer than two nodes are running, so nothing takes over when one stops</source>
+        <translation>稼働中のノードが2台未満のため、停止時の引き継ぎ先がありません</translation>
+    </message>
+    <message>
+        <source>every node answers</source>
+        <translation>全ノードが応答しています</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} can be reached</source>
+        <translation>{nodes}に到達できるかは不明です</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer</source>
+        <translation>
+            <numerusform>{nodes}が応答しません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>every node reports itself healthy</source>
+        <translation>全ノードが正常と報告しています</translation>
+    </message>
+    <message>
+        <source>the health of {nodes} is unknown</source>
+        <translation>{nodes}が正常かは不明です</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} reports itself unhealthy</source>
+        <translation>
+            <numerusform>{nodes}が自身の異常を報告しています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>every node can reach the database</source>
+        <translation>全ノードがデータベースに到達できます</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} can reach the database</source>
+        <translation>{nodes}がデータベースに到達できるかは不明です</translation>
+    </message>
+    <message>
+        <source>{nodes} cannot reach the database</source>
+        <translation>{nodes}がデータベースに到達できません</translation>
+    </message>
+    <message>
+        <source>every node can write to the file store</source>
+        <translation>全ノードがファイルストアに書き込めます</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} can write to the file store</source>
+        <translation>{nodes}がファイルストアに書き込めるかは不明です</translation>
+    </message>
+    <message>
+        <source>{nodes} cannot write to the file store</source>
+        <translation>{nodes}がファイルストアに書き込めません</translation>
+    </message>
+    <message>
+        <source>every node runs on its own machine</source>
+        <translation>各ノードは別々のマシンで稼働しています</translation>
+    </message>
+    <message numerus="yes">
+        <source>it is unknown whether {nodes} runs on its own machine</source>
+        <translation>
+            <numerusform>{nodes}が他のノードと別のマシンで稼働しているかは不明です</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} run on the same machine and would fail together</source>
+        <translation>{nodes}は同じマシンで稼働しており、障害時には同時に停止します</translation>
+    </message>
+    <message>
+        <source>the number of goroutines is normal on every node</source>
+        <translation>全ノードのgoroutine数は正常です</translation>
+    </message>
+    <message>
+        <source>the number of goroutines on {nodes} is unknown</source>
+        <translation>{nodes}のgoroutine数は不明です</translation>
+    </message>
+    <message>
+        <source>every node answers quickly</source>
+        <translation>全ノードが速やかに応答しています</translation>
+    </message>
+    <message>
+        <source>the response time of {nodes} is unknown</source>
+        <translation>{nodes}の応答時間は不明です</translation>
+    </message>
+    <message>
+        <source>processors</source>
+        <translation>CPU</translation>
+    </message>
+    <message>
+        <source>database connections</source>
+        <translation>データベース接続数</translation>
+    </message>
+    <message>
+        <source>open files</source>
+        <translation>オープンファイル数</translation>
+    </message>
+    <message>
+        <source>memory</source>
+        <translation>メモリ</translation>
+    </message>
+    <message>
+        <source>no other node could take over the load</source>
+        <translation>負荷を引き継げるノードがほかにありません</translation>
+    </message>
+    <message>
+        <source>it is unknown whether another node could take over the load</source>
+        <translation>他のノードが負荷を引き継げるかは不明です</translation>
+    </message>
+    <message>
+        <source>{what} at {part}</source>
+        <translation>{what} {part}</translation>
+    </message>
+    <message>
+        <source>if one node were down now, the others would be overloaded: {what}</source>
+        <translation>いま1台が停止すると、他のノードが過負荷になります: {what}</translation>
+    </message>
+    <message>
+        <source>if one node were down now, the others would be close to their limits: {what}</source>
+        <translation>いま1台が停止すると、他のノードが限界に近づきます: {what}</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the other nodes can carry the load while one is down</source>
+        <translation>1台の停止中に他のノードで負荷を処理できるかは不明です</translation>
+    </message>
+    <message>
+        <source>the other nodes can carry the current load while one is down</source>
+        <translation>1台が停止しても、他のノードで現在の負荷を処理できます</translation>
+    </message>
+    <message>
+        <source>not every target has been checked yet</source>
+        <translation>まだチェックしていない監視対象があります</translation>
+    </message>
+    <message>
+        <source>the cluster has no open problems</source>
+        <translation>クラスターに未解決の問題はありません</translation>
+    </message>
+    <message>
+        <source>there are open problems: {codes}</source>
+        <translation>未解決の問題があります: {codes}</translation>
+    </message>
+    <message>
+        <source>the proxy answers</source>
+        <translation>プロキシは応答しています</translation>
+    </message>
+    <message>
+        <source>it is unknown whether the proxy answers</source>
+        <translation>プロキシが応答するかは不明です</translation>
+    </message>
+    <message>
+        <source>the proxy sends requests to every node</source>
+        <translation>プロキシは全ノードにリクエストを振り分けています</translation>
+    </message>
+    <message>
+        <source>no connection through the proxy was seen to reach {nodes}; nginx can name the node with add_header X-Upstream $upstream_addr always</source>
+        <translation>プロキシ経由で{nodes}に届く接続を確認できませんでした。nginxではadd_header X-Upstream $upstream_addr alwaysでノードを特定できます</translation>
+    </message>
+    <message>
+        <source>WebSockets work through the proxy</source>
+        <translation>WebSocketはプロキシ経由で動作しています</translation>
+    </message>
+    <message>
+        <source>it is unknown whether WebSockets work through the proxy</source>
+        <translation>WebSocketがプロキシ経由で動作するかは不明です</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s public address does not use TLS</source>
+        <translation>プロキシの公開アドレスがTLSを使用していません</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s certificate is unknown</source>
+        <translation>プロキシの証明書は不明です</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s certificate is trusted and valid for {time}</source>
+        <translation>プロキシの証明書は信頼されており、あと{time}有効です</translation>
+    </message>
+    <message>
+        <source>the cluster file does not name a proxy (publicUrl)</source>
+        <translation>クラスターファイルにプロキシ（publicUrl）が指定されていません</translation>
+    </message>
+    <message>
+        <source>all nodes run {value}</source>
+        <translation>全ノードが{value}で稼働しています</translation>
+    </message>
+    <message>
+        <source>the version of {nodes} is unknown</source>
+        <translation>{nodes}のバージョンは不明です</translation>
+    </message>
+    <message>
+        <source>the nodes run different versions: {nodes}</source>
+        <translation>ノード間でバージョンが異なります: {nodes}</translation>
+    </message>
+    <message>
+        <source>all nodes have the same configuration</source>
+        <translation>全ノードの設定が一致しています</translation>
+    </message>
+    <message numerus="yes">
+        <source>it is unknown whether {nodes} has the same configuration as the others</source>
+        <translation>
+            <numerusform>{nodes}の設定が他のノードと同じかは不明です</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the nodes have different configurations</source>
+        <translation>ノード間で設定が異なります</translation>
+    </message>
+    <message>
+        <source>all nodes send browsers the same configuration</source>
+        <translation>全ノードがブラウザーに同じ設定を送っています</translation>
+    </message>
+    <message>
+        <source>the configuration that {nodes} sends to browsers is unknown</source>
+        <translation>{nodes}がブラウザーに送る設定は不明です</translation>
+    </message>
+    <message>
+        <source>the nodes send browsers different configurations, so they keep reloading</source>
+        <translation>ブラウザーに送る設定がノード間で異なるため、再読み込みが繰り返されます</translation>
+    </message>
+    <message>
+        <source>all nodes report the same database schema: {value}</source>
+        <translation>全ノードのデータベーススキーマが一致しています: {value}</translation>
+    </message>
+    <message>
+        <source>the database schema of {nodes} is unknown</source>
+        <translation>{nodes}のデータベーススキーマは不明です</translation>
+    </message>
+    <message>
+        <source>the nodes report different database schemas: {nodes}</source>
+        <translation>ノード間でデータベーススキーマが異なります: {nodes}</translation>
+    </message>
+    <message>
+        <source>settings that must be equal on all nodes are equal</source>
+        <translation>全ノードでそろえる必要のある設定項目は一致しています</translation>
+    </message>
+    <message>
+        <source>the settings of {nodes} are unknown</source>
+        <translation>{nodes}の設定は不明です</translation>
+    </message>
+    <message>
+        <source>all nodes use the same database</source>
+        <translation>全ノードが同じデータベースを使用しています</translation>
+    </message>
+    <message>
+        <source>it is unknown whether {nodes} uses the same database as the others</source>
+        <translation>{nodes}が他のノードと同じデータベースを使用しているかは不明です</translation>
+    </message>
+    <message>
+        <source>the nodes use different databases</source>
+        <translation>使用するデータベースがノード間で異なります</translation>
+    </message>
+    <message>
+        <source>the clocks of all nodes agree</source>
+        <translation>全ノードの時刻が一致しています</translation>
+    </message>
+    <message>
+        <source>the clock of {nodes} is unknown</source>
+        <translation>{nodes}の時刻は不明です</translation>
+    </message>
+    <message>
+        <source>plugins are disabled on every node</source>
+        <translation>全ノードでプラグインが無効です</translation>
+    </message>
+    <message>
+        <source>all nodes run the same plugins</source>
+        <translation>全ノードで同じプラグインが稼働しています</translation>
+    </message>
+    <message>
+        <source>the plugins of {nodes} are unknown</source>
+        <translation>{nodes}のプラグインは不明です</translation>
+    </message>
+    <message>
+        <source>{peer} has not reported its member list since.</source>
+        <translation>その後、{peer}からメンバーリストの報告がありません。</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer.</source>
+        <translation>
+            <numerusform>{nodes}が応答しません。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No other node answers.</source>
+        <translation>他のノードはいずれも応答しません。</translation>
+    </message>
+    <message>
+        <source>No other node runs that could see {nodes}.</source>
+        <translation>{nodes}を認識できる稼働中のノードがほかにありません。</translation>
+    </message>
+    <message>
+        <source>The member lists name addresses that cannot be matched with {nodes}.</source>
+        <translation>メンバーリストのアドレスを{nodes}と対応付けられません。</translation>
+    </message>
+    <message>
+        <source>{nodes} does not see {peer} yet.</source>
+        <translation>{nodes}はまだ{peer}を認識していません。</translation>
+    </message>
+    <message>
+        <source>{peer} does not see {nodes} yet.</source>
+        <translation>{peer}はまだ{nodes}を認識していません。</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} sees every other node, and each of them sees it.</source>
+        <translation>
+            <numerusform>{nodes}と他の全ノードは互いを認識しています。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{peer} still lists {nodes}.</source>
+        <translation>{peer}のリストに{nodes}が残っています。</translation>
+    </message>
+    <message numerus="yes">
+        <source>No other node lists {nodes} any more.</source>
+        <translation>
+            <numerusform>{nodes}は他の全ノードのリストから消えました。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The configuration of {nodes} cannot be compared with the one before.</source>
+        <translation>
+            <numerusform>{nodes}の設定を以前のものと比較できません。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} still has the old configuration.</source>
+        <translation>
+            <numerusform>{nodes}は古い設定のままです。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another configuration than before.</source>
+        <translation>
+            <numerusform>{nodes}の設定は以前から変わっています。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{one} and {other} run the same version with different configurations.</source>
+        <translation>{one}と{other}はバージョンが同じですが、設定が異なります。</translation>
+    </message>
+    <message>
+        <source>{node} has not reported its configuration yet.</source>
+        <translation>{node}はまだ設定を報告していません。</translation>
+    </message>
+    <message>
+        <source>None of the nodes answers.</source>
+        <translation>どのノードも応答しません。</translation>
+    </message>
+    <message>
+        <source>All nodes of one version that answer have the same configuration.</source>
+        <translation>応答のある同一バージョンのノードは、すべて設定が一致しています。</translation>
+    </message>
+    <message>
+        <source>{node} has not reported its migrations yet.</source>
+        <translation>{node}はまだマイグレーションを報告していません。</translation>
+    </message>
+    <message>
+        <source>Migrations that were applied before are missing on {node}: {numbers}.</source>
+        <translation>以前に適用されたマイグレーションが{node}にありません: {numbers}。</translation>
+    </message>
+    <message>
+        <source>{one} and {other} report different migrations.</source>
+        <translation>{one}と{other}でマイグレーションが異なります。</translation>
+    </message>
+    <message>
+        <source>No node is named.</source>
+        <translation>ノードが指定されていません。</translation>
+    </message>
+    <message>
+        <source>All of the nodes report the same migrations.</source>
+        <translation>全ノードのマイグレーションが一致しています。</translation>
+    </message>
+    <message>
+        <source>All migrations from before are there. New ones: {added}.</source>
+        <translation>以前のマイグレーションはすべてそろっています。新規: {added}。</translation>
+    </message>
+    <message>
+        <source>The watch is paused.</source>
+        <translation>監視は一時停止中です。</translation>
+    </message>
+    <message>
+        <source>This computer has no connection to the cluster.</source>
+        <translation>この端末はクラスターに接続できていません。</translation>
+    </message>
+    <message>
+        <source>{person} confirmed it; it cannot be seen from outside.</source>
+        <translation>{person}が確認しました。外部からは検証できません。</translation>
+    </message>
+    <message>
+        <source>The cluster file has no entry for {nodes}.</source>
+        <translation>クラスターファイルに{nodes}が登録されていません。</translation>
+    </message>
+    <message>
+        <source>Nobody has pasted the output or confirmed it yet.</source>
+        <translation>出力の貼り付けも確認も、まだ行われていません。</translation>
+    </message>
+    <message>
+        <source>Nobody has confirmed it yet.</source>
+        <translation>まだ誰も確認していません。</translation>
+    </message>
+    <message>
+        <source>{person} confirmed it.</source>
+        <translation>{person}が確認しました。</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has not been asked since.</source>
+        <translation>
+            <numerusform>その後、{nodes}にはまだ問い合わせていません。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses connections, but another of its ports answers.</source>
+        <translation>
+            <numerusform>{nodes}は接続を拒否していますが、別のポートは応答しています。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses connections.</source>
+        <translation>
+            <numerusform>{nodes}は接続を拒否しています。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The jump host cannot connect to {nodes}.</source>
+        <translation>
+            <numerusform>踏み台ホストから{nodes}に接続できません。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is silent. A stopped service refuses connections: this one hangs, or its machine is off.</source>
+        <translation>
+            <numerusform>{nodes}が無応答です。サービスが停止していれば接続は拒否されるため、ハングしているか、マシンの電源が切れています。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It is not known whether {nodes} stopped: {detail}.</source>
+        <translation>
+            <numerusform>{nodes}が停止したかは不明です: {detail}。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} reports a failure: {components}.</source>
+        <translation>
+            <numerusform>{nodes}が障害を報告しています: {components}。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is not ready to serve yet.</source>
+        <translation>
+            <numerusform>{nodes}はまだ準備が完了していません。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not report itself healthy.</source>
+        <translation>
+            <numerusform>{nodes}は正常と報告していません。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is healthy.</source>
+        <translation>
+            <numerusform>{nodes}は正常です。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is healthy, and so are {components}.</source>
+        <translation>
+            <numerusform>{nodes}は正常で、{components}も正常です。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has not been asked for its metrics since.</source>
+        <translation>
+            <numerusform>その後、{nodes}のメトリクスはまだ取得していません。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} gives no metrics.</source>
+        <translation>
+            <numerusform>{nodes}はメトリクスを提供していません。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} still answers.</source>
+        <translation>
+            <numerusform>{nodes}はまだ応答しています。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer yet.</source>
+        <translation>
+            <numerusform>{nodes}はまだ応答しません。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was restarted.</source>
+        <translation>
+            <numerusform>{nodes}は再起動されました。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} restarted at about the time when this step began. Whether it was before or after cannot be told.</source>
+        <translation>
+            <numerusform>{nodes}はこのステップの開始とほぼ同時に再起動しました。開始の前か後かは判別できません。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} still runs the same process.</source>
+        <translation>
+            <numerusform>{nodes}では同じプロセスが動いたままです。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers, but not when asked about its database and file store: one of them hangs.</source>
+        <translation>
+            <numerusform>{nodes}は応答しますが、データベースとファイルストアのチェックには応答しません。どちらかがハングしています。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers. Its database and file store have not been asked since.</source>
+        <translation>
+            <numerusform>{nodes}は応答しています。データベースとファイルストアは、その後まだチェックしていません。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has not reported its version since.</source>
+        <translation>
+            <numerusform>その後、{nodes}からバージョンの報告がありません。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}.</source>
+        <translation>
+            <numerusform>{nodes}は{version}で稼働しています。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has far more goroutines than the others, or more than allowed.</source>
+        <translation>
+            <numerusform>{nodes}のgoroutine数が他のノードを大きく上回っているか、上限を超えています。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has about as many goroutines as the others.</source>
+        <translation>
+            <numerusform>{nodes}のgoroutine数は他のノードと同程度です。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The requests to {nodes} are being counted.</source>
+        <translation>
+            <numerusform>{nodes}へのリクエスト数を計測しています。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} got about {requests} requests from others in {time}.</source>
+        <translation>
+            <numerusform>{nodes}は{time}の間に他から約{requests}件のリクエストを受信しました。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} gets no more requests. Open WebSockets: {sockets}; they stay until it stops.</source>
+        <translation>
+            <numerusform>{nodes}へのリクエストはなくなりました。接続中のWebSocket（{sockets}件）は停止するまで残ります。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The clock of {nodes} is off.</source>
+        <translation>
+            <numerusform>{nodes}の時刻がずれています。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The clock of {nodes} agrees with the others.</source>
+        <translation>
+            <numerusform>{nodes}の時刻は他のノードと一致しています。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This is not the output of pg_restore -l: its head is missing.</source>
+        <translation>pg_restore -lの出力ではありません。ヘッダーがありません。</translation>
+    </message>
+    <message>
+        <source>This is a dump of the database {name}, not of {expected}.</source>
+        <translation>これは{expected}ではなく、データベース{name}のダンプです。</translation>
+    </message>
+    <message>
+        <source>The listing does not say when the dump was made.</source>
+        <translation>一覧にダンプの作成日時がありません。</translation>
+    </message>
+    <message>
+        <source>This dump is from {date}. Make a new one before the upgrade.</source>
+        <translation>このダンプは{date}のものです。アップグレードの前に取り直してください。</translation>
+    </message>
+    <message>
+        <source>The dump does not hold the posts: the data of that table is missing.</source>
+        <translation>ダンプに投稿が含まれていません。該当テーブルのデータがありません。</translation>
+    </message>
+    <message>
+        <source>The dump of the database {name} from {date} holds the data of {tables} tables.</source>
+        <translation>データベース{name}の{date}のダンプには、{tables}テーブルのデータが含まれています。</translation>
+    </message>
+    <message>
+        <source>The checksum does not match: download the file again.</source>
+        <translation>チェックサムが一致しません。ファイルを再ダウンロードしてください。</translation>
+    </message>
+    <message>
+        <source>The checksum of the downloaded file is right.</source>
+        <translation>ダウンロードしたファイルのチェックサムは一致しています。</translation>
+    </message>
+    <message>
+        <source>This is not the output of sha256sum -c: no line ends in OK.</source>
+        <translation>sha256sum -cの出力ではありません。OKで終わる行がありません。</translation>
+    </message>
+    <message>
+        <source>No line of this output contains the version.</source>
+        <translation>この出力にはバージョンを含む行がありません。</translation>
+    </message>
+    <message>
+        <source>The installed version is {version}, not {expected}.</source>
+        <translation>インストールされているバージョンは{expected}ではなく{version}です。</translation>
+    </message>
+    <message>
+        <source>The installed version is {version}.</source>
+        <translation>インストールされているバージョンは{version}です。</translation>
+    </message>
+    <message>
+        <source>nginx refuses this configuration. Do not reload it.</source>
+        <translation>この設定はnginxでエラーになります。再読み込みしないでください。</translation>
+    </message>
+    <message>
+        <source>nginx accepts the configuration.</source>
+        <translation>nginxの設定テストに成功しました。</translation>
+    </message>
+    <message>
+        <source>This is not the output of nginx -t: it does not say how the test went.</source>
+        <translation>nginx -tの出力ではありません。テスト結果が含まれていません。</translation>
+    </message>
+    <message>
+        <source>This text is too long to be the output of the command.</source>
+        <translation>コマンドの出力としては長すぎます。</translation>
+    </message>
+    <message>
+        <source>The cluster file names no proxy (publicUrl).</source>
+        <translation>クラスターファイルにプロキシ（publicUrl）が指定されていません。</translation>
+    </message>
+    <message>
+        <source>Which node the proxy leads to cannot be told: the answers of the nodes are alike, and the proxy names none. With nginx, add_header X-Upstream $upstream_addr always; would tell.</source>
+        <translation>各ノードの応答が同じで、プロキシもノードを示さないため、振り分け先を判別できません。nginxではadd_header X-Upstream $upstream_addr always;で判別できます。</translation>
+    </message>
+    <message>
+        <source>The proxy still leads to {node}.</source>
+        <translation>プロキシはまだ{node}に振り分けています。</translation>
+    </message>
+    <message>
+        <source>None of the last {count} new connections through the proxy reached {nodes}.</source>
+        <translation>プロキシ経由の直近{count}件の新規接続は、いずれも{nodes}に届いていません。</translation>
+    </message>
+    <message>
+        <source>New connections through the proxy so far: {seen} of {count}.</source>
+        <translation>これまでのプロキシ経由の新規接続: {count}件中{seen}件。</translation>
+    </message>
+    <message>
+        <source>The proxy leads to {nodes} again.</source>
+        <translation>プロキシが{nodes}への振り分けを再開しました。</translation>
+    </message>
+    <message>
+        <source>The proxy has not been asked since.</source>
+        <translation>その後、プロキシにはまだ問い合わせていません。</translation>
+    </message>
+    <message>
+        <source>The proxy refuses connections.</source>
+        <translation>プロキシは接続を拒否しています。</translation>
+    </message>
+    <message>
+        <source>The proxy answers {status} by itself: it sends nobody to a node.</source>
+        <translation>プロキシ自身が{status}を返しており、ノードには転送していません。</translation>
+    </message>
+    <message>
+        <source>The proxy still answers.</source>
+        <translation>プロキシはまだ応答しています。</translation>
+    </message>
+    <message>
+        <source>The proxy is silent. A stopped one refuses connections.</source>
+        <translation>プロキシが無応答です。停止していれば接続は拒否されるはずです。</translation>
+    </message>
+    <message>
+        <source>A node answers through the proxy.</source>
+        <translation>プロキシ経由でノードが応答しています。</translation>
+    </message>
+    <message>
+        <source>No node answers through the proxy.</source>
+        <translation>プロキシ経由で応答するノードがありません。</translation>
+    </message>
+    <message>
+        <source>{decision}. {way}.</source>
+        <translation>{decision}。{way}。</translation>
+    </message>
+    <message>
+        <source>Reasons</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Cannot be undone ({count})</source>
+        <translation>元に戻せない変更（{count}）</translation>
+    </message>
+    <message>
+        <source>Other changes ({count})</source>
+        <translation>その他の変更（{count}）</translation>
+    </message>
+    <message>
+        <source>Only in the changelogs ({count})</source>
+        <translation>変更履歴にのみ記載（{count}）</translation>
+    </message>
+    <message>
+        <source>Does not concern this cluster ({count})</source>
+        <translation>このクラスターは対象外（{count}）</translation>
+    </message>
+    <message>
+        <source>Good to know</source>
+        <translation>参考情報</translation>
+    </message>
+    <message>
+        <source>Upgrade rules as of {date}, from {source}</source>
+        <translation>{date}時点のアップグレードルール（出典: {source}）</translation>
+    </message>
+    <message>
+        <source>{release} (newest patch)</source>
+        <translation>{release}（最新パッチ）</translation>
+    </message>
+    <message>
+        <source>Path: {stages}</source>
+        <translation>アップグレードパス: {stages}</translation>
+    </message>
+    <message>
+        <source>{reason} [{source}]</source>
+        <translation>{reason} [{source}]</translation>
+    </message>
+    <message>
+        <source>{version}: {summary}</source>
+        <translation>{version}: {summary}</translation>
+    </message>
+    <message>
+        <source>{version}: {summary} (Concerns: {condition})</source>
+        <translation>{version}: {summary}（対象: {condition}）</translation>
+    </message>
+    <message>
+        <source>{version}: {summary} (Does this apply? {condition})</source>
+        <translation>{version}: {summary}（該当するか要確認: {condition}）</translation>
+    </message>
+    <message>
+        <source>Before the upgrade ({count})</source>
+        <translation>アップグレード前（{count}）</translation>
+    </message>
+    <message>
+        <source>After the upgrade ({count})</source>
+        <translation>アップグレード後（{count}）</translation>
+    </message>
+    <message>
+        <source>Every node already runs {to}.</source>
+        <translation>全ノードが既に{to}で稼働しています。</translation>
+    </message>
+    <message>
+        <source>{from} is running, and {to} is older. Going back is a procedure of its own: it stops every node and undoes migrations.</source>
+        <translation>{to}は稼働中の{from}より古いバージョンです。ダウングレードには、全ノードを停止してマイグレーションを戻す別の手順が必要です。</translation>
+    </message>
+    <message>
+        <source>{release} was never released.</source>
+        <translation>{release}はリリースされていません。</translation>
+    </message>
+    <message>
+        <source>No node says which version it runs.</source>
+        <translation>どのノードもバージョンを報告していません。</translation>
+    </message>
+    <message>
+        <source>Which version runs on {nodes} is not known, so the plan may not hold there.</source>
+        <translation>{nodes}はバージョンが不明なため、計画が当てはまらない可能性があります。</translation>
+    </message>
+    <message>
+        <source>The nodes run different versions ({versions}). The plan begins at the lowest, {from}.</source>
+        <translation>ノード間でバージョンが異なります（{versions}）。最も古い{from}を起点に計画します。</translation>
+    </message>
+    <message>
+        <source>{to} was not known on {date}, when the upgrade rules were written. Check that it exists, and read its upgrade notes.</source>
+        <translation>{to}は、アップグレードルールを作成した{date}時点では未確認です。実在するか確認し、アップグレードノートを読んでください。</translation>
+    </message>
+    <message>
+        <source>Upgrade notes of versions before {release} are not included here. Read them in the vendor&apos;s documents.</source>
+        <translation>{release}より前のアップグレードノートは含まれていません。ベンダーのドキュメントを参照してください。</translation>
+    </message>
+    <message>
+        <source>Nodes running {from} and {to} must not be mixed: a rolling upgrade goes one minor release at a time. Go in stages, or upgrade with downtime.</source>
+        <translation>{from}と{to}のノードは混在できません。ローリングアップグレードはマイナーリリース1つずつに限られます。段階的に進めるか、停止を伴うアップグレードを行ってください。</translation>
+    </message>
+    <message>
+        <source>{from} and {to} belong to different major versions. The documents allow nodes one minor release apart, and do not say whether this counts as one.</source>
+        <translation>{from}と{to}はメジャーバージョンが異なります。ドキュメントではマイナーリリース1つ分の差は許容されていますが、この場合が該当するかは記載がありません。</translation>
+    </message>
+    <message>
+        <source>The documents disagree on whether {from} and {to} may run together. High availability: at most one minor release apart. Upgrade notes: one extended release can be rolled out over the previous one.</source>
+        <translation>{from}と{to}を混在できるかは、ドキュメント間で記述が異なります。高可用性: 差はマイナーリリース1つまで。アップグレードノート: 延長サポートリリースから次の延長サポートリリースへはローリング可能。</translation>
+    </message>
+    <message>
+        <source>Do not skip {extended}: a new schema stays usable for old nodes back to the previous extended release only.</source>
+        <translation>{extended}は飛ばさないでください。古いノードが新しいスキーマを使えるのは、直前の延長サポートリリースまでです。</translation>
+    </message>
+    <message>
+        <source>Gossip encryption is being changed ({settings}). Nodes with and without it cannot talk to each other, so stop every node before you change it.</source>
+        <translation>ゴシップの暗号化が変更されます（{settings}）。暗号化の有無が異なるノードは通信できないため、変更前に全ノードを停止してください。</translation>
+    </message>
+    <message>
+        <source>Check whether this applies ({condition}). {why} {remedy}</source>
+        <translation>該当するか確認してください（{condition}）。{why} {remedy}</translation>
+    </message>
+    <message>
+        <source>{why} {remedy}</source>
+        <translation>{why} {remedy}</translation>
+    </message>
+    <message>
+        <source>The documents disagree on {about}. {says}. This plan goes by: {used}.</source>
+        <translation>{about}について、ドキュメント間で記述が異なります。{says}。この計画での採用: {used}。</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {version} or later. Check which version you run: it cannot be seen from outside.</source>
+        <translation>{release}には{software} {version}以降が必要です。外部からは判別できないため、使用中のバージョンを確認してください。</translation>
+    </message>
+    <message>
+        <source>Check whether this applies ({condition}). While old and new nodes run together: {summary} {before}</source>
+        <translation>該当するか確認してください（{condition}）。新旧ノードの混在中: {summary} {before}</translation>
+    </message>
+    <message>
+        <source>While old and new nodes run together: {summary} {before}</source>
+        <translation>新旧ノードの混在中: {summary} {before}</translation>
+    </message>
+    <message>
+        <source>{to} cannot be reached in one step. Stop at {stops}, and wait at each until all background migrations are finished.</source>
+        <translation>{to}へは一度にアップグレードできません。{stops}を経由し、その都度バックグラウンドマイグレーションがすべて完了するまで待ってください。</translation>
+    </message>
+    <message>
+        <source>The stop at {stop} is only needed in one case ({condition}). It does no harm otherwise.</source>
+        <translation>{stop}の経由が必要なのは特定の場合だけです（{condition}）。それ以外の場合に経由しても問題はありません。</translation>
+    </message>
+    <message>
+        <source>No supported way leads to {to}. This plan leads to {end} instead, the next extended release within reach.</source>
+        <translation>{to}へのサポートされたパスがありません。この計画では代わりに、到達可能な次の延長サポートリリース{end}を目標にします。</translation>
+    </message>
+    <message>
+        <source>No supported way from {from} to {to} was known on {date}.</source>
+        <translation>{date}時点では、{from}から{to}へのサポートされたパスは確認されていません。</translation>
+    </message>
+    <message>
+        <source>{latest} is the newest patch of {release}.</source>
+        <translation>{release}の最新パッチは{latest}です。</translation>
+    </message>
+    <message>
+        <source>Support for {release} ended on {date}.</source>
+        <translation>{release}のサポートは{date}に終了しました。</translation>
+    </message>
+    <message>
+        <source>Upgrade of {cluster} to {to}</source>
+        <translation>{cluster}の{to}へのアップグレード</translation>
+    </message>
+    <message>
+        <source>Upgrade of {cluster} from {from} to {to}</source>
+        <translation>{cluster}の{from}から{to}へのアップグレード</translation>
+    </message>
+    <message>
+        <source>Go</source>
+        <translation>実施可</translation>
+    </message>
+    <message>
+        <source>Go, with warnings</source>
+        <translation>実施可（警告あり）</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>実施不可</translation>
+    </message>
+    <message>
+        <source>With downtime: every node stops</source>
+        <translation>サービス停止あり（全ノード停止）</translation>
+    </message>
+    <message>
+        <source>Rolling, one node at a time</source>
+        <translation>ローリング（1台ずつ）</translation>
+    </message>
+    <message>
+        <source>Rolling, all but one node together</source>
+        <translation>ローリング（1台を残して一括）</translation>
+    </message>
+    <message>
+        <source>The watch reports: {finding}</source>
+        <translation>監視での検出: {finding}</translation>
+    </message>
+    <message>
+        <source>The cluster was not watched for a while.</source>
+        <translation>クラスターを監視していない期間がありました。</translation>
+    </message>
+    <message>
+        <source>Aborted at {time}: {reason}</source>
+        <translation>{time}に中止: {reason}</translation>
+    </message>
+    <message>
+        <source>Not complete yet.</source>
+        <translation>まだ完了していません。</translation>
+    </message>
+    <message>
+        <source>Complete. Every gate held.</source>
+        <translation>完了しました。すべての条件が成立しました。</translation>
+    </message>
+    <message>
+        <source>Complete, with gates that were overridden.</source>
+        <translation>完了しました。スキップした条件があります。</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>クラスター</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>バージョン</translation>
+    </message>
+    <message>
+        <source>from {from} to {to}</source>
+        <translation>{from}から{to}へ</translation>
+    </message>
+    <message>
+        <source>Who</source>
+        <translation>作業者</translation>
+    </message>
+    <message>
+        <source>Began</source>
+        <translation>開始</translation>
+    </message>
+    <message>
+        <source>Ended</source>
+        <translation>終了</translation>
+    </message>
+    <message>
+        <source>Overridden gates</source>
+        <translation>スキップした条件</translation>
+    </message>
+    <message>
+        <source>How long each server was away</source>
+        <translation>各サーバーの切り離し時間</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>サーバー</translation>
+    </message>
+    <message>
+        <source>Out of the proxy</source>
+        <translation>プロキシから切り離し</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>{begin} to {end}</source>
+        <translation>{begin}～{end}</translation>
+    </message>
+    <message>
+        <source>held</source>
+        <translation>成立</translation>
+    </message>
+    <message>
+        <source>did not hold</source>
+        <translation>不成立</translation>
+    </message>
+    <message>
+        <source>confirmed, not proven</source>
+        <translation>手動確認済み（未検証）</translation>
+    </message>
+    <message>
+        <source>overridden</source>
+        <translation>スキップ済み</translation>
+    </message>
+    <message>
+        <source>No result from {host} yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Finished on {host} with exit status 0.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failed on {host} with exit status {status}.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancelled on {host}. It may be partly done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Timed out on {host} and was stopped. It may be partly done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ended on {host} without an exit status. It may be partly done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{host} rebooted before the command had a result. It may be partly done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Could not log in to {host}. The command did not run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{host} has no record of the command. It probably never started.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>{host} asks for a password. Run the command in a terminal.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No longer waiting for {host}. The command may still be running.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has not told its list yet</source>
+        <translation>
+            <numerusform>{nodes}のリストはまだ取得していません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the gossip of {nodes} has not been asked yet</source>
+        <translation>{nodes}のゴシップにはまだ問い合わせていません</translation>
+    </message>
+    <message>
+        <source>without a token the API of {nodes} tells no list</source>
+        <translation>トークンがないため、{nodes}のAPIからリストを取得できません</translation>
+    </message>
+    <message>
+        <source>the API of {nodes} rejects the credentials</source>
+        <translation>{nodes}のAPIが認証情報を拒否しています</translation>
+    </message>
+    <message numerus="yes">
+        <source>the token may not read the list of {nodes} (missing permission: {words})</source>
+        <translation>
+            <numerusform>このトークンでは{nodes}のリストを取得できません（不足している権限: {words}）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the version or edition of {nodes} tells no list</source>
+        <translation>{nodes}のバージョンまたはエディションはリストを提供しません</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer: its list is unknown, or as it was last</source>
+        <translation>
+            <numerusform>{nodes}が応答しないため、リストは不明か、最後に取得した内容のままです</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the gossip port of {nodes} does not answer</source>
+        <translation>
+            <numerusform>{nodes}のゴシップポートが応答しません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the API of {nodes} gave no usable list</source>
+        <translation>{nodes}のAPIから有効なリストを取得できませんでした</translation>
+    </message>
+    <message numerus="yes">
+        <source>the gossip port of {nodes} gave no usable list</source>
+        <translation>
+            <numerusform>{nodes}のゴシップポートから有効なリストを取得できませんでした</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the gossip of {nodes} is not asked: the cluster file switches it off</source>
+        <translation>クラスターファイルで無効になっているため、{nodes}のゴシップには問い合わせません</translation>
+    </message>
+    <message>
+        <source>the gossip of {nodes} is encrypted and no key is given</source>
+        <translation>{nodes}のゴシップは暗号化されていますが、鍵が指定されていません</translation>
+    </message>
+    <message>
+        <source>the gossip of {nodes} is encrypted with another key than the one given</source>
+        <translation>{nodes}のゴシップは、指定とは別の鍵で暗号化されています</translation>
+    </message>
+    <message numerus="yes">
+        <source>a gossip key is given, but {nodes} does not encrypt: its answer counts for nothing</source>
+        <translation>
+            <numerusform>ゴシップ鍵が指定されていますが、{nodes}は暗号化していないため、その応答は無視します</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the gossip of {nodes} refuses to tell its list: {words}</source>
+        <translation>{nodes}のゴシップがリストの提供を拒否しています: {words}</translation>
+    </message>
+    <message numerus="yes">
+        <source>all {count} nodes</source>
+        <translation>
+            <numerusform>全{count}ノード</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Blocked UDP between two members cannot be seen from here: as long as TCP gets through, they keep each other alive over it. The servers&apos; logs tell.</source>
+        <translation>メンバー間のUDPの遮断は、ここからは検出できません。TCPが通る限り、生存確認がTCPで行われるためです。サーバーのログで確認できます。</translation>
+    </message>
+    <message>
+        <source>{from} does not see {to}</source>
+        <translation>{from}は{to}を認識していません</translation>
+    </message>
+    <message>
+        <source>{from} sees {to}</source>
+        <translation>{from}は{to}を認識しています</translation>
+    </message>
+    <message>
+        <source>{from} suspects {to}</source>
+        <translation>{from}は{to}の障害を疑っています</translation>
+    </message>
+    <message>
+        <source>{from} reports {to} as dead</source>
+        <translation>{from}は{to}をダウンと判定しています</translation>
+    </message>
+    <message>
+        <source>{from} reports that {to} left</source>
+        <translation>{from}は{to}の離脱を報告しています</translation>
+    </message>
+    <message>
+        <source>whether {from} sees {to} is not known</source>
+        <translation>{from}が{to}を認識しているかは不明です</translation>
+    </message>
+    <message>
+        <source>not seen</source>
+        <translation>認識なし</translation>
+    </message>
+    <message>
+        <source>seen</source>
+        <translation>認識あり</translation>
+    </message>
+    <message>
+        <source>suspected</source>
+        <translation>障害の疑い</translation>
+    </message>
+    <message>
+        <source>dead</source>
+        <translation>ダウン</translation>
+    </message>
+    <message>
+        <source>left</source>
+        <translation>離脱</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>不明</translation>
+    </message>
+    <message>
+        <source>{node} sees nobody and nobody sees it</source>
+        <translation>{node}は他のノードを認識せず、どのノードからも認識されていません</translation>
+    </message>
+    <message>
+        <source>it elects itself leader and runs the scheduled jobs a second time</source>
+        <translation>自らリーダーになって定期ジョブを二重に実行しています</translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more</source>
+        <translation>
+            <numerusform>ほか{count}個</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{count} islands: {islands}</source>
+        <translation>{count}グループに分断されています: {islands}</translation>
+    </message>
+    <message>
+        <source>each elects its own leader and runs the scheduled jobs</source>
+        <translation>それぞれがリーダーを選出して定期ジョブを実行しています</translation>
+    </message>
+    <message>
+        <source>{one} and {other} do not see each other</source>
+        <translation>{one}と{other}は互いを認識していません</translation>
+    </message>
+    <message>
+        <source>all others report {node} as dead</source>
+        <translation>他の全ノードが{node}をダウンと判定しています</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} reports {node} as dead</source>
+        <translation>
+            <numerusform>{by}が{node}をダウンと判定しています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{node} has left, as all others report</source>
+        <translation>他の全ノードが{node}の離脱を報告しています</translation>
+    </message>
+    <message numerus="yes">
+        <source>{node} has left, as {by} reports</source>
+        <translation>
+            <numerusform>{by}が{node}の離脱を報告しています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>nobody sees {node}</source>
+        <translation>{node}はどのノードからも認識されていません</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} does not see {node}</source>
+        <translation>
+            <numerusform>{by}は{node}を認識していません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{node} does not see {others} either</source>
+        <translation>{node}も{others}を認識していません</translation>
+    </message>
+    <message>
+        <source>{node} does see everyone</source>
+        <translation>一方、{node}は全ノードを認識しています</translation>
+    </message>
+    <message>
+        <source>{node} does see {others}</source>
+        <translation>一方、{node}は{others}を認識しています</translation>
+    </message>
+    <message>
+        <source>{node} sees nobody</source>
+        <translation>{node}は他のノードをまったく認識していません</translation>
+    </message>
+    <message>
+        <source>{node} does not see {others}</source>
+        <translation>{node}は{others}を認識していません</translation>
+    </message>
+    <message>
+        <source>all others do see {node}</source>
+        <translation>一方、他の全ノードは{node}を認識しています</translation>
+    </message>
+    <message numerus="yes">
+        <source>{others} does see {node}</source>
+        <translation>
+            <numerusform>一方、{others}は{node}を認識しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more link is missing</source>
+        <translation>
+            <numerusform>ほか{count}件のリンクが欠けています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>all others suspect {node} of having failed</source>
+        <translation>他の全ノードが{node}の障害を疑っています</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} suspects {node} of having failed</source>
+        <translation>
+            <numerusform>{by}が{node}の障害を疑っています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>unless it answers in time, it is declared dead</source>
+        <translation>時間内に応答しなければダウンと判定されます</translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more is suspected</source>
+        <translation>
+            <numerusform>ほか{count}台に障害の疑いがあります</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{name} ({address})</source>
+        <translation>{name}（{address}）</translation>
+    </message>
+    <message>
+        <source>all list {member}, which is no node of the file</source>
+        <translation>ファイルに未登録の{member}が全ノードのリストにあります</translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} lists {member}, which is no node of the file</source>
+        <translation>
+            <numerusform>ファイルに未登録の{member}が{by}のリストにあります</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more member is no node of the file</source>
+        <translation>
+            <numerusform>ほか{count}台のメンバーがファイルに未登録です</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} is the only node: there is nobody else to see</source>
+        <translation>ノードは{nodes}だけで、認識する相手がいません</translation>
+    </message>
+    <message>
+        <source>{nodes} sees all the others; what they see is not known</source>
+        <translation>{nodes}は他の全ノードを認識しています。他のノード側の認識状況は不明です</translation>
+    </message>
+    <message>
+        <source>{nodes} see each other and all the others; what those see is not known</source>
+        <translation>{nodes}は互いを認識し、他の全ノードも認識しています。他のノード側の認識状況は不明です</translation>
+    </message>
+    <message>
+        <source>{nodes} see each other</source>
+        <translation>{nodes}は互いを認識しています</translation>
+    </message>
+    <message numerus="yes">
+        <source>all {count} nodes see each other</source>
+        <translation>
+            <numerusform>全{count}ノードが互いを認識しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} lists {node} in its API, but its gossip reports it as dead</source>
+        <translation>
+            <numerusform>{node}は{by}のAPIのリストにありますが、ゴシップではダウンと判定されています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} lists {node} in its API, but in its gossip it has left</source>
+        <translation>
+            <numerusform>{node}は{by}のAPIのリストにありますが、ゴシップでは離脱済みです</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} does not list {node} in its API, but its gossip sees it</source>
+        <translation>
+            <numerusform>{node}は{by}のAPIのリストにありませんが、ゴシップでは認識されています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} lists {node} in its API, but its gossip does not know it</source>
+        <translation>
+            <numerusform>{node}は{by}のAPIのリストにありますが、ゴシップでは認識されていません</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more difference between API and gossip</source>
+        <translation>
+            <numerusform>APIとゴシップの不一致がほかに{count}件あります</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>API: {clause}</source>
+        <translation>API: {clause}</translation>
+    </message>
+    <message>
+        <source>gossip: {clause}</source>
+        <translation>ゴシップ: {clause}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} rejects the credentials</source>
+        <translation>
+            <numerusform>{nodes}が認証情報を拒否しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} requires a second factor, which the token&apos;s account has not set up</source>
+        <translation>
+            <numerusform>{nodes}は多要素認証を要求していますが、トークンのアカウントでは未設定です</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses these credentials a part of the answers</source>
+        <translation>
+            <numerusform>{nodes}は、この認証情報では一部の応答を拒否します</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>second factor missing</source>
+        <translation>多要素認証が未設定</translation>
+    </message>
+    <message>
+        <source>permission missing</source>
+        <translation>権限不足</translation>
+    </message>
+    <message numerus="yes">
+        <source>the permission {permissions} is missing</source>
+        <translation>
+            <numerusform>権限{permissions}がありません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Try the token by hand: run this, paste it, and press Enter. It stays out of the history.
+A name: Rollcall&apos;s reference holds another token; an error: it expired or was revoked.</source>
+        <translation>トークンを手動で試します。次を実行し、トークンを貼り付けてEnterを押します。履歴には残りません。
+名前が返る: Rollcallが別のトークンを参照しています。エラー: 期限切れか失効済みです。</translation>
+    </message>
+    <message>
+        <source>Create a new token, preferably for a bot account: that one works even where personal ones are switched off.</source>
+        <translation>新しいトークンを作成します。個人用トークンが無効な環境でも使えるBotアカウントを推奨します。</translation>
+    </message>
+    <message>
+        <source>The other nodes accept it. See which database this one uses, and compare with {peer}; the password is cut off.
+They differ: take the node out of the proxy; equal: restart it.</source>
+        <translation>他のノードでは受け付けられています。このノードが使うデータベースを{peer}と比較します。パスワードは表示されません。
+異なる: ノードをプロキシから切り離します。同じ: 再起動します。</translation>
+    </message>
+    <message>
+        <source>Try the token by hand: run this, paste it, and press Enter.
+200: Rollcall&apos;s reference holds another one; 401: it expired, or lacks the scope.</source>
+        <translation>トークンを手動で試します。次を実行し、トークンを貼り付けてEnterを押します。
+200: Rollcallが別のトークンを参照しています。401: 期限切れかスコープ不足です。</translation>
+    </message>
+    <message>
+        <source>See which roles the token&apos;s user has: run this, paste the token, and press Enter.
+No system_read_only_admin: assign it (Viewer) in the system console, under Delegated Granular Administration; it is there: its rights were edited.</source>
+        <translation>トークンのユーザーのロールを確認します。次を実行し、トークンを貼り付けてEnterを押します。
+system_read_only_adminがない: システムコンソールのDelegated Granular Administrationで割り当てます（Viewer）。ある: ロールの権限が変更されています。</translation>
+    </message>
+    <message>
+        <source>The same for a bot, without the console.</source>
+        <translation>Botの場合は、コンソールを使わずに同じ操作を行います。</translation>
+    </message>
+    <message>
+        <source>Use the token of a bot account: bots need no second factor. Give it the same role.</source>
+        <translation>多要素認証が不要なBotアカウントのトークンを使用します。同じロールを付与してください。</translation>
+    </message>
+    <message>
+        <source>Or sign in as the token&apos;s user once, and set up the second factor. The token stays the same.</source>
+        <translation>または、トークンのユーザーで一度ログインし、多要素認証を設定します。トークンはそのまま使えます。</translation>
+    </message>
+    <message>
+        <source>See which address GitLab takes the requests for coming from.
+Yours: go on; the proxy&apos;s: ask the node directly, or set real_ip in its NGINX.</source>
+        <translation>GitLabが認識しているリクエストの送信元アドレスを確認します。
+この端末: 次へ進みます。プロキシ: ノードに直接問い合わせるか、ノードのNGINXでreal_ipを設定します。</translation>
+    </message>
+    <message>
+        <source>Add this line to /etc/gitlab/gitlab.rb, with the addresses that are there already; then sudo gitlab-ctl reconfigure, which may restart services: gitlab_rails[&apos;monitoring_whitelist&apos;] = [&apos;127.0.0.0/8&apos;, &apos;::1/128&apos;, &apos;{localAddress}&apos;]</source>
+        <translation>既存のアドレスも含めて次の行を/etc/gitlab/gitlab.rbに追加し、sudo gitlab-ctl reconfigureを実行します（サービスが再起動する場合があります）: gitlab_rails[&apos;monitoring_whitelist&apos;] = [&apos;127.0.0.0/8&apos;, &apos;::1/128&apos;, &apos;{localAddress}&apos;]</translation>
+    </message>
+    <message>
+        <source>See whether the container publishes the port of the health checks, 9201.
+It is missing: publish it.</source>
+        <translation>コンテナーがヘルスチェック用ポート9201を公開しているか確認します。
+ない: 公開します。</translation>
+    </message>
+    <message>
+        <source>credentials rejected</source>
+        <translation>認証情報の拒否</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses monitoring requests from this computer&apos;s address</source>
+        <translation>
+            <numerusform>{nodes}がこの端末のアドレスからの監視リクエストを拒否しています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>this address is not allowed</source>
+        <translation>未許可のアドレス</translation>
+    </message>
+    <message>
+        <source>this computer</source>
+        <translation>この端末</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} redirects {endpoints} to {redirectTo}</source>
+        <translation>
+            <numerusform>{nodes}が{endpoints}を{redirectTo}にリダイレクトしています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers {endpoints} with a web page: a login page or another program may stand in front</source>
+        <translation>
+            <numerusform>{nodes}が{endpoints}にWebページを返しています。前段にログインページや別のプログラムがある可能性があります</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>unexpected answer from {nodes} to {endpoints}: {detail}</source>
+        <translation>{nodes}の{endpoints}への応答が想定と異なります: {detail}</translation>
+    </message>
+    <message>
+        <source>unexpected answer from {nodes} to {endpoints}</source>
+        <translation>{nodes}の{endpoints}への応答が想定と異なります</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} does not answer {endpoint} in time</source>
+        <translation>
+            <numerusform>{nodes}の{endpoint}が時間内に応答しません</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers slowly ({ms} for {endpoint})</source>
+        <translation>
+            <numerusform>{nodes}の応答が遅れています（{endpoint}で{ms}）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See what answers.
+X-Version-Id: it is Mattermost, and the answer was cut off; HTML or Location: a wrong port, or a proxy or login page in front of the node.</source>
+        <translation>何が応答しているか確認します。
+X-Version-Id: Mattermostですが、応答が途切れています。HTMLまたはLocation: ポートが違うか、前段にプロキシやログインページがあります。</translation>
+    </message>
+    <message>
+        <source>Put the address that it redirects to into the node&apos;s url in the cluster file: {redirectTo}. Rollcall follows no redirect, so that no secret goes astray.</source>
+        <translation>クラスターファイルのノードのurlに、リダイレクト先の{redirectTo}を指定します。シークレットの漏えいを防ぐため、Rollcallはリダイレクトに従いません。</translation>
+    </message>
+    <message>
+        <source>See what answers.
+Something else: correct the node&apos;s url; a huge page of metrics: set &quot;metrics&quot;: false in the cluster file.</source>
+        <translation>何が応答しているか確認します。
+別のもの: ノードのurlを修正します。巨大なメトリクスのページ: クラスターファイルで&quot;metrics&quot;: falseを設定します。</translation>
+    </message>
+    <message>
+        <source>See who limits the rate.
+Lines with ratelimit: the server; none: the proxy in front of it, see limit_req.</source>
+        <translation>どこでレート制限されているか確認します。
+ratelimitの行がある: サーバーです。ない: 前段のプロキシです。limit_reqを確認します。</translation>
+    </message>
+    <message>
+        <source>Ask the nodes directly instead of through a proxy, or raise RateLimitSettings.PerSec, which needs a restart.</source>
+        <translation>プロキシを経由せずノードに直接問い合わせるか、RateLimitSettings.PerSecを引き上げます（再起動が必要です）。</translation>
+    </message>
+    <message>
+        <source>Ask the server on its own machine.
+Quick there: the network between is slow; slow there, too: go on.</source>
+        <translation>サーバーのマシン上で問い合わせます。
+速い: 途中のネットワークが低速です。やはり遅い: 次へ進みます。</translation>
+    </message>
+    <message>
+        <source>If only this node is slow, see whether it is overloaded: a load far above the number of its processors.</source>
+        <translation>このノードだけが遅い場合は、過負荷（ロードアベレージがCPU数を大きく超過）でないか確認します。</translation>
+    </message>
+    <message>
+        <source>the answer of {nodes} to {endpoints} cannot be read</source>
+        <translation>{nodes}の{endpoints}への応答を解析できません</translation>
+    </message>
+    <message>
+        <source>unreadable answer</source>
+        <translation>解析できない応答</translation>
+    </message>
+    <message>
+        <source>the answer of {nodes} to {endpoints} is too large</source>
+        <translation>{nodes}の{endpoints}への応答が大きすぎます</translation>
+    </message>
+    <message>
+        <source>answer too large</source>
+        <translation>応答サイズ超過</translation>
+    </message>
+    <message>
+        <source>unexpected answer</source>
+        <translation>想定外の応答</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} limits the rate of requests</source>
+        <translation>
+            <numerusform>{nodes}がリクエストをレート制限しています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>rate limited</source>
+        <translation>レート制限中</translation>
+    </message>
+    <message>
+        <source>slow</source>
+        <translation>応答遅延</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} is expired or not yet valid</source>
+        <translation>{nodes}の証明書は期限切れか、まだ有効ではありません</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} expires within a day</source>
+        <translation>{nodes}の証明書は1日以内に期限切れになります</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} expires in {daysLeft} day</source>
+        <translation>
+            <numerusform>{nodes}の証明書はあと{daysLeft}日で期限切れになります</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>certificate not valid now</source>
+        <translation>証明書が有効期間外</translation>
+    </message>
+    <message numerus="yes">
+        <source>certificate expires in {daysLeft} day</source>
+        <translation>
+            <numerusform>証明書の期限まで{daysLeft}日</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} is not trusted</source>
+        <translation>{nodes}の証明書は信頼されていません</translation>
+    </message>
+    <message>
+        <source>certificate not trusted</source>
+        <translation>信頼されていない証明書</translation>
+    </message>
+    <message>
+        <source>if this is the expected server, pin its key: {pin}</source>
+        <translation>正しいサーバーであれば、鍵をピン留めしてください: {pin}</translation>
+    </message>
+    <message>
+        <source>if this is the expected server, name the CA&apos;s certificate in tls.caFile, or pin the server&apos;s key: {pin}</source>
+        <translation>正しいサーバーであれば、tls.caFileにCA証明書を指定するか、サーバーの鍵をピン留めしてください: {pin}</translation>
+    </message>
+    <message>
+        <source>the certificate of {nodes} is for another name</source>
+        <translation>{nodes}の証明書は名前が一致しません</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} is for {names}, not for {expected}</source>
+        <translation>
+            <numerusform>{nodes}の証明書は{names}用で、{expected}用ではありません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>pinned is {oldPin}, now it is {newPin}</source>
+        <translation>ピン留めした鍵: {oldPin}、現在の鍵: {newPin}</translation>
+    </message>
+    <message>
+        <source>See when the files end.
+Later than what is served: load them with sudo systemctl reload nginx; the same: renew.</source>
+        <translation>ファイルの有効期限を確認します。
+配信中のものより後: sudo systemctl reload nginxで読み込みます。同じ: 更新します。</translation>
+    </message>
+    <message>
+        <source>See why the renewal does not work.
+No timer: renew by hand. The trial changes nothing.</source>
+        <translation>更新されない原因を確認します。
+タイマーがない: 手動で更新します。テスト実行では何も変更されません。</translation>
+    </message>
+    <message>
+        <source>See who issued it.
+A public authority, code 21: the server has to send its whole chain (fullchain.pem); your company&apos;s: set tls.caFile in the cluster file; itself, code 18: go on.</source>
+        <translation>発行者を確認します。
+パブリックCA（コード21）: サーバーがチェーン全体（fullchain.pem）を送る必要があります。社内CA: クラスターファイルでtls.caFileを設定します。自己署名（コード18）: 次へ進みます。</translation>
+    </message>
+    <message>
+        <source>If it is self-signed, compare its fingerprint on the server&apos;s console, and only then set tls.pin.</source>
+        <translation>自己署名の場合は、必ずサーバーのコンソールでフィンガープリントを照合してからtls.pinを設定します。</translation>
+    </message>
+    <message>
+        <source>Let the server send its whole chain, intermediate certificates included (fullchain.pem), and reload it.
+Below stands what it sends now.</source>
+        <translation>中間証明書を含むチェーン全体（fullchain.pem）を送るようサーバーを設定し、再読み込みします。
+現在の送信内容は下記で確認できます。</translation>
+    </message>
+    <message>
+        <source>Compare the clock of the server with this computer&apos;s.
+One is wrong: set it by NTP; both are right: the certificate was installed too early.</source>
+        <translation>サーバーとこの端末の時刻を比較します。
+一方が誤り: NTPで合わせます。どちらも正しい: 証明書の導入が早すぎます。</translation>
+    </message>
+    <message>
+        <source>See which TLS versions and ciphers the server is set to, and allow TLS 1.2 and 1.3.</source>
+        <translation>サーバーのTLSバージョンと暗号スイートの設定を確認し、TLS 1.2と1.3を許可します。</translation>
+    </message>
+    <message>
+        <source>Use http:// in the url of the cluster file, or the port that offers TLS.</source>
+        <translation>クラスターファイルのurlをhttp://にするか、TLS用のポートを指定します。</translation>
+    </message>
+    <message>
+        <source>Have a new certificate issued, with a key of at least 2048 bits (RSA) and signed with SHA-256.</source>
+        <translation>鍵長2048ビット以上（RSA）、SHA-256署名の証明書を新たに発行します。</translation>
+    </message>
+    <message>
+        <source>Name a client certificate that the server accepts, and that is still valid, in tls.clientCertificate of the cluster file.</source>
+        <translation>サーバーが受け付ける有効期限内のクライアント証明書を、クラスターファイルのtls.clientCertificateに指定します。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s own certificate is still valid. Replace the CA certificate in the chain that the server sends, or in the CA file of this computer.
+Below stands what it sends now.</source>
+        <translation>サーバー自身の証明書はまだ有効です。サーバーが送るチェーン、またはこの端末のCAファイルにあるCA証明書を差し替えます。
+現在の送信内容は下記で確認できます。</translation>
+    </message>
+    <message>
+        <source>See which names it has.
+One of them is the node&apos;s: put that into url, and the address into connectTo; none: the node needs another certificate.</source>
+        <translation>証明書に含まれる名前を確認します。
+ノードの名前がある: その名前をurlに、アドレスをconnectToに指定します。ない: 別の証明書が必要です。</translation>
+    </message>
+    <message>
+        <source>Compute the pin on the server&apos;s own console.
+It equals the new one: the key was renewed, so change tls.pin; it does not: somebody may be in between, so stop and tell your security team.</source>
+        <translation>サーバー自身のコンソールでピンを計算します。
+新しい値と一致: 鍵が更新されたため、tls.pinを変更します。不一致: 中間者攻撃のおそれがあります。作業を中止してセキュリティ担当に連絡してください。</translation>
+    </message>
+    <message>
+        <source>certificate for another name</source>
+        <translation>証明書の名前不一致</translation>
+    </message>
+    <message>
+        <source>the public key of {nodes} is not the pinned one</source>
+        <translation>{nodes}の公開鍵がピン留めしたものと異なります</translation>
+    </message>
+    <message>
+        <source>public key changed</source>
+        <translation>公開鍵の変更</translation>
+    </message>
+    <message>
+        <source>the database fails on {nodes}</source>
+        <translation>{nodes}でデータベース障害が発生しています</translation>
+    </message>
+    <message>
+        <source>the database {instance} fails on {nodes}</source>
+        <translation>{nodes}でデータベース{instance}の障害が発生しています</translation>
+    </message>
+    <message>
+        <source>database failed</source>
+        <translation>データベース障害</translation>
+    </message>
+    <message>
+        <source>the file store fails on {nodes}</source>
+        <translation>{nodes}でファイルストア障害が発生しています</translation>
+    </message>
+    <message>
+        <source>the file store {instance} fails on {nodes}</source>
+        <translation>{nodes}でファイルストア{instance}の障害が発生しています</translation>
+    </message>
+    <message>
+        <source>file store failed</source>
+        <translation>ファイルストア障害</translation>
+    </message>
+    <message>
+        <source>Redis fails on {nodes}</source>
+        <translation>{nodes}でRedisの障害が発生しています</translation>
+    </message>
+    <message>
+        <source>Redis {instance} fails on {nodes}</source>
+        <translation>{nodes}でRedis {instance}の障害が発生しています</translation>
+    </message>
+    <message>
+        <source>Redis failed</source>
+        <translation>Redis障害</translation>
+    </message>
+    <message>
+        <source>Gitaly fails on {nodes}</source>
+        <translation>{nodes}でGitalyの障害が発生しています</translation>
+    </message>
+    <message>
+        <source>Gitaly {instance} fails on {nodes}</source>
+        <translation>{nodes}でGitaly {instance}の障害が発生しています</translation>
+    </message>
+    <message>
+        <source>Gitaly failed</source>
+        <translation>Gitaly障害</translation>
+    </message>
+    <message>
+        <source>the registry fails on {nodes}</source>
+        <translation>{nodes}でレジストリ障害が発生しています</translation>
+    </message>
+    <message>
+        <source>the registry {instance} fails on {nodes}</source>
+        <translation>{nodes}でレジストリ{instance}の障害が発生しています</translation>
+    </message>
+    <message>
+        <source>registry failed</source>
+        <translation>レジストリ障害</translation>
+    </message>
+    <message>
+        <source>Clair fails on {nodes}</source>
+        <translation>{nodes}でClairの障害が発生しています</translation>
+    </message>
+    <message>
+        <source>Clair {instance} fails on {nodes}</source>
+        <translation>{nodes}でClair {instance}の障害が発生しています</translation>
+    </message>
+    <message>
+        <source>Clair failed</source>
+        <translation>Clair障害</translation>
+    </message>
+    <message>
+        <source>the LDAP server fails on {nodes}</source>
+        <translation>{nodes}でLDAPサーバーの障害が発生しています</translation>
+    </message>
+    <message>
+        <source>the LDAP server {instance} fails on {nodes}</source>
+        <translation>{nodes}でLDAPサーバー{instance}の障害が発生しています</translation>
+    </message>
+    <message>
+        <source>LDAP server failed</source>
+        <translation>LDAPサーバー障害</translation>
+    </message>
+    <message numerus="yes">
+        <source>the database does not answer; {nodes} waits for it</source>
+        <translation>
+            <numerusform>データベースが応答せず、{nodes}が待機しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the file store does not answer; {nodes} waits for it</source>
+        <translation>
+            <numerusform>ファイルストアが応答せず、{nodes}が待機しています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>CApp {component} fails on {nodes}</source>
+        <translation>{nodes}でCApp {component}の障害が発生しています</translation>
+    </message>
+    <message>
+        <source>{component} fails on {nodes}</source>
+        <translation>{nodes}で{component}の障害が発生しています</translation>
+    </message>
+    <message>
+        <source>component {component} {instance} fails on {nodes}</source>
+        <translation>{nodes}でコンポーネント{component} {instance}の障害が発生しています</translation>
+    </message>
+    <message>
+        <source>component {component} fails on {nodes}</source>
+        <translation>{nodes}でコンポーネント{component}の障害が発生しています</translation>
+    </message>
+    <message>
+        <source>{component} failed</source>
+        <translation>{component}障害</translation>
+    </message>
+    <message>
+        <source>probe {probe} fails on {nodes} ({got}; expected: {expected})</source>
+        <translation>{nodes}でプローブ{probe}が失敗しています（{got}、期待値: {expected}）</translation>
+    </message>
+    <message>
+        <source>probe {probe} fails ({got}; expected: {expected})</source>
+        <translation>プローブ{probe}が失敗しています（{got}、期待値: {expected}）</translation>
+    </message>
+    <message>
+        <source>probe {probe} fails on {nodes}</source>
+        <translation>{nodes}でプローブ{probe}が失敗しています</translation>
+    </message>
+    <message>
+        <source>probe {probe} fails</source>
+        <translation>プローブ{probe}が失敗しています</translation>
+    </message>
+    <message>
+        <source>probe {probe} failed</source>
+        <translation>プローブ{probe}失敗</translation>
+    </message>
+    <message>
+        <source>The other nodes reach the database, so look at this one&apos;s way there.
+SYN-SENT: a firewall or the network; no line: refused, or another port; many ESTAB: its connections are used up.</source>
+        <translation>他のノードはデータベースに到達できるため、このノードからの経路を確認します。
+SYN-SENT: ファイアウォールかネットワークが原因です。出力なし: 接続拒否かポート違いです。ESTABが多数: 接続が枯渇しています。</translation>
+    </message>
+    <message>
+        <source>Its log says why the database turned it away.</source>
+        <translation>データベースに拒否された理由をログで確認します。</translation>
+    </message>
+    <message>
+        <source>All nodes miss it. See whether the database accepts connections.
+no response: its service, or a full disk; rejecting: it recovers, wait; accepting: go on.</source>
+        <translation>全ノードが接続できません。データベースが接続を受け付けるか確認します。
+no response: サービスの異常かディスク満杯です。rejecting: リカバリ中のため待ちます。accepting: 次へ進みます。</translation>
+    </message>
+    <message>
+        <source>See whether it can be written to.
+t or on: the nodes talk to a standby, so point them to the primary.</source>
+        <translation>書き込み可能か確認します。
+tまたはon: ノードがスタンバイに接続しています。プライマリに切り替えます。</translation>
+    </message>
+    <message>
+        <source>See where the files lie, here and on {peer}.
+A local disk here and nfs there: the mount is missing, so take the node out of the proxy at once, because uploads go astray; ro: the storage.</source>
+        <translation>このノードと{peer}でファイルの保存先を確認します。
+こちらはローカルディスクで相手はnfs: マウントされていません。アップロードが誤った場所に保存されるため、直ちにプロキシから切り離します。ro: ストレージが原因です。</translation>
+    </message>
+    <message>
+        <source>See whether it is full.
+No answer within five seconds: the NFS server hangs.</source>
+        <translation>満杯でないか確認します。
+5秒以内に応答がない: NFSサーバーがハングしています。</translation>
+    </message>
+    <message>
+        <source>See whether the server may write there.
+No ok: the owner is wrong, often after an upgrade.</source>
+        <translation>サーバーに書き込み権限があるか確認します。
+okが出ない: 所有者が違います。アップグレード後によく起こります。</translation>
+    </message>
+    <message>
+        <source>All nodes miss it, so look at the storage itself.
+124: the NFS server hangs; 0: it is full, or the rights are wrong. With S3: its keys, its policy, or clocks over 15 minutes off.</source>
+        <translation>全ノードがアクセスできないため、ストレージ自体を確認します。
+124: NFSサーバーがハングしています。0: 満杯か権限の誤りです。S3の場合: キー、ポリシー、または15分を超える時刻のずれが原因です。</translation>
+    </message>
+    <message>
+        <source>See how its database cluster stands.
+No Leader: it has no quorum, so look at Consul; one Leader: PgBouncer on the way there.</source>
+        <translation>データベースクラスターの状態を確認します。
+Leaderがない: クォーラムを失っています。Consulを確認します。Leaderが1台: 経路上のPgBouncerが原因です。</translation>
+    </message>
+    <message>
+        <source>See whether PgBouncer runs.</source>
+        <translation>PgBouncerが稼働しているか確認します。</translation>
+    </message>
+    <message>
+        <source>Ask Redis on its own machine.
+PONG: the network or Sentinel; NOAUTH: it runs; refused: it is down.</source>
+        <translation>Redisのマシン上で問い合わせます。
+PONG: ネットワークかSentinelが原因です。NOAUTH: 稼働しています。refused: ダウンしています。</translation>
+    </message>
+    <message>
+        <source>If it is down, see why: a full disk stops its writes.</source>
+        <translation>ダウンしている場合は原因を調べます。ディスクが満杯になると書き込みが止まります。</translation>
+    </message>
+    <message>
+        <source>Let GitLab check each Gitaly.
+refused or unavailable: start it on its machine; permission denied: compare the clocks first, then the tokens.</source>
+        <translation>GitLabから各Gitalyをチェックします。
+refusedまたはunavailable: 該当マシンで起動します。permission denied: まず時刻、次にトークンを比較します。</translation>
+    </message>
+    <message>
+        <source>See whether migrations wait.
+Lines with down: back the database up, then run db:migrate the same way, which changes the schema; an error of the connection: look at the database&apos;s container.</source>
+        <translation>未適用のマイグレーションがないか確認します。
+downの行がある: データベースをバックアップし、同じ方法でdb:migrateを実行します（スキーマが変更されます）。接続エラー: データベースのコンテナーを確認します。</translation>
+    </message>
+    <message>
+        <source>Ask the registry from inside the container, because Portus needs a name that is valid there.
+200 or 401: Portus does not trust its certificate; not resolved or refused: use the name of its service, such as registry:5000.</source>
+        <translation>Portusにはコンテナー内で有効な名前が必要なため、コンテナー内からレジストリに問い合わせます。
+200または401: Portusが証明書を信頼していません。名前解決の失敗や接続拒否: registry:5000のようなサービス名を使用します。</translation>
+    </message>
+    <message>
+        <source>Portus itself works without it. Its log names the address that it tried, and the answer.</source>
+        <translation>これがなくてもPortus自体は動作します。接続を試みたアドレスと応答はログで確認できます。</translation>
+    </message>
+    <message>
+        <source>Its log names the data source or the user store, and why it was refused: the network, a password, or used up connections.</source>
+        <translation>該当するデータソースまたはユーザーストアと、拒否の理由（ネットワーク、パスワード、接続の枯渇）をログで確認します。</translation>
+    </message>
+    <message>
+        <source>See whether the server listens there.
+It does: a firewall; it does not: that part did not start, and the log says why.</source>
+        <translation>サーバーがそのポートで待ち受けているか確認します。
+待ち受けあり: ファイアウォールが原因です。なし: その機能が起動していません。理由はログで確認できます。</translation>
+    </message>
+    <message>
+        <source>The log says why it was not deployed.
+Duplicate: two versions lie in carbonapps; a missing connector, class or data source: deploy that first.</source>
+        <translation>デプロイされなかった理由をログで確認します。
+Duplicate: carbonappsに2つのバージョンがあります。コネクター、クラス、データソースの不足: 先にそれをデプロイします。</translation>
+    </message>
+    <message>
+        <source>Compare the archives with those on {peer}.
+Other sizes: the copy failed.</source>
+        <translation>アーカイブを{peer}のものと比較します。
+サイズが異なる: コピーに失敗しています。</translation>
+    </message>
+    <message>
+        <source>The node&apos;s log says what it tried and how that failed.</source>
+        <translation>何を試みてどう失敗したかを、ノードのログで確認します。</translation>
+    </message>
+    <message>
+        <source>See what it answers now.
+What the probe expects is there: correct the expectation in the cluster file; a value over its limit: it is real; nothing: it was renamed, or the address is wrong.</source>
+        <translation>現在の応答を確認します。
+プローブが期待する内容がある: クラスターファイルの期待値を修正します。値が上限を超過: 実際の異常です。何もない: 名前が変わったか、アドレスが違います。</translation>
+    </message>
+    <message>
+        <source>See whether something listens there.
+Nothing: start the service; something: a firewall.</source>
+        <translation>そのポートで待ち受けているプロセスがあるか確認します。
+ない: サービスを起動します。ある: ファイアウォールが原因です。</translation>
+    </message>
+    <message>
+        <source>this computer cannot ask {nodes}: {reason}</source>
+        <translation>この端末から{nodes}に問い合わせできません: {reason}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{clause}, so {unknown} is unknown</source>
+        <translation>
+            <numerusform>{clause}。そのため、{unknown}は不明です</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{secret} is missing</source>
+        <translation>{secret}がありません</translation>
+    </message>
+    <message>
+        <source>{secret} is empty</source>
+        <translation>{secret}が空です</translation>
+    </message>
+    <message>
+        <source>{secret} is not used, because other users can read it</source>
+        <translation>{secret}は他のユーザーも読み取れるため、使用しません</translation>
+    </message>
+    <message>
+        <source>{secret} is in a locked keychain</source>
+        <translation>{secret}はロック中のキーチェーンにあります</translation>
+    </message>
+    <message>
+        <source>{secret} holds no gossip key</source>
+        <translation>{secret}にゴシップ鍵が含まれていません</translation>
+    </message>
+    <message>
+        <source>{secret} has not been read yet</source>
+        <translation>{secret}はまだ読み込まれていません</translation>
+    </message>
+    <message>
+        <source>{secret} cannot be read</source>
+        <translation>{secret}を読み取れません</translation>
+    </message>
+    <message>
+        <source>nobody has agreed yet to send {secret} to {nodes}</source>
+        <translation>{nodes}への{secret}の送信には、まだ同意がありません</translation>
+    </message>
+    <message>
+        <source>See whether the file is there and who may read it.
+No such file: correct its path in the cluster file (tls.caFile or tls.clientCertificate); no permission: give your user the right to read it.</source>
+        <translation>ファイルの有無と読み取り権限を確認します。
+ファイルがない: クラスターファイルのパス（tls.caFileまたはtls.clientCertificate）を修正します。権限がない: 自分のユーザーに読み取り権限を付与します。</translation>
+    </message>
+    <message>
+        <source>See what it holds.
+No CERTIFICATE: it is another file; no PRIVATE KEY: name the key in tls.clientKey; ENCRYPTED: a key with a passphrase cannot be used.</source>
+        <translation>内容を確認します。
+CERTIFICATEがない: 別のファイルです。PRIVATE KEYがない: tls.clientKeyに鍵を指定します。ENCRYPTED: パスフレーズ付きの鍵は使用できません。</translation>
+    </message>
+    <message>
+        <source>Correct how the cluster file leads to the nodes: url, connectTo, httpProxy, jumpHost or tls. The reason stands in the finding.</source>
+        <translation>クラスターファイルの接続設定（url、connectTo、httpProxy、jumpHost、tls）を修正します。理由は検出事項に記載されています。</translation>
+    </message>
+    <message>
+        <source>See whether the file is there and who may read it.
+No such file: correct its path in the cluster file; others may read it: take that right away with chmod 600; size 0: write the secret into it.</source>
+        <translation>ファイルの有無と読み取り権限を確認します。
+ファイルがない: クラスターファイルのパスを修正します。他のユーザーも読める: chmod 600で制限します。サイズが0: シークレットを書き込みます。</translation>
+    </message>
+    <message>
+        <source>Unlock the keychain, or set the variable {secret} before Rollcall starts; whichever the cluster file names.</source>
+        <translation>クラスターファイルの指定に応じて、キーチェーンのロックを解除するか、Rollcallの起動前に変数{secret}を設定します。</translation>
+    </message>
+    <message>
+        <source>Look at what would be sent where, and agree if that is right: in the window, or with rollcall trust and the cluster file.</source>
+        <translation>送信内容と送信先を確認し、問題なければウィンドウで同意するか、クラスターファイルを指定してrollcall trustを実行します。</translation>
+    </message>
+    <message>
+        <source>See which way packets to the nodes take.
+Another interface than usual, or unreachable: reconnect the network or the VPN.</source>
+        <translation>ノードへのパケットの経路を確認します。
+普段と違うインターフェイスまたはunreachable: ネットワークかVPNに再接続します。</translation>
+    </message>
+    <message>
+        <source>If the way is as usual, try the public address.
+0: only the nodes&apos; network is cut off; anything else: this computer has no network.</source>
+        <translation>経路が普段どおりなら、公開アドレスを試します。
+0: ノードのネットワークだけが不通です。それ以外: この端末がオフラインです。</translation>
+    </message>
+    <message>
+        <source>this workstation has no network</source>
+        <translation>この端末はネットワークに接続されていません</translation>
+    </message>
+    <message>
+        <source>no network here</source>
+        <translation>端末がオフライン</translation>
+    </message>
+    <message>
+        <source>no target answers in any way</source>
+        <translation>どの監視対象からもまったく応答がありません</translation>
+    </message>
+    <message>
+        <source>cannot be asked from here</source>
+        <translation>この端末から問い合わせ不可</translation>
+    </message>
+    <message>
+        <source>a secret cannot be read</source>
+        <translation>シークレット読み取り不可</translation>
+    </message>
+    <message>
+        <source>waits for your agreement</source>
+        <translation>同意待ち</translation>
+    </message>
+    <message>
+        <source>the nodes run different versions: {versions}</source>
+        <translation>ノード間でバージョンが異なります: {versions}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {others} {theirs}</source>
+        <translation>
+            <numerusform>{nodes}は{version}、{others}は{theirs}で稼働しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {others} {theirs}, the other {count} {common}</source>
+        <translation>
+            <numerusform>{nodes}は{version}、{others}は{theirs}、残り{count}台は{common}で稼働しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {others} {theirs}, {count} others {common}</source>
+        <translation>
+            <numerusform>{nodes}は{version}、{others}は{theirs}、他の{count}台は{common}で稼働しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, the other {count} {common}</source>
+        <translation>
+            <numerusform>{nodes}は{version}、残り{count}台は{common}で稼働しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs {version}, {count} others {common}</source>
+        <translation>
+            <numerusform>{nodes}は{version}、他の{count}台は{common}で稼働しています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>versions differ</source>
+        <translation>バージョン不一致</translation>
+    </message>
+    <message>
+        <source>{version} instead of {common}</source>
+        <translation>{version}（他は{common}）</translation>
+    </message>
+    <message>
+        <source>the members {members} have different configurations</source>
+        <translation>メンバー{members}の設定が一致しません</translation>
+    </message>
+    <message numerus="yes">
+        <source>the member {members} has another configuration than {count} others</source>
+        <translation>
+            <numerusform>メンバー{members}の設定が他の{count}台と異なります</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} have different configurations</source>
+        <translation>{nodes}の設定が一致しません</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another configuration than the other {count}</source>
+        <translation>
+            <numerusform>{nodes}の設定が残り{count}台と異なります</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another configuration than {count} others</source>
+        <translation>
+            <numerusform>{nodes}の設定が他の{count}台と異なります</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>in a value that is masked or hidden from this token</source>
+        <translation>マスクされた値か、このトークンでは参照できない値に差異</translation>
+    </message>
+    <message>
+        <source>in a value that is masked, or only in each node&apos;s own addresses and folders</source>
+        <translation>マスクされた値か、各ノード固有のアドレスやフォルダーのみに差異</translation>
+    </message>
+    <message>
+        <source>in a value that is masked</source>
+        <translation>マスクされた値に差異</translation>
+    </message>
+    <message>
+        <source>{nodes} have different client configurations, so browsers reload again and again</source>
+        <translation>{nodes}のクライアント設定が一致しないため、ブラウザーが再読み込みを繰り返します</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another client configuration than the other {count}, so browsers reload again and again</source>
+        <translation>
+            <numerusform>{nodes}のクライアント設定が残り{count}台と異なるため、ブラウザーが再読み込みを繰り返します</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another client configuration than {count} others, so browsers reload again and again</source>
+        <translation>
+            <numerusform>{nodes}のクライアント設定が他の{count}台と異なるため、ブラウザーが再読み込みを繰り返します</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the nodes have different database schemas: {versions}</source>
+        <translation>ノード間でデータベーススキーマが異なります: {versions}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{without} has no licence, unlike {with}</source>
+        <translation>
+            <numerusform>{with}にはライセンスがありますが、{without}にはありません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{setting} differs: {values}</source>
+        <translation>{setting}が一致しません: {values}</translation>
+    </message>
+    <message>
+        <source>the licence differs</source>
+        <translation>ライセンス不一致</translation>
+    </message>
+    <message>
+        <source>{setting} differs</source>
+        <translation>{setting}が不一致</translation>
+    </message>
+    <message>
+        <source>not running</source>
+        <translation>未稼働</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>起動中</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>稼働中</translation>
+    </message>
+    <message>
+        <source>failed to start</source>
+        <translation>起動失敗</translation>
+    </message>
+    <message>
+        <source>keeps crashing</source>
+        <translation>クラッシュ頻発</translation>
+    </message>
+    <message>
+        <source>stopping</source>
+        <translation>停止処理中</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} has different versions on different nodes</source>
+        <translation>プラグイン{plugin}のバージョンがノード間で異なります</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} is in different states on different nodes</source>
+        <translation>プラグイン{plugin}の状態がノード間で異なります</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} has different versions: {versions}</source>
+        <translation>プラグイン{plugin}のバージョンが一致しません: {versions}</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} is in different states: {states}</source>
+        <translation>プラグイン{plugin}の状態が一致しません: {states}</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} differs</source>
+        <translation>プラグイン{plugin}が不一致</translation>
+    </message>
+    <message>
+        <source>the clock of {nodes} stands at {date}</source>
+        <translation>{nodes}の時計が{date}になっています</translation>
+    </message>
+    <message>
+        <source>the clocks of {nodes} are {offset} apart, as with a wrong time zone</source>
+        <translation>{nodes}の時刻に{offset}の差があり、タイムゾーンの誤りが疑われます</translation>
+    </message>
+    <message>
+        <source>the clocks of {nodes} are {offset} apart</source>
+        <translation>{nodes}の時刻に{offset}の差があります</translation>
+    </message>
+    <message numerus="yes">
+        <source>the clock of {nodes} is off by {offset}, as with a wrong time zone</source>
+        <translation>
+            <numerusform>{nodes}の時刻が{offset}ずれており、タイムゾーンの誤りが疑われます</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the clock of {nodes} is off by {offset}</source>
+        <translation>
+            <numerusform>{nodes}の時刻が{offset}ずれています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See whether the old program still runs.
+It ends in (deleted): the new files are there, so restart {node}, which cuts its users off; it does not: upgrade {node}.</source>
+        <translation>古いプログラムが動いたままでないか確認します。
+末尾が(deleted): 新しいファイルは配置済みのため、{node}を再起動します（ユーザーの接続は切断されます）。それ以外: {node}をアップグレードします。</translation>
+    </message>
+    <message>
+        <source>See which version is installed.</source>
+        <translation>インストールされているバージョンを確認します。</translation>
+    </message>
+    <message>
+        <source>See which version is installed.
+The new one: restart GitLab on {node}, which interrupts it; the old one: upgrade {node}.</source>
+        <translation>インストールされているバージョンを確認します。
+新しい: {node}のGitLabを再起動します（サービスが中断します）。古い: {node}をアップグレードします。</translation>
+    </message>
+    <message>
+        <source>Compare the image with that on {peer}.
+They differ: deploy the same one; equal: a tag such as latest was pulled at different times.</source>
+        <translation>イメージを{peer}のものと比較します。
+異なる: 同じものをデプロイします。同じ: latestなどのタグを別々の時期にpullしています。</translation>
+    </message>
+    <message>
+        <source>See which pack runs, here and on {peer}, and install the same one.</source>
+        <translation>このノードと{peer}で稼働中のパックを確認し、同じものをインストールします。</translation>
+    </message>
+    <message>
+        <source>Load it into the running server: since 5.38 a changed file is not read by itself. Or restart the node.</source>
+        <translation>稼働中のサーバーに読み込ませるか、ノードを再起動します。5.38以降、変更したファイルは自動では読み込まれません。</translation>
+    </message>
+    <message>
+        <source>Compare the files: run this on {node} and on {peer}.
+Equal: the file was not loaded, so go to the last step; different: it was changed on one node only.</source>
+        <translation>{node}と{peer}で次を実行し、ファイルを比較します。
+同じ: ファイルが読み込まれていません。最後のステップへ進みます。異なる: 一方のノードだけで変更されています。</translation>
+    </message>
+    <message>
+        <source>See which value each node has: run this on {node} and on {peer}. Choose one, and copy it.</source>
+        <translation>{node}と{peer}で次を実行して各ノードの値を確認し、どちらかを選んでコピーします。</translation>
+    </message>
+    <message>
+        <source>If the files are equal, an environment variable of one node may say otherwise. This lists their names alone.</source>
+        <translation>ファイルが同じ場合は、一方のノードの環境変数で上書きされている可能性があります。次のコマンドは変数名だけを表示します。</translation>
+    </message>
+    <message>
+        <source>A secret differs.
+This prints a short fingerprint of each: the data source, the encryption key, the salt of public links, the S3 key, the mail password. Run it on {node} and on {peer}, and copy the one that differs.</source>
+        <translation>シークレットが一致しません。
+このコマンドは、データソース、暗号化鍵、公開リンクのソルト、S3キー、メールのパスワードの短いフィンガープリントを表示します。{node}と{peer}で実行し、異なるものをコピーします。</translation>
+    </message>
+    <message>
+        <source>Compare what the nodes tell browsers.
+Only the long part differs: the configuration; the last part, true or false: a licence on one node only.</source>
+        <translation>各ノードがブラウザーに返す内容を比較します。
+長い部分だけが異なる: 設定が原因です。末尾のtrue/falseが異なる: 一方のノードにしかライセンスがありません。</translation>
+    </message>
+    <message>
+        <source>Compare the plugins in the file store with those on {peer}.
+They differ: the nodes do not share one file store; equal: go on.</source>
+        <translation>ファイルストア内のプラグインを{peer}のものと比較します。
+異なる: ファイルストアが共有されていません。同じ: 次へ進みます。</translation>
+    </message>
+    <message>
+        <source>Its log names the reason: a signature, no space, or the rights.</source>
+        <translation>原因（署名、容量不足、権限）をログで確認します。</translation>
+    </message>
+    <message>
+        <source>Restart {node}: it fetches its plugins when it starts, and cuts its users off.</source>
+        <translation>{node}を再起動します。起動時にプラグインが取得されます。ユーザーの接続は切断されます。</translation>
+    </message>
+    <message>
+        <source>Its log says why it does not run there.</source>
+        <translation>そのノードで動作しない理由をログで確認します。</translation>
+    </message>
+    <message>
+        <source>Switch the plugin off and on again. This affects all nodes, and interrupts what it does.</source>
+        <translation>プラグインを無効にしてから再度有効にします。全ノードに影響し、プラグインの処理は中断されます。</translation>
+    </message>
+    <message>
+        <source>Take {node} out of the proxy now: what is uploaded there is lost to the others.</source>
+        <translation>直ちに{node}をプロキシから切り離します。このノードへのアップロードは他のノードから参照できません。</translation>
+    </message>
+    <message>
+        <source>Compare the archives with those on {peer}, and copy what is missing.</source>
+        <translation>アーカイブを{peer}のものと比較し、不足分をコピーします。</translation>
+    </message>
+    <message>
+        <source>See what {node} says of its licence.
+false: it has none, so go on; true: it got one meanwhile.</source>
+        <translation>{node}のライセンスの状態を確認します。
+false: ライセンスがありません。次へ進みます。true: 既に適用されています。</translation>
+    </message>
+    <message>
+        <source>Restart {node}: it reads the licence when it starts, and its users reconnect elsewhere.
+Still none: the others have theirs from a file or an environment variable, so copy it.</source>
+        <translation>{node}を再起動します。起動時にライセンスが読み込まれます。ユーザーは他のノードに再接続します。
+それでもない: 他のノードはファイルか環境変数から取得しています。それをコピーします。</translation>
+    </message>
+    <message>
+        <source>Nothing is wrong: go on with the upgrade. Until it is done, requests may behave differently from node to node.</source>
+        <translation>異常ではありません。アップグレードを続けてください。完了するまでは、ノードによってリクエストの動作が異なる場合があります。</translation>
+    </message>
+    <message>
+        <source>See whether the clock is synchronised.
+NTP=no: switch it on with sudo timedatectl set-ntp true, which moves the clock; both yes: compare with {peer}.</source>
+        <translation>時刻が同期されているか確認します。
+NTP=no: sudo timedatectl set-ntp trueで有効にします（時刻が変わります）。両方yes: {peer}と比較します。</translation>
+    </message>
+    <message>
+        <source>If it is on and does not synchronise, see which servers it reaches.
+None: UDP port 123 is blocked.</source>
+        <translation>有効でも同期しない場合は、到達できるサーバーを確認します。
+ない: UDPポート123が遮断されています。</translation>
+    </message>
+    <message>
+        <source>another configuration</source>
+        <translation>設定不一致</translation>
+    </message>
+    <message>
+        <source>another client configuration</source>
+        <translation>クライアント設定不一致</translation>
+    </message>
+    <message>
+        <source>another schema version</source>
+        <translation>スキーマバージョン不一致</translation>
+    </message>
+    <message>
+        <source>the upgrade from {from} to {to} is in progress, and the nodes run both</source>
+        <translation>{from}から{to}へのアップグレード中で、両バージョンが混在しています</translation>
+    </message>
+    <message>
+        <source>upgrade in progress</source>
+        <translation>アップグレード中</translation>
+    </message>
+    <message>
+        <source>clock is off</source>
+        <translation>時刻のずれ</translation>
+    </message>
+    <message>
+        <source>{to} receives no posts, not even its own</source>
+        <translation>{to}には、自身のものも含めて投稿が届きません</translation>
+    </message>
+    <message>
+        <source>no post on one node reaches another</source>
+        <translation>どのノードの投稿も他のノードに届きません</translation>
+    </message>
+    <message>
+        <source>{to} receives nothing from {from}</source>
+        <translation>{to}には{from}から何も届きません</translation>
+    </message>
+    <message>
+        <source>posts on {from} do not reach {to}</source>
+        <translation>{from}の投稿が{to}に届きません</translation>
+    </message>
+    <message>
+        <source>posts are slow to reach {to} ({ms}), its own too</source>
+        <translation>{to}への投稿の配信が、自身のものも含めて遅れています（{ms}）</translation>
+    </message>
+    <message>
+        <source>posts are slow between all nodes ({ms})</source>
+        <translation>全ノード間で投稿の配信が遅れています（{ms}）</translation>
+    </message>
+    <message>
+        <source>posts on {from} are slow to reach {to} ({ms})</source>
+        <translation>{from}から{to}への投稿の配信が遅れています（{ms}）</translation>
+    </message>
+    <message>
+        <source>If the port is open, see how much waits in the receiver, twice.
+It grows: its hub is stuck, so restart it; 0: look at the member lists on the gossip page.</source>
+        <translation>ポートが開いている場合は、受信側の滞留量を2回確認します。
+増える: ハブが詰まっているため再起動します。0: ゴシップページでメンバーリストを確認します。</translation>
+    </message>
+    <message>
+        <source>Not even the sender hears its own posts, so they may not be saved: see whether a table is locked.</source>
+        <translation>送信元にも投稿が届いておらず、保存されていない可能性があります。テーブルがロックされていないか確認します。</translation>
+    </message>
+    <message>
+        <source>If not, see whether the canary&apos;s user may still write to its channel, and whether that is archived.</source>
+        <translation>該当しない場合は、カナリアのユーザーがチャンネルに投稿できるか、チャンネルがアーカイブされていないかを確認します。</translation>
+    </message>
+    <message>
+        <source>posts do not arrive</source>
+        <translation>投稿の不達</translation>
+    </message>
+    <message>
+        <source>posts arrive slowly</source>
+        <translation>投稿の遅延</translation>
+    </message>
+    <message numerus="yes">
+        <source>the gossip port of {nodes} does not answer: {reason}</source>
+        <translation>
+            <numerusform>{nodes}のゴシップポートが応答しません（{reason}）</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} suspects {nodes} of having failed</source>
+        <translation>
+            <numerusform>{by}が{nodes}の障害を疑っています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} reports {nodes} as dead</source>
+        <translation>
+            <numerusform>{by}が{nodes}をダウンと判定しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} reports {nodes} as dead, though it answers</source>
+        <translation>
+            <numerusform>{nodes}は応答していますが、{by}からダウンと判定されています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{by} reports {nodes} as dead, though they answer</source>
+        <translation>
+            <numerusform>{nodes}は応答していますが、{by}からダウンと判定されています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Try the port from {peer}.
+0: only this computer is shut out, so allow it, or set &quot;gossip&quot;: false in the cluster file; anything else: the nodes are cut off from each other, which is urgent.</source>
+        <translation>{peer}からポートへの接続を試します。
+0: この端末だけが遮断されています。許可するか、クラスターファイルで&quot;gossip&quot;: falseを設定します。それ以外: ノード間が不通です。至急対応してください。</translation>
+    </message>
+    <message>
+        <source>See whether the server listens there.
+Nothing: clustering is off, or it uses another port.</source>
+        <translation>サーバーがそのポートで待ち受けているか確認します。
+出力なし: クラスタリングが無効か、別のポートを使用しています。</translation>
+    </message>
+    <message>
+        <source>Read the key into a file, and copy that here: it is a secret, and lets its holder join the cluster.
+Then name the file: &quot;gossip&quot;: { &quot;key&quot;: { &quot;file&quot;: &quot;gossip.key&quot; } }. Without the key all other checks go on.</source>
+        <translation>鍵をファイルに書き出し、この端末にコピーします。この鍵があればクラスターに参加できるため、機密として扱ってください。
+その後、&quot;gossip&quot;: { &quot;key&quot;: { &quot;file&quot;: &quot;gossip.key&quot; } }でファイルを指定します。鍵がなくても他のチェックは続行されます。</translation>
+    </message>
+    <message>
+        <source>Read the key again and compare.
+Another one: use that; the same: this node has another database, or was not restarted since the key changed.</source>
+        <translation>鍵を再取得して比較します。
+異なる: その鍵を使用します。同じ: このノードは別のデータベースを使っているか、鍵の変更後に再起動されていません。</translation>
+    </message>
+    <message>
+        <source>Count how often it reached the others over TCP only.
+Above 0: UDP on port {gossipPort} is blocked or loses packets.</source>
+        <translation>他のノードにTCPでしか到達できなかった回数を数えます。
+1以上: ポート{gossipPort}のUDPが遮断されているか、パケットロスがあります。</translation>
+    </message>
+    <message>
+        <source>If not, see whether it is overloaded: a load far above the number of its processors. Snapshots of virtual machines pause a node, too.</source>
+        <translation>該当しない場合は、過負荷（ロードアベレージがCPU数を大きく超過）でないか確認します。仮想マシンのスナップショットでもノードは一時停止します。</translation>
+    </message>
+    <message>
+        <source>See whether it answers.
+No answer: it is down; an answer: it runs, and is cut off from its peers.</source>
+        <translation>応答するか確認します。
+応答なし: ダウンしています。応答あり: 稼働していますが、他のノードと通信できていません。</translation>
+    </message>
+    <message>
+        <source>gossip does not answer</source>
+        <translation>ゴシップ応答なし</translation>
+    </message>
+    <message>
+        <source>gossip is encrypted</source>
+        <translation>ゴシップ暗号化あり</translation>
+    </message>
+    <message>
+        <source>suspected by its peers</source>
+        <translation>他ノードから障害の疑い</translation>
+    </message>
+    <message>
+        <source>dead to its peers</source>
+        <translation>他ノードがダウンと判定</translation>
+    </message>
+    <message>
+        <source>{value} on {nodes}</source>
+        <translation>{nodes}は{value}</translation>
+    </message>
+    <message>
+        <source>{value} on the other {count}</source>
+        <translation>残り{count}台は{value}</translation>
+    </message>
+    <message>
+        <source>{value} on {count} others</source>
+        <translation>他の{count}台は{value}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has {goroutines} goroutines, over the threshold of {threshold}</source>
+        <translation>
+            <numerusform>{nodes}のgoroutine数は{goroutines}で、しきい値{threshold}を超えています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has {goroutines} goroutines, over its own threshold</source>
+        <translation>
+            <numerusform>{nodes}のgoroutine数は{goroutines}で、ノード側のしきい値を超えています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is over its goroutine threshold</source>
+        <translation>
+            <numerusform>{nodes}のgoroutine数がしきい値を超えています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{goroutines} goroutines, over the threshold</source>
+        <translation>goroutine数{goroutines}、しきい値超過</translation>
+    </message>
+    <message>
+        <source>over the goroutine threshold</source>
+        <translation>goroutineしきい値超過</translation>
+    </message>
+    <message>
+        <source>{nodes} answers {ratio} of its API requests with an error (the others {median})</source>
+        <translation>{nodes}がAPIリクエストの{ratio}にエラーを返しています（他は{median}）</translation>
+    </message>
+    <message>
+        <source>the goroutines of {nodes} rise by {perMinute} a minute</source>
+        <translation>{nodes}のgoroutineが毎分{perMinute}個増えています</translation>
+    </message>
+    <message>
+        <source>the goroutines of {nodes} rise by {perMinute} a minute and reach the threshold in about {timeToThreshold} (not before {earliestSeconds})</source>
+        <translation>{nodes}のgoroutineが毎分{perMinute}個増えており、約{timeToThreshold}後にしきい値に達します（早くても{earliestSeconds}後）</translation>
+    </message>
+    <message>
+        <source>the goroutines of {nodes} rise by {perMinute} a minute and reach the threshold in about {timeToThreshold} (between {earliestSeconds} and {latestSeconds})</source>
+        <translation>{nodes}のgoroutineが毎分{perMinute}個増えており、約{timeToThreshold}後にしきい値に達します（{earliestSeconds}～{latestSeconds}後）</translation>
+    </message>
+    <message>
+        <source>{waiting} goroutines of {nodes} wait in {function}, {before} earlier</source>
+        <translation>{nodes}で{waiting}個のgoroutineが{function}で待機しています（以前は{before}個）</translation>
+    </message>
+    <message>
+        <source>{waiting} of {goroutines} goroutines of {nodes} wait in {function}</source>
+        <translation>{nodes}のgoroutine {goroutines}個中{waiting}個が{function}で待機しています</translation>
+    </message>
+    <message>
+        <source>Compare with {peer}.
+Both figures alike: the threshold is too low, so raise GoroutineHealthThreshold; many more goroutines at as many WebSockets: something hangs or leaks.</source>
+        <translation>{peer}と比較します。
+どちらの値も同程度: しきい値が低すぎるため、GoroutineHealthThresholdを引き上げます。WebSocket数は同程度でgoroutineが大幅に多い: ハングかリークが起きています。</translation>
+    </message>
+    <message>
+        <source>Take the node out of the proxy, then restart it: its users reconnect elsewhere.</source>
+        <translation>ノードをプロキシから切り離して再起動します。ユーザーは他のノードに再接続します。</translation>
+    </message>
+    <message>
+        <source>Go by what they wait for.
+database/sql: a lock or too few connections, so look at the database; sync: they wait for each other, which only a restart ends; plugin: disable that plugin.</source>
+        <translation>待機対象に応じて対処します。
+database/sql: ロックか接続不足です。データベースを確認します。sync: 互いに待ち合っており、再起動でしか解消しません。plugin: 該当プラグインを無効にします。</translation>
+    </message>
+    <message>
+        <source>See which errors, twice.
+401 or 404 grow: a bot or an old client; 500: the node, so read its log.</source>
+        <translation>エラーの内訳を2回確認します。
+401や404が増える: Botか古いクライアントが原因です。500: ノードが原因です。ログを確認します。</translation>
+    </message>
+    <message>
+        <source>The last errors in its log.</source>
+        <translation>ログで直近のエラーを確認します。</translation>
+    </message>
+    <message>
+        <source>See what the port says.
+404: the licence has no metrics, and goroutines are still counted; 000: go on.</source>
+        <translation>ポートの応答を確認します。
+404: ライセンスにメトリクスが含まれていません。goroutine数は引き続き取得されます。000: 次へ進みます。</translation>
+    </message>
+    <message>
+        <source>See whether the server listens there.
+Nothing: set MetricsSettings.Enable, and restart; it listens: a firewall.</source>
+        <translation>サーバーがそのポートで待ち受けているか確認します。
+出力なし: MetricsSettings.Enableを有効にして再起動します。待ち受けあり: ファイアウォールが原因です。</translation>
+    </message>
+    <message>
+        <source>more API errors than its peers</source>
+        <translation>他ノードよりAPIエラーが多発</translation>
+    </message>
+    <message>
+        <source>goroutines rise by {perMinute} a minute</source>
+        <translation>goroutineが毎分{perMinute}個増加</translation>
+    </message>
+    <message>
+        <source>{nodes} has {goroutines} goroutines (the others about {median})</source>
+        <translation>{nodes}のgoroutine数は{goroutines}です（他は約{median}）</translation>
+    </message>
+    <message>
+        <source>{goroutines} goroutines, peers {median}</source>
+        <translation>goroutine数{goroutines}、他は{median}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} offers no metrics, so there is no trend</source>
+        <translation>
+            <numerusform>{nodes}がメトリクスを提供していないため、推移を表示できません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no metrics</source>
+        <translation>メトリクスなし</translation>
+    </message>
+    <message>
+        <source>{waiting} goroutines wait for the same</source>
+        <translation>{waiting}個のgoroutineが同じ箇所で待機</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} lost its connection to the database</source>
+        <translation>
+            <numerusform>{nodes}のデータベース接続が切断されました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{nodes} could not use the database</source>
+        <translation>{nodes}がデータベースを使用できませんでした</translation>
+    </message>
+    <message>
+        <source>{nodes} could not connect to the database: {reason}</source>
+        <translation>{nodes}がデータベースに接続できませんでした: {reason}</translation>
+    </message>
+    <message>
+        <source>the database refused the user or password of {nodes}</source>
+        <translation>データベースが{nodes}のユーザーまたはパスワードを拒否しました</translation>
+    </message>
+    <message>
+        <source>{nodes} asked for a database that does not exist</source>
+        <translation>{nodes}が、存在しないデータベースを要求しました</translation>
+    </message>
+    <message>
+        <source>the database does not accept connections from {nodes}</source>
+        <translation>データベースが{nodes}からの接続を受け付けません</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} uses all {most} database connections that it may open</source>
+        <translation>
+            <numerusform>{nodes}がデータベース接続を上限の{most}件まで使い切っています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the database had no connection left for {nodes}</source>
+        <translation>データベースに{nodes}用の接続の空きがありませんでした</translation>
+    </message>
+    <message>
+        <source>See whether the database accepts connections.
+no response: its service is down, or a disk is full; rejecting: it recovers, so wait; accepting: look at the way from the node.</source>
+        <translation>データベースが接続を受け付けるか確認します。
+no response: サービスの停止かディスク満杯です。rejecting: リカバリ中のため待ちます。accepting: ノードからの経路を確認します。</translation>
+    </message>
+    <message>
+        <source>See the node&apos;s connections to the database.
+SYN-SENT: a firewall or the network; no line: refused, or another port; many ESTAB: it is connected.</source>
+        <translation>ノードからデータベースへの接続を確認します。
+SYN-SENT: ファイアウォールかネットワークが原因です。出力なし: 接続拒否かポート違いです。ESTABが多数: 接続できています。</translation>
+    </message>
+    <message>
+        <source>Compare the address and name of the database with those of a node that works; the password is cut off.
+The same on both: the user or password differs, or pg_hba.conf lacks this node&apos;s address.</source>
+        <translation>データベースのアドレスと名前を正常なノードと比較します。パスワードは表示されません。
+同じ: ユーザーかパスワードが異なるか、pg_hba.confにこのノードのアドレスがありません。</translation>
+    </message>
+    <message>
+        <source>See whether the nodes talk to a standby.
+t or on: point their address to the primary; f and off: it was a failover that is over.</source>
+        <translation>ノードがスタンバイに接続していないか確認します。
+tまたはon: 接続先をプライマリにします。fかつoff: フェイルオーバーが原因で、既に完了しています。</translation>
+    </message>
+    <message>
+        <source>Compare with what the nodes may open together: MaxOpenConns, times the data sources, times the nodes. The database&apos;s max_connections has to be higher.</source>
+        <translation>全ノードの最大接続数の合計（MaxOpenConns×データソース数×ノード数）と比較します。データベースのmax_connectionsはこれより大きくする必要があります。</translation>
+    </message>
+    <message>
+        <source>Read which migration failed and why. Start no other node of the new version before that is mended.</source>
+        <translation>失敗したマイグレーションと原因を確認します。解消するまで、新バージョンの他のノードは起動しないでください。</translation>
+    </message>
+    <message>
+        <source>See which process has port {port} now.
+Another program, or an old server: end it; nobody: start the server again.</source>
+        <translation>現在ポート{port}を使用しているプロセスを確認します。
+別のプログラムや古いサーバー: 終了させます。ない: サーバーを再び起動します。</translation>
+    </message>
+    <message>
+        <source>If nobody has it, an outgoing connection may have taken it while the server was down. Reserve the server&apos;s ports, so that this cannot happen again.</source>
+        <translation>使用中のプロセスがない場合は、サーバーの停止中に外向きの接続に使われた可能性があります。再発防止のため、サーバーのポートを予約します。</translation>
+    </message>
+    <message>
+        <source>See what the kernel ended, and how much memory is left.
+No line: the process itself asked for more than it may have, as in a container with a limit.</source>
+        <translation>カーネルが終了させたプロセスと、メモリの残量を確認します。
+出力なし: 制限付きのコンテナーなどで、プロセス自身が上限を超えるメモリを要求しました。</translation>
+    </message>
+    <message>
+        <source>See how many files the server may open.
+Below 65536: raise LimitNOFILE with systemctl edit, and restart it; enough: it leaks connections, so look at its goroutines.</source>
+        <translation>サーバーのオープンファイル数の上限を確認します。
+65536未満: systemctl editでLimitNOFILEを引き上げて再起動します。十分: 接続がリークしています。goroutineを確認します。</translation>
+    </message>
+    <message>
+        <source>See which disk is full, and whether it is out of space or out of inodes.</source>
+        <translation>どのディスクが満杯か、不足しているのが容量かinodeかを確認します。</translation>
+    </message>
+    <message>
+        <source>See where the files are, and compare with another node.
+A local disk here and nfs there: the mount is missing, so take the node out of the proxy; no answer: the file server hangs.</source>
+        <translation>ファイルの保存先を他のノードと比較します。
+こちらはローカルディスクで相手はnfs: マウントされていないため、ノードをプロキシから切り離します。応答なし: ファイルサーバーがハングしています。</translation>
+    </message>
+    <message>
+        <source>See whether UDP packets arrive on port {gossipPort}.
+Only outgoing ones: a firewall drops them; allow UDP besides TCP, between all nodes and in both directions.</source>
+        <translation>ポート{gossipPort}にUDPパケットが届くか確認します。
+送信のみ: ファイアウォールが破棄しています。全ノード間の双方向で、TCPに加えてUDPも許可します。</translation>
+    </message>
+    <message>
+        <source>Look at what the other node did at that time. If its log has a gap there, it hung or was killed; if it went on, the network between the two failed.</source>
+        <translation>その時刻の相手ノードの状況を確認します。ログが途切れていればハングか強制終了、続いていればノード間のネットワーク障害です。</translation>
+    </message>
+    <message>
+        <source>Compare these settings of all nodes.
+They differ: make them equal; the same: a node was not restarted since encryption changed. It only changes with all nodes stopped.</source>
+        <translation>これらの設定項目を全ノードで比較します。
+異なる: 同じ値にそろえます。同じ: 暗号化の変更後に再起動していないノードがあります。暗号化の変更には全ノードの停止が必要です。</translation>
+    </message>
+    <message>
+        <source>Give each node a name of its own with ClusterSettings.OverrideHostname, and restart it.</source>
+        <translation>ClusterSettings.OverrideHostnameで各ノードに固有の名前を付け、再起動します。</translation>
+    </message>
+    <message>
+        <source>See whether the node is overloaded: a load far above the number of its processors.</source>
+        <translation>ノードが過負荷（ロードアベレージがCPU数を大きく超過）でないか確認します。</translation>
+    </message>
+    <message>
+        <source>Upgrade to Mattermost 11.9 or a newer patch of 11.7 or 11.8: these send such messages over TCP. Until then other nodes miss them.</source>
+        <translation>この種のメッセージをTCPで送るMattermost 11.9、または11.7か11.8の新しいパッチにアップグレードします。それまでは他のノードに届きません。</translation>
+    </message>
+    <message>
+        <source>Restart the nodes one at a time, so that all of them use the new settings.</source>
+        <translation>ノードを1台ずつ再起動し、全ノードに新しい設定を反映します。</translation>
+    </message>
+    <message>
+        <source>See who is limited.
+Always the proxy&apos;s address: all users share one limit, so let the limit go by the header with the real address.</source>
+        <translation>制限されている送信元を確認します。
+常にプロキシのアドレス: 全ユーザーで1つの制限枠を共有しています。実際のアドレスを含むヘッダーを基準に制限します。</translation>
+    </message>
+    <message>
+        <source>See how much waits for the WebSockets, twice.
+It grows: the node is overloaded, or its hub is stuck; 0: single clients with a slow network.</source>
+        <translation>WebSocketの送信待ちの量を2回確認します。
+増える: ノードが過負荷か、ハブが詰まっています。0: 回線の遅い一部のクライアントが原因です。</translation>
+    </message>
+    <message>
+        <source>Read which plugin it is and what it says.</source>
+        <translation>該当するプラグインとそのメッセージを確認します。</translation>
+    </message>
+    <message>
+        <source>See which mail server is configured, and try its port from the node.</source>
+        <translation>設定されているメールサーバーを確認し、ノードからそのポートへの接続を試します。</translation>
+    </message>
+    <message>
+        <source>database not reached</source>
+        <translation>データベースに到達不能</translation>
+    </message>
+    <message>
+        <source>rejected by the database</source>
+        <translation>データベースが拒否</translation>
+    </message>
+    <message>
+        <source>the database let {nodes} read but not write</source>
+        <translation>{nodes}はデータベースを読み取れましたが、書き込めませんでした</translation>
+    </message>
+    <message>
+        <source>database is read-only</source>
+        <translation>データベースが読み取り専用</translation>
+    </message>
+    <message>
+        <source>no database connection left</source>
+        <translation>データベース接続の枯渇</translation>
+    </message>
+    <message>
+        <source>database queries of {nodes} took too long or blocked each other</source>
+        <translation>{nodes}のデータベースクエリに時間がかかりすぎたか、クエリが互いにブロックしました</translation>
+    </message>
+    <message>
+        <source>database queries too slow</source>
+        <translation>データベースクエリの遅延</translation>
+    </message>
+    <message>
+        <source>{nodes} could not migrate the database</source>
+        <translation>{nodes}がデータベースのマイグレーションに失敗しました</translation>
+    </message>
+    <message>
+        <source>migration failed</source>
+        <translation>マイグレーション失敗</translation>
+    </message>
+    <message>
+        <source>another process had the port that {nodes} needed</source>
+        <translation>{nodes}に必要なポートを別のプロセスが使用していました</translation>
+    </message>
+    <message>
+        <source>port in use</source>
+        <translation>ポート使用中</translation>
+    </message>
+    <message>
+        <source>{nodes} ran out of memory</source>
+        <translation>{nodes}でメモリが不足しました</translation>
+    </message>
+    <message>
+        <source>out of memory</source>
+        <translation>メモリ不足</translation>
+    </message>
+    <message>
+        <source>{nodes} could open no more files or connections</source>
+        <translation>{nodes}がファイルや接続をそれ以上開けませんでした</translation>
+    </message>
+    <message>
+        <source>too many open files</source>
+        <translation>オープンファイル数超過</translation>
+    </message>
+    <message>
+        <source>{nodes} had no space left on a disk</source>
+        <translation>{nodes}のディスクの空き容量がなくなりました</translation>
+    </message>
+    <message>
+        <source>disk full</source>
+        <translation>ディスク満杯</translation>
+    </message>
+    <message>
+        <source>the server on {nodes} crashed</source>
+        <translation>{nodes}のサーバーがクラッシュしました</translation>
+    </message>
+    <message>
+        <source>crashed</source>
+        <translation>クラッシュ</translation>
+    </message>
+    <message>
+        <source>the server on {nodes} ended without shutting down, as if killed</source>
+        <translation>{nodes}のサーバーがシャットダウン処理なしで終了しました。強制終了とみられます</translation>
+    </message>
+    <message>
+        <source>ended suddenly</source>
+        <translation>突然の終了</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} started {starts} times within ten minutes</source>
+        <translation>
+            <numerusform>{nodes}が10分間に{starts}回起動しました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>started again and again</source>
+        <translation>起動の繰り返し</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} could not use its file store</source>
+        <translation>
+            <numerusform>{nodes}がファイルストアを使用できませんでした</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} reached another node over TCP but not over UDP</source>
+        <translation>
+            <numerusform>{nodes}は他のノードにTCPでは到達できましたが、UDPでは到達できませんでした</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>UDP does not get through</source>
+        <translation>UDP不通</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} lost contact with another node</source>
+        <translation>
+            <numerusform>{nodes}と他のノードとの通信が途絶えました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>lost contact with a node</source>
+        <translation>ノードとの通信断</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} could not read the gossip of another node: encryption differs</source>
+        <translation>
+            <numerusform>暗号化設定が異なるため、{nodes}が他のノードのゴシップを読み取れませんでした</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>gossip encryption differs</source>
+        <translation>ゴシップ暗号化の不一致</translation>
+    </message>
+    <message>
+        <source>{nodes} saw two nodes with the same name</source>
+        <translation>{nodes}が同名のノードを2台検出しました</translation>
+    </message>
+    <message>
+        <source>two nodes with one name</source>
+        <translation>ノード名の重複</translation>
+    </message>
+    <message>
+        <source>{nodes} dropped gossip messages, because too many came at once</source>
+        <translation>受信が集中したため、{nodes}がゴシップメッセージを破棄しました</translation>
+    </message>
+    <message>
+        <source>gossip messages dropped</source>
+        <translation>ゴシップメッセージの破棄</translation>
+    </message>
+    <message>
+        <source>{nodes} could not send cluster messages that are too large for UDP</source>
+        <translation>{nodes}が、UDPには大きすぎるクラスターメッセージを送信できませんでした</translation>
+    </message>
+    <message>
+        <source>cluster messages too large</source>
+        <translation>クラスターメッセージのサイズ超過</translation>
+    </message>
+    <message>
+        <source>{nodes} reported changed cluster settings that need a restart</source>
+        <translation>{nodes}が、再起動を要するクラスター設定の変更を報告しました</translation>
+    </message>
+    <message>
+        <source>settings need a restart</source>
+        <translation>設定の反映に再起動が必要</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refused requests over its rate limit</source>
+        <translation>
+            <numerusform>{nodes}が、レート制限を超えたリクエストを拒否しました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>rate limit reached</source>
+        <translation>レート制限に到達</translation>
+    </message>
+    <message>
+        <source>{nodes} dropped messages to clients that were too slow</source>
+        <translation>{nodes}が、低速なクライアント宛てのメッセージを破棄しました</translation>
+    </message>
+    <message>
+        <source>slow clients</source>
+        <translation>低速なクライアント</translation>
+    </message>
+    <message>
+        <source>a plugin failed on {nodes}</source>
+        <translation>{nodes}でプラグインの障害が発生しました</translation>
+    </message>
+    <message>
+        <source>plugin failed</source>
+        <translation>プラグイン障害</translation>
+    </message>
+    <message>
+        <source>{nodes} could not send e-mail</source>
+        <translation>{nodes}がメールを送信できませんでした</translation>
+    </message>
+    <message>
+        <source>e-mail failed</source>
+        <translation>メール送信失敗</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is missing from the cluster: the gossip of {by} does not hold it</source>
+        <translation>
+            <numerusform>{nodes}がクラスターから欠落しており、{by}のゴシップに存在しません</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is missing from the cluster: {by} does not list it</source>
+        <translation>
+            <numerusform>{nodes}がクラスターから欠落しており、{by}のリストにありません</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} are missing from the cluster: {by} does not list them</source>
+        <translation>
+            <numerusform>{nodes}がクラスターから欠落しており、{by}のリストにありません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{by} could not ask {nodes} over the cluster</source>
+        <translation>{by}はクラスター経由で{nodes}に問い合わせできませんでした</translation>
+    </message>
+    <message>
+        <source>{by} could not ask the member {member} over the cluster</source>
+        <translation>{by}はクラスター経由でメンバー{member}に問い合わせできませんでした</translation>
+    </message>
+    <message>
+        <source>the cluster lists {member}, which is no node of the file</source>
+        <translation>ファイルに未登録の{member}がクラスターのリストにあります</translation>
+    </message>
+    <message>
+        <source>members such as {member} match no address or name in the file, so it cannot be told which node is which</source>
+        <translation>{member}などのメンバーがファイル内のどのアドレスや名前とも一致せず、ノードを識別できません</translation>
+    </message>
+    <message>
+        <source>the member lists differ: each of these has its own: {groups}</source>
+        <translation>メンバーリストが次のグループごとに異なります: {groups}</translation>
+    </message>
+    <message>
+        <source>the cluster is split: {one} on one side, {other} on the other, and each side elects its own leader and runs the scheduled jobs</source>
+        <translation>クラスターが{one}の側と{other}の側に分断され、それぞれがリーダーを選出して定期ジョブを実行しています</translation>
+    </message>
+    <message>
+        <source>the cluster is split into {count} parts: {parts}; each elects its own leader and runs the scheduled jobs</source>
+        <translation>クラスターが{count}個に分断されています: {parts}。それぞれがリーダーを選出して定期ジョブを実行しています</translation>
+    </message>
+    <message>
+        <source>{node} is split off from {others}: it sees nobody, nobody sees it, and it elects itself leader and runs the scheduled jobs a second time</source>
+        <translation>{node}が{others}から分断されています。互いに認識できず、自らリーダーになって定期ジョブを二重に実行しています</translation>
+    </message>
+    <message numerus="yes">
+        <source>{node} sees nobody, though {others} sees it</source>
+        <translation>
+            <numerusform>{node}は{others}から認識されていますが、どのノードも認識していません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{node} is seen by nobody, though it sees {others}</source>
+        <translation>{node}は{others}を認識していますが、どのノードからも認識されていません</translation>
+    </message>
+    <message>
+        <source>the member lists differ: {links}</source>
+        <translation>メンバーリストが一致しません: {links}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is alone: it lists no member</source>
+        <translation>
+            <numerusform>{nodes}は孤立しており、メンバーリストが空です</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is alone: it lists only itself</source>
+        <translation>
+            <numerusform>{nodes}は孤立しており、リストに自身しかありません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If the port is open, its log says more.
+Decrypt or not encrypted: the nodes&apos; encryption differs; Conflicting address: two nodes have one name; probes failed: UDP is blocked.</source>
+        <translation>ポートが開いている場合は、ログで詳細を確認します。
+Decryptまたはnot encrypted: ノード間で暗号化設定が異なります。Conflicting address: ノード名が重複しています。probes failed: UDPが遮断されています。</translation>
+    </message>
+    <message>
+        <source>If the port is open, see how fast the node answers itself.
+Over two seconds: it is overloaded; quick: its version may be too far from the others&apos;.</source>
+        <translation>ポートが開いている場合は、ノード上での応答時間を確認します。
+2秒超: 過負荷です。速い: 他のノードとバージョンが離れすぎている可能性があります。</translation>
+    </message>
+    <message>
+        <source>See what it is.
+It answers and is yours: add it to the cluster file; it is an old server: stop it, because it runs jobs on your database.</source>
+        <translation>どのサーバーなのか確認します。
+応答があり、管理下のもの: クラスターファイルに追加します。古いサーバー: データベースに対してジョブを実行してしまうため、停止します。</translation>
+    </message>
+    <message>
+        <source>Try the gossip port between the sides, from {peer} first, then the other way.
+124: a firewall or the link between them; 0 both ways: go on.</source>
+        <translation>分断された両側の間で、ゴシップポートへの接続をまず{peer}から、次に逆方向で試します。
+124: ファイアウォールか回線が原因です。双方向とも0: 次へ進みます。</translation>
+    </message>
+    <message>
+        <source>If all that is well, restart the nodes of the smaller side, one after the other: they join anew.</source>
+        <translation>すべて問題なければ、少数側のノードを1台ずつ再起動して再参加させます。</translation>
+    </message>
+    <message>
+        <source>Try the gossip port in both directions. The one that does not give 0 is the rule to mend.</source>
+        <translation>ゴシップポートへの接続を双方向で試します。結果が0にならない方向のルールを修正します。</translation>
+    </message>
+    <message>
+        <source>If both are open, watch the packets.
+Only outgoing ones: UDP towards this node is dropped.</source>
+        <translation>どちらも開いている場合は、パケットを観察します。
+送信のみ: このノード宛てのUDPが破棄されています。</translation>
+    </message>
+    <message>
+        <source>If both are well, restart this node alone: it joins anew, and its users reconnect elsewhere.</source>
+        <translation>どちらも問題なければ、このノードだけを再起動して再参加させます。ユーザーは他のノードに再接続します。</translation>
+    </message>
+    <message>
+        <source>This is no fault: containers and address translation give the nodes inner addresses.
+To have them told apart, set ClusterSettings.OverrideHostname of each node to its name in the cluster file, and restart one after the other.</source>
+        <translation>障害ではありません。コンテナーやアドレス変換により、ノードに内部アドレスが割り当てられています。
+識別できるようにするには、各ノードのClusterSettings.OverrideHostnameをクラスターファイル上の名前にして、1台ずつ再起動します。</translation>
+    </message>
+    <message>
+        <source>A single server needs no cluster.
+Several without one lose messages: see whether the licence allows it. false: the licence; true: set ClusterSettings.Enable on each node and restart it.</source>
+        <translation>サーバーが1台ならクラスターは不要です。
+複数台でクラスターを構成しないとメッセージが失われます。ライセンスで許可されているか確認します。false: ライセンスが原因です。true: 各ノードでClusterSettings.Enableを有効にして再起動します。</translation>
+    </message>
+    <message>
+        <source>missing from the cluster</source>
+        <translation>クラスターから欠落</translation>
+    </message>
+    <message>
+        <source>its peers could not ask it</source>
+        <translation>他ノードから問い合わせ不可</translation>
+    </message>
+    <message>
+        <source>a member that is no node of the file</source>
+        <translation>ファイルに未登録のメンバー</translation>
+    </message>
+    <message>
+        <source>the cluster is split</source>
+        <translation>クラスター分断</translation>
+    </message>
+    <message>
+        <source>alone in its cluster</source>
+        <translation>クラスター内で孤立</translation>
+    </message>
+    <message>
+        <source>its members cannot be told apart</source>
+        <translation>メンバーの識別不可</translation>
+    </message>
+    <message>
+        <source>no node lists a member: this is no cluster, as far as can be told</source>
+        <translation>どのノードのリストにもメンバーがなく、クラスター構成ではないようです</translation>
+    </message>
+    <message>
+        <source>not clustered</source>
+        <translation>クラスター未構成</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is down: {reason}, twice</source>
+        <translation>
+            <numerusform>{nodes}がダウンしています（{reason}、2回）</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is down: {reason}, twice in {retryAfterMs}</source>
+        <translation>
+            <numerusform>{nodes}がダウンしています（{reason}、{retryAfterMs}の間に2回）</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is down: {reason}, {attempts} times in a row</source>
+        <translation>
+            <numerusform>{nodes}がダウンしています（{reason}、{attempts}回連続）</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is down: {reason}</source>
+        <translation>
+            <numerusform>{nodes}がダウンしています（{reason}）</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>it still answers {answersOn}</source>
+        <translation>
+            <numerusform>{answersOn}には引き続き応答しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is starting</source>
+        <translation>
+            <numerusform>{nodes}は起動中です</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is in maintenance</source>
+        <translation>
+            <numerusform>{nodes}はメンテナンス中です</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers with an error ({message})</source>
+        <translation>
+            <numerusform>{nodes}がエラーを返しています（{message}）</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers with an error (HTTP {status})</source>
+        <translation>
+            <numerusform>{nodes}がエラーを返しています（HTTP {status}）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>HTTP {status}</source>
+        <translation>HTTP {status}</translation>
+    </message>
+    <message>
+        <source>reports itself unhealthy</source>
+        <translation>自身の異常を報告</translation>
+    </message>
+    <message>
+        <source>The machine is up, but nothing listens on port {port}. See how the service ended.
+inactive: somebody stopped it; failed or auto-restart: it crashes; activating: it still starts.</source>
+        <translation>マシンは稼働していますが、ポート{port}で待ち受けていません。サービスの終了状況を確認します。
+inactive: 誰かが停止しました。failedまたはauto-restart: クラッシュしています。activating: まだ起動中です。</translation>
+    </message>
+    <message>
+        <source>See which services run.
+down: nginx: read its log, below; all down: GitLab was stopped, or did not start after a reboot.</source>
+        <translation>稼働中のサービスを確認します。
+down: nginx: 下記の方法でログを確認します。すべてdown: GitLabが停止されたか、OSの再起動後に起動していません。</translation>
+    </message>
+    <message>
+        <source>The last errors of GitLab&apos;s web server name the reason.</source>
+        <translation>GitLabのWebサーバーの直近のエラーで原因を確認します。</translation>
+    </message>
+    <message>
+        <source>See on which ports the server listens.
+All shifted by the same number: set portOffset in the cluster file; none: it still boots, or ended.</source>
+        <translation>サーバーの待ち受けポートを確認します。
+すべて同じ数だけずれている: クラスターファイルでportOffsetを設定します。ない: 起動中か、終了しています。</translation>
+    </message>
+    <message>
+        <source>Read how its last start went.
+&quot;started in&quot; comes last: it runs; ERROR or FATAL: read that line.</source>
+        <translation>前回の起動の経過を確認します。
+最後が&quot;started in&quot;: 稼働しています。ERRORまたはFATAL: その行を確認します。</translation>
+    </message>
+    <message>
+        <source>Its other port answers, so it runs. See whether the container publishes the port of the health checks, 9201.
+It is missing: publish it; it is there: start the server with -DenableReadinessProbe=true.</source>
+        <translation>別のポートが応答するため、稼働はしています。コンテナーがヘルスチェック用ポート9201を公開しているか確認します。
+ない: 公開します。ある: -DenableReadinessProbe=trueを付けてサーバーを起動します。</translation>
+    </message>
+    <message>
+        <source>If packets are lost, ask the machine from {peer}.
+0: a firewall blocks port {port}; 124: the machine is off or cut off, so use its hypervisor or console.</source>
+        <translation>パケットが失われる場合は、{peer}からマシンに問い合わせます。
+0: ファイアウォールがポート{port}を遮断しています。124: マシンが停止しているか不通です。ハイパーバイザーかコンソールから確認します。</translation>
+    </message>
+    <message>
+        <source>If the process hangs, take the node out of the proxy, which goes on sending to it, and restart it. This cuts its users off.</source>
+        <translation>プロセスがハングしていてもプロキシは振り分けを続けるため、その場合はノードを切り離して再起動します。ユーザーの接続は切断されます。</translation>
+    </message>
+    <message>
+        <source>All nodes fell silent: look at the way there first.
+0: the public address answers, and only the nodes&apos; network is cut off; anything else: this computer&apos;s network or VPN.</source>
+        <translation>全ノードの応答が途絶えました。まず経路を確認します。
+0: 公開アドレスは応答しており、ノードのネットワークだけが不通です。それ以外: この端末のネットワークかVPNが原因です。</translation>
+    </message>
+    <message>
+        <source>See which way packets to the node take.
+Another interface than usual, or unreachable: reconnect the VPN; as usual: a router on the way, or the machine is off.</source>
+        <translation>ノードへのパケットの経路を確認します。
+普段と違うインターフェイスまたはunreachable: VPNに再接続します。普段どおり: 途中のルーターが原因か、マシンが停止しています。</translation>
+    </message>
+    <message>
+        <source>Look the name up here, then on {peer}.
+Unknown only here: the VPN&apos;s name service or the search domain; unknown there, too: the DNS record is gone.</source>
+        <translation>この端末、次に{peer}で名前解決を試します。
+この端末だけ失敗: VPNのDNSか検索ドメインが原因です。どちらも失敗: DNSレコードがなくなっています。</translation>
+    </message>
+    <message>
+        <source>Until that is mended, give the node its address in the cluster file: &quot;connectTo&quot;: &quot;ADDRESS:{port}&quot;.</source>
+        <translation>解消するまでは、クラスターファイルでノードのアドレスを指定します: &quot;connectTo&quot;: &quot;ADDRESS:{port}&quot;</translation>
+    </message>
+    <message>
+        <source>See which scheme the port speaks.
+Only one gives a code: that one belongs into the node&apos;s url; both give 000: something cuts the connection.</source>
+        <translation>ポートが使用するスキームを確認します。
+一方だけコードが返る: そちらをノードのurlに指定します。両方000: 何かが接続を切断しています。</translation>
+    </message>
+    <message>
+        <source>See whether it still starts.
+activating: it migrates the database before it opens its port; wait, and do not restart it, because the migration would begin anew.</source>
+        <translation>まだ起動中か確認します。
+activating: ポートを開く前のデータベースマイグレーション中です。最初からやり直しになるため、再起動せずに待ちます。</translation>
+    </message>
+    <message>
+        <source>Its APIs are still being deployed, which may take ten minutes.
+See which control plane it reads them from, and whether it gets there: without it none is ever loaded.</source>
+        <translation>APIのデプロイ中です。10分ほどかかる場合があります。
+取得元のコントロールプレーンと、そこに到達できるかを確認します。到達できないとAPIは読み込まれません。</translation>
+    </message>
+    <message>
+        <source>Count the errors twice, a minute apart.
+The number rises: read them.</source>
+        <translation>1分あけてエラー数を2回数えます。
+増える: 内容を確認します。</translation>
+    </message>
+    <message>
+        <source>See for how long the machine&apos;s processes have run.
+Under five minutes: wait; longer: read the journal.</source>
+        <translation>マシン上のプロセスの稼働時間を確認します。
+5分未満: 待ちます。それ以上: ジャーナルを確認します。</translation>
+    </message>
+    <message>
+        <source>Wait a minute: it tells its balancer to send nothing, because it is being stopped or restarted.</source>
+        <translation>1分ほど待ちます。停止または再起動の途中のため、ノードがロードバランサーに振り分けの停止を求めています。</translation>
+    </message>
+    <message>
+        <source>If it stays so, look for workers whose parent is 1: they are left over from an earlier run. Restarting Puma ends them, and interrupts requests.</source>
+        <translation>状態が変わらない場合は、親PIDが1のワーカー（以前の実行の残留プロセス）を探します。Pumaを再起動すれば終了しますが、リクエストは中断されます。</translation>
+    </message>
+    <message>
+        <source>See whether the deploy page is up.
+down: maintenance mode is on in the admin area.</source>
+        <translation>デプロイページが有効か確認します。
+down: 管理者エリアでメンテナンスモードが有効になっています。</translation>
+    </message>
+    <message>
+        <source>Once the work is over, take the page away: this opens GitLab to its users.</source>
+        <translation>作業が終わったらページを解除します。ユーザーがGitLabを利用できるようになります。</translation>
+    </message>
+    <message>
+        <source>Its log names the part that fails: the database, the file store, or the number of goroutines.</source>
+        <translation>異常の箇所（データベース、ファイルストア、goroutine数）をログで確認します。</translation>
+    </message>
+    <message>
+        <source>See which service is in trouble.
+Only seconds of uptime at puma or gitlab-workhorse: it crashes again and again; down: it was stopped; minutes: it still boots.</source>
+        <translation>問題のあるサービスを確認します。
+pumaやgitlab-workhorseの稼働時間が数秒: クラッシュを繰り返しています。down: 停止されています。数分: まだ起動中です。</translation>
+    </message>
+    <message>
+        <source>See whether the machine ran out of memory.
+No line: read /var/log/gitlab/puma/puma_stderr.log.</source>
+        <translation>マシンがメモリ不足になっていないか確認します。
+出力なし: /var/log/gitlab/puma/puma_stderr.logを確認します。</translation>
+    </message>
+    <message>
+        <source>See how the service ended the last time.
+oom-kill: it needs more memory; exit-code: it crashes on start; success: a person or a script restarts it.</source>
+        <translation>サービスの前回の終了状況を確認します。
+oom-kill: メモリ不足です。exit-code: 起動時にクラッシュしています。success: 人またはスクリプトが再起動しています。</translation>
+    </message>
+    <message>
+        <source>See how the container ended the last time.
+true: it needs more memory; false and a number other than 0: it crashes.</source>
+        <translation>コンテナーの前回の終了状況を確認します。
+true: メモリ不足です。falseで数値が0以外: クラッシュしています。</translation>
+    </message>
+    <message>
+        <source>Ask for a WebSocket as a browser does.
+101: it passes; 400 or 403 only with this Origin: the site&apos;s address differs from SiteURL, or is missing in AllowCorsFrom.</source>
+        <translation>ブラウザーと同じ方法でWebSocketを要求します。
+101: 通過できます。このOriginの場合だけ400や403: サイトのアドレスがSiteURLと異なるか、AllowCorsFromにありません。</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is draining</source>
+        <translation>
+            <numerusform>{nodes}はドレイン中です</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>draining</source>
+        <translation>ドレイン中</translation>
+    </message>
+    <message>
+        <source>in maintenance</source>
+        <translation>メンテナンス中</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} restarted {restarts} times in ten minutes</source>
+        <translation>
+            <numerusform>{nodes}が10分間に{restarts}回再起動しました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>restarts again and again</source>
+        <translation>再起動の繰り返し</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses WebSockets</source>
+        <translation>
+            <numerusform>{nodes}がWebSocketを拒否しています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>WebSockets refused</source>
+        <translation>WebSocketの拒否</translation>
+    </message>
+    <message numerus="yes">
+        <source>the proxy still sends people to {hanging}, which does not answer ({failed} of {connections} requests failed)</source>
+        <translation>
+            <numerusform>応答しない{hanging}にプロキシが振り分けを続けています（リクエスト{connections}件中{failed}件が失敗）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the proxy answers HTTP {status}, and no node made that answer</source>
+        <translation>ノードではなくプロキシ自身がHTTP {status}を返しています</translation>
+    </message>
+    <message>
+        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}, and no node made that answer</source>
+        <translation>プロキシ経由のリクエスト{connections}件中{failed}件がHTTP {status}で失敗しました。ノードが返した応答ではありません</translation>
+    </message>
+    <message>
+        <source>{failed} of {connections} requests through the proxy got no answer</source>
+        <translation>プロキシ経由のリクエスト{connections}件中{failed}件に応答がありませんでした</translation>
+    </message>
+    <message>
+        <source>{part} of the requests fail</source>
+        <translation>リクエストの{part}が失敗</translation>
+    </message>
+    <message>
+        <source>the proxy sends {strange} of {connections} connections to a server on {version} that is no node of this cluster</source>
+        <translation>プロキシが接続{connections}件中{strange}件を、このクラスター外のサーバー（{version}）に転送しています</translation>
+    </message>
+    <message>
+        <source>the proxy leads to a server on {version} that is no node of this cluster</source>
+        <translation>プロキシがこのクラスター外のサーバー（{version}）に転送しています</translation>
+    </message>
+    <message>
+        <source>the proxy sends nothing to {nodes}</source>
+        <translation>プロキシが{nodes}に何も振り分けていません</translation>
+    </message>
+    <message>
+        <source>the proxy sends no HTTP requests to {nodes}</source>
+        <translation>プロキシが{nodes}にHTTPリクエストを振り分けていません</translation>
+    </message>
+    <message>
+        <source>the proxy opens no WebSockets to {nodes}</source>
+        <translation>プロキシが{nodes}にWebSocketを振り分けていません</translation>
+    </message>
+    <message>
+        <source>all that went through the proxy led to {only}, nothing to {nodes} (so it is from this workstation: a proxy that binds an address to one node looks the same)</source>
+        <translation>プロキシ経由の通信はすべて{only}に届き、{nodes}には届きませんでした（この端末から見た結果です。送信元アドレスで振り分け先を固定するプロキシでも同じ結果になります）</translation>
+    </message>
+    <message>
+        <source>all HTTP requests through the proxy led to {only}, nothing to {nodes} (so it is from this workstation: a proxy that binds an address to one node looks the same)</source>
+        <translation>プロキシ経由のHTTPリクエストはすべて{only}に届き、{nodes}には届きませんでした（この端末から見た結果です。送信元アドレスで振り分け先を固定するプロキシでも同じ結果になります）</translation>
+    </message>
+    <message>
+        <source>all WebSockets through the proxy led to {only}, nothing to {nodes} (so it is from this workstation: a proxy that binds an address to one node looks the same)</source>
+        <translation>プロキシ経由のWebSocketはすべて{only}に届き、{nodes}には届きませんでした（この端末から見た結果です。送信元アドレスで振り分け先を固定するプロキシでも同じ結果になります）</translation>
+    </message>
+    <message>
+        <source>See whether its configuration is valid and whether it runs.
+The test fails: mend the line that it names; inactive: start it; active: a firewall, its address, or the name {publicHost}.</source>
+        <translation>設定が正しいか、稼働しているかを確認します。
+テスト失敗: 示された行を修正します。inactive: 起動します。active: ファイアウォール、アドレス、または名前{publicHost}が原因です。</translation>
+    </message>
+    <message>
+        <source>See where the name leads.</source>
+        <translation>名前の解決先を確認します。</translation>
+    </message>
+    <message>
+        <source>See why the proxy does not get through.
+111: a node refuses; 110: a node hangs; 113: no route; 13: SELinux forbids it, see getsebool httpd_can_network_connect.</source>
+        <translation>プロキシが接続できない理由を確認します。
+111: ノードが拒否しています。110: ノードがハングしています。113: 経路がありません。13: SELinuxが禁止しています。getsebool httpd_can_network_connectで確認します。</translation>
+    </message>
+    <message>
+        <source>Ask a node from the proxy.
+200: the proxy&apos;s addresses or ports are wrong; 000: a firewall between them.</source>
+        <translation>プロキシからノードに問い合わせます。
+200: プロキシに設定したアドレスかポートが違います。000: 間のファイアウォールが原因です。</translation>
+    </message>
+    <message>
+        <source>See which servers the proxy knows.
+One is no node of yours: correct its address, then sudo nginx -t &amp;&amp; sudo systemctl reload nginx; all are yours: go on.</source>
+        <translation>プロキシに登録されているサーバーを確認します。
+クラスター外のものがある: アドレスを修正してsudo nginx -t &amp;&amp; sudo systemctl reload nginxを実行します。すべて正しい: 次へ進みます。</translation>
+    </message>
+    <message>
+        <source>See where the name leads. An old address sends people to an old server.</source>
+        <translation>名前の解決先を確認します。アドレスが古いと、ユーザーが古いサーバーに接続してしまいます。</translation>
+    </message>
+    <message>
+        <source>See whether the proxy knows {node}.
+Missing or down: put it back, then sudo nginx -t &amp;&amp; sudo systemctl reload nginx; listed: go on.</source>
+        <translation>プロキシに{node}が登録されているか確認します。
+ない、またはdown: 元に戻してsudo nginx -t &amp;&amp; sudo systemctl reload nginxを実行します。ある: 次へ進みます。</translation>
+    </message>
+    <message>
+        <source>Ask the node from the proxy.
+000: a firewall; 200: the proxy binds each address to one node, which is no fault.</source>
+        <translation>プロキシからノードに問い合わせます。
+000: ファイアウォールが原因です。200: プロキシが送信元アドレスで振り分け先を固定しています。障害ではありません。</translation>
+    </message>
+    <message>
+        <source>See which headers the proxy passes on.
+No Upgrade $http_upgrade: add it to the location that ends in websocket, and reload. A balancer in front may take it away, too.</source>
+        <translation>プロキシが転送するヘッダーを確認します。
+Upgrade $http_upgradeがない: websocketで終わるlocationに追加して再読み込みします。前段のロードバランサーが除去している場合もあります。</translation>
+    </message>
+    <message>
+        <source>leads to another server</source>
+        <translation>別のサーバーに転送</translation>
+    </message>
+    <message>
+        <source>the proxy leaves a node out</source>
+        <translation>プロキシの振り分け漏れ</translation>
+    </message>
+    <message>
+        <source>WebSockets do not pass the proxy</source>
+        <translation>WebSocketがプロキシを通過できません</translation>
+    </message>
+    <message>
+        <source>no route to host</source>
+        <translation>ホストへの経路なし</translation>
+    </message>
+    <message>
+        <source>connection refused</source>
+        <translation>接続拒否</translation>
+    </message>
+    <message>
+        <source>no answer within {timeoutMs}</source>
+        <translation>{timeoutMs}以内に応答なし</translation>
+    </message>
+    <message>
+        <source>no answer in time</source>
+        <translation>時間内に応答なし</translation>
+    </message>
+    <message numerus="yes">
+        <source>its name does not resolve</source>
+        <translation>
+            <numerusform>名前解決失敗</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>connection reset</source>
+        <translation>接続リセット</translation>
+    </message>
+    <message>
+        <source>connection closed before the answer was complete</source>
+        <translation>応答完了前に切断</translation>
+    </message>
+    <message>
+        <source>no answer</source>
+        <translation>応答なし</translation>
+    </message>
+    <message>
+        <source>the set of CApps</source>
+        <translation>CAppの一覧</translation>
+    </message>
+    <message>
+        <source>whether messages arrive</source>
+        <translation>メッセージの到達状況</translation>
+    </message>
+    <message>
+        <source>the member list</source>
+        <translation>メンバーリスト</translation>
+    </message>
+    <message>
+        <source>which settings differ</source>
+        <translation>不一致の設定項目</translation>
+    </message>
+    <message>
+        <source>the client configuration</source>
+        <translation>クライアント設定</translation>
+    </message>
+    <message>
+        <source>what the gossip layer holds</source>
+        <translation>ゴシップ層の情報</translation>
+    </message>
+    <message>
+        <source>the licence</source>
+        <translation>ライセンス</translation>
+    </message>
+    <message>
+        <source>the state of the plugins</source>
+        <translation>プラグインの状態</translation>
+    </message>
+    <message>
+        <source>the schema version</source>
+        <translation>スキーマバージョン</translation>
+    </message>
+    <message>
+        <source>whether the APIs are deployed</source>
+        <translation>APIのデプロイ状況</translation>
+    </message>
+    <message>
+        <source>the version</source>
+        <translation>バージョン</translation>
+    </message>
+    <message>
+        <source>the probe {probe}</source>
+        <translation>プローブ{probe}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{unknown} is unknown</source>
+        <translation>
+            <numerusform>{unknown}は不明です</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{clause} ({words})</source>
+        <translation>{clause}（{words}）</translation>
+    </message>
+    <message>
+        <source>Set LogSettings.FileLevel back to INFO once the search is over: such a log costs time and disk space, and holds more about users.</source>
+        <translation>調査が終わったらLogSettings.FileLevelをINFOに戻します。詳細なログは処理時間とディスクを消費し、ユーザーの情報も多く含みます。</translation>
+    </message>
+    <message>
+        <source>Set SqlSettings.Trace to false, and restart the node: every query is written to the log.</source>
+        <translation>すべてのクエリがログに出力されています。SqlSettings.Traceをfalseにして、ノードを再起動します。</translation>
+    </message>
+    <message>
+        <source>Set ServiceSettings.EnableDeveloper to false, and restart the node.</source>
+        <translation>ServiceSettings.EnableDeveloperをfalseにして、ノードを再起動します。</translation>
+    </message>
+    <message>
+        <source>See what that folder is.
+nfs or another network file system, the same on all nodes: all is well; a local disk: use shared storage or S3, and copy the files there.</source>
+        <translation>そのフォルダーの実体を確認します。
+全ノード共通のnfsなどのネットワークファイルシステム: 問題ありません。ローカルディスク: 共有ストレージかS3に切り替え、ファイルをコピーします。</translation>
+    </message>
+    <message>
+        <source>the log file of {nodes} is set to {level}</source>
+        <translation>{nodes}のログファイルのレベルが{level}になっています</translation>
+    </message>
+    <message>
+        <source>log level {level}</source>
+        <translation>ログレベル{level}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} writes every database query to its log</source>
+        <translation>
+            <numerusform>{nodes}がすべてのデータベースクエリをログに出力しています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>SQL tracing is on</source>
+        <translation>SQLトレース有効</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} runs in developer mode</source>
+        <translation>
+            <numerusform>{nodes}が開発者モードで稼働しています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>developer mode</source>
+        <translation>開発者モード</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} stores files in a local folder ({folder}): unless it is shared, the other nodes miss them</source>
+        <translation>
+            <numerusform>{nodes}はファイルをローカルフォルダー（{folder}）に保存しています。共有されていなければ、他のノードから参照できません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>files in a local folder</source>
+        <translation>ローカルフォルダーに保存</translation>
+    </message>
+    <message>
+        <source>See how the service ended.
+inactive: somebody stopped it; failed or auto-restart: it crashes; activating: it still starts.</source>
+        <translation>サービスの終了状況を確認します。
+inactive: 誰かが停止しました。failedまたはauto-restart: クラッシュしています。activating: まだ起動中です。</translation>
+    </message>
+    <message>
+        <source>If it crashes, the last lines of its journal name the reason.</source>
+        <translation>クラッシュする場合は、ジャーナルの末尾で原因を確認します。</translation>
+    </message>
+    <message>
+        <source>If it runs, see who listens on port {port}.
+Another process: end it; only 127.0.0.1: correct the listen address; nobody: it still starts.</source>
+        <translation>稼働している場合は、ポート{port}で待ち受けているプロセスを確認します。
+別のプロセス: 終了させます。127.0.0.1のみ: 待ち受けアドレスを修正します。ない: まだ起動中です。</translation>
+    </message>
+    <message>
+        <source>See what became of the container.
+Exited (137): it was killed, often for memory; Restarting: it crashes; Up without a port: the port is not published.</source>
+        <translation>コンテナーの状態を確認します。
+Exited (137): 強制終了されました（多くはメモリ不足）。Restarting: クラッシュしています。Upでポートなし: ポートが公開されていません。</translation>
+    </message>
+    <message>
+        <source>The last lines of its log name the reason.</source>
+        <translation>ログの末尾で原因を確認します。</translation>
+    </message>
+    <message>
+        <source>See how far a request gets: the first 0 after dns is the stage that fails.
+tcp above 0: the port is open and the process hangs; tcp 0: packets are lost on the way.</source>
+        <translation>リクエストがどこまで進むか確認します。dnsの後で最初に0になる段階が失敗箇所です。
+tcpが0より大きい: ポートは開いており、プロセスがハングしています。tcpが0: 途中でパケットが失われています。</translation>
+    </message>
+    <message>
+        <source>Ask the server on its own machine.
+A quick 200: the network or a firewall is at fault; the same trouble as from here: the server is.</source>
+        <translation>サーバーのマシン上で問い合わせます。
+すぐに200が返る: ネットワークかファイアウォールが原因です。この端末からと同じ症状: サーバーが原因です。</translation>
+    </message>
+    <message>
+        <source>See what the process does.
+T: it was stopped by a signal; D: it waits for a disk or NFS; a high share of the processor: it is busy.</source>
+        <translation>プロセスの状態を確認します。
+T: シグナルで停止されています。D: ディスクかNFSを待っています。CPU使用率が高い: ビジー状態です。</translation>
+    </message>
+    <message>
+        <source>Keep what it waits for before any restart, because that is lost with the process.
+The largest group in the file comes first: its functions tell (database/sql, Hub, plugin).</source>
+        <translation>何を待っているかの情報はプロセスとともに失われるため、再起動の前に保存します。
+ファイルの先頭が最大のグループです。その関数（database/sql、Hub、plugin）から原因がわかります。</translation>
+    </message>
+    <message>
+        <source>Try the gossip port from {peer}.
+0: it is open; 1: refused or no route; 124: a firewall drops it.</source>
+        <translation>{peer}からゴシップポートへの接続を試します。
+0: 開いています。1: 接続拒否か経路なしです。124: ファイアウォールが破棄しています。</translation>
+    </message>
+    <message>
+        <source>See how each node announces itself; one that is alive was seen less than two minutes ago.
+No fresh row: clustering is off, or it uses another database; an address that the others cannot reach: set OverrideHostname or AdvertiseAddress.</source>
+        <translation>各ノードがアドバタイズしている内容を確認します。稼働中のノードは2分以内に更新されています。
+新しい行がない: クラスタリングが無効か、別のデータベースを使っています。他から到達できないアドレス: OverrideHostnameかAdvertiseAddressを設定します。</translation>
+    </message>
+    <message>
+        <source>See whether one session blocks the others: its number stands in blocked_by of many rows.
+No rows: it is no lock.</source>
+        <translation>他をブロックしているセッションがないか確認します。あれば、その番号が多数の行のblocked_byに表示されます。
+行がない: ロックが原因ではありません。</translation>
+    </message>
+    <message>
+        <source>See whether the connections are used up, and by whom: their sum is near max.</source>
+        <translation>接続が枯渇していないか（合計がmaxに近くないか）と、その接続元を確認します。</translation>
+    </message>
+    <message>
+        <source>See where the proxy sends requests, what is marked down, and which headers it passes on.</source>
+        <translation>プロキシの振り分け先、downの指定、転送するヘッダーを確認します。</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} is self-signed</source>
+        <translation>
+            <numerusform>{nodes}の証明書は自己署名です</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>self-signed certificate</source>
+        <translation>自己署名証明書</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} comes from a CA that this computer does not know: {about}</source>
+        <translation>
+            <numerusform>{nodes}の証明書は、この端末に未登録のCAが発行したものです: {about}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>unknown CA</source>
+        <translation>不明なCA</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} sends an incomplete certificate chain: the intermediate certificate {about} is missing</source>
+        <translation>
+            <numerusform>{nodes}の証明書チェーンは不完全で、中間証明書{about}がありません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>incomplete certificate chain</source>
+        <translation>不完全な証明書チェーン</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} expired on {date}</source>
+        <translation>
+            <numerusform>{nodes}の証明書は{date}に期限切れになりました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>certificate expired</source>
+        <translation>証明書の期限切れ</translation>
+    </message>
+    <message>
+        <source>the CA certificate {about} behind {nodes} expired on {date}</source>
+        <translation>{nodes}のCA証明書{about}は{date}に期限切れになりました</translation>
+    </message>
+    <message>
+        <source>CA certificate expired</source>
+        <translation>CA証明書の期限切れ</translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} is not valid before {date} (is a clock wrong, here or there?)</source>
+        <translation>
+            <numerusform>{nodes}の証明書が有効になるのは{date}からです（この端末かサーバーの時刻がずれている可能性があります）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>certificate not valid yet</source>
+        <translation>証明書が有効期間前</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} uses a certificate with a key that is too short: {about}</source>
+        <translation>
+            <numerusform>{nodes}の証明書は鍵長が不足しています: {about}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>weak certificate</source>
+        <translation>脆弱な証明書</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} uses a certificate with an outdated signature, MD5 or SHA-1: {about}</source>
+        <translation>
+            <numerusform>{nodes}の証明書は古い署名方式（MD5またはSHA-1）を使用しています: {about}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the certificate of {nodes} is not trusted: {about}</source>
+        <translation>
+            <numerusform>{nodes}の証明書は信頼されていません: {about}</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} offers only {about}; at least TLS 1.2 is required</source>
+        <translation>
+            <numerusform>{nodes}は{about}にしか対応していません。TLS 1.2以上が必要です</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>outdated TLS version</source>
+        <translation>古いTLSバージョン</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers without TLS at an https address, so there is no certificate</source>
+        <translation>
+            <numerusform>{nodes}はhttpsのアドレスにTLSなしで応答するため、証明書がありません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no TLS</source>
+        <translation>TLSなし</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} offers no TLS cipher that this computer accepts</source>
+        <translation>
+            <numerusform>{nodes}には、この端末で使えるTLS暗号スイートがありません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no common TLS cipher</source>
+        <translation>共通のTLS暗号スイートなし</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} requires a client certificate</source>
+        <translation>
+            <numerusform>{nodes}がクライアント証明書を要求しています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>client certificate required</source>
+        <translation>クライアント証明書が必要</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses the client certificate: {about}</source>
+        <translation>
+            <numerusform>{nodes}がクライアント証明書を拒否しています: {about}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>client certificate refused</source>
+        <translation>クライアント証明書の拒否</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} refuses the client certificate, which expired on {date}</source>
+        <translation>
+            <numerusform>{nodes}が、{date}に期限切れになったクライアント証明書を拒否しています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>client certificate expired</source>
+        <translation>クライアント証明書の期限切れ</translation>
+    </message>
+    <message numerus="yes">
+        <source>the TLS handshake with {nodes} failed: {about}</source>
+        <translation>
+            <numerusform>{nodes}とのTLSハンドシェイクに失敗しました: {about}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>TLS handshake failed</source>
+        <translation>TLSハンドシェイク失敗</translation>
+    </message>
+    <message>
+        <source>the CA file {about} does not exist</source>
+        <translation>CAファイル{about}が存在しません</translation>
+    </message>
+    <message>
+        <source>the CA file {about} cannot be read</source>
+        <translation>CAファイル{about}を読み取れません</translation>
+    </message>
+    <message>
+        <source>the CA file {about} holds no PEM certificate</source>
+        <translation>CAファイル{about}にPEM形式の証明書がありません</translation>
+    </message>
+    <message>
+        <source>the client certificate {about} does not exist</source>
+        <translation>クライアント証明書{about}が存在しません</translation>
+    </message>
+    <message>
+        <source>the client certificate {about} cannot be read</source>
+        <translation>クライアント証明書{about}を読み取れません</translation>
+    </message>
+    <message>
+        <source>the client certificate {about} holds no PEM certificate</source>
+        <translation>クライアント証明書{about}にPEM形式の証明書がありません</translation>
+    </message>
+    <message>
+        <source>the client certificate {about} has no private key</source>
+        <translation>クライアント証明書{about}に秘密鍵がありません</translation>
+    </message>
+    <message>
+        <source>the private key of the client certificate {about} is not readable as PEM</source>
+        <translation>クライアント証明書{about}の秘密鍵をPEMとして読み取れません</translation>
+    </message>
+    <message>
+        <source>the private key of the client certificate {about} is encrypted</source>
+        <translation>クライアント証明書{about}の秘密鍵が暗号化されています</translation>
+    </message>
+    <message>
+        <source>the private key does not belong to the client certificate {about}</source>
+        <translation>秘密鍵がクライアント証明書{about}と対応していません</translation>
+    </message>
+    <message>
+        <source>OpenSSL refuses the client certificate: {about}</source>
+        <translation>OpenSSLがクライアント証明書を拒否しています: {about}</translation>
+    </message>
+    <message>
+        <source>TLS 1.0 or 1.1</source>
+        <translation>TLS 1.0または1.1</translation>
+    </message>
+    <message>
+        <source>{list}, {next}</source>
+        <translation>{list}、{next}</translation>
+    </message>
+    <message>
+        <source>{list} and {last}</source>
+        <translation>{list}、{last}</translation>
+    </message>
+    <message numerus="yes">
+        <source>{list} and {count} more</source>
+        <translation>
+            <numerusform>{list}ほか{count}件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the proxy</source>
+        <translation>プロキシ</translation>
+    </message>
+    <message>
+        <source>{number} %</source>
+        <translation>{number}%</translation>
+    </message>
+    <message>
+        <source>two</source>
+        <translation>2</translation>
+    </message>
+    <message>
+        <source>three</source>
+        <translation>3</translation>
+    </message>
+    <message>
+        <source>four</source>
+        <translation>4</translation>
+    </message>
+    <message>
+        <source>five</source>
+        <translation>5</translation>
+    </message>
+    <message>
+        <source>six</source>
+        <translation>6</translation>
+    </message>
+    <message>
+        <source>seven</source>
+        <translation>7</translation>
+    </message>
+    <message>
+        <source>eight</source>
+        <translation>8</translation>
+    </message>
+    <message>
+        <source>nine</source>
+        <translation>9</translation>
+    </message>
+    <message>
+        <source>ten</source>
+        <translation>10</translation>
+    </message>
+    <message>
+        <source>{number} ms</source>
+        <translation>{number} ms</translation>
+    </message>
+    <message>
+        <source>{number} s</source>
+        <translation>{number}秒</translation>
+    </message>
+    <message>
+        <source>{number} min</source>
+        <translation>{number}分</translation>
+    </message>
+    <message>
+        <source>{number} h</source>
+        <translation>{number}時間</translation>
+    </message>
+    <message numerus="yes">
+        <source>{number} days</source>
+        <translation>
+            <numerusform>{number}日</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>; </source>
+        <translation>。</translation>
+    </message>
+    <message>
+        <source>{clauses}.</source>
+        <translation>{clauses}。</translation>
+    </message>
+    <message>
+        <source>the file {name}</source>
+        <translation>ファイル{name}</translation>
+    </message>
+    <message>
+        <source>the variable {name}</source>
+        <translation>変数{name}</translation>
+    </message>
+    <message>
+        <source>the keychain entry {name}</source>
+        <translation>キーチェーン項目{name}</translation>
+    </message>
+    <message>
+        <source>the request {name}</source>
+        <translation>リクエスト{name}</translation>
+    </message>
+    <message>
+        <source>test messages for the channel {name}</source>
+        <translation>チャンネル{name}宛てのテストメッセージ</translation>
+    </message>
+    <message>
+        <source>the read-only commands</source>
+        <translation>読み取り専用コマンド</translation>
+    </message>
+    <message>
+        <source>a secret</source>
+        <translation>シークレット</translation>
+    </message>
+    <message>
+        <source>requests fail seemingly at random</source>
+        <translation>リクエストが不規則に失敗します</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is not listed by {by}</source>
+        <translation>
+            <numerusform>{nodes}が{by}のリストにありません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>all fell silent, so either the cluster or this computer&apos;s connection to it has failed</source>
+        <translation>すべての応答が途絶えました。クラスターか、この端末からの接続のどちらかに障害があります</translation>
+    </message>
+    <message>
+        <source>no node is left to serve</source>
+        <translation>サービスを提供できるノードが残っていません</translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more is critical</source>
+        <translation>
+            <numerusform>ほか{count}台が重大な状態です</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} more has a warning</source>
+        <translation>
+            <numerusform>ほか{count}台に警告があります</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} answers</source>
+        <translation>
+            <numerusform>{nodes}は応答しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} did not answer and is being asked again</source>
+        <translation>
+            <numerusform>{nodes}から応答がなく、再試行しています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>nothing is known yet: no target has answered</source>
+        <translation>どの監視対象からも応答がなく、まだ情報がありません</translation>
+    </message>
+    <message>
+        <source>nothing is known yet of {nodes}</source>
+        <translation>{nodes}の情報はまだありません</translation>
+    </message>
+    <message>
+        <source>both nodes are healthy on {version}</source>
+        <translation>両ノードとも{version}で正常に稼働しています</translation>
+    </message>
+    <message>
+        <source>both nodes are healthy</source>
+        <translation>両ノードとも正常です</translation>
+    </message>
+    <message numerus="yes">
+        <source>all {count} nodes are healthy on {version}</source>
+        <translation>
+            <numerusform>全{count}ノードが{version}で正常に稼働しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>all {count} nodes are healthy</source>
+        <translation>
+            <numerusform>全{count}ノードが正常です</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is healthy on {version}</source>
+        <translation>
+            <numerusform>{nodes}は{version}で正常に稼働しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} is healthy</source>
+        <translation>
+            <numerusform>{nodes}は正常です</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} other nodes are healthy on {version}</source>
+        <translation>
+            <numerusform>他の{count}ノードは{version}で正常に稼働しています</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} other nodes are healthy</source>
+        <translation>
+            <numerusform>他の{count}ノードは正常です</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>without a token their configurations and plugins cannot be compared</source>
+        <translation>トークンがないため、設定とプラグインは比較できません</translation>
+    </message>
+    <message>
+        <source>without a token their member lists, configurations and plugins cannot be compared</source>
+        <translation>トークンがないため、メンバーリスト、設定、プラグインは比較できません</translation>
+    </message>
+    <message>
+        <source>this workstation has no network: nothing can be said of {node}</source>
+        <translation>この端末がオフラインのため、{node}の状態は不明です</translation>
+    </message>
+    <message numerus="yes">
+        <source>this workstation has no network: nothing can be said of the {count} nodes</source>
+        <translation>
+            <numerusform>この端末がオフラインのため、{count}ノードの状態は不明です</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>differs, hidden</source>
+        <translation>不一致（マスク済み）</translation>
+    </message>
+    <message>
+        <source>not set on {nodes}</source>
+        <translation>{nodes}は未設定</translation>
+    </message>
+    <message>
+        <source>empty on {nodes}</source>
+        <translation>{nodes}は空</translation>
+    </message>
+    <message>
+        <source>Without a token the member list, the configuration hash, the schema version and the plugins are unknown.</source>
+        <translation>トークンがないため、メンバーリスト、設定ハッシュ、スキーマバージョン、プラグインは不明です。</translation>
+    </message>
+    <message>
+        <source>Without a token the version is unknown.</source>
+        <translation>トークンがないため、バージョンは不明です。</translation>
+    </message>
+    <message>
+        <source>Without a login the version is unknown.</source>
+        <translation>ログイン情報がないため、バージョンは不明です。</translation>
+    </message>
+    <message>
+        <source>Without a login the set of CApps is unknown.</source>
+        <translation>ログイン情報がないため、CAppの一覧は不明です。</translation>
+    </message>
+    <message>
+        <source>It does not answer: what is shown is what it said last.</source>
+        <translation>応答がないため、最後に取得した内容を表示しています。</translation>
+    </message>
+    <message>
+        <source>It has not answered yet: nothing is known of it.</source>
+        <translation>まだ応答がないため、情報がありません。</translation>
+    </message>
+    <message>
+        <source>{endpoint} is not offered by this version or edition.</source>
+        <translation>このバージョンまたはエディションには{endpoint}がありません。</translation>
+    </message>
+    <message>
+        <source>{endpoint} rejects the credentials.</source>
+        <translation>{endpoint}が認証情報を拒否しています。</translation>
+    </message>
+    <message>
+        <source>{endpoint} is forbidden to this token.</source>
+        <translation>このトークンでは{endpoint}にアクセスできません。</translation>
+    </message>
+    <message>
+        <source>{endpoint} needs the permission {permission}.</source>
+        <translation>{endpoint}には権限{permission}が必要です。</translation>
+    </message>
+    <message>
+        <source>{endpoint} gave no usable answer.</source>
+        <translation>{endpoint}から有効な応答がありませんでした。</translation>
+    </message>
+    <message>
+        <source>ok</source>
+        <translation>正常</translation>
+    </message>
+    <message>
+        <source>warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>critical</source>
+        <translation>重大</translation>
+    </message>
+    <message>
+        <source>as {value}</source>
+        <translation>ユーザー{value}を使用</translation>
+    </message>
+    <message>
+        <source>as the user of the ssh configuration</source>
+        <translation>ssh設定のユーザーを使用</translation>
+    </message>
+    <message>
+        <source>connecting to {value}</source>
+        <translation>{value}に接続</translation>
+    </message>
+    <message>
+        <source>connecting to its own address</source>
+        <translation>本来のアドレスに接続</translation>
+    </message>
+    <message>
+        <source>through the jump host {value}</source>
+        <translation>踏み台ホスト{value}経由</translation>
+    </message>
+    <message>
+        <source>through no jump host</source>
+        <translation>踏み台ホストなし</translation>
+    </message>
+    <message>
+        <source>through the proxy {value}</source>
+        <translation>プロキシ{value}経由</translation>
+    </message>
+    <message>
+        <source>through no proxy</source>
+        <translation>プロキシなし</translation>
+    </message>
+    <message>
+        <source>with the pinned key {value}</source>
+        <translation>ピン留めした鍵{value}を使用</translation>
+    </message>
+    <message>
+        <source>with no pinned key</source>
+        <translation>鍵のピン留めなし</translation>
+    </message>
+    <message>
+        <source>with the CA file {value}</source>
+        <translation>CAファイル{value}を使用</translation>
+    </message>
+    <message>
+        <source>with no CA file</source>
+        <translation>CAファイルなし</translation>
+    </message>
+    <message>
+        <source>through this computer&apos;s own proxy settings</source>
+        <translation>この端末のプロキシ設定を使用</translation>
+    </message>
+    <message>
+        <source>{now} (before: {before})</source>
+        <translation>{now}（変更前: {before}）</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message numerus="yes">
+        <source>and {count} more server like these</source>
+        <translation>
+            <numerusform>ほかに同様のサーバー{count}台</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and {count} more server unlike these</source>
+        <translation>
+            <numerusform>ほかにこれらとは異なるサーバー{count}台</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Add a server</source>
+        <translation>サーバーの追加</translation>
+    </message>
+    <message>
+        <source>Add {nodes} to the proxy</source>
+        <translation>{nodes}をプロキシに追加</translation>
+    </message>
+    <message>
+        <source>After a reboot it would join the cluster.</source>
+        <translation>そのままでは、OSの再起動後にクラスターに参加してしまいます。</translation>
+    </message>
+    <message>
+        <source>All servers follow by themselves. These settings change: {keys}.</source>
+        <translation>全サーバーに自動で反映されます。変更する設定項目: {keys}。</translation>
+    </message>
+    <message>
+        <source>Are configuration, shared files and limits on {nodes} the same as on the other servers?</source>
+        <translation>{nodes}の設定、共有ファイル、リソース上限は他のサーバーと同じですか？</translation>
+    </message>
+    <message>
+        <source>Are the logs of all servers collected?</source>
+        <translation>全サーバーのログを収集しましたか？</translation>
+    </message>
+    <message>
+        <source>At least 2 GB are free in addition to the size of the installation. The checksum ends in OK. A package: the candidate is {to}.</source>
+        <translation>インストールサイズに加えて2 GB以上の空きがあり、チェックサムの結果がOKで終わります。パッケージの場合は候補が{to}です。</translation>
+    </message>
+    <message>
+        <source>At the level DEBUG the log fills the disk and may hold what users write.</source>
+        <translation>DEBUGレベルのログはディスクを圧迫し、ユーザーの投稿内容を含む場合があります。</translation>
+    </message>
+    <message>
+        <source>Back up the database and the configuration</source>
+        <translation>データベースと設定のバックアップ</translation>
+    </message>
+    <message>
+        <source>Can you log in through the proxy?</source>
+        <translation>プロキシ経由でログインできますか？</translation>
+    </message>
+    <message>
+        <source>Capture a fault in the logs</source>
+        <translation>障害時のログ採取</translation>
+    </message>
+    <message>
+        <source>Change settings in the database that all servers have to take up at once</source>
+        <translation>全サーバーへの同時反映が必要な設定の変更（データベース内）</translation>
+    </message>
+    <message>
+        <source>Change settings in the database that are read only at startup</source>
+        <translation>起動時にのみ読み込まれる設定の変更（データベース内）</translation>
+    </message>
+    <message>
+        <source>Change settings that all servers have to take up at once</source>
+        <translation>全サーバーへの同時反映が必要な設定の変更</translation>
+    </message>
+    <message>
+        <source>Change settings that are read only at startup</source>
+        <translation>起動時にのみ読み込まれる設定の変更</translation>
+    </message>
+    <message>
+        <source>Change the configuration in the database</source>
+        <translation>データベース内の設定の変更</translation>
+    </message>
+    <message>
+        <source>Change the configuration without downtime</source>
+        <translation>無停止での設定変更</translation>
+    </message>
+    <message>
+        <source>Change the file on {nodes}, without loading it</source>
+        <translation>{nodes}のファイルを変更（読み込みなし）</translation>
+    </message>
+    <message>
+        <source>Check the whole cluster</source>
+        <translation>クラスター全体のチェック</translation>
+    </message>
+    <message>
+        <source>Collect what the servers recorded about it</source>
+        <translation>サーバーの関連ログの収集</translation>
+    </message>
+    <message>
+        <source>Copy the configuration</source>
+        <translation>設定のコピー</translation>
+    </message>
+    <message>
+        <source>Copy the file to {nodes}</source>
+        <translation>{nodes}にファイルをコピー</translation>
+    </message>
+    <message>
+        <source>Delete what was downloaded</source>
+        <translation>ダウンロードしたファイルの削除</translation>
+    </message>
+    <message>
+        <source>Delete what was downloaded.</source>
+        <translation>ダウンロードしたファイルを削除します。</translation>
+    </message>
+    <message>
+        <source>Did it happen, and did you note when?</source>
+        <translation>障害が再現し、その時刻を控えましたか？</translation>
+    </message>
+    <message>
+        <source>Do the servers log at the level DEBUG?</source>
+        <translation>サーバーのログレベルはDEBUGですか？</translation>
+    </message>
+    <message>
+        <source>Do the servers log at the level INFO again?</source>
+        <translation>サーバーのログレベルはINFOに戻りましたか？</translation>
+    </message>
+    <message>
+        <source>Do what the upgrade notes ask for beforehand</source>
+        <translation>アップグレードノートの事前作業を実施</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability show all servers in green?</source>
+        <translation>「システムコンソール &gt; 環境 &gt; 高可用性」で、全サーバーが緑で表示されていますか？</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability show the other servers in green?</source>
+        <translation>「システムコンソール &gt; 環境 &gt; 高可用性」で、他のサーバーが緑で表示されていますか？</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File MD5 for all servers of one version?</source>
+        <translation>「システムコンソール &gt; 環境 &gt; 高可用性」で、同一バージョンの全サーバーの設定ファイルMD5が一致していますか？</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability show the same Config File MD5 for all servers?</source>
+        <translation>「システムコンソール &gt; 環境 &gt; 高可用性」で、全サーバーの設定ファイルMD5が一致していますか？</translation>
+    </message>
+    <message>
+        <source>Does System Console &gt; Environment &gt; High Availability show {nodes} in green?</source>
+        <translation>「システムコンソール &gt; 環境 &gt; 高可用性」で、{nodes}が緑で表示されていますか？</translation>
+    </message>
+    <message>
+        <source>Does System Console show the new values?</source>
+        <translation>システムコンソールに新しい値が表示されていますか？</translation>
+    </message>
+    <message>
+        <source>Does apt-cache policy name {to} as the candidate?</source>
+        <translation>apt-cache policyの候補は{to}ですか？</translation>
+    </message>
+    <message>
+        <source>Downloading and unpacking change nothing yet, and later save time while a server is away.</source>
+        <translation>ダウンロードと展開だけでは何も変わりません。先に済ませると、サーバーの切り離し時間を短縮できます。</translation>
+    </message>
+    <message>
+        <source>From here on users cannot use Mattermost until the proxy runs again.</source>
+        <translation>これ以降、プロキシを再び起動するまでユーザーはMattermostを利用できません。</translation>
+    </message>
+    <message>
+        <source>From here on users reach it.</source>
+        <translation>これ以降、ユーザーのアクセスが届きます。</translation>
+    </message>
+    <message>
+        <source>Has {nodes} disappeared from System Console &gt; Environment &gt; High Availability?</source>
+        <translation>「システムコンソール &gt; 環境 &gt; 高可用性」から{nodes}が消えましたか？</translation>
+    </message>
+    <message>
+        <source>Have the servers log as before</source>
+        <translation>サーバーのログレベルの復元</translation>
+    </message>
+    <message>
+        <source>Have the servers log as before.</source>
+        <translation>サーバーのログレベルを元に戻します。</translation>
+    </message>
+    <message>
+        <source>Have the servers log more</source>
+        <translation>サーバーの詳細ログの有効化</translation>
+    </message>
+    <message>
+        <source>Install Mattermost {from} on {nodes}</source>
+        <translation>{nodes}にMattermost {from}をインストール</translation>
+    </message>
+    <message>
+        <source>Is everything done that the upgrade notes for {to} ask for beforehand, and is PostgreSQL new enough for it?</source>
+        <translation>{to}のアップグレードノートの事前作業はすべて完了し、PostgreSQLのバージョンも要件を満たしていますか？</translation>
+    </message>
+    <message>
+        <source>Is it deleted?</source>
+        <translation>削除しましたか？</translation>
+    </message>
+    <message>
+        <source>Is the checksum the same on every server?</source>
+        <translation>チェックサムは全サーバーで同じですか？</translation>
+    </message>
+    <message>
+        <source>Is the file saved?</source>
+        <translation>ファイルを保存しましたか？</translation>
+    </message>
+    <message>
+        <source>Is the proxy stopped?</source>
+        <translation>プロキシは停止していますか？</translation>
+    </message>
+    <message>
+        <source>Is there a copy of the configuration?</source>
+        <translation>設定のコピーはありますか？</translation>
+    </message>
+    <message>
+        <source>Is there a copy of the configuration? (Kept in the database, it is in the dump.)</source>
+        <translation>設定のコピーはありますか？（データベースに保存している場合はダンプに含まれます）</translation>
+    </message>
+    <message>
+        <source>It is the only server that runs; nobody else can have the old configuration.</source>
+        <translation>稼働中のサーバーはこれだけなので、古い設定を使うサーバーはほかにありません。</translation>
+    </message>
+    <message>
+        <source>It joins the cluster by itself, and gets no users yet.</source>
+        <translation>クラスターには自動で参加します。ユーザーはまだ振り分けられません。</translation>
+    </message>
+    <message>
+        <source>Keep the copies of the old version and the dump for a few days; the rest is not needed any more.</source>
+        <translation>旧バージョンのコピーとダンプは数日間保管してください。それ以外はもう不要です。</translation>
+    </message>
+    <message>
+        <source>Let Mattermost on {nodes} start with the machine again.</source>
+        <translation>{nodes}のMattermostの自動起動を再び有効にします。</translation>
+    </message>
+    <message>
+        <source>Load the new configuration on {nodes}</source>
+        <translation>{nodes}で新しい設定を読み込み</translation>
+    </message>
+    <message>
+        <source>Make the fault happen again</source>
+        <translation>障害の再現</translation>
+    </message>
+    <message>
+        <source>Mattermost reads the configuration again.</source>
+        <translation>Mattermostが設定を再読み込みします。</translation>
+    </message>
+    <message>
+        <source>New requests go to the other servers. WebSockets that are open stay until the server stops; then the clients connect to another one.</source>
+        <translation>新しいリクエストは他のサーバーに送られます。接続中のWebSocketはサーバーの停止まで残り、その後クライアントは別のサーバーに接続します。</translation>
+    </message>
+    <message>
+        <source>No output. It takes a few seconds.</source>
+        <translation>出力はありません。数秒かかります。</translation>
+    </message>
+    <message>
+        <source>No output. Migrations take seconds, or minutes with many posts; journalctl -fu {service} shows them.</source>
+        <translation>出力はありません。マイグレーションには数秒、投稿が多いと数分かかります。journalctl -fu {service}で確認できます。</translation>
+    </message>
+    <message>
+        <source>No output. The server answers after a few seconds.</source>
+        <translation>出力はありません。数秒後にサーバーが応答します。</translation>
+    </message>
+    <message>
+        <source>No output. Two files are in your home folder on each server. They may hold what users write.</source>
+        <translation>出力はありません。各サーバーのホームフォルダーに2つのファイルができます。ユーザーの投稿内容を含む場合があります。</translation>
+    </message>
+    <message>
+        <source>No server may use the database or the old configuration while this changes.</source>
+        <translation>変更中は、どのサーバーもデータベースや古い設定を使用していない状態にする必要があります。</translation>
+    </message>
+    <message>
+        <source>Note the time, the user and the server: they lead to the right lines.</source>
+        <translation>時刻、ユーザー、サーバーを控えてください。該当する行を探す手がかりになります。</translation>
+    </message>
+    <message>
+        <source>Paste the output of mattermost version. Or confirm that it names {from}.</source>
+        <translation>mattermost versionの出力を貼り付けるか、{from}と表示されることを確認してください。</translation>
+    </message>
+    <message>
+        <source>Paste the output of mattermost version. Or confirm that it names {to} on {nodes}.</source>
+        <translation>mattermost versionの出力を貼り付けるか、{nodes}で{to}と表示されることを確認してください。</translation>
+    </message>
+    <message>
+        <source>Paste the output of pg_restore -l. Or confirm that there is a dump that can be read.</source>
+        <translation>pg_restore -lの出力を貼り付けるか、読み取り可能なダンプがあることを確認してください。</translation>
+    </message>
+    <message>
+        <source>Paste the output of sha256sum. Or confirm that {download}/mattermost-upgrade is there.</source>
+        <translation>sha256sumの出力を貼り付けるか、{download}/mattermost-upgradeがあることを確認してください。</translation>
+    </message>
+    <message>
+        <source>Prevent Mattermost on {nodes} from starting at boot</source>
+        <translation>{nodes}のMattermostの自動起動を無効化</translation>
+    </message>
+    <message>
+        <source>Put the new version on {nodes}, without installing it</source>
+        <translation>{nodes}に新バージョンを配置（インストールなし）</translation>
+    </message>
+    <message>
+        <source>Put the old file back on {nodes} and load it.</source>
+        <translation>{nodes}のファイルを元に戻して読み込みます。</translation>
+    </message>
+    <message>
+        <source>Put the old file back on {nodes} and restart Mattermost there. Users are cut off for about five seconds.</source>
+        <translation>{nodes}のファイルを元に戻し、Mattermostを再起動します。ユーザーの接続は約5秒間切断されます。</translation>
+    </message>
+    <message>
+        <source>Put the old file back on {nodes}.</source>
+        <translation>{nodes}のファイルを元に戻します。</translation>
+    </message>
+    <message>
+        <source>Put the old files back on {nodes}.</source>
+        <translation>{nodes}のファイル一式を元に戻します。</translation>
+    </message>
+    <message>
+        <source>Put {nodes} back into the proxy</source>
+        <translation>{nodes}をプロキシに再組み込み</translation>
+    </message>
+    <message>
+        <source>Put {nodes} back into the proxy.</source>
+        <translation>{nodes}をプロキシに戻します。</translation>
+    </message>
+    <message>
+        <source>Remove Mattermost from {nodes}. Unmount shared files first.</source>
+        <translation>先に共有ファイルをアンマウントしてから、{nodes}のMattermostを削除します。</translation>
+    </message>
+    <message>
+        <source>Remove a server</source>
+        <translation>サーバーの削除</translation>
+    </message>
+    <message>
+        <source>Replace the software on {nodes}</source>
+        <translation>{nodes}のソフトウェアの入れ替え</translation>
+    </message>
+    <message>
+        <source>Restart Mattermost on {nodes}</source>
+        <translation>{nodes}のMattermostを再起動</translation>
+    </message>
+    <message>
+        <source>Restart one server after the other</source>
+        <translation>サーバーを1台ずつ再起動</translation>
+    </message>
+    <message>
+        <source>Rows that irreversible migrations deleted. Passwords that were changed under version 11 or later cannot be read by version 10.</source>
+        <translation>不可逆なマイグレーションで削除された行。バージョン11以降で変更したパスワードは、バージョン10では読み取れません。</translation>
+    </message>
+    <message>
+        <source>Running servers do not read the file by themselves. These settings change: {keys}.</source>
+        <translation>稼働中のサーバーはファイルを自動では読み込みません。変更する設定項目: {keys}。</translation>
+    </message>
+    <message>
+        <source>Servers with different configurations have browsers reload again and again.</source>
+        <translation>サーバー間で設定が異なると、ブラウザーが再読み込みを繰り返します。</translation>
+    </message>
+    <message>
+        <source>Set the old values again. They are in config-before.txt. Settings that are read only at startup also need a restart of each server that has started since.</source>
+        <translation>config-before.txtにある元の値に戻します。起動時にのみ読み込まれる設定項目では、変更後に起動した各サーバーの再起動も必要です。</translation>
+    </message>
+    <message>
+        <source>Some faults show only under load. If anything turns critical, the waiting time starts again.</source>
+        <translation>負荷がかかって初めて現れる障害もあります。重大な問題が起きると、経過観察を最初からやり直します。</translation>
+    </message>
+    <message>
+        <source>Some releases need a setting, a plugin or a newer PostgreSQL before the first server is upgraded. The version of the database cannot be seen from outside.</source>
+        <translation>リリースによっては、最初のサーバーをアップグレードする前に、設定、プラグイン、または新しいPostgreSQLが必要です。データベースのバージョンは外部からは判別できません。</translation>
+    </message>
+    <message>
+        <source>Start Mattermost on {nodes}</source>
+        <translation>{nodes}のMattermostを起動</translation>
+    </message>
+    <message>
+        <source>Start Mattermost on {nodes} again.</source>
+        <translation>{nodes}のMattermostを再び起動します。</translation>
+    </message>
+    <message>
+        <source>Start Mattermost {to} on {nodes}</source>
+        <translation>{nodes}でMattermost {to}を起動</translation>
+    </message>
+    <message>
+        <source>Start the proxy</source>
+        <translation>プロキシの起動</translation>
+    </message>
+    <message>
+        <source>Start the proxy again.</source>
+        <translation>プロキシを再び起動します。</translation>
+    </message>
+    <message>
+        <source>Stop Mattermost on {nodes}</source>
+        <translation>{nodes}のMattermostを停止</translation>
+    </message>
+    <message>
+        <source>Stop the proxy</source>
+        <translation>プロキシの停止</translation>
+    </message>
+    <message>
+        <source>Stop the proxy.</source>
+        <translation>プロキシを停止します。</translation>
+    </message>
+    <message>
+        <source>Stop {nodes} and put the old configuration back. The old version runs on the new schema if every upgrade note says so, back to the previous extended support release.</source>
+        <translation>{nodes}を停止し、設定を元に戻します。すべてのアップグレードノートにその旨の記載があれば、直前の延長サポートリリースまでの旧バージョンは新しいスキーマで動作します。</translation>
+    </message>
+    <message>
+        <source>Stop {nodes}.</source>
+        <translation>{nodes}を停止します。</translation>
+    </message>
+    <message>
+        <source>Take {nodes} out of the proxy</source>
+        <translation>{nodes}をプロキシから切り離し</translation>
+    </message>
+    <message>
+        <source>Take {nodes} out of the proxy.</source>
+        <translation>{nodes}をプロキシから切り離します。</translation>
+    </message>
+    <message>
+        <source>The files can only be replaced while Mattermost is stopped.</source>
+        <translation>ファイルはMattermostの停止中にしか入れ替えられません。</translation>
+    </message>
+    <message>
+        <source>The first server with the new version changes the database. Only the dump lets you undo everything.</source>
+        <translation>最初に新バージョンになるサーバーがデータベースを変更します。完全に元に戻す手段はダンプだけです。</translation>
+    </message>
+    <message>
+        <source>The first server with the new version migrates the database before it opens its port. Until then it refuses connections; that is no failure.</source>
+        <translation>最初に新バージョンになるサーバーは、ポートを開く前にデータベースをマイグレーションします。その間は接続を拒否しますが、障害ではありません。</translation>
+    </message>
+    <message>
+        <source>The last command names {to}.</source>
+        <translation>最後のコマンドで{to}と表示されます。</translation>
+    </message>
+    <message>
+        <source>The logs are overwritten with time.</source>
+        <translation>ログは時間がたつと上書きされます。</translation>
+    </message>
+    <message>
+        <source>The old files are copied first, then removed, so that nothing of the old version stays behind. Nothing is removed before the copy is whole. Configuration, data, logs and plugins stay.</source>
+        <translation>旧バージョンが残らないよう、古いファイルをコピーしてから削除します。コピーが完了するまでは何も削除しません。設定、データ、ログ、プラグインは残ります。</translation>
+    </message>
+    <message>
+        <source>The same checksum on every server.</source>
+        <translation>全サーバーでチェックサムが一致します。</translation>
+    </message>
+    <message>
+        <source>The server does not list its migrations. Does its log say that they were applied without an error?</source>
+        <translation>サーバーからマイグレーションの一覧を取得できません。ログでは、エラーなく適用されていますか？</translation>
+    </message>
+    <message>
+        <source>The servers do not list their migrations. Do their logs say that they were applied without an error?</source>
+        <translation>各サーバーからマイグレーションの一覧を取得できません。ログでは、エラーなく適用されていますか？</translation>
+    </message>
+    <message>
+        <source>The usual log leaves out what led to an error.</source>
+        <translation>通常のログには、エラーに至る経緯が記録されません。</translation>
+    </message>
+    <message>
+        <source>The version of PostgreSQL, such as 15.8.</source>
+        <translation>PostgreSQLのバージョン（例: 15.8）が表示されます。</translation>
+    </message>
+    <message>
+        <source>There are no metrics that count goroutines. Does the load on {nodes} look like that on the others?</source>
+        <translation>goroutine数のメトリクスがありません。{nodes}の負荷は他のサーバーと同程度ですか？</translation>
+    </message>
+    <message>
+        <source>There are no metrics that count requests. Does the log of {nodes} show no more requests of users?</source>
+        <translation>リクエスト数のメトリクスがありません。{nodes}のログにユーザーのリクエストが出なくなりましたか？</translation>
+    </message>
+    <message>
+        <source>These settings are read only at startup: {keys}. Users are cut off for about five seconds.</source>
+        <translation>次の設定項目は起動時にのみ読み込まれます: {keys}。ユーザーの接続は約5秒間切断されます。</translation>
+    </message>
+    <message>
+        <source>This is done only when Rollcall has seen it: every server healthy, with one configuration, seen by the others, and reached by users.</source>
+        <translation>全サーバーが正常で、設定が一致し、互いを認識し、ユーザーから到達できることをRollcallが検証して初めて完了となります。</translation>
+    </message>
+    <message>
+        <source>This is done only when Rollcall has seen it: every server healthy, with the new configuration, seen by the others, and reached by users.</source>
+        <translation>全サーバーが新しい設定で正常に稼働し、互いを認識し、ユーザーから到達できることをRollcallが検証して初めて完了となります。</translation>
+    </message>
+    <message>
+        <source>This is done only when Rollcall has seen it: every server on {to}, healthy, seen by the others, and reached by users.</source>
+        <translation>全サーバーが{to}で正常に稼働し、互いを認識し、ユーザーから到達できることをRollcallが検証して初めて完了となります。</translation>
+    </message>
+    <message>
+        <source>To go back, restore the old file.</source>
+        <translation>切り戻すには、元のファイルを復元します。</translation>
+    </message>
+    <message>
+        <source>Upgrade to {to} while nobody uses Mattermost</source>
+        <translation>Mattermostの利用を止めて{to}にアップグレード</translation>
+    </message>
+    <message>
+        <source>Upgrade to {to}, one server after the other</source>
+        <translation>1台ずつ{to}にアップグレード</translation>
+    </message>
+    <message>
+        <source>Upgrade to {to}, with one server that goes on serving until the others are ready</source>
+        <translation>他の準備が整うまで1台でサービスを継続して{to}にアップグレード</translation>
+    </message>
+    <message>
+        <source>Users are sent there again.</source>
+        <translation>ユーザーが再び振り分けられます。</translation>
+    </message>
+    <message>
+        <source>Users reach Mattermost again.</source>
+        <translation>ユーザーが再びMattermostを利用できます。</translation>
+    </message>
+    <message>
+        <source>Value changed successfully</source>
+        <translation>Value changed successfully</translation>
+    </message>
+    <message>
+        <source>Version, configuration, limits and shared files have to be those of the other servers.</source>
+        <translation>バージョン、設定、リソース上限、共有ファイルを他のサーバーとそろえる必要があります。</translation>
+    </message>
+    <message>
+        <source>Watch {nodes} for a while</source>
+        <translation>{nodes}の経過観察</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Do the logs of {nodes} show requests of users again?</source>
+        <translation>プロキシの振り分け先を判別できません。{nodes}の各ログにユーザーのリクエストが再び出ていますか？</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Does its configuration mark {nodes} as down, and was it reloaded?</source>
+        <translation>プロキシの振り分け先を判別できません。設定で{nodes}をdownにして、再読み込みしましたか？</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Does its configuration still mark {nodes} as down?</source>
+        <translation>プロキシの振り分け先を判別できません。設定で{nodes}はdownのままですか？</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Does the log of {nodes} show requests of users again?</source>
+        <translation>プロキシの振り分け先を判別できません。{nodes}のログにユーザーのリクエストが再び出ていますか？</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Does the log of {nodes} show requests of users?</source>
+        <translation>プロキシの振り分け先を判別できません。{nodes}のログにユーザーのリクエストが出ていますか？</translation>
+    </message>
+    <message>
+        <source>Which server the proxy leads to cannot be seen. Is none of them marked as down in its configuration?</source>
+        <translation>プロキシの振り分け先を判別できません。設定で全サーバーのdown指定が外れていますか？</translation>
+    </message>
+    <message>
+        <source>Without local mode: System Console &gt; Environment &gt; Web Server &gt; Reload Configuration from Disk, on this server&apos;s own address.</source>
+        <translation>ローカルモードを使わない場合: このサーバー自身のアドレスで「システムコンソール &gt; 環境 &gt; ウェブサーバー」を開き、ディスクから設定を再読み込みします。</translation>
+    </message>
+    <message>
+        <source>nginx says that the test is successful.</source>
+        <translation>nginxがテストの成功を表示します。</translation>
+    </message>
+    <message>
+        <source>pg_restore lists the tables of the dump, posts among them. The other commands print nothing.</source>
+        <translation>pg_restoreが、postsを含むダンプ内のテーブルを表示します。他のコマンドは何も出力しません。</translation>
+    </message>
+    <message>
+        <source>{from}, and the same checksum on every server.</source>
+        <translation>{from}と表示され、全サーバーでチェックサムが一致します。</translation>
+    </message>
+</context>
+<context>
+    <name>Words</name>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1秒</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1分</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1時間</translation>
+    </message>
+    <message>
+        <source>%1 d</source>
+        <translation>%1日</translation>
+    </message>
+    <message>
+        <source>yyyy-MM-dd</source>
+        <extracomment>A date in figures. English uses the ISO form, which reads the same in every country.</extracomment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Generic</source>
+        <translation>汎用</translation>
+    </message>
+    <message>
+        <source>Gateway</source>
+        <translation>ゲートウェイ</translation>
+    </message>
+    <message>
+        <source>Traffic Manager</source>
+        <translation>トラフィックマネージャー</translation>
+    </message>
+    <message>
+        <source>Key Manager</source>
+        <translation>キーマネージャー</translation>
+    </message>
+    <message>
+        <source>Control Plane</source>
+        <translation>コントロールプレーン</translation>
+    </message>
+    <message>
+        <source>All-in-one</source>
+        <translation>オールインワン</translation>
+    </message>
+    <message>
+        <source>%1 goroutines</source>
+        <translation>%1 goroutine</translation>
+    </message>
+    <message>
+        <source>%1 threads</source>
+        <translation>%1スレッド</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>本番</translation>
+    </message>
+    <message>
+        <source>Staging</source>
+        <translation>ステージング</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>テスト</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>情報</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>不明</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Critical</source>
+        <translation>重大</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>接続拒否</translation>
+    </message>
+    <message>
+        <source>Timed out</source>
+        <translation>タイムアウト</translation>
+    </message>
+    <message>
+        <source>Name not found</source>
+        <translation>名前解決失敗</translation>
+    </message>
+    <message>
+        <source>Reset</source>
+        <translation>接続リセット</translation>
+    </message>
+    <message>
+        <source>Connection closed early</source>
+        <translation>途中で切断</translation>
+    </message>
+    <message>
+        <source>No route</source>
+        <translation>経路なし</translation>
+    </message>
+    <message>
+        <source>Certificate not trusted</source>
+        <translation>信頼されていない証明書</translation>
+    </message>
+    <message>
+        <source>Certificate for another name</source>
+        <translation>証明書の名前不一致</translation>
+    </message>
+    <message>
+        <source>Certificate expired</source>
+        <translation>証明書の期限切れ</translation>
+    </message>
+    <message>
+        <source>Key differs from the pinned one</source>
+        <translation>ピン留めした鍵と不一致</translation>
+    </message>
+    <message>
+        <source>TLS failed</source>
+        <translation>TLSエラー</translation>
+    </message>
+    <message>
+        <source>Too large</source>
+        <translation>サイズ超過</translation>
+    </message>
+    <message>
+        <source>Not HTTP</source>
+        <translation>HTTP以外</translation>
+    </message>
+    <message>
+        <source>Workstation&apos;s proxy failed</source>
+        <translation>端末側プロキシのエラー</translation>
+    </message>
+    <message>
+        <source>Cannot be sent</source>
+        <translation>送信不可</translation>
+    </message>
+    <message>
+        <source>Cancelled</source>
+        <translation>キャンセル済み</translation>
+    </message>
+    <message>
+        <source>Answered</source>
+        <translation>応答あり</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失敗</translation>
+    </message>
+    <message>
+        <source>Not readable</source>
+        <translation>解析不可</translation>
+    </message>
+    <message>
+        <source>Unexpected answer</source>
+        <translation>想定外の応答</translation>
+    </message>
+    <message>
+        <source>Rate limited</source>
+        <translation>レート制限中</translation>
+    </message>
+    <message>
+        <source>Token rejected</source>
+        <translation>トークン拒否</translation>
+    </message>
+    <message>
+        <source>Forbidden</source>
+        <translation>アクセス禁止</translation>
+    </message>
+    <message>
+        <source>Address not allowed</source>
+        <translation>未許可のアドレス</translation>
+    </message>
+    <message>
+        <source>Not offered</source>
+        <translation>提供なし</translation>
+    </message>
+    <message>
+        <source>not asked yet</source>
+        <translation>問い合わせ前</translation>
+    </message>
+    <message>
+        <source>answers</source>
+        <translation>応答あり</translation>
+    </message>
+    <message>
+        <source>the last attempt failed; retrying</source>
+        <translation>前回は失敗、再試行中</translation>
+    </message>
+    <message numerus="yes">
+        <source>does not answer (%n attempt(s))</source>
+        <translation>
+            <numerusform>応答なし（%n回試行）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>stopped at TLS; nothing was sent</source>
+        <translation>TLSで中断、送信なし</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::AcknowledgeDialog</name>
+    <message>
+        <source>Acknowledge</source>
+        <translation>障害確認</translation>
+    </message>
+    <message>
+        <source>What is being done about it, and by whom</source>
+        <translation>対応内容と担当者</translation>
+    </message>
+    <message>
+        <source>&amp;Reason:</source>
+        <translation>理由(&amp;R):</translation>
+    </message>
+    <message>
+        <source>For an hour</source>
+        <translation>1時間</translation>
+    </message>
+    <message>
+        <source>For four hours</source>
+        <translation>4時間</translation>
+    </message>
+    <message>
+        <source>Until 8 a.m.</source>
+        <translation>午前8時まで</translation>
+    </message>
+    <message>
+        <source>For a week</source>
+        <translation>1週間</translation>
+    </message>
+    <message>
+        <source>Until it is resolved</source>
+        <translation>解消するまで</translation>
+    </message>
+    <message>
+        <source>&amp;Until:</source>
+        <translation>期限(&amp;U):</translation>
+    </message>
+    <message>
+        <source>&amp;Acknowledge</source>
+        <translation>障害確認(&amp;A)</translation>
+    </message>
+    <message>
+        <source>somebody</source>
+        <translation>不明なユーザー</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::AddressField</name>
+    <message>
+        <source>Address of a node or of the site</source>
+        <translation>ノードまたはサイトのアドレス</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::AdvicePanel</name>
+    <message>
+        <source>Do this now</source>
+        <translation>今すぐ行う対処</translation>
+    </message>
+    <message>
+        <source>Acknowledge…</source>
+        <translation>障害確認…</translation>
+    </message>
+    <message>
+        <source>Bundle</source>
+        <translation>バンドル</translation>
+    </message>
+    <message>
+        <source>Show the steps for the next problem</source>
+        <translation>次の問題の対処方法を表示します</translation>
+    </message>
+    <message>
+        <source>Copied the command.</source>
+        <translation>コマンドをコピーしました。</translation>
+    </message>
+    <message>
+        <source>What there was to do</source>
+        <translation>当時必要だった対処</translation>
+    </message>
+    <message>
+        <source>Nothing to do.</source>
+        <translation>対処は不要です。</translation>
+    </message>
+    <message>
+        <source>The next steps appear here once a problem is certain.</source>
+        <translation>問題が確定すると、ここに対処方法が表示されます。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 ›</source>
+        <translation>%1/%2 ›</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Announcer</name>
+    <message>
+        <source>%1 is %2</source>
+        <translation>%1の状態は%2です</translation>
+    </message>
+    <message numerus="yes">
+        <source>; and %n more change(s)</source>
+        <translation>
+            <numerusform>。ほか%n件の変化</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BeliefLegend</name>
+    <message>
+        <source>Marks: %1</source>
+        <translation>凡例: %1</translation>
+    </message>
+    <message>
+        <source>API and gossip differ</source>
+        <translation>APIとゴシップが不一致</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BeliefPanel</name>
+    <message>
+        <source>Findings from the lists</source>
+        <translation>リストからの検出事項</translation>
+    </message>
+    <message>
+        <source>&amp;Edit the cluster…</source>
+        <translation>クラスターを編集(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>The cluster file holds the token, the gossip port and the gossip key</source>
+        <translation>トークン、ゴシップポート、ゴシップ鍵はクラスターファイルで設定します</translation>
+    </message>
+    <message>
+        <source>API: the row lists the column</source>
+        <translation>API: 行のリストに列を掲載</translation>
+    </message>
+    <message>
+        <source>Gossip: how the row holds the column</source>
+        <translation>ゴシップ: 行から見た列の状態</translation>
+    </message>
+    <message>
+        <source>API and gossip: the row sees the column</source>
+        <translation>APIとゴシップ: 行が列を認識</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BoardModel</name>
+    <message>
+        <source>presumed leader</source>
+        <translation>推定リーダー</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BoardPage</name>
+    <message>
+        <source>Filter</source>
+        <translation>フィルター</translation>
+    </message>
+    <message>
+        <source>Filter ( / )</source>
+        <translation>フィルター ( / )</translation>
+    </message>
+    <message>
+        <source>Name, version, state, reason, cluster or group. !word leaves out what matches.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Tiles</source>
+        <translation>タイル</translation>
+    </message>
+    <message>
+        <source>Show tiles</source>
+        <translation>タイル表示</translation>
+    </message>
+    <message>
+        <source>List</source>
+        <translation>リスト</translation>
+    </message>
+    <message>
+        <source>Show a list</source>
+        <translation>リスト表示</translation>
+    </message>
+    <message>
+        <source>Some secrets of this cluster&apos;s file need your consent before they are sent.</source>
+        <translation>このクラスターファイルには、送信前に同意が必要なシークレットがあります。</translation>
+    </message>
+    <message>
+        <source>&amp;Review…</source>
+        <translation>内容を確認(&amp;R)…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more notice(s). Choose a cluster to see its own.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No node passes the filter. Escape shows all %n again.</source>
+        <translation>
+            <numerusform>フィルターに一致するノードがありません。Escキーで全%nノードを再表示します。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Board</source>
+        <translation>ボード</translation>
+    </message>
+    <message>
+        <source>overview, home, dashboard, nodes, what to do, do this now</source>
+        <translation>概要, ホーム, ダッシュボード, ノード, 対処方法, 今すぐ行う対処, board, overview</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BoardView</name>
+    <message>
+        <source>Board</source>
+        <translation>ボード</translation>
+    </message>
+    <message>
+        <source>The nodes, worst first</source>
+        <translation>ノード（状態の悪い順）</translation>
+    </message>
+    <message>
+        <source>Presumed leader: it has the lowest id in the cluster. No endpoint names the leader.</source>
+        <translation>クラスター内でIDが最小のため、リーダーと推定しています。リーダーを示すエンドポイントはありません。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundleFilesModel</name>
+    <message>
+        <source>Incomplete</source>
+        <translation>不完全</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>拒否</translation>
+    </message>
+    <message>
+        <source>Left out</source>
+        <translation>除外</translation>
+    </message>
+    <message>
+        <source>Not available</source>
+        <translation>取得不可</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>ファイル</translation>
+    </message>
+    <message>
+        <source>Remarks</source>
+        <translation>備考</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>サイズ</translation>
+    </message>
+    <message>
+        <source>Hidden</source>
+        <translation>マスク</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundleFindingsModel</name>
+    <message>
+        <source>What the files show</source>
+        <translation>ファイルからの検出事項</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>ノード</translation>
+    </message>
+    <message>
+        <source>Seen in:</source>
+        <translation>検出箇所:</translation>
+    </message>
+    <message>
+        <source>What to do:</source>
+        <translation>対処方法:</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundleForm</name>
+    <message>
+        <source>&amp;Time range:</source>
+        <translation>期間(&amp;T):</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>過去1時間</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>過去24時間</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>過去7日間</translation>
+    </message>
+    <message>
+        <source>Last 2 weeks</source>
+        <translation>過去2週間</translation>
+    </message>
+    <message>
+        <source>&amp;Hide:</source>
+        <translation>マスク対象(&amp;H):</translation>
+    </message>
+    <message>
+        <source>Secrets</source>
+        <translation>シークレット</translation>
+    </message>
+    <message>
+        <source>Secrets, names and addresses</source>
+        <translation>シークレット、名前、アドレス</translation>
+    </message>
+    <message>
+        <source>Names and addresses of people and hosts are replaced by others, the same ones in all files.</source>
+        <translation>人やホストの名前とアドレスを、全ファイルで共通の仮の値に置き換えます。</translation>
+    </message>
+    <message>
+        <source>At &amp;most:</source>
+        <translation>上限(&amp;M):</translation>
+    </message>
+    <message>
+        <source>Shared among the nodes. Of longer logs, the latest part is kept.</source>
+        <translation>全ノードの合計です。収まらないログは最新の部分を残します。</translation>
+    </message>
+    <message>
+        <source>&amp;Logs</source>
+        <translation>ログ(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Files of the hosts, over &amp;ssh</source>
+        <translation>ホストのファイルをsshで取得(&amp;S)</translation>
+    </message>
+    <message>
+        <source>OpenPGP key; empty: not encrypted</source>
+        <translation>OpenPGP鍵（空欄なら暗号化なし）</translation>
+    </message>
+    <message>
+        <source>&amp;Encrypt to:</source>
+        <translation>暗号化の宛先(&amp;E):</translation>
+    </message>
+    <message>
+        <source>Goroutines in the chosen time range</source>
+        <translation>選択した期間のgoroutine数</translation>
+    </message>
+    <message>
+        <source>Drag to choose a time range, double-click to return</source>
+        <translation>ドラッグで期間を選択し、ダブルクリックで戻します</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1～%2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundleItemsModel</name>
+    <message>
+        <source>Cluster</source>
+        <translation>クラスター</translation>
+    </message>
+    <message>
+        <source>Collecting…</source>
+        <translation>収集中…</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>完了</translation>
+    </message>
+    <message>
+        <source>Not available</source>
+        <translation>取得不可</translation>
+    </message>
+    <message>
+        <source>Cancelled</source>
+        <translation>キャンセル済み</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>取得元</translation>
+    </message>
+    <message>
+        <source>What</source>
+        <translation>項目</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>進捗</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>サイズ</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>約%1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundlePage</name>
+    <message>
+        <source>What is collected</source>
+        <translation>収集対象</translation>
+    </message>
+    <message>
+        <source>&amp;Open Bundle…</source>
+        <translation>バンドルを開く(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Shows what is in a bundle, or in the vendor&apos;s support packet</source>
+        <translation>バンドルやベンダーのサポートパケットの内容を表示します</translation>
+    </message>
+    <message>
+        <source>Open Bundle</source>
+        <translation>バンドルを開く</translation>
+    </message>
+    <message>
+        <source>Show &amp;Folder</source>
+        <translation>フォルダーを表示(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;New Bundle</source>
+        <translation>新規バンドル(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Discards what was collected. A saved archive is kept.</source>
+        <translation>収集した内容を破棄します。保存済みのアーカイブは残ります。</translation>
+    </message>
+    <message>
+        <source>C&amp;ancel</source>
+        <translation>キャンセル(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Collect</source>
+        <translation>収集(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Nothing is saved or sent until you have seen it</source>
+        <translation>内容を確認するまで、保存も送信も行いません</translation>
+    </message>
+    <message>
+        <source>&amp;Save…</source>
+        <translation>保存(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Writes the archive, and searches it for secrets</source>
+        <translation>アーカイブを書き出し、シークレットが含まれていないか検査します</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>進捗</translation>
+    </message>
+    <message>
+        <source>Cannot open the bundle</source>
+        <translation>バンドルを開けません</translation>
+    </message>
+    <message>
+        <source>Bundle – %1</source>
+        <translation>バンドル – %1</translation>
+    </message>
+    <message>
+        <source>Bundle</source>
+        <translation>バンドル</translation>
+    </message>
+    <message>
+        <source>Nothing can be collected here, because the cluster is not being watched.</source>
+        <translation>クラスターを監視していないため、ここでは収集できません。</translation>
+    </message>
+    <message>
+        <source>No cluster is open. A bundle collects logs, figures and configurations of all nodes in one archive, without secrets.</source>
+        <translation>クラスターが開かれていません。バンドルは、全ノードのログ、測定値、設定を、シークレットを除いて1つのアーカイブにまとめたものです。</translation>
+    </message>
+    <message>
+        <source>One archive of all nodes for whoever helps you, without secrets.</source>
+        <translation>サポート担当者向けに、シークレットを除いた全ノードの情報を1つのアーカイブにまとめます。</translation>
+    </message>
+    <message>
+        <source>About %1 before compression.</source>
+        <translation>圧縮前で約%1です。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Collecting: %1 of %n done, %2.</source>
+        <translation>
+            <numerusform>収集中: %n件中%1件完了、%2。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Collected, but not saved yet. %n place(s) were hidden.</source>
+        <translation>
+            <numerusform>収集しました（未保存）。%nか所をマスクしました。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Collected, but not saved yet. There was nothing to hide.</source>
+        <translation>収集しました（未保存）。マスクが必要な箇所はありませんでした。</translation>
+    </message>
+    <message>
+        <source>Writing the archive, and searching it for secrets…</source>
+        <translation>アーカイブを書き出し、シークレットを検査しています…</translation>
+    </message>
+    <message>
+        <source>Nothing was saved: %1</source>
+        <translation>保存されませんでした: %1</translation>
+    </message>
+    <message>
+        <source>Saved as %1 (%2). None of the secrets that Rollcall knows is in it.</source>
+        <translation>%1（%2）として保存しました。Rollcallが把握しているシークレットは含まれていません。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n part(s) are missing or incomplete.</source>
+        <translation>
+            <numerusform>%n件が欠けているか不完全です。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No problems found in this archive.</source>
+        <translation>このアーカイブに問題は見つかりませんでした。</translation>
+    </message>
+    <message>
+        <source>Read files on the nodes&apos; machines?</source>
+        <translation>ノードのマシン上のファイルを読み取りますか？</translation>
+    </message>
+    <message>
+        <source>Rollcall can log in with your own ssh keys and run the commands below. They only read. If you decline, the bundle is made without them.</source>
+        <translation>お使いのssh鍵でRollcallがログインし、下記のコマンドを実行できます。行うのは読み取りだけです。同意しない場合は、これらを含めずにバンドルを作成します。</translation>
+    </message>
+    <message>
+        <source>&amp;Agree</source>
+        <translation>同意(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Without Them</source>
+        <translation>含めずに続行(&amp;W)</translation>
+    </message>
+    <message>
+        <source>This holds until Rollcall ends</source>
+        <translation>Rollcallの終了まで有効です</translation>
+    </message>
+    <message>
+        <source>Your consent could not be saved, so you will be asked again.</source>
+        <translation>同意を保存できなかったため、次回も確認します。</translation>
+    </message>
+    <message>
+        <source>Save Bundle</source>
+        <translation>バンドルの保存</translation>
+    </message>
+    <message>
+        <source>support packet, logs, troubleshooting, diagnostics, zip</source>
+        <translation>サポートパケット, ログ, トラブルシューティング, 診断, zip, bundle</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundleReport</name>
+    <message>
+        <source>Findings</source>
+        <translation>検出事項</translation>
+    </message>
+    <message>
+        <source>The selected finding</source>
+        <translation>選択した検出事項</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>ファイル</translation>
+    </message>
+    <message>
+        <source>Text to look at before you pass the archive on</source>
+        <translation>アーカイブを渡す前に確認が必要なテキスト</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n finding(s)</source>
+        <translation>
+            <numerusform>検出事項%n件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No problems found in these files.</source>
+        <translation>これらのファイルに問題は見つかりませんでした。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file(s)</source>
+        <translation>
+            <numerusform>%nファイル</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These lines may contain a secret that Rollcall does not know. Look at them before you pass the archive on:</source>
+        <translation>次の行には、Rollcallが把握していないシークレットが含まれている可能性があります。アーカイブを渡す前に確認してください:</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ChangesModel</name>
+    <message>
+        <source>What was said</source>
+        <translation>判定内容</translation>
+    </message>
+    <message>
+        <source>At</source>
+        <translation>日時</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状態</translation>
+    </message>
+    <message>
+        <source>Not well</source>
+        <translation>正常以外</translation>
+    </message>
+    <message>
+        <source>%1 (watching started)</source>
+        <translation>%1（監視開始）</translation>
+    </message>
+    <message>
+        <source>%1 → %2</source>
+        <translation>%1 → %2</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1/%2</translation>
+    </message>
+    <message>
+        <source>Still: %1</source>
+        <translation>継続: %1</translation>
+    </message>
+    <message>
+        <source>New: %1</source>
+        <translation>新規: %1</translation>
+    </message>
+    <message>
+        <source>Over: %1</source>
+        <translation>解消: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ChangesPanel</name>
+    <message>
+        <source>State changes</source>
+        <translation>状態変化</translation>
+    </message>
+    <message>
+        <source>The selected change</source>
+        <translation>選択した状態変化</translation>
+    </message>
+    <message>
+        <source>No history is kept for this cluster.</source>
+        <translation>このクラスターの履歴は保存されません。</translation>
+    </message>
+    <message>
+        <source>The recording was full: changes up to %1 were removed before their 90 days were over.</source>
+        <translation>記録が容量の上限に達したため、%1までの状態変化は90日を待たずに削除されました。</translation>
+    </message>
+    <message>
+        <source>The state did not change in this span. Each change is kept for 90 days.</source>
+        <translation>この期間に状態変化はありません。状態変化は90日間保持されます。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ClusterEditor</name>
+    <message>
+        <source>New cluster</source>
+        <translation>新規クラスター</translation>
+    </message>
+    <message>
+        <source>Edit cluster file – %1</source>
+        <translation>クラスターファイルの編集 – %1</translation>
+    </message>
+    <message>
+        <source>&amp;Form</source>
+        <translation>フォーム(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;JSON</source>
+        <translation>JSON(&amp;J)</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>元に戻す</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>やり直し</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
+    </message>
+    <message>
+        <source>&amp;Save as…</source>
+        <translation>名前を付けて保存(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>保存(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Parts of the cluster file</source>
+        <translation>クラスターファイルのセクション</translation>
+    </message>
+    <message>
+        <source>Add &amp;Node</source>
+        <translation>ノードを追加(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Add &amp;Probe</source>
+        <translation>プローブを追加(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Remove</source>
+        <translation>削除(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Test Connection</source>
+        <translation>接続テスト(&amp;T)</translation>
+    </message>
+    <message>
+        <source>The whole file as JSON</source>
+        <translation>ファイル全体のJSON</translation>
+    </message>
+    <message>
+        <source>No problems found</source>
+        <translation>問題なし</translation>
+    </message>
+    <message>
+        <source>Required</source>
+        <translation>必須</translation>
+    </message>
+    <message>
+        <source>Fill in “%1” under %2</source>
+        <translation>%2の「%1」を入力してください</translation>
+    </message>
+    <message>
+        <source>Correct “%1” under %2</source>
+        <translation>%2の「%1」を修正してください</translation>
+    </message>
+    <message>
+        <source>The name is saved in the file, so do not paste the secret here.</source>
+        <translation>この名前はファイルに保存されます。シークレット自体は貼り付けないでください。</translation>
+    </message>
+    <message>
+        <source>line %1, column %2: </source>
+        <translation>%1行%2列: </translation>
+    </message>
+    <message>
+        <source>Discard changes</source>
+        <translation>変更の破棄</translation>
+    </message>
+    <message>
+        <source>Your changes to the cluster file have not been saved.</source>
+        <translation>クラスターファイルへの変更は保存されていません。</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>破棄</translation>
+    </message>
+    <message>
+        <source>Keep Editing</source>
+        <translation>編集を続行</translation>
+    </message>
+    <message>
+        <source>Save cluster file</source>
+        <translation>クラスターファイルの保存</translation>
+    </message>
+    <message>
+        <source>The file has changed</source>
+        <translation>ファイルが変更されています</translation>
+    </message>
+    <message>
+        <source>Another program has changed %1 since you opened it here.</source>
+        <translation>ここで開いた後に、別のプログラムが%1を変更しました。</translation>
+    </message>
+    <message>
+        <source>Overwrite it</source>
+        <translation>上書き</translation>
+    </message>
+    <message>
+        <source>Cannot save the cluster file</source>
+        <translation>クラスターファイルを保存できません</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ClusterEditorRow</name>
+    <message>
+        <source>Its name, not the secret</source>
+        <translation>シークレットの値ではなく名前</translation>
+    </message>
+    <message>
+        <source>Enter…</source>
+        <translation>入力…</translation>
+    </message>
+    <message>
+        <source>Default (%1)</source>
+        <translation>既定（%1）</translation>
+    </message>
+    <message>
+        <source>On</source>
+        <translation>オン</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>オフ</translation>
+    </message>
+    <message>
+        <source>%1: where it is kept</source>
+        <translation>%1: 保存場所</translation>
+    </message>
+    <message>
+        <source>Keychain entry</source>
+        <translation>キーチェーン項目</translation>
+    </message>
+    <message>
+        <source>Environment variable</source>
+        <translation>環境変数</translation>
+    </message>
+    <message>
+        <source>File (mode 0600)</source>
+        <translation>ファイル（モード0600）</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ClusterSecrets</name>
+    <message>
+        <source>the cluster file has changed; close it and open it again</source>
+        <translation>クラスターファイルが変更されています。閉じてから開き直してください</translation>
+    </message>
+    <message>
+        <source>another secret is already named %1</source>
+        <translation>%1という名前のシークレットは既に存在します</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CommandBox</name>
+    <message>
+        <source>On this computer:</source>
+        <translation>この端末で実行:</translation>
+    </message>
+    <message>
+        <source>On %1:</source>
+        <translation>%1で実行:</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>コピー</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CommandPalette</name>
+    <message>
+        <source>Find</source>
+        <translation>検索</translation>
+    </message>
+    <message>
+        <source>Find a page, node, cluster, action or setting</source>
+        <translation>ページ、ノード、クラスター、操作、設定を検索</translation>
+    </message>
+    <message>
+        <source>Found</source>
+        <translation>検索結果</translation>
+    </message>
+    <message>
+        <source>Nothing matches “%1”. Try fewer words, or the name of a node.</source>
+        <translation>「%1」に一致する項目はありません。語句を減らすか、ノード名で検索してください。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1, on</source>
+        <translation>%1、オン</translation>
+    </message>
+    <message>
+        <source>group of clusters</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cluster</source>
+        <translation>クラスター</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>プロキシ</translation>
+    </message>
+    <message>
+        <source>node of %1, %2</source>
+        <translation>%1のノード、%2</translation>
+    </message>
+    <message>
+        <source>open %1</source>
+        <translation>%1を開く</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ComparisonModel</name>
+    <message>
+        <source>What</source>
+        <translation>項目</translation>
+    </message>
+    <message>
+        <source>This node</source>
+        <translation>このノード</translation>
+    </message>
+    <message>
+        <source>The others</source>
+        <translation>他のノード</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ConnectionReportView</name>
+    <message>
+        <source>a node</source>
+        <translation>いずれかのノード</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>コピー</translation>
+    </message>
+    <message>
+        <source>Pinned key:
+%1</source>
+        <translation>ピン留めした鍵:
+%1</translation>
+    </message>
+    <message>
+        <source>New key:
+%1</source>
+        <translation>新しい鍵:
+%1</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>次のステップ</translation>
+    </message>
+    <message>
+        <source>Pin This &amp;Key</source>
+        <translation>この鍵をピン留め(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Verify as %1</source>
+        <translation>%1として検証(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Accept Host &amp;Key</source>
+        <translation>ホスト鍵を承認(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Send and Test</source>
+        <translation>送信してテスト(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Choose &amp;CA File…</source>
+        <translation>CAファイルを選択(&amp;C)…</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ConnectionTest</name>
+    <message>
+        <source>None was tested</source>
+        <translation>未テスト</translation>
+    </message>
+    <message>
+        <source>Not sent yet</source>
+        <translation>未送信</translation>
+    </message>
+    <message>
+        <source>A secret is only sent to an address that you have agreed to.</source>
+        <translation>シークレットは、同意したアドレスにのみ送信されます。</translation>
+    </message>
+    <message>
+        <source>Secret</source>
+        <translation>シークレット</translation>
+    </message>
+    <message>
+        <source>Goes to</source>
+        <translation>送信先</translation>
+    </message>
+    <message>
+        <source>The secret cannot be read</source>
+        <translation>シークレットを読み取れません</translation>
+    </message>
+    <message>
+        <source>The node rejects the credentials</source>
+        <translation>ノードが認証情報を拒否しました</translation>
+    </message>
+    <message>
+        <source>They may be mistyped, expired or revoked. Use the token itself, not its ID.</source>
+        <translation>入力ミス、期限切れ、または失効の可能性があります。IDではなくトークン自体を使用してください。</translation>
+    </message>
+    <message>
+        <source>Neither accepted nor rejected</source>
+        <translation>認証の成否は不明</translation>
+    </message>
+    <message>
+        <source>Accepted</source>
+        <translation>認証成功</translation>
+    </message>
+    <message>
+        <source>May read: %1</source>
+        <translation>読み取り可能: %1</translation>
+    </message>
+    <message>
+        <source>No usable answer for: %1</source>
+        <translation>有効な応答なし: %1</translation>
+    </message>
+    <message>
+        <source>Not allowed, and will stay unknown: %1</source>
+        <translation>権限がなく不明のままになる項目: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ConnectionTestDialog</name>
+    <message>
+        <source>Connection test</source>
+        <translation>接続テスト</translation>
+    </message>
+    <message>
+        <source>Try &amp;Again</source>
+        <translation>再試行(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Testing %1…</source>
+        <translation>%1をテスト中…</translation>
+    </message>
+    <message>
+        <source>If that name is yours, put it in the node&apos;s URL and this address in connectTo.</source>
+        <translation>自組織の名前であれば、その名前をノードのURLに、このアドレスをconnectToに指定してください。</translation>
+    </message>
+    <message>
+        <source>The test of %1 stopped</source>
+        <translation>%1のテストは途中で止まりました</translation>
+    </message>
+    <message>
+        <source>%1 is reachable</source>
+        <translation>%1に到達できます</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CountButton</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Show only the nodes in this state (%1)</source>
+        <translation>この状態のノードのみ表示（%1）</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CredentialForm</name>
+    <message>
+        <source>Log &amp;in instead, only to find the nodes</source>
+        <translation>代わりにノード検出時のみログイン(&amp;I)</translation>
+    </message>
+    <message>
+        <source>&amp;Send and Test</source>
+        <translation>送信してテスト(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Token</source>
+        <translation>トークン(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>ユーザー(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation>パスワード(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Co&amp;de</source>
+        <translation>コード(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;How Do I Get One?</source>
+        <translation>取得方法(&amp;H)</translation>
+    </message>
+    <message>
+        <source>The secret goes only to the addresses ticked below; to those with http:// it goes unencrypted.</source>
+        <translation>シークレットは下でチェックを入れたアドレスにのみ送信されます。http://のアドレスには暗号化せずに送信されます。</translation>
+    </message>
+    <message>
+        <source>The secret goes only to the addresses ticked below.</source>
+        <translation>シークレットは下でチェックを入れたアドレスにのみ送信されます。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::DesktopNotices</name>
+    <message>
+        <source>Show</source>
+        <translation>表示</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <translation>障害確認</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::DesktopSession</name>
+    <message>
+        <source>Crash report</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rollcall crashed. The report below contains no secrets and nothing about your clusters, and it was not sent anywhere. It is saved in %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::EmptyBoard</name>
+    <message>
+        <source>No cluster is open</source>
+        <translation>クラスターが開かれていません</translation>
+    </message>
+    <message>
+        <source>Paste the address of any node or of the site. Rollcall recognises the product and looks for the other nodes.</source>
+        <translation>いずれかのノードまたはサイトのアドレスを貼り付けてください。Rollcallが製品を判別し、他のノードを探します。</translation>
+    </message>
+    <message>
+        <source>&amp;Try the built-in cluster</source>
+        <translation>内蔵クラスターを試用(&amp;T)</translation>
+    </message>
+    <message>
+        <source>A cluster inside Rollcall, with faults to try out</source>
+        <translation>障害を試せるRollcall内蔵のクラスター</translation>
+    </message>
+    <message>
+        <source>&amp;Open a cluster file…</source>
+        <translation>クラスターファイルを開く(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>A JSON file that describes a cluster</source>
+        <translation>クラスターを定義したJSONファイル</translation>
+    </message>
+    <message>
+        <source>Find &amp;nodes</source>
+        <translation>ノードを検出(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Shows what it finds before anything is saved</source>
+        <translation>保存する前に検出結果を表示します</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::EmptyGossip</name>
+    <message>
+        <source>Why</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>&amp;Open a cluster file…</source>
+        <translation>クラスターファイルを開く(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>&amp;Edit the cluster…</source>
+        <translation>クラスターを編集(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>&amp;Probe now</source>
+        <translation>今すぐチェック(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Back to the board</source>
+        <translation>ボードに戻る(&amp;B)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::FactsModel</name>
+    <message>
+        <source>ok</source>
+        <translation>正常</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>ダウン</translation>
+    </message>
+    <message>
+        <source>Component %1</source>
+        <translation>コンポーネント %1</translation>
+    </message>
+    <message>
+        <source>Gossip holds</source>
+        <translation>ゴシップのメンバー</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation>なし</translation>
+    </message>
+    <message>
+        <source>Gossip is</source>
+        <translation>ゴシップの通信方式</translation>
+    </message>
+    <message>
+        <source>encrypted</source>
+        <translation>暗号化あり</translation>
+    </message>
+    <message>
+        <source>not encrypted</source>
+        <translation>暗号化なし</translation>
+    </message>
+    <message>
+        <source>compressed</source>
+        <translation>圧縮あり</translation>
+    </message>
+    <message>
+        <source>not compressed</source>
+        <translation>圧縮なし</translation>
+    </message>
+    <message>
+        <source>%1 of %2 lost</source>
+        <translation>%2件中%1件が不達</translation>
+    </message>
+    <message>
+        <source>%1 ms, %2</source>
+        <translation>%1 ms、%2</translation>
+    </message>
+    <message>
+        <source>Messages from %1</source>
+        <translation>%1からのメッセージ</translation>
+    </message>
+    <message>
+        <source>Messages to %1</source>
+        <translation>%1へのメッセージ</translation>
+    </message>
+    <message>
+        <source>WebSocket</source>
+        <translation>WebSocket</translation>
+    </message>
+    <message>
+        <source>refused: %1</source>
+        <translation>拒否: %1</translation>
+    </message>
+    <message>
+        <source>opens</source>
+        <translation>接続可</translation>
+    </message>
+    <message>
+        <source>cannot be told: %1</source>
+        <translation>判別不能: %1</translation>
+    </message>
+    <message>
+        <source>%1 (of %2)</source>
+        <translation>%1（全%2件）</translation>
+    </message>
+    <message>
+        <source>Fact</source>
+        <translation>項目</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>値</translation>
+    </message>
+    <message>
+        <source>Told by</source>
+        <translation>取得元</translation>
+    </message>
+    <message>
+        <source>Age</source>
+        <translation>経過時間</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>はい</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>いいえ</translation>
+    </message>
+    <message>
+        <source>Reached</source>
+        <translation>到達状況</translation>
+    </message>
+    <message>
+        <source>Connected to</source>
+        <translation>接続先</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>バージョン</translation>
+    </message>
+    <message>
+        <source>Build</source>
+        <translation>ビルド</translation>
+    </message>
+    <message>
+        <source>Current version</source>
+        <translation>現在のバージョン</translation>
+    </message>
+    <message>
+        <source>Client configuration hash</source>
+        <translation>クライアント設定ハッシュ</translation>
+    </message>
+    <message>
+        <source>Licensed</source>
+        <translation>ライセンス適用</translation>
+    </message>
+    <message>
+        <source>Reports itself healthy</source>
+        <translation>自己診断で正常</translation>
+    </message>
+    <message>
+        <source>Says of itself</source>
+        <translation>自己申告</translation>
+    </message>
+    <message>
+        <source>Search backend</source>
+        <translation>検索バックエンド</translation>
+    </message>
+    <message>
+        <source>Probe %1</source>
+        <translation>プローブ %1</translation>
+    </message>
+    <message>
+        <source>as expected</source>
+        <translation>期待どおり</translation>
+    </message>
+    <message>
+        <source>%1; expected: %2</source>
+        <translation>%1、期待値: %2</translation>
+    </message>
+    <message>
+        <source>Lists</source>
+        <translation>リスト内のメンバー</translation>
+    </message>
+    <message>
+        <source>Sees</source>
+        <translation>認識しているノード</translation>
+    </message>
+    <message>
+        <source>Reaches</source>
+        <translation>到達先</translation>
+    </message>
+    <message>
+        <source>HTTP connections</source>
+        <translation>HTTP接続</translation>
+    </message>
+    <message>
+        <source>WebSockets</source>
+        <translation>WebSocket数</translation>
+    </message>
+    <message>
+        <source>Cluster id</source>
+        <translation>クラスターID</translation>
+    </message>
+    <message>
+        <source>Host name</source>
+        <translation>ホスト名</translation>
+    </message>
+    <message>
+        <source>Gossip address</source>
+        <translation>ゴシップアドレス</translation>
+    </message>
+    <message>
+        <source>Configuration hash</source>
+        <translation>設定ハッシュ</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>リーダー</translation>
+    </message>
+    <message>
+        <source>presumed: it has the lowest id of the cluster</source>
+        <translation>推定（クラスター内でIDが最小）</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>goroutine数</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>スレッド数</translation>
+    </message>
+    <message>
+        <source>API requests since start</source>
+        <translation>起動後のAPIリクエスト数</translation>
+    </message>
+    <message>
+        <source>API errors since start</source>
+        <translation>起動後のAPIエラー数</translation>
+    </message>
+    <message>
+        <source>WebSocket connections</source>
+        <translation>WebSocket接続数</translation>
+    </message>
+    <message>
+        <source>Cluster health score</source>
+        <translation>クラスターのヘルススコア</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>起動日時</translation>
+    </message>
+    <message>
+        <source>Goroutine threshold</source>
+        <translation>goroutineしきい値</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <translation>オフ</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>設定</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n key(s) compared</source>
+        <translation>
+            <numerusform>%n個のキーを比較</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>License</source>
+        <translation>ライセンス</translation>
+    </message>
+    <message>
+        <source>present</source>
+        <translation>あり</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>なし</translation>
+    </message>
+    <message>
+        <source>License allows a cluster</source>
+        <translation>ライセンスのクラスター対応</translation>
+    </message>
+    <message>
+        <source>Schema version</source>
+        <translation>スキーマバージョン</translation>
+    </message>
+    <message>
+        <source>Plugins</source>
+        <translation>プラグイン</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n row(s)</source>
+        <translation>
+            <numerusform>%n行</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Clock against this computer</source>
+        <translation>この端末との時刻差</translation>
+    </message>
+    <message>
+        <source>%1 (exact to half a second)</source>
+        <translation>%1（精度0.5秒）</translation>
+    </message>
+    <message>
+        <source>Certificate of</source>
+        <translation>証明書の発行先</translation>
+    </message>
+    <message>
+        <source>Certificate names</source>
+        <translation>証明書の名前</translation>
+    </message>
+    <message>
+        <source>Certificate issued by</source>
+        <translation>証明書の発行者</translation>
+    </message>
+    <message>
+        <source>Certificate valid from</source>
+        <translation>証明書の有効期間の開始</translation>
+    </message>
+    <message>
+        <source>Certificate valid until</source>
+        <translation>証明書の有効期限</translation>
+    </message>
+    <message>
+        <source>Certificate chain</source>
+        <translation>証明書チェーン</translation>
+    </message>
+    <message>
+        <source>Certificate fingerprint</source>
+        <translation>証明書のフィンガープリント</translation>
+    </message>
+    <message>
+        <source>Public key pin</source>
+        <translation>公開鍵のピン</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::FindingsModel</name>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Code</source>
+        <translation>コード</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>発生日時</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>根拠</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::FoundServersView</name>
+    <message>
+        <source>This is the &amp;load balancer</source>
+        <translation>ロードバランサーに指定(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Servers found</source>
+        <translation>検出したサーバー</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名前</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>アドレス</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>検出元</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>応答</translation>
+    </message>
+    <message>
+        <source>Try &amp;Again</source>
+        <translation>再試行(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Jump host or proxy</source>
+        <translation>踏み台ホストまたはプロキシ(&amp;J)</translation>
+    </message>
+    <message>
+        <source>C&amp;onnect Through It</source>
+        <translation>経由して接続(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Use one of these forms: %1</source>
+        <translation>次のいずれかの形式で入力してください: %1</translation>
+    </message>
+    <message>
+        <source>Choose your CA&apos;s certificate</source>
+        <translation>CA証明書の選択</translation>
+    </message>
+    <message>
+        <source>Pasted</source>
+        <translation>貼り付け</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>ゴシップ</translation>
+    </message>
+    <message>
+        <source>Member list</source>
+        <translation>メンバーリスト</translation>
+    </message>
+    <message>
+        <source>Load balancer</source>
+        <translation>ロードバランサー</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>接続中…</translation>
+    </message>
+    <message>
+        <source>Also listed under its own address</source>
+        <translation>自身のアドレスでも一覧に掲載</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GossipPage</name>
+    <message>
+        <source>&amp;Probe now</source>
+        <translation>今すぐチェック(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Both</source>
+        <translation>両方</translation>
+    </message>
+    <message>
+        <source>Show both the API&apos;s and the gossip layer&apos;s lists</source>
+        <translation>APIとゴシップ層の両方のリストを表示します</translation>
+    </message>
+    <message>
+        <source>API</source>
+        <translation>API</translation>
+    </message>
+    <message>
+        <source>Show the nodes listed by each node&apos;s API</source>
+        <translation>各ノードのAPIのリストにあるノードを表示します</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>ゴシップ</translation>
+    </message>
+    <message>
+        <source>Show the members known to each node&apos;s gossip layer, with their state</source>
+        <translation>各ノードのゴシップ層が認識しているメンバーと状態を表示します</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;text</source>
+        <translation>テキストでコピー(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Copy sentences and matrices (Ctrl+C)</source>
+        <translation>説明文とマトリクスをコピーします（Ctrl+C）</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;Markdown</source>
+        <translation>Markdownでコピー(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Copy sentences and matrices for a ticket</source>
+        <translation>説明文とマトリクスをチケット用にコピーします</translation>
+    </message>
+    <message>
+        <source>Copied the matrix as text.</source>
+        <translation>マトリクスをテキストでコピーしました。</translation>
+    </message>
+    <message>
+        <source>Copied the matrix as Markdown.</source>
+        <translation>マトリクスをMarkdownでコピーしました。</translation>
+    </message>
+    <message>
+        <source>Read every node&apos;s lists now (F5)</source>
+        <translation>全ノードのリストを今すぐ取得します（F5）</translation>
+    </message>
+    <message>
+        <source>Who sees whom</source>
+        <translation>ノード間の認識状況</translation>
+    </message>
+    <message>
+        <source>No cluster is open</source>
+        <translation>クラスターが開かれていません</translation>
+    </message>
+    <message>
+        <source>This page shows which nodes of a cluster see each other, and names those that are cut off.</source>
+        <translation>このページには、クラスター内のノード間の認識状況と、孤立しているノードが表示されます。</translation>
+    </message>
+    <message>
+        <source>Who sees whom – %1</source>
+        <translation>ノード間の認識状況 – %1</translation>
+    </message>
+    <message>
+        <source>This page shows which nodes see each other, and names those that are cut off.</source>
+        <translation>このページには、ノード間の認識状況と、孤立しているノードが表示されます。</translation>
+    </message>
+    <message>
+        <source>Reading this moment…</source>
+        <translation>この時点を読み込み中…</translation>
+    </message>
+    <message>
+        <source>These nodes keep no member list</source>
+        <translation>これらのノードにはメンバーリストがありません</translation>
+    </message>
+    <message>
+        <source>These products do not report which node sees which. If a product uses memberlist, give its nodes a gossip port in the cluster file, and Rollcall asks there.</source>
+        <translation>これらの製品はノード間の認識状況を報告しません。memberlistを使う製品であれば、クラスターファイルでノードにゴシップポートを指定すると、Rollcallがそこに問い合わせます。</translation>
+    </message>
+    <message>
+        <source>No list is known</source>
+        <translation>取得済みのリストがありません</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%nノード</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>lists known: %1 by API, %2 by gossip</source>
+        <translation>取得済みのリスト: API %1件、ゴシップ%2件</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) of products without lists</source>
+        <translation>
+            <numerusform>リストのない製品のノード%n台</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>一時停止中</translation>
+    </message>
+    <message>
+        <source>who sees whom, members, matrix, split brain, partition</source>
+        <translation>ノード間の認識状況, メンバー, マトリクス, スプリットブレイン, 分断, gossip</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideBand</name>
+    <message>
+        <source>Procedures in progress</source>
+        <translation>進行中の手順</translation>
+    </message>
+    <message>
+        <source>%1, %2 (paused): %3</source>
+        <translation>%1、%2（一時停止中）: %3</translation>
+    </message>
+    <message>
+        <source>%1, %2: %3</source>
+        <translation>%1、%2: %3</translation>
+    </message>
+    <message>
+        <source>Open the Guide</source>
+        <translation>ガイドを開く</translation>
+    </message>
+    <message>
+        <source>%1: “%2” was interrupted at step %3 of %4.</source>
+        <translation>%1: 「%2」はステップ%3/%4で中断されました。</translation>
+    </message>
+    <message>
+        <source>Continue…</source>
+        <translation>続行…</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideDraft</name>
+    <message>
+        <source>%1 (extended support)</source>
+        <translation>%1（延長サポート）</translation>
+    </message>
+    <message>
+        <source>There are no steps for %1 yet; the plan is for doing it by hand.</source>
+        <translation>%1用のステップはまだありません。この計画は手作業で実施するためのものです。</translation>
+    </message>
+    <message>
+        <source>Enter the settings that are to be changed.</source>
+        <translation>変更する設定項目を入力してください。</translation>
+    </message>
+    <message>
+        <source>Choose the node.</source>
+        <translation>ノードを選択してください。</translation>
+    </message>
+    <message>
+        <source>No node says which version it runs.</source>
+        <translation>どのノードもバージョンを報告していません。</translation>
+    </message>
+    <message>
+        <source>The first check of this cluster has not finished yet.</source>
+        <translation>このクラスターの初回チェックがまだ完了していません。</translation>
+    </message>
+    <message>
+        <source>Enter the wanted version, such as 10.12.0.</source>
+        <translation>目標バージョンを入力してください（例: 10.12.0）。</translation>
+    </message>
+    <message>
+        <source>The plan is refused for the reasons below.</source>
+        <translation>下記の理由により、この計画は実施できません。</translation>
+    </message>
+    <message>
+        <source>The configuration of nginx cannot be read: %1</source>
+        <translation>nginxの設定を解析できません: %1</translation>
+    </message>
+    <message>
+        <source>This is not the output of the command.</source>
+        <translation>このコマンドの出力ではありません。</translation>
+    </message>
+    <message>
+        <source>The checks now use this output.</source>
+        <translation>この出力をチェックに反映しました。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideForm</name>
+    <message>
+        <source>&amp;Procedure:</source>
+        <translation>手順(&amp;P):</translation>
+    </message>
+    <message>
+        <source>To &amp;version:</source>
+        <translation>目標バージョン(&amp;V):</translation>
+    </message>
+    <message>
+        <source>&amp;How:</source>
+        <translation>方式(&amp;H):</translation>
+    </message>
+    <message>
+        <source>&amp;Node:</source>
+        <translation>ノード(&amp;N):</translation>
+    </message>
+    <message>
+        <source>ServiceSettings.SiteURL, …</source>
+        <translation>ServiceSettings.SiteURL, …</translation>
+    </message>
+    <message>
+        <source>&amp;Settings:</source>
+        <translation>設定項目(&amp;G):</translation>
+    </message>
+    <message>
+        <source>Configuration in the &amp;database</source>
+        <translation>設定はデータベース内(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Pro&amp;xy:</source>
+        <translation>プロキシ(&amp;X):</translation>
+    </message>
+    <message>
+        <source>AWS load balancer</source>
+        <translation>AWSロードバランサー</translation>
+    </message>
+    <message>
+        <source>&amp;Installed from:</source>
+        <translation>インストール形式(&amp;I):</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>選択…</translation>
+    </message>
+    <message>
+        <source>Tarball</source>
+        <translation>tarアーカイブ</translation>
+    </message>
+    <message>
+        <source>Debian package</source>
+        <translation>Debianパッケージ</translation>
+    </message>
+    <message>
+        <source>Decides the commands. Kept in the cluster file.</source>
+        <translation>これに応じてコマンドが変わります。クラスターファイルに保存されます。</translation>
+    </message>
+    <message>
+        <source>&amp;Quiet time:</source>
+        <translation>経過観察(&amp;Q):</translation>
+    </message>
+    <message>
+        <source>How long each node is watched before the next one</source>
+        <translation>次のノードに進む前に各ノードを観察する時間</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n minute(s)</source>
+        <translation>
+            <numerusform>%n分</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuidePage</name>
+    <message>
+        <source>This did not work</source>
+        <translation>失敗しました</translation>
+    </message>
+    <message>
+        <source>Copied the command.</source>
+        <translation>コマンドをコピーしました。</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>開始</translation>
+    </message>
+    <message>
+        <source>&amp;Start</source>
+        <translation>開始(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Before the upgrade</source>
+        <translation>アップグレード前</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n task(s) are not ticked as done.</source>
+        <translation>
+            <numerusform>完了のチェックがない作業が%n件あります。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Done on the built-in cluster.</source>
+        <translation>内蔵クラスターで実行しました。</translation>
+    </message>
+    <message>
+        <source>Paste the output of the command first.</source>
+        <translation>先にコマンドの出力を貼り付けてください。</translation>
+    </message>
+    <message>
+        <source>Override</source>
+        <translation>条件のスキップ</translation>
+    </message>
+    <message>
+        <source>Go on although this is not proven? The reason stays visible to the end, and in the report.</source>
+        <translation>未検証のまま続行しますか？理由は最後まで表示され、レポートにも残ります。</translation>
+    </message>
+    <message>
+        <source>&amp;Override</source>
+        <translation>スキップ(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>A command is still running. Wait for it or stop it before you abort.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing.</source>
+        <translation>ありません。</translation>
+    </message>
+    <message>
+        <source>Abort</source>
+        <translation>手順の中止</translation>
+    </message>
+    <message>
+        <source>End this procedure? It cannot be continued. The commands for undoing it are shown next.</source>
+        <translation>この手順を中止しますか？再開はできません。続いて切り戻し用のコマンドを表示します。</translation>
+    </message>
+    <message>
+        <source>&amp;Abort</source>
+        <translation>手順を中止(&amp;A)</translation>
+    </message>
+    <message>
+        <source>To be undone, in this order</source>
+        <translation>切り戻し作業（実施順）</translation>
+    </message>
+    <message>
+        <source>Reason (optional)</source>
+        <translation>理由（任意）</translation>
+    </message>
+    <message>
+        <source>Cannot write the file</source>
+        <translation>ファイルに書き込めません</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Wrote %1</source>
+        <translation>%1を保存しました</translation>
+    </message>
+    <message>
+        <source>Export the plan</source>
+        <translation>計画のエクスポート</translation>
+    </message>
+    <message>
+        <source>Export the report</source>
+        <translation>レポートのエクスポート</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>詳細</translation>
+    </message>
+    <message>
+        <source>&amp;Export…</source>
+        <translation>エクスポート(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation>一時停止(&amp;P)</translation>
+    </message>
+    <message>
+        <source>No step begins or ends until you resume</source>
+        <translation>再開するまで、ステップは開始も完了もしません</translation>
+    </message>
+    <message>
+        <source>&amp;Abort…</source>
+        <translation>中止(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>End the procedure, and see what remains to be undone</source>
+        <translation>手順を中止し、必要な切り戻し作業を表示します</translation>
+    </message>
+    <message>
+        <source>&amp;Start…</source>
+        <translation>開始(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>&amp;New procedure</source>
+        <translation>新規手順(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Close this report. The journal is kept.</source>
+        <translation>このレポートを閉じます。作業ログは残ります。</translation>
+    </message>
+    <message>
+        <source>Guide</source>
+        <translation>ガイド</translation>
+    </message>
+    <message>
+        <source>No cluster is open. The guide leads through upgrades, restarts and configuration changes, and proves every step.</source>
+        <translation>クラスターが開かれていません。ガイドは、アップグレード、再起動、設定変更を案内し、各ステップを検証します。</translation>
+    </message>
+    <message>
+        <source>Open a Cluster…</source>
+        <translation>クラスターを開く…</translation>
+    </message>
+    <message>
+        <source>Guide – %1</source>
+        <translation>ガイド – %1</translation>
+    </message>
+    <message>
+        <source>Is this cluster ready for high availability? %1</source>
+        <translation>このクラスターでの高可用性運用: %1</translation>
+    </message>
+    <message>
+        <source>%1. %2.</source>
+        <translation>%1。%2。</translation>
+    </message>
+    <message>
+        <source>Begin with the first step; nothing is changed by this</source>
+        <translation>最初のステップを開始します。この操作では何も変更されません</translation>
+    </message>
+    <message>
+        <source>Plan, checks and steps as Markdown, for the change ticket</source>
+        <translation>変更チケット用に、計画、チェック、ステップをMarkdownで出力します</translation>
+    </message>
+    <message>
+        <source>%1 – %2</source>
+        <translation>%1 – %2</translation>
+    </message>
+    <message>
+        <source>&amp;Resume</source>
+        <translation>再開(&amp;R)</translation>
+    </message>
+    <message>
+        <source>The report so far as HTML, or as JSON if the file&apos;s name ends in .json</source>
+        <translation>ここまでのレポートをHTML（ファイル名の末尾が.jsonならJSON）で出力します</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>一時停止中</translation>
+    </message>
+    <message>
+        <source>%1 left for the other nodes</source>
+        <translation>残りのノードにあと%1</translation>
+    </message>
+    <message>
+        <source>The report as HTML, or as JSON if the file&apos;s name ends in .json</source>
+        <translation>レポートをHTML（ファイル名の末尾が.jsonならJSON）で出力します</translation>
+    </message>
+    <message>
+        <source>Aborted at %1.</source>
+        <translation>%1に中止しました。</translation>
+    </message>
+    <message>
+        <source>Aborted at %1: %2</source>
+        <translation>%1に中止: %2</translation>
+    </message>
+    <message>
+        <source>Complete at %1. Every condition held.</source>
+        <translation>%1に完了しました。すべての条件が成立しました。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Complete at %1, with %n overridden condition(s).</source>
+        <translation>
+            <numerusform>%1に完了しました。スキップした条件が%n件あります。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>upgrade, update, rolling restart, add node, remove node, audit</source>
+        <translation>アップグレード, アップデート, 更新, ローリング再起動, ノードの追加, ノードの削除, 監査, guide, upgrade</translation>
+    </message>
+    <message>
+        <source>Warning: this held when the step began, but not now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not included: run this yourself on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not included: run this yourself on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>On %1 (ssh %2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open your terminal with these commands?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1. If ssh or sudo needs a password, your terminal opens instead.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
+    </message>
+    <message>
+        <source>This is production. Type %1 to confirm.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop waiting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the command</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The command may still be running, and its result will not be recorded. Check the host before you run it again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This kills the command, with sudo if necessary, and skips those after it. Its work may be left half done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep Waiting</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideSession</name>
+    <message>
+        <source>The journal cannot be written, so the procedure does not go on: %1</source>
+        <translation>作業ログに書き込めないため、手順を続行できません: %1</translation>
+    </message>
+    <message>
+        <source>Other programs on this computer do not know of the procedure, and may report it as a fault: %1</source>
+        <translation>この端末の他のプログラムは手順の実施を把握できず、障害として報告する可能性があります: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideSessions</name>
+    <message>
+        <source>The folder %1 cannot be created.</source>
+        <translation>フォルダー%1を作成できません。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be renamed.</source>
+        <translation>%1の名前を変更できません。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideSheetView</name>
+    <message>
+        <source>Folded</source>
+        <translation>折りたたみ</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>展開済み</translation>
+    </message>
+    <message>
+        <source>Copy command %1</source>
+        <translation>コマンド%1をコピー</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::GuideStepList</name>
+    <message>
+        <source>Steps</source>
+        <translation>ステップ</translation>
+    </message>
+    <message>
+        <source>Done, with an overridden condition</source>
+        <translation>完了（条件のスキップあり）</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>完了</translation>
+    </message>
+    <message>
+        <source>Current step</source>
+        <translation>現在のステップ</translation>
+    </message>
+    <message>
+        <source>To come</source>
+        <translation>未着手</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Header</name>
+    <message>
+        <source>Find</source>
+        <translation>検索</translation>
+    </message>
+    <message>
+        <source>Find a page, node, cluster, action or setting</source>
+        <translation>ページ、ノード、クラスター、操作、設定を検索</translation>
+    </message>
+    <message>
+        <source>Find (%1)</source>
+        <translation>検索（%1）</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::HelpWindow</name>
+    <message>
+        <source>No page contains these words.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Search the help (English)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Table of contents</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>閉じる</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::HistoryPanel</name>
+    <message>
+        <source>What happened</source>
+        <translation>事象</translation>
+    </message>
+    <message>
+        <source>Incidents</source>
+        <translation>インシデント</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::IncidentsModel</name>
+    <message>
+        <source>What to do:</source>
+        <translation>対処方法:</translation>
+    </message>
+    <message>
+        <source>here</source>
+        <translation>ローカル</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>事象</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>発生日時</translation>
+    </message>
+    <message>
+        <source>Lasted</source>
+        <translation>継続時間</translation>
+    </message>
+    <message>
+        <source>Times</source>
+        <translation>回数</translation>
+    </message>
+    <message>
+        <source>Standing</source>
+        <translation>状況</translation>
+    </message>
+    <message>
+        <source>acknowledged until %1: %2</source>
+        <translation>確認済み（%1まで）: %2</translation>
+    </message>
+    <message>
+        <source>acknowledged: %1</source>
+        <translation>確認済み: %1</translation>
+    </message>
+    <message>
+        <source>in maintenance</source>
+        <translation>メンテナンス中</translation>
+    </message>
+    <message>
+        <source>comes and goes</source>
+        <translation>断続的に発生</translation>
+    </message>
+    <message>
+        <source>over</source>
+        <translation>解消</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>%1以降</translation>
+    </message>
+    <message>
+        <source>From %1 to %2</source>
+        <translation>%1～%2</translation>
+    </message>
+    <message>
+        <source>Acknowledged by %1 at %2: %3</source>
+        <translation>%1が%2に確認: %3</translation>
+    </message>
+    <message>
+        <source>Caused by: %1</source>
+        <translation>原因: %1</translation>
+    </message>
+    <message>
+        <source>Explains: %1</source>
+        <translation>影響: %1</translation>
+    </message>
+    <message>
+        <source>the whole cluster</source>
+        <translation>クラスター全体</translation>
+    </message>
+    <message>
+        <source>%1, over: %2</source>
+        <translation>%1、終了: %2</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1～%2</translation>
+    </message>
+    <message>
+        <source>every day, next %1</source>
+        <translation>毎日、次回%1</translation>
+    </message>
+    <message>
+        <source>every week, next %1</source>
+        <translation>毎週、次回%1</translation>
+    </message>
+    <message>
+        <source>%1, %2: %3</source>
+        <translation>%1、%2: %3</translation>
+    </message>
+    <message>
+        <source>Now: %1</source>
+        <translation>現在: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::IncidentsPage</name>
+    <message>
+        <source>Exports the raw answers around the selection, to be opened on another machine</source>
+        <translation>選択した項目の前後の生の応答を、別のマシンで開けるようにエクスポートします</translation>
+    </message>
+    <message>
+        <source>Collects logs, figures and configurations of all nodes from this time, without secrets</source>
+        <translation>この期間の全ノードのログ、測定値、設定を、シークレットを除いて収集します</translation>
+    </message>
+    <message>
+        <source>&amp;Show That Moment</source>
+        <translation>その時点を表示(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Opens the node or the board as it was then (Enter)</source>
+        <translation>当時のノードまたはボードを開きます（Enter）</translation>
+    </message>
+    <message>
+        <source>Incidents</source>
+        <translation>インシデント</translation>
+    </message>
+    <message>
+        <source>The selected incident</source>
+        <translation>選択したインシデント</translation>
+    </message>
+    <message>
+        <source>What is listed</source>
+        <translation>表示対象</translation>
+    </message>
+    <message>
+        <source>State changes</source>
+        <translation>状態変化</translation>
+    </message>
+    <message>
+        <source>Which incidents</source>
+        <translation>表示するインシデント</translation>
+    </message>
+    <message>
+        <source>Open ones</source>
+        <translation>未解決</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>過去24時間</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>過去7日間</translation>
+    </message>
+    <message>
+        <source>Last 90 days</source>
+        <translation>過去90日間</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>すべて</translation>
+    </message>
+    <message>
+        <source>&amp;Acknowledge…</source>
+        <translation>障害確認(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>Tell others that you are working on it, and pause reminders (A)</source>
+        <translation>対応中であることを共有し、再通知を一時停止します（A）</translation>
+    </message>
+    <message>
+        <source>&amp;Maintenance…</source>
+        <translation>メンテナンス(&amp;M)…</translation>
+    </message>
+    <message>
+        <source>Times when problems of nodes notify nobody</source>
+        <translation>ノードの問題を通知しない期間</translation>
+    </message>
+    <message>
+        <source>&amp;Export…</source>
+        <translation>エクスポート(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>Exports the list as CSV or JSON, and incidents also as Markdown</source>
+        <translation>一覧をCSVまたはJSONでエクスポートします。インシデントはMarkdownにも対応しています</translation>
+    </message>
+    <message>
+        <source>Incidents – %1</source>
+        <translation>インシデント – %1</translation>
+    </message>
+    <message>
+        <source>No cluster is open. Incidents of its nodes would be listed here.</source>
+        <translation>クラスターが開かれていません。ここにはノードのインシデントが表示されます。</translation>
+    </message>
+    <message>
+        <source>No history is kept for this cluster.</source>
+        <translation>このクラスターの履歴は保存されません。</translation>
+    </message>
+    <message>
+        <source>Nothing is wrong now. Choose a longer span to see earlier incidents.</source>
+        <translation>現在、問題はありません。過去のインシデントを見るには期間を広げてください。</translation>
+    </message>
+    <message>
+        <source>No incidents in this span. A finding becomes an incident when it lasts.</source>
+        <translation>この期間にインシデントはありません。検出事項が継続するとインシデントになります。</translation>
+    </message>
+    <message>
+        <source>Maintenance: %1</source>
+        <translation>メンテナンス: %1</translation>
+    </message>
+    <message>
+        <source>Export &amp;Recording Around This Change…</source>
+        <translation>この変化の前後の記録をエクスポート(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Export &amp;Recording of This Incident…</source>
+        <translation>このインシデントの記録をエクスポート(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>&amp;Bundle Around This Change…</source>
+        <translation>この変化の前後のバンドル(&amp;B)…</translation>
+    </message>
+    <message>
+        <source>&amp;Bundle of This Incident…</source>
+        <translation>このインシデントのバンドル(&amp;B)…</translation>
+    </message>
+    <message>
+        <source>Around the chosen change</source>
+        <translation>選択した変化の前後</translation>
+    </message>
+    <message>
+        <source>Around the chosen incident</source>
+        <translation>選択したインシデントの前後</translation>
+    </message>
+    <message>
+        <source>Exported to %1.</source>
+        <translation>%1にエクスポートしました。</translation>
+    </message>
+    <message>
+        <source>Acknowledged.</source>
+        <translation>確認済みにしました。</translation>
+    </message>
+    <message>
+        <source>Export the incidents</source>
+        <translation>インシデントのエクスポート</translation>
+    </message>
+    <message>
+        <source>Export the state changes</source>
+        <translation>状態変化のエクスポート</translation>
+    </message>
+    <message>
+        <source>Cannot export the list</source>
+        <translation>一覧をエクスポートできません</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>what happened, alerts, outages, history, log, acknowledge</source>
+        <translation>事象, アラート, 障害, 停止, 履歴, ログ, 障害確認, incidents</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::JsonView</name>
+    <message>
+        <source>Formatted answer</source>
+        <translation>整形した応答</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>キー</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>値</translation>
+    </message>
+    <message>
+        <source>%1 more in the raw answer</source>
+        <translation>ほか%1件は生の応答を参照</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::JumpRoute</name>
+    <message>
+        <source>The host key of %1 has changed</source>
+        <translation>%1のホスト鍵が変更されています</translation>
+    </message>
+    <message>
+        <source>Someone may be intercepting the connection. Ask the host&apos;s administrator before you remove the old key from known_hosts.</source>
+        <translation>通信が傍受されているおそれがあります。known_hostsから古い鍵を削除する前に、ホストの管理者に確認してください。</translation>
+    </message>
+    <message>
+        <source>Check that ssh logs in to this host without a prompt. A key with a passphrase needs ssh-add.</source>
+        <translation>このホストにsshで対話入力なしでログインできるか確認してください。パスフレーズ付きの鍵にはssh-addが必要です。</translation>
+    </message>
+    <message>
+        <source>The host key of %1 is not known yet</source>
+        <translation>%1のホスト鍵は未登録です</translation>
+    </message>
+    <message>
+        <source>Compare the fingerprint with the one from the host&apos;s administrator. Accepting adds the key to %1.</source>
+        <translation>フィンガープリントをホストの管理者から入手したものと照合してください。承認すると鍵が%1に追加されます。</translation>
+    </message>
+    <message>
+        <source>Cannot write %1: %2</source>
+        <translation>%1に書き込めません: %2</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::KeychainDialog</name>
+    <message>
+        <source>Secrets of this cluster</source>
+        <translation>このクラスターのシークレット</translation>
+    </message>
+    <message>
+        <source>Enter New &amp;Value…</source>
+        <translation>新しい値を入力(&amp;V)…</translation>
+    </message>
+    <message>
+        <source>Re&amp;name…</source>
+        <translation>名前を変更(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>&amp;Remove…</source>
+        <translation>削除(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>閉じる</translation>
+    </message>
+    <message>
+        <source>This cluster uses no keychain entry that you have agreed to. To add one, edit the cluster file.</source>
+        <translation>このクラスターには同意済みのキーチェーン項目がありません。追加するにはクラスターファイルを編集してください。</translation>
+    </message>
+    <message>
+        <source>The cluster file refers to these keychain entries.</source>
+        <translation>クラスターファイルは次のキーチェーン項目を参照しています。</translation>
+    </message>
+    <message>
+        <source>%1 (in memory until Rollcall quits)</source>
+        <translation>%1（Rollcallの終了までメモリに保持）</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>キーチェーンの応答待ち…</translation>
+    </message>
+    <message>
+        <source>That did not work: %1</source>
+        <translation>失敗しました: %1</translation>
+    </message>
+    <message>
+        <source>Paste the value for “%1”. Another cluster uses it too, and gets the new value right away.</source>
+        <translation>「%1」の値を貼り付けてください。これを使用している別のクラスターにも、新しい値がすぐに反映されます。</translation>
+    </message>
+    <message>
+        <source>The value was replaced.</source>
+        <translation>値を置き換えました。</translation>
+    </message>
+    <message>
+        <source>Rename the secret</source>
+        <translation>シークレット名の変更</translation>
+    </message>
+    <message>
+        <source>New name, also for the cluster file:</source>
+        <translation>新しい名前（クラスターファイルにも反映）:</translation>
+    </message>
+    <message>
+        <source>The secret was copied to the new name, because another cluster uses the old one.</source>
+        <translation>別のクラスターが元の名前を使用しているため、シークレットを新しい名前でコピーしました。</translation>
+    </message>
+    <message>
+        <source>The secret was renamed.</source>
+        <translation>シークレットの名前を変更しました。</translation>
+    </message>
+    <message>
+        <source>Remove “%1”? Another cluster uses it too. This cannot be undone, and does not revoke it on the server.</source>
+        <translation>「%1」を削除しますか？別のクラスターも使用しています。この操作は元に戻せません。また、サーバー側では失効しません。</translation>
+    </message>
+    <message>
+        <source>Remove “%1”? This cannot be undone, and does not revoke it on the server.</source>
+        <translation>「%1」を削除しますか？この操作は元に戻せません。また、サーバー側では失効しません。</translation>
+    </message>
+    <message>
+        <source>Remove the secret</source>
+        <translation>シークレットの削除</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>削除</translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation>保持</translation>
+    </message>
+    <message>
+        <source>The secret was removed. The cluster file still refers to it.</source>
+        <translation>シークレットを削除しました。クラスターファイルには参照が残っています。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::KeysDialog</name>
+    <message>
+        <source>Keys</source>
+        <translation>キー操作</translation>
+    </message>
+    <message>
+        <source>Arrows</source>
+        <translation>矢印キー</translation>
+    </message>
+    <message>
+        <source>Move between tiles, between cells</source>
+        <translation>タイル間、セル間の移動</translation>
+    </message>
+    <message>
+        <source>Home, End</source>
+        <translation>Home, End</translation>
+    </message>
+    <message>
+        <source>To the first, the last tile</source>
+        <translation>最初／最後のタイルへ移動</translation>
+    </message>
+    <message>
+        <source>Enter</source>
+        <translation>Enter</translation>
+    </message>
+    <message>
+        <source>Open the node, of a cell that of its row</source>
+        <translation>ノードを表示（セルでは行のノード）</translation>
+    </message>
+    <message>
+        <source>Shift+Enter</source>
+        <translation>Shift+Enter</translation>
+    </message>
+    <message>
+        <source>Open the node of the cell&apos;s column</source>
+        <translation>セルの列のノードを表示</translation>
+    </message>
+    <message>
+        <source>All clusters: open the node&apos;s cluster</source>
+        <translation>全クラスター: ノードのクラスターを表示</translation>
+    </message>
+    <message>
+        <source>Ctrl+C</source>
+        <translation>Ctrl+C</translation>
+    </message>
+    <message>
+        <source>Copy rows of a table, or the matrix, as text</source>
+        <translation>表の行やマトリクスをテキストでコピー</translation>
+    </message>
+    <message>
+        <source>Tab</source>
+        <translation>Tab</translation>
+    </message>
+    <message>
+        <source>To the next control</source>
+        <translation>次のコントロールへ移動</translation>
+    </message>
+    <message>
+        <source>←, →</source>
+        <translation>←, →</translation>
+    </message>
+    <message>
+        <source>Trends: move the crosshair</source>
+        <translation>推移: 十字カーソルの移動</translation>
+    </message>
+    <message>
+        <source>Shift+←, Shift+→</source>
+        <translation>Shift+←, Shift+→</translation>
+    </message>
+    <message>
+        <source>Trends: earlier, later</source>
+        <translation>推移: 前／後の期間へ移動</translation>
+    </message>
+    <message>
+        <source>+, Backspace</source>
+        <translation>+, Backspace</translation>
+    </message>
+    <message>
+        <source>Trends: zoom in, zoom back</source>
+        <translation>推移: 拡大／拡大の取り消し</translation>
+    </message>
+    <message>
+        <source>P, N</source>
+        <translation>P, N</translation>
+    </message>
+    <message>
+        <source>Trends: to the previous, the next event</source>
+        <translation>推移: 前／次のイベントへ移動</translation>
+    </message>
+    <message>
+        <source>1 … 9, Alt+1 … 9</source>
+        <translation>1 … 9, Alt+1 … 9</translation>
+    </message>
+    <message>
+        <source>Trends: show or hide a node, show it alone</source>
+        <translation>推移: ノードの表示切り替え／単独表示</translation>
+    </message>
+    <message>
+        <source>Menu</source>
+        <translation>メニューキー</translation>
+    </message>
+    <message>
+        <source>Trends: all that can be done with a chart</source>
+        <translation>推移: グラフの操作メニュー</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::LiveTimeline</name>
+    <message>
+        <source>The answers of this moment cannot be read: %1</source>
+        <translation>この時点の応答を読み取れません: %1</translation>
+    </message>
+    <message>
+        <source>You are looking at the past. Press End to return to the present.</source>
+        <translation>過去を表示しています。Endキーで現在に戻ります。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::MainWindow</name>
+    <message>
+        <source>&amp;Time</source>
+        <translation>時間(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Close the cluster</source>
+        <translation>クラスターを閉じる</translation>
+    </message>
+    <message>
+        <source>%1 is a production cluster. Once it is closed, Rollcall no longer watches it, records it or notifies you.</source>
+        <translation>%1は本番クラスターです。閉じると、監視、記録、通知が行われなくなります。</translation>
+    </message>
+    <message>
+        <source>Close Cluster</source>
+        <translation>クラスターを閉じる</translation>
+    </message>
+    <message>
+        <source>Keep Watching</source>
+        <translation>監視を継続</translation>
+    </message>
+    <message>
+        <source>Asking now</source>
+        <translation>問い合わせ中</translation>
+    </message>
+    <message>
+        <source>Past</source>
+        <translation>過去</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 – %n critical</source>
+        <translation>
+            <numerusform>%1 – 重大%n件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Waiting for %1…</source>
+        <translation>%1を待機中…</translation>
+    </message>
+    <message>
+        <source>Cannot open the cluster file</source>
+        <translation>クラスターファイルを開けません</translation>
+    </message>
+    <message>
+        <source>%1 was rejected. None of its nodes is watched.</source>
+        <translation>%1は受け付けられませんでした。このファイルのノードは監視されません。</translation>
+    </message>
+    <message>
+        <source>Reading the recording %1…</source>
+        <translation>記録%1を読み込み中…</translation>
+    </message>
+    <message>
+        <source>Open a cluster file or a recording</source>
+        <translation>クラスターファイルまたは記録を開く</translation>
+    </message>
+    <message>
+        <source>Open a recording</source>
+        <translation>記録を開く</translation>
+    </message>
+    <message>
+        <source>Cannot read the cluster file</source>
+        <translation>クラスターファイルを読み取れません</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Cannot apply the cluster file</source>
+        <translation>クラスターファイルを適用できません</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::MaintenanceDialog</name>
+    <message>
+        <source>Maintenance Windows</source>
+        <translation>メンテナンス期間</translation>
+    </message>
+    <message>
+        <source>During a maintenance window, problems of its nodes are recorded but notify nobody. You are notified of those that remain when the window ends.</source>
+        <translation>メンテナンス期間中、対象ノードの問題は記録されますが通知されません。期間の終了時に残っている問題は通知されます。</translation>
+    </message>
+    <message>
+        <source>Maintenance windows</source>
+        <translation>メンテナンス期間</translation>
+    </message>
+    <message>
+        <source>Re&amp;move</source>
+        <translation>削除(&amp;M)</translation>
+    </message>
+    <message>
+        <source>The whole cluster</source>
+        <translation>クラスター全体</translation>
+    </message>
+    <message>
+        <source>&amp;For:</source>
+        <translation>対象(&amp;F):</translation>
+    </message>
+    <message>
+        <source>F&amp;rom:</source>
+        <translation>開始(&amp;R):</translation>
+    </message>
+    <message>
+        <source>&amp;To:</source>
+        <translation>終了(&amp;T):</translation>
+    </message>
+    <message>
+        <source>Once</source>
+        <translation>1回のみ</translation>
+    </message>
+    <message>
+        <source>Every day at this time</source>
+        <translation>毎日この時刻</translation>
+    </message>
+    <message>
+        <source>Every week at this time</source>
+        <translation>毎週この時刻</translation>
+    </message>
+    <message>
+        <source>R&amp;epeat:</source>
+        <translation>繰り返し(&amp;E):</translation>
+    </message>
+    <message>
+        <source>What is being done</source>
+        <translation>作業内容</translation>
+    </message>
+    <message>
+        <source>Rea&amp;son:</source>
+        <translation>理由(&amp;S):</translation>
+    </message>
+    <message>
+        <source>&amp;Add</source>
+        <translation>追加(&amp;A)</translation>
+    </message>
+    <message>
+        <source>The end is before the beginning.</source>
+        <translation>終了が開始より前になっています。</translation>
+    </message>
+    <message>
+        <source>Enter a reason.</source>
+        <translation>理由を入力してください。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::MembershipPanel</name>
+    <message>
+        <source>Who sees whom</source>
+        <translation>ノード間の認識状況</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>ゴシップ</translation>
+    </message>
+    <message>
+        <source>Reading the member lists of this moment…</source>
+        <translation>この時点のメンバーリストを読み込み中…</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::NodePage</name>
+    <message>
+        <source>&amp;Probe now</source>
+        <translation>今すぐチェック(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;curl</source>
+        <translation>curlでコピー(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Copy the selected probe as a command; the token stays a variable</source>
+        <translation>選択したプローブをコマンドとしてコピーします。トークンは変数のままです</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;Markdown</source>
+        <translation>Markdownでコピー(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Copy this node&apos;s state and reasons for a ticket</source>
+        <translation>このノードの状態と理由をチケット用にコピーします</translation>
+    </message>
+    <message>
+        <source>T&amp;rends</source>
+        <translation>推移(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Show the charts at the time when the problem began</source>
+        <translation>問題が発生した時点のグラフを表示します</translation>
+    </message>
+    <message>
+        <source>Copied the probe as a curl command.</source>
+        <translation>プローブをcurlコマンドとしてコピーしました。</translation>
+    </message>
+    <message>
+        <source>Copied this node as Markdown.</source>
+        <translation>このノードの情報をMarkdownでコピーしました。</translation>
+    </message>
+    <message>
+        <source>Reasons</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Raw</source>
+        <translation>生データ</translation>
+    </message>
+    <message>
+        <source>Show the answer as it came, with its headers</source>
+        <translation>受信したままの応答をヘッダー付きで表示します</translation>
+    </message>
+    <message>
+        <source>Raw answer</source>
+        <translation>生の応答</translation>
+    </message>
+    <message>
+        <source>Probes</source>
+        <translation>プローブ</translation>
+    </message>
+    <message>
+        <source>Copied the command.</source>
+        <translation>コマンドをコピーしました。</translation>
+    </message>
+    <message>
+        <source>Facts</source>
+        <translation>取得情報</translation>
+    </message>
+    <message>
+        <source>This node against the others</source>
+        <translation>他のノードとの比較</translation>
+    </message>
+    <message>
+        <source>What is unknown and why</source>
+        <translation>不明な項目とその理由</translation>
+    </message>
+    <message>
+        <source>What to &amp;Do</source>
+        <translation>対処方法(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Answer</source>
+        <translation>応答(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Facts</source>
+        <translation>取得情報(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Unknown</source>
+        <translation>不明(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>ノード</translation>
+    </message>
+    <message>
+        <source>This node is not in the cluster file at this time.</source>
+        <translation>この時点では、このノードはクラスターファイルにありません。</translation>
+    </message>
+    <message>
+        <source>Run every probe of this node now (F5)</source>
+        <translation>このノードの全プローブを今すぐ実行します（F5）</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>プロキシ</translation>
+    </message>
+    <message>
+        <source>presumed leader</source>
+        <translation>推定リーダー</translation>
+    </message>
+    <message>
+        <source>last seen %1</source>
+        <translation>最終応答 %1</translation>
+    </message>
+    <message>
+        <source>never seen</source>
+        <translation>応答履歴なし</translation>
+    </message>
+    <message>
+        <source>last answer %1 ago</source>
+        <translation>最終応答は%1前</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>一時停止中</translation>
+    </message>
+    <message>
+        <source>Nothing is known about it at this time.</source>
+        <translation>この時点の情報はありません。</translation>
+    </message>
+    <message>
+        <source>It has not been probed yet.</source>
+        <translation>まだプローブを実行していません。</translation>
+    </message>
+    <message>
+        <source>Nothing indicates a problem.</source>
+        <translation>問題の兆候はありません。</translation>
+    </message>
+    <message>
+        <source>C&amp;ompare</source>
+        <translation>比較(&amp;O)</translation>
+    </message>
+    <message>
+        <source>C&amp;ompare (%1)</source>
+        <translation>比較 %1件(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Everything that Rollcall asks this node is known.</source>
+        <translation>このノードに問い合わせる項目は、すべて取得できています。</translation>
+    </message>
+    <message>
+        <source>&amp;Unknown (%1)</source>
+        <translation>不明 %1件(&amp;U)</translation>
+    </message>
+    <message>
+        <source>This probe has no answer yet.</source>
+        <translation>このプローブにはまだ応答がありません。</translation>
+    </message>
+    <message>
+        <source>%1 in all: %2</source>
+        <translation>合計%1: %2</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::NoticeBar</name>
+    <message>
+        <source>Notices</source>
+        <translation>お知らせ</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::NotificationLink</name>
+    <message>
+        <source>acknowledged in its notification</source>
+        <translation>通知から確認済み</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::NotificationSettings</name>
+    <message>
+        <source>&amp;Notify about problems that last</source>
+        <translation>継続する問題を通知(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Desktop:</source>
+        <translation>デスクトップ:</translation>
+    </message>
+    <message>
+        <source>Send a &amp;Test Notification</source>
+        <translation>テスト通知を送信(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Never</source>
+        <translation>なし</translation>
+    </message>
+    <message numerus="yes">
+        <source>After %n minutes, then at growing intervals</source>
+        <translation>
+            <numerusform>%n分後、以降は間隔を延長</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>After %n hours, then at growing intervals</source>
+        <translation>
+            <numerusform>%n時間後、以降は間隔を延長</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Remind:</source>
+        <translation>再通知(&amp;R):</translation>
+    </message>
+    <message>
+        <source>&amp;Quiet from</source>
+        <translation>通知を休止(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>Beginning of the quiet hours</source>
+        <translation>通知休止時間の開始</translation>
+    </message>
+    <message>
+        <source>to</source>
+        <translation>～</translation>
+    </message>
+    <message>
+        <source>End of the quiet hours</source>
+        <translation>通知休止時間の終了</translation>
+    </message>
+    <message>
+        <source>Quiet hours:</source>
+        <translation>通知休止時間:</translation>
+    </message>
+    <message>
+        <source>Hold back &amp;critical problems too</source>
+        <translation>重大な問題の通知も保留(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Run it when the &amp;state of a cluster changes</source>
+        <translation>クラスターの状態変化時に実行(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Command:</source>
+        <translation>コマンド:</translation>
+    </message>
+    <message>
+        <source>Program and its arguments</source>
+        <translation>プログラムと引数</translation>
+    </message>
+    <message>
+        <source>Runs without a shell, with the report as JSON on standard input.</source>
+        <translation>シェルを介さずに実行し、レポートをJSONで標準入力に渡します。</translation>
+    </message>
+    <message>
+        <source>&amp;Keep watching when the window is closed</source>
+        <translation>ウィンドウを閉じても監視を継続(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Tray:</source>
+        <translation>トレイ:</translation>
+    </message>
+    <message>
+        <source>This desktop has no tray: closing the window stops watching.</source>
+        <translation>このデスクトップにはトレイがないため、ウィンドウを閉じると監視が止まります。</translation>
+    </message>
+    <message>
+        <source>No notification service responds on this desktop. Until one appears, problems are shown only in the window.</source>
+        <translation>このデスクトップでは通知サービスが応答しません。利用可能になるまで、問題はウィンドウにのみ表示されます。</translation>
+    </message>
+    <message>
+        <source>The desktop&apos;s notification service works and can show buttons.</source>
+        <translation>デスクトップの通知サービスは動作しており、ボタンも表示できます。</translation>
+    </message>
+    <message>
+        <source>The desktop&apos;s notification service works but cannot show buttons. Acknowledge problems in the window.</source>
+        <translation>デスクトップの通知サービスは動作していますが、ボタンは表示できません。障害確認はウィンドウで行ってください。</translation>
+    </message>
+    <message>
+        <source>Sent…</source>
+        <translation>送信しました…</translation>
+    </message>
+    <message>
+        <source>No notification service is running. The notification is shown when one starts.</source>
+        <translation>通知サービスが動作していません。起動すると通知が表示されます。</translation>
+    </message>
+    <message>
+        <source>The notification service accepted it. If you do not see it, check whether notifications are turned off on this desktop.</source>
+        <translation>通知サービスが受け付けました。表示されない場合は、デスクトップの通知がオフになっていないか確認してください。</translation>
+    </message>
+    <message>
+        <source>The notification service rejected it: %1</source>
+        <translation>通知サービスに拒否されました: %1</translation>
+    </message>
+    <message>
+        <source>It was shown and clicked. Everything works.</source>
+        <translation>通知が表示され、クリックされました。正常に動作しています。</translation>
+    </message>
+    <message>
+        <source>It was shown and closed.</source>
+        <translation>通知が表示され、閉じられました。</translation>
+    </message>
+    <message>
+        <source>It was shown and disappeared by itself.</source>
+        <translation>通知が表示され、自動的に消えました。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Notifications</name>
+    <message>
+        <source>Rollcall: a test</source>
+        <translation>Rollcall: テスト</translation>
+    </message>
+    <message>
+        <source>Changes look like this. Click to check that clicks arrive.</source>
+        <translation>状態変化はこのように表示されます。クリックして動作を確認してください。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::OutputBox</name>
+    <message>
+        <source>Output of the commands</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Page</name>
+    <message>
+        <source>← Back</source>
+        <translation>← 戻る</translation>
+    </message>
+    <message>
+        <source>Back to where you came from (Escape)</source>
+        <translation>前の画面に戻ります（Esc）</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ProbeTableModel</name>
+    <message>
+        <source>Probe</source>
+        <translation>プローブ</translation>
+    </message>
+    <message>
+        <source>Endpoint</source>
+        <translation>エンドポイント</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>結果</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>ステータス</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>レイテンシ</translation>
+    </message>
+    <message>
+        <source>Phases (ms)</source>
+        <translation>内訳（ms）</translation>
+    </message>
+    <message>
+        <source>Age</source>
+        <translation>経過時間</translation>
+    </message>
+    <message>
+        <source>name</source>
+        <translation>名前解決</translation>
+    </message>
+    <message>
+        <source>connect</source>
+        <translation>接続</translation>
+    </message>
+    <message>
+        <source>TLS</source>
+        <translation>TLS</translation>
+    </message>
+    <message>
+        <source>first byte</source>
+        <translation>先頭バイト</translation>
+    </message>
+    <message>
+        <source>body</source>
+        <translation>本文</translation>
+    </message>
+    <message>
+        <source>Not asked yet</source>
+        <translation>問い合わせ前</translation>
+    </message>
+    <message>
+        <source>On demand</source>
+        <translation>必要時のみ</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::ProductionFrame</name>
+    <message>
+        <source>Production</source>
+        <translation>本番</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Rail</name>
+    <message>
+        <source>Clusters and pages</source>
+        <translation>クラスターとページ</translation>
+    </message>
+    <message>
+        <source>Chooses the cluster</source>
+        <translation>クラスターを選択します</translation>
+    </message>
+    <message>
+        <source>No cluster</source>
+        <translation>クラスターなし</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>全クラスター</translation>
+    </message>
+    <message>
+        <source>%1 open</source>
+        <translation>%1クラスター</translation>
+    </message>
+    <message>
+        <source>The whole group</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::RecordedCluster</name>
+    <message>
+        <source>Recording of %1, not live. You see the board as it was at the moment chosen below.</source>
+        <translation>%1の記録です（ライブではありません）。下で選択した時点のボードを表示しています。</translation>
+    </message>
+    <message>
+        <source>Nothing was recorded from %1 to %2.</source>
+        <translation>%1から%2までの記録はありません。</translation>
+    </message>
+    <message>
+        <source>It can only be read up to %1: %2</source>
+        <translation>%1までしか読み取れません: %2</translation>
+    </message>
+    <message>
+        <source>Recording of %1, not live</source>
+        <translation>%1の記録（ライブではありません）</translation>
+    </message>
+    <message>
+        <source>This is a recording: no node can be probed.</source>
+        <translation>記録の表示中は、プローブを実行できません。</translation>
+    </message>
+    <message>
+        <source>This window shows a recording. Open clusters in the other window.</source>
+        <translation>このウィンドウは記録を表示しています。クラスターはもう一方のウィンドウで開いてください。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::RecordingDialog</name>
+    <message>
+        <source>Export Recording – %1</source>
+        <translation>記録のエクスポート – %1</translation>
+    </message>
+    <message>
+        <source>One file with the answers from this span. Rollcall can show the board from it on any machine. Secrets were hidden before they were recorded. Names, addresses and figures are included.</source>
+        <translation>この期間の応答を1つのファイルにまとめます。どのマシンのRollcallでもボードを再現できます。シークレットは記録前にマスク済みです。名前、アドレス、測定値は含まれます。</translation>
+    </message>
+    <message>
+        <source>Last 15 minutes</source>
+        <translation>過去15分間</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>過去1時間</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>過去24時間</translation>
+    </message>
+    <message>
+        <source>From and to below</source>
+        <translation>下で開始と終了を指定</translation>
+    </message>
+    <message>
+        <source>&amp;Span:</source>
+        <translation>期間(&amp;S):</translation>
+    </message>
+    <message>
+        <source>F&amp;rom:</source>
+        <translation>開始(&amp;R):</translation>
+    </message>
+    <message>
+        <source>&amp;To:</source>
+        <translation>終了(&amp;T):</translation>
+    </message>
+    <message>
+        <source>&amp;Browse…</source>
+        <translation>参照(&amp;B)…</translation>
+    </message>
+    <message>
+        <source>F&amp;ile:</source>
+        <translation>ファイル(&amp;I):</translation>
+    </message>
+    <message>
+        <source>Progress of the export</source>
+        <translation>エクスポートの進捗</translation>
+    </message>
+    <message>
+        <source>&amp;Export</source>
+        <translation>エクスポート(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Checking what was recorded…</source>
+        <translation>記録内容を確認中…</translation>
+    </message>
+    <message>
+        <source>Recorded from %1 to %2.</source>
+        <translation>%1から%2までの記録があります。</translation>
+    </message>
+    <message>
+        <source>Nothing is recorded in this span.</source>
+        <translation>この期間の記録はありません。</translation>
+    </message>
+    <message>
+        <source>Nothing is recorded yet.</source>
+        <translation>まだ記録がありません。</translation>
+    </message>
+    <message>
+        <source>The end is before the beginning.</source>
+        <translation>終了が開始より前になっています。</translation>
+    </message>
+    <message>
+        <source>Enter a file name.</source>
+        <translation>ファイル名を入力してください。</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>キャンセル(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>閉じる(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Export the recording</source>
+        <translation>記録のエクスポート</translation>
+    </message>
+    <message>
+        <source>Writing…</source>
+        <translation>書き込み中…</translation>
+    </message>
+    <message>
+        <source>Replace the file?</source>
+        <translation>ファイルを置き換えますか？</translation>
+    </message>
+    <message>
+        <source>%1 already exists.</source>
+        <translation>%1は既に存在します。</translation>
+    </message>
+    <message>
+        <source>&amp;Replace</source>
+        <translation>置き換え(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Saved: %1, %2.</source>
+        <translation>保存しました: %1、%2。</translation>
+    </message>
+    <message>
+        <source>Cancelled. Nothing was written.</source>
+        <translation>キャンセルしました。何も書き込まれていません。</translation>
+    </message>
+    <message>
+        <source>The recording cannot be read: %1</source>
+        <translation>記録を読み取れません: %1</translation>
+    </message>
+    <message>
+        <source>The file cannot be written: %1</source>
+        <translation>ファイルに書き込めません: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Recordings</name>
+    <message>
+        <source>Cannot open the recording</source>
+        <translation>記録を開けません</translation>
+    </message>
+    <message>
+        <source>%1 cannot be opened.</source>
+        <translation>%1を開けません。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SecretDialog</name>
+    <message>
+        <source>Enter a secret</source>
+        <translation>シークレットの入力</translation>
+    </message>
+    <message>
+        <source>Paste the value for “%1”. It replaces the one in the keychain right away. Without a keychain, it stays in memory until Rollcall quits.</source>
+        <translation>「%1」の値を貼り付けてください。キーチェーン内の値はすぐに置き換えられます。キーチェーンがない場合は、Rollcallの終了までメモリに保持します。</translation>
+    </message>
+    <message>
+        <source>Token, password or key</source>
+        <translation>トークン、パスワード、または鍵</translation>
+    </message>
+    <message>
+        <source>Keep in &amp;Memory</source>
+        <translation>メモリに保持(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>キーチェーンの応答待ち…</translation>
+    </message>
+    <message>
+        <source>Not stored: %1</source>
+        <translation>保存されませんでした: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SecretQuestions</name>
+    <message>
+        <source>Cannot apply the cluster file</source>
+        <translation>クラスターファイルを適用できません</translation>
+    </message>
+    <message>
+        <source>The cluster keeps using the old secret until its file is corrected.</source>
+        <translation>ファイルを修正するまで、クラスターは古いシークレットを使い続けます。</translation>
+    </message>
+    <message>
+        <source>%1 needs the secret “%2”, but no keychain is running. Paste it here, and it stays in memory until Rollcall quits.</source>
+        <translation>%1にはシークレット「%2」が必要ですが、キーチェーンが動作していません。ここに貼り付けると、Rollcallの終了までメモリに保持します。</translation>
+    </message>
+    <message>
+        <source>Remove the cluster</source>
+        <translation>クラスターの削除</translation>
+    </message>
+    <message>
+        <source>Rollcall will stop watching %1 and drop it from the recent files. Its cluster file and history stay on disk.</source>
+        <translation>%1の監視を停止し、最近使ったファイルの一覧から削除します。クラスターファイルと履歴はディスクに残ります。</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>削除</translation>
+    </message>
+    <message>
+        <source>Keep Watching</source>
+        <translation>監視を継続</translation>
+    </message>
+    <message>
+        <source>Remove its secrets too?</source>
+        <translation>シークレットも削除しますか？</translation>
+    </message>
+    <message>
+        <source>No other open or recent cluster uses these secrets. Removing them cannot be undone, and does not revoke them on the server.</source>
+        <translation>これらのシークレットは、開いている他のクラスターでも最近使ったクラスターでも使用されていません。削除は元に戻せません。また、サーバー側では失効しません。</translation>
+    </message>
+    <message>
+        <source>Keychain entries</source>
+        <translation>キーチェーン項目</translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation>保持</translation>
+    </message>
+    <message>
+        <source>These secrets were not removed</source>
+        <translation>次のシークレットは削除されませんでした</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SettingsPage</name>
+    <message>
+        <source>Language</source>
+        <translation>言語</translation>
+    </message>
+    <message>
+        <source>Appearance</source>
+        <translation>外観</translation>
+    </message>
+    <message>
+        <source>theme, dark mode, light, contrast, colours, text size, font, zoom</source>
+        <translation>テーマ, ダークモード, ライト, コントラスト, 配色, 文字サイズ, フォント, ズーム</translation>
+    </message>
+    <message>
+        <source>Notifications</source>
+        <translation>通知</translation>
+    </message>
+    <message>
+        <source>mute, silence, quiet hours, do not disturb, alerts, reminders, tray, command</source>
+        <translation>ミュート, 抑止, 通知休止時間, おやすみモード, アラート, 再通知, リマインダー, トレイ, コマンド</translation>
+    </message>
+    <message>
+        <source>language, translation, locale, English, German</source>
+        <translation>言語, 翻訳, ロケール, 日本語, 英語, ドイツ語, language, English</translation>
+    </message>
+    <message>
+        <source>Retention</source>
+        <translation>保持期間</translation>
+    </message>
+    <message>
+        <source>history, keep, disk space, storage, days</source>
+        <translation>履歴, 保持, 保存, ディスク容量, ストレージ, 日数</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>クラスター</translation>
+    </message>
+    <message>
+        <source>nodes, token, interval, timeout</source>
+        <translation>ノード, トークン, 間隔, タイムアウト</translation>
+    </message>
+    <message>
+        <source>Keyboard</source>
+        <translation>キーボード</translation>
+    </message>
+    <message>
+        <source>keys, shortcuts</source>
+        <translation>キー操作, ショートカット</translation>
+    </message>
+    <message>
+        <source>Search the settings</source>
+        <translation>設定を検索</translation>
+    </message>
+    <message>
+        <source>No setting matches. Escape shows all again.</source>
+        <translation>一致する設定がありません。Escキーですべてを再表示します。</translation>
+    </message>
+    <message>
+        <source>Theme:</source>
+        <translation>テーマ:</translation>
+    </message>
+    <message>
+        <source>Like the desktop</source>
+        <translation>デスクトップと同じ</translation>
+    </message>
+    <message>
+        <source>Light</source>
+        <translation>ライト</translation>
+    </message>
+    <message>
+        <source>Dark</source>
+        <translation>ダーク</translation>
+    </message>
+    <message>
+        <source>High contrast</source>
+        <translation>ハイコントラスト</translation>
+    </message>
+    <message>
+        <source>Text size:</source>
+        <translation>文字サイズ:</translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1%</translation>
+    </message>
+    <message>
+        <source>Language:</source>
+        <translation>言語:</translation>
+    </message>
+    <message>
+        <source>Every sample:</source>
+        <translation>全サンプル:</translation>
+    </message>
+    <message>
+        <source>By minute:</source>
+        <translation>1分値:</translation>
+    </message>
+    <message>
+        <source>By hour, and incidents:</source>
+        <translation>1時間値とインシデント:</translation>
+    </message>
+    <message>
+        <source>How long the history of %1 is kept. Saved in its cluster file.</source>
+        <translation>%1の履歴を保持する期間です。クラスターファイルに保存されます。</translation>
+    </message>
+    <message>
+        <source>Each cluster has its own retention. Open one to change it.</source>
+        <translation>保持期間はクラスターごとの設定です。変更するにはクラスターを開いてください。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n日</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The retention was not changed</source>
+        <translation>保持期間は変更されませんでした</translation>
+    </message>
+    <message>
+        <source>Keep less history</source>
+        <translation>保持期間の短縮</translation>
+    </message>
+    <message>
+        <source>Data of this kind that is older than %1 will be deleted. This cannot be undone.</source>
+        <translation>この種類のデータのうち、%1を経過したものを削除します。この操作は元に戻せません。</translation>
+    </message>
+    <message>
+        <source>Delete Older Data</source>
+        <translation>古いデータを削除</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>設定</translation>
+    </message>
+    <message>
+        <source>preferences, options, configure</source>
+        <translation>環境設定, オプション, 構成, settings</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SetupDialog</name>
+    <message>
+        <source>New cluster</source>
+        <translation>新規クラスター</translation>
+    </message>
+    <message>
+        <source>Paste the address of any node or of the site. You can also paste or drop a list of hosts, an nginx upstream block, Prometheus targets or the output of kubectl get pods -o wide.</source>
+        <translation>いずれかのノードまたはサイトのアドレスを貼り付けてください。ホストの一覧、nginxのupstreamブロック、Prometheusのターゲット、kubectl get pods -o wideの出力も、貼り付けやドロップができます。</translation>
+    </message>
+    <message>
+        <source>&amp;Find Nodes</source>
+        <translation>ノードを検出(&amp;F)</translation>
+    </message>
+    <message>
+        <source>This file is not a list of addresses.</source>
+        <translation>このファイルはアドレスの一覧ではありません。</translation>
+    </message>
+    <message>
+        <source>Na&amp;me</source>
+        <translation>名前(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;Environment</source>
+        <translation>環境(&amp;V)</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>ファイル(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>本番</translation>
+    </message>
+    <message>
+        <source>Staging</source>
+        <translation>ステージング</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>テスト</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
+    </message>
+    <message>
+        <source>Use the &amp;Editor…</source>
+        <translation>エディターを使用(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>&amp;Keep It in Memory</source>
+        <translation>メモリに保持(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Back</source>
+        <translation>戻る(&amp;B)</translation>
+    </message>
+    <message>
+        <source>There is no address in this text. For kubectl, add -o wide.</source>
+        <translation>このテキストにはアドレスがありません。kubectlの場合は-o wideを付けてください。</translation>
+    </message>
+    <message>
+        <source>Find the nodes</source>
+        <translation>ノードの検出</translation>
+    </message>
+    <message>
+        <source>Give Rollcall read access (optional)</source>
+        <translation>Rollcallへの読み取り権限の付与（任意）</translation>
+    </message>
+    <message>
+        <source>Name the cluster</source>
+        <translation>クラスター名の設定</translation>
+    </message>
+    <message>
+        <source>&amp;Save and Watch</source>
+        <translation>保存して監視(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>次へ(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>キーチェーンの応答待ち…</translation>
+    </message>
+    <message>
+        <source>To try it out, use the built-in cluster: %1</source>
+        <translation>内蔵クラスターで試すこともできます: %1</translation>
+    </message>
+    <message>
+        <source>Asking…</source>
+        <translation>問い合わせ中…</translation>
+    </message>
+    <message>
+        <source>This looks like a load balancer. Paste the nodes behind it, or use a token to list them.</source>
+        <translation>ロードバランサーのようです。配下のノードを貼り付けるか、トークンで一覧を取得してください。</translation>
+    </message>
+    <message>
+        <source>This looks like a load balancer. Paste the nodes behind it.</source>
+        <translation>ロードバランサーのようです。配下のノードを貼り付けてください。</translation>
+    </message>
+    <message>
+        <source>No node can be reached yet. The next step is shown below.</source>
+        <translation>まだどのノードにも到達できません。下記の次のステップを参照してください。</translation>
+    </message>
+    <message>
+        <source>Tick the nodes that you want to watch.</source>
+        <translation>監視するノードにチェックを入れてください。</translation>
+    </message>
+    <message>
+        <source>No product was recognised. Rollcall will only check that these addresses answer.</source>
+        <translation>製品を判別できませんでした。これらのアドレスが応答するかだけをチェックします。</translation>
+    </message>
+    <message>
+        <source>%1 with one node.</source>
+        <translation>1ノード構成の%1です。</translation>
+    </message>
+    <message>
+        <source>%1 with %2 nodes.</source>
+        <translation>%2ノード構成の%1です。</translation>
+    </message>
+    <message>
+        <source>Tick those that do not answer if you want to watch them too.</source>
+        <translation>応答のないノードも監視する場合は、チェックを入れてください。</translation>
+    </message>
+    <message>
+        <source>If one is missing, paste it too.</source>
+        <translation>足りないノードがあれば、追加で貼り付けてください。</translation>
+    </message>
+    <message>
+        <source>The secret is stored in the keychain, never in the file. Without a keychain, Rollcall asks for it at each start, so keep a copy.</source>
+        <translation>シークレットはキーチェーンに保存され、ファイルには書き込まれません。キーチェーンがない場合は起動のたびに入力が必要なため、控えを保管してください。</translation>
+    </message>
+    <message>
+        <source>No credentials are stored. You can add them later by editing the cluster.</source>
+        <translation>認証情報は保存されません。後でクラスターを編集して追加できます。</translation>
+    </message>
+    <message>
+        <source>The load balancer is left out: it cannot be watched through a jump host or with a pin of its own.</source>
+        <translation>ロードバランサーは除外されます。踏み台ホスト経由や個別のピンでは監視できません。</translation>
+    </message>
+    <message>
+        <source>%1 already exists. Choose another name.</source>
+        <translation>%1は既に存在します。別の名前を指定してください。</translation>
+    </message>
+    <message>
+        <source>The secret was not stored: %1</source>
+        <translation>シークレットは保存されませんでした: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Shell</name>
+    <message>
+        <source>notifications are off</source>
+        <translation>通知オフ</translation>
+    </message>
+    <message>
+        <source>quiet hours until %1</source>
+        <translation>%1まで通知休止</translation>
+    </message>
+    <message>
+        <source>You are looking at the past: %1</source>
+        <translation>過去を表示中: %1</translation>
+    </message>
+    <message>
+        <source>The verdict is from the past (%1). The page below it shows the present.</source>
+        <translation>判定は過去（%1）のものです。その下のページは現在の状態です。</translation>
+    </message>
+    <message>
+        <source>New, right now: %1</source>
+        <translation>新たに発生中: %1</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>表示</translation>
+    </message>
+    <message>
+        <source>Another cluster is critical: %1</source>
+        <translation>別のクラスターが重大な状態です: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::StepRunner</name>
+    <message>
+        <source>The step or its hosts changed in the meantime. Nothing was run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Press Enter to run this, or Ctrl+C to leave it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No terminal was found. Set the variable TERMINAL, or copy the commands.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::StepsView</name>
+    <message>
+        <source>What to do</source>
+        <translation>対処方法</translation>
+    </message>
+    <message>
+        <source>Copy the command of step %1</source>
+        <translation>ステップ%1のコマンドをコピー</translation>
+    </message>
+    <message>
+        <source>See %1</source>
+        <translation>参照: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TimeBar</name>
+    <message>
+        <source>Speed</source>
+        <translation>速度</translation>
+    </message>
+    <message>
+        <source>Playback speed, in recorded seconds per second</source>
+        <translation>再生速度（1秒あたりに進む記録の秒数）</translation>
+    </message>
+    <message>
+        <source>%1 ×</source>
+        <translation>%1倍</translation>
+    </message>
+    <message>
+        <source>● LIVE</source>
+        <translation>● ライブ</translation>
+    </message>
+    <message>
+        <source>Live</source>
+        <translation>ライブ</translation>
+    </message>
+    <message>
+        <source>Return to the present (End). Drag the strip to see the last 24 hours.</source>
+        <translation>現在に戻ります（End）。バーをドラッグすると過去24時間を表示できます。</translation>
+    </message>
+    <message>
+        <source>&amp;Play</source>
+        <translation>再生(&amp;P)</translation>
+    </message>
+    <message>
+        <source>P&amp;revious Change</source>
+        <translation>前の変化(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Next Change</source>
+        <translation>次の変化(&amp;N)</translation>
+    </message>
+    <message>
+        <source>To the &amp;Start</source>
+        <translation>先頭へ(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Return to &amp;Live</source>
+        <translation>ライブに戻る(&amp;L)</translation>
+    </message>
+    <message>
+        <source>To the &amp;End</source>
+        <translation>末尾へ(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Reading up to this moment: %1 %</source>
+        <translation>この時点まで読み込み中: %1%</translation>
+    </message>
+    <message>
+        <source>Read: %1 %</source>
+        <translation>読み込み済み: %1%</translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation>一時停止(&amp;P)</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TimePlot</name>
+    <message>
+        <source>dotted: from Prometheus</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TimeSlider</name>
+    <message>
+        <source>Time</source>
+        <translation>時刻</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1、%2</translation>
+    </message>
+    <message>
+        <source>not recorded</source>
+        <translation>記録なし</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::Tray</name>
+    <message>
+        <source>&amp;Show</source>
+        <translation>表示(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation>一時停止(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Acknowledge All</source>
+        <translation>一括で障害確認(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Quit</source>
+        <translation>終了(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>No cluster is being watched</source>
+        <translation>監視中のクラスターはありません</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendPanel</name>
+    <message>
+        <source>Trends</source>
+        <translation>推移</translation>
+    </message>
+    <message>
+        <source>First samples appear within a minute.</source>
+        <translation>最初のサンプルは1分以内に表示されます。</translation>
+    </message>
+    <message>
+        <source>%1, last hour</source>
+        <translation>%1（過去1時間）</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendsModel</name>
+    <message>
+        <source>%1 min</source>
+        <translation>%1分</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1時間</translation>
+    </message>
+    <message>
+        <source>%1 d</source>
+        <translation>%1日</translation>
+    </message>
+    <message>
+        <source>%1 y</source>
+        <translation>%1年</translation>
+    </message>
+    <message>
+        <source>%1 (from Prometheus)</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendsPage</name>
+    <message>
+        <source>Zoom &amp;In</source>
+        <translation>拡大(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Zoom &amp;Back</source>
+        <translation>ズームを戻す(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Earlier</source>
+        <translation>前の期間(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>後の期間(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Show the Board at This &amp;Time</source>
+        <translation>この時点のボードを表示(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Previous Event</source>
+        <translation>前のイベント(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Next Event</source>
+        <translation>次のイベント(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Show &amp;Alone</source>
+        <translation>単独表示(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Show All N&amp;odes</source>
+        <translation>全ノードを表示(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Move the Threshold to %1</source>
+        <translation>しきい値を%1に変更(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Set the &amp;Threshold…</source>
+        <translation>しきい値を設定(&amp;H)…</translation>
+    </message>
+    <message>
+        <source>Trends – %1</source>
+        <translation>推移 – %1</translation>
+    </message>
+    <message>
+        <source>Trends</source>
+        <translation>推移</translation>
+    </message>
+    <message>
+        <source>No cluster is open</source>
+        <translation>クラスターが開かれていません</translation>
+    </message>
+    <message>
+        <source>Goroutines, latency and memory of a cluster&apos;s nodes appear here over time.</source>
+        <translation>ここには、クラスターの各ノードのgoroutine数、レイテンシ、メモリの推移が表示されます。</translation>
+    </message>
+    <message>
+        <source>No history is kept</source>
+        <translation>履歴は保存されません</translation>
+    </message>
+    <message>
+        <source>Nothing is stored for this cluster.</source>
+        <translation>このクラスターのデータは保存されていません。</translation>
+    </message>
+    <message>
+        <source>Reading the history…</source>
+        <translation>履歴を読み込み中…</translation>
+    </message>
+    <message>
+        <source>Collecting history</source>
+        <translation>履歴を収集中</translation>
+    </message>
+    <message>
+        <source>First samples appear within a minute.</source>
+        <translation>最初のサンプルは1分以内に表示されます。</translation>
+    </message>
+    <message>
+        <source>&amp;Open a cluster file…</source>
+        <translation>クラスターファイルを開く(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>&amp;Back to the board</source>
+        <translation>ボードに戻る(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Show %1</source>
+        <translation>%1を表示</translation>
+    </message>
+    <message>
+        <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
+        <translation>表示切り替え: クリックまたは%1。単独表示: ダブルクリックまたはAlt+%1。</translation>
+    </message>
+    <message>
+        <source>Show or hide: click. Alone: double-click.</source>
+        <translation>表示切り替え: クリック。単独表示: ダブルクリック。</translation>
+    </message>
+    <message>
+        <source>%1 over time</source>
+        <translation>%1の推移</translation>
+    </message>
+    <message>
+        <source>This is a recording: its threshold cannot be changed.</source>
+        <translation>記録のしきい値は変更できません。</translation>
+    </message>
+    <message>
+        <source>A node with more goroutines than this is reported. Press Enter to set it.</source>
+        <translation>goroutine数がこの値を超えたノードを報告します。Enterキーで設定します。</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1～%2</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>現在</translation>
+    </message>
+    <message>
+        <source>No events</source>
+        <translation>イベントなし</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n event(s)</source>
+        <translation>
+            <numerusform>イベント%n件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is shown</source>
+        <translation>%1を表示しました</translation>
+    </message>
+    <message>
+        <source>%1 is hidden</source>
+        <translation>%1を非表示にしました</translation>
+    </message>
+    <message>
+        <source>No later event in this range</source>
+        <translation>この範囲にこれより後のイベントはありません</translation>
+    </message>
+    <message>
+        <source>No earlier event in this range</source>
+        <translation>この範囲にこれより前のイベントはありません</translation>
+    </message>
+    <message>
+        <source>The threshold was not changed</source>
+        <translation>しきい値は変更されませんでした</translation>
+    </message>
+    <message>
+        <source>Move the threshold</source>
+        <translation>しきい値の変更</translation>
+    </message>
+    <message>
+        <source>%1 is a production cluster. A node with %2 or more goroutines will be reported.</source>
+        <translation>%1は本番クラスターです。goroutine数が%2以上のノードが報告されるようになります。</translation>
+    </message>
+    <message>
+        <source>Set to %1</source>
+        <translation>%1に設定</translation>
+    </message>
+    <message>
+        <source>goroutines, charts, graphs, metrics, latency, memory, leak, last night, threshold</source>
+        <translation>goroutine, ゴルーチン, チャート, グラフ, メトリクス, レイテンシ, メモリ, リーク, 昨夜, しきい値, 閾値, トレンド, trends</translation>
+    </message>
+    <message>
+        <source>Last %1</source>
+        <translation>過去%1</translation>
+    </message>
+    <message>
+        <source>&amp;Zoom back</source>
+        <translation>ズームを戻す(&amp;Z)</translation>
+    </message>
+    <message>
+        <source>Back to the previous range (Backspace, double-click)</source>
+        <translation>前の範囲に戻ります（Backspace、ダブルクリック）</translation>
+    </message>
+    <message>
+        <source>&amp;Follow the moment</source>
+        <translation>選択時点に追従(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Move to the chosen moment of the recording and stay there</source>
+        <translation>記録内の選択した時点に移動して追従します</translation>
+    </message>
+    <message>
+        <source>&amp;Follow now</source>
+        <translation>現在に追従(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Move to now and stay there</source>
+        <translation>現在の時刻に移動して追従します</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>なし</translation>
+    </message>
+    <message>
+        <source>Threshold of goroutines</source>
+        <translation>goroutineしきい値</translation>
+    </message>
+    <message>
+        <source>T&amp;hreshold</source>
+        <translation>しきい値(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Set</source>
+        <translation>設定</translation>
+    </message>
+    <message>
+        <source>&amp;Charts</source>
+        <translation>グラフ(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Which metrics are shown</source>
+        <translation>表示するメトリクス</translation>
+    </message>
+    <message>
+        <source>E&amp;xport</source>
+        <translation>エクスポート(&amp;X)</translation>
+    </message>
+    <message>
+        <source>Save the visible charts</source>
+        <translation>表示中のグラフを保存します</translation>
+    </message>
+    <message>
+        <source>As &amp;PNG…</source>
+        <translation>PNG形式(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>As &amp;SVG…</source>
+        <translation>SVG形式(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>As &amp;CSV…</source>
+        <translation>CSV形式(&amp;C)…</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>ノード</translation>
+    </message>
+    <message>
+        <source>Previous event ([ or P)</source>
+        <translation>前のイベント（[ またはP）</translation>
+    </message>
+    <message>
+        <source>Next event (] or N)</source>
+        <translation>次のイベント（] またはN）</translation>
+    </message>
+    <message>
+        <source>Events in this range</source>
+        <translation>この範囲のイベント</translation>
+    </message>
+    <message>
+        <source>Drag to zoom, double-click to zoom out, drag below a chart to move in time, arrow keys for the crosshair, right-click or Menu key for more.</source>
+        <translation>ドラッグで拡大、ダブルクリックで縮小、グラフの下のドラッグで期間を移動、矢印キーで十字カーソルを移動します。その他の操作は右クリックかメニューキーで表示します。</translation>
+    </message>
+    <message>
+        <source>Cannot save</source>
+        <translation>保存できません</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Saved to %1</source>
+        <translation>%1に保存しました</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrustQuestions</name>
+    <message>
+        <source>May “%1” send this?</source>
+        <translation>「%1」による送信を許可しますか？</translation>
+    </message>
+    <message>
+        <source>The cluster file %1 wants to send what is listed here. Whoever runs these servers can then use it. Agree only if you know the file and the servers. If you decline, the cluster is still watched, but some information stays unknown.</source>
+        <translation>クラスターファイル%1が、ここに示す内容の送信を求めています。送信すると、これらのサーバーの運用者がその内容を利用できます。ファイルとサーバーを信頼できる場合にのみ同意してください。同意しなくてもクラスターは監視されますが、一部の情報は不明のままになります。</translation>
+    </message>
+    <message>
+        <source>Your earlier consent cannot be read any more, so you are asked again.</source>
+        <translation>以前の同意を読み取れなくなったため、改めて確認します。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more question(s) will follow.</source>
+        <translation>
+            <numerusform>この後、さらに%n件の確認があります。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Agree</source>
+        <translation>同意(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Not Now</source>
+        <translation>後で(&amp;N)</translation>
+    </message>
+    <message>
+        <source>This holds until Rollcall ends</source>
+        <translation>Rollcallの終了まで有効です</translation>
+    </message>
+    <message>
+        <source>Your consent could not be saved, so you will be asked again.</source>
+        <translation>同意を保存できなかったため、次回も確認します。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::WindowActions</name>
+    <message>
+        <source>&amp;File</source>
+        <translation>ファイル(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;New Cluster…</source>
+        <translation>新規クラスター(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>&amp;Open…</source>
+        <translation>開く(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Open Recor&amp;ding…</source>
+        <translation>記録を開く(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>Open &amp;Recent</source>
+        <translation>最近使ったファイル(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Edit Cluster File…</source>
+        <translation>クラスターファイルを編集(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>&amp;Secrets…</source>
+        <translation>シークレット(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Remo&amp;ve Cluster…</source>
+        <translation>クラスターを削除(&amp;V)…</translation>
+    </message>
+    <message>
+        <source>E&amp;xport Recording…</source>
+        <translation>記録をエクスポート(&amp;X)…</translation>
+    </message>
+    <message>
+        <source>&amp;Close Cluster</source>
+        <translation>クラスターを閉じる(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Close Recording</source>
+        <translation>記録を閉じる(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Quit</source>
+        <translation>終了(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>&amp;All Clusters</source>
+        <translation>全クラスター(&amp;A)</translation>
+    </message>
+    <message>
+        <source>B&amp;oard</source>
+        <translation>ボード(&amp;O)</translation>
+    </message>
+    <message>
+        <source>I&amp;ncidents</source>
+        <translation>インシデント(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Tr&amp;ends</source>
+        <translation>推移(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Gossip</source>
+        <translation>ゴシップ(&amp;G)</translation>
+    </message>
+    <message>
+        <source>G&amp;uide</source>
+        <translation>ガイド(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Bundle</source>
+        <translation>バンドル(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>設定</translation>
+    </message>
+    <message>
+        <source>&amp;View</source>
+        <translation>表示(&amp;V)</translation>
+    </message>
+    <message>
+        <source>&amp;Back</source>
+        <translation>戻る(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Find…</source>
+        <translation>検索(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>Fi&amp;lter</source>
+        <translation>フィルター(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Tiles</source>
+        <translation>タイル(&amp;T)</translation>
+    </message>
+    <message>
+        <source>L&amp;ist</source>
+        <translation>リスト(&amp;I)</translation>
+    </message>
+    <message>
+        <source>&amp;Wall (Full Screen)</source>
+        <translation>全画面ウォール表示(&amp;W)</translation>
+    </message>
+    <message>
+        <source>fullscreen, kiosk, TV, big screen</source>
+        <translation>全画面, フルスクリーン, キオスク, テレビ, 大画面</translation>
+    </message>
+    <message>
+        <source>T&amp;heme</source>
+        <translation>テーマ(&amp;H)</translation>
+    </message>
+    <message>
+        <source>colours, theme, mode</source>
+        <translation>配色, テーマ, モード</translation>
+    </message>
+    <message>
+        <source>Like the &amp;Desktop</source>
+        <translation>デスクトップと同じ(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Light</source>
+        <translation>ライト(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Dark</source>
+        <translation>ダーク(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;High Contrast</source>
+        <translation>ハイコントラスト(&amp;H)</translation>
+    </message>
+    <message>
+        <source>&amp;Larger Text</source>
+        <translation>文字を拡大(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Smaller Text</source>
+        <translation>文字を縮小(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Normal Text</source>
+        <translation>標準の文字サイズ(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;Watch</source>
+        <translation>監視(&amp;W)</translation>
+    </message>
+    <message>
+        <source>&amp;Probe Now</source>
+        <translation>今すぐチェック(&amp;P)</translation>
+    </message>
+    <message>
+        <source>P&amp;ause</source>
+        <translation>一時停止(&amp;A)</translation>
+    </message>
+    <message>
+        <source>stop, resume, mute</source>
+        <translation>停止, 再開, ミュート</translation>
+    </message>
+    <message>
+        <source>refresh, reload, check, ask</source>
+        <translation>更新, 再読み込み, チェック, 問い合わせ, プローブ</translation>
+    </message>
+    <message>
+        <source>&amp;Maintenance…</source>
+        <translation>メンテナンス(&amp;M)…</translation>
+    </message>
+    <message>
+        <source>mute, silence, snooze, downtime, window</source>
+        <translation>ミュート, 抑止, スヌーズ, ダウンタイム, メンテナンス期間</translation>
+    </message>
+    <message>
+        <source>&amp;Notifications…</source>
+        <translation>通知(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>ヘルプ(&amp;H)</translation>
+    </message>
+    <message>
+        <source>&amp;Help for This Page</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Keys</source>
+        <translation>キー操作(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;About Rollcall</source>
+        <translation>Rollcallについて(&amp;A)</translation>
+    </message>
+    <message>
+        <source>About Rollcall</source>
+        <translation>Rollcallについて</translation>
+    </message>
+    <message>
+        <source>Rollcall %1</source>
+        <translation>Rollcall %1</translation>
+    </message>
+    <message>
+        <source>Watches the nodes of self-hosted clusters one by one and says what is wrong.
+
+Free software: GNU General Public License, version 3 or later. No account, no telemetry, no calls to anything but the clusters you open.</source>
+        <translation>セルフホスト型クラスターのノードを1台ずつ監視し、何が問題かを知らせます。
+
+フリーソフトウェア: GNU General Public Licenseバージョン3以降。アカウントは不要で、テレメトリもありません。開いたクラスター以外とは通信しません。</translation>
+    </message>
+    <message>
+        <source>No recent clusters</source>
+        <translation>最近使ったクラスターなし</translation>
+    </message>
+    <message>
+        <source>This is a recording: it keeps no incidents. The timeline shows the changes.</source>
+        <translation>記録にはインシデントが含まれません。状態変化はタイムラインで確認できます。</translation>
+    </message>
+</context>
+</TS>
