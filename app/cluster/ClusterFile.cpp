@@ -48,6 +48,11 @@ void visitPaths(ClusterFile &file, const PathVisitor &visit)
     visitTls(file.tls, visit);
     if (file.gossip)
         visitSecret(file.gossip->key, visit);
+    if (file.prometheus) {
+        visitSecret(file.prometheus->token, visit);
+        visitLogin(file.prometheus->login, visit);
+        visitTls(file.prometheus->tls, visit);
+    }
     for (Node &node : file.nodes) {
         visitSecret(node.token, visit);
         visitSecret(node.healthToken, visit);

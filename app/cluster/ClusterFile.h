@@ -75,6 +75,26 @@ struct InstallSettings
     bool operator==(const InstallSettings &) const = default;
 };
 
+/// `prometheus`: a server that has the past of these nodes. It shares no credentials or certificates with them.
+struct PrometheusSettings
+{
+    QUrl url;
+    std::optional<SecretReference> token = {}; ///< for a proxy in front of it
+    std::optional<Login> login = {};           ///< for its own basic authentication
+    TlsSettings tls = {};
+
+    bool operator==(const PrometheusSettings &) const = default;
+};
+
+/// `ssh`: logins for the machines that procedures work on besides the nodes. Each is `user@host`, or empty.
+struct OtherMachines
+{
+    QString proxy = {};
+    QString database = {};
+
+    bool operator==(const OtherMachines &) const = default;
+};
+
 struct Retention
 {
     std::chrono::milliseconds raw{std::chrono::hours(24 * 14)};
@@ -183,6 +203,7 @@ struct Node
     std::optional<std::chrono::milliseconds> startupGrace;
     std::optional<InstallSettings> install;
     std::optional<QString> ssh; ///< `user@host`; empty: the host that `url` leads to (`true` in the file)
+    QString instance = {};      ///< its `instance` label in Prometheus; empty: matched by address or name
     bool operator==(const Node &) const = default;
 };
 
@@ -241,6 +262,7 @@ public:
     static constexpr int Schema = 1;
 
     QString name;
+    QString group; ///< shared by clusters that belong together; may be empty
     Environment environment = Environment::Production;
     QString product = QStringLiteral("mattermost");
     QUrl publicUrl;
@@ -259,6 +281,8 @@ public:
     Rules rules;
     std::optional<Canary> canary;
     std::optional<InstallSettings> install;
+    OtherMachines ssh;
+    std::optional<PrometheusSettings> prometheus;
     std::vector<Node> nodes;
     std::vector<GenericProbe> probes;
     FileOrigin origin;

@@ -213,6 +213,36 @@ void checkClientKey(const ObjectReading &owner, const TlsSettings &tls, const QS
         owner.fault("tls"_L1, FileText::tr("clientKey needs clientCertificate beside it"));
 }
 
+std::optional<PrometheusSettings> readPrometheus(const ObjectReading &owner)
+{
+    const JsonAt *at = owner.find("prometheus"_L1);
+    if (!at)
+        return {};
+    const ObjectReading object(owner.faults(), *at, FileSection::Prometheus,
+                               FileText::tr("an object { \"url\": URL, \"token\": secret reference }"));
+    PrometheusSettings prometheus;
+    assign(prometheus.url, readUrlAt(object, "url"_L1, {}));
+    assign(prometheus.token, object.secret("token"_L1));
+    assign(prometheus.login, readLogin(object));
+    assign(prometheus.tls, readTls(object));
+    checkClientKey(object, prometheus.tls, {});
+    if (prometheus.token && prometheus.login)
+        object.fault("login"_L1, FileText::tr("expected token or login, not both"));
+    return prometheus;
+}
+
+void readOtherMachines(const ObjectReading &owner, OtherMachines &machines)
+{
+    const JsonAt *at = owner.find("ssh"_L1);
+    if (!at)
+        return;
+    const ObjectReading object(owner.faults(), *at, FileSection::Ssh,
+                               FileText::tr("an object with proxy or database; each node has its own ssh"));
+    const QString expected = FileText::tr("user@host:port, or a host of the ssh configuration");
+    assign(machines.proxy, object.text("proxy"_L1, isJumpHost, expected));
+    assign(machines.database, object.text("database"_L1, isJumpHost, expected));
+}
+
 /// A `true` is only accepted if it gives ssh a usable host.
 std::optional<QString> readSsh(const ObjectReading &owner, const Node &node)
 {
@@ -256,6 +286,7 @@ Node readNode(FaultList &faults, const JsonAt &at, const ClusterFile &file)
     assign(node.startupGrace, object.duration("startupGrace"_L1, 0ms, OneDay));
     assign(node.install, readInstall(object));
     assign(node.ssh, readSsh(object, node));
+    assign(node.instance, object.text("instance"_L1, isName, FileText::tr("the node's instance label in Prometheus")));
     return node;
 }
 
@@ -345,6 +376,8 @@ void readCluster(FaultList &faults, const JsonAt &root, ClusterFile &file)
     const ObjectReading object(faults, root, FileSection::Cluster, {});
     assign(file.name,
            object.text("name"_L1, isName, FileText::tr("a name: 1 to 200 characters, no space at either end")));
+    assign(file.group,
+           object.text("group"_L1, isName, FileText::tr("a name: 1 to 200 characters, no space at either end")));
     if (const auto word = object.word("environment"_L1, environmentWords()))
         file.environment = environmentOf(*word);
     assign(file.product, object.word("product"_L1, ClusterFile::products()));
@@ -369,6 +402,8 @@ void readCluster(FaultList &faults, const JsonAt &root, ClusterFile &file)
     readRules(object, file.rules);
     readCanary(object, file);
     assign(file.install, readInstall(object));
+    readOtherMachines(object, file.ssh);
+    assign(file.prometheus, readPrometheus(object));
     readNodes(object, file);
     // Every node checks for the messages of every other, so the stored data grows with the square.
     if (constexpr std::size_t MostHearers = 500; file.canary && file.nodes.size() > MostHearers)

@@ -86,6 +86,7 @@ public:
         OrderedJson json(Shape::Object);
         json.add(u"schema"_s, ClusterFile::Schema);
         json.add(u"name"_s, m_file.name);
+        json.addIfSet(u"group"_s, m_file.group);
         if (m_file.environment != defaults.environment)
             json.add(u"environment"_s, environmentWords().at(static_cast<int>(m_file.environment)));
         json.add(u"product"_s, m_file.product);
@@ -117,6 +118,13 @@ public:
             json.add(u"canary"_s, canary);
         }
         addInstall(json, m_file.install);
+        OrderedJson ssh(Shape::InlineObject);
+        ssh.addIfSet(u"proxy"_s, m_file.ssh.proxy);
+        ssh.addIfSet(u"database"_s, m_file.ssh.database);
+        if (!ssh.isEmpty())
+            json.add(u"ssh"_s, ssh);
+        if (m_file.prometheus)
+            json.add(u"prometheus"_s, prometheusJson(*m_file.prometheus));
         OrderedJson nodes(Shape::Array);
         for (const Node &node : m_file.nodes)
             nodes.add({}, nodeJson(node));
@@ -238,6 +246,17 @@ private:
         json.add(u"install"_s, object);
     }
 
+    OrderedJson prometheusJson(const PrometheusSettings &prometheus) const
+    {
+        OrderedJson json(Shape::Object);
+        json.add(u"url"_s, prometheus.url.toString(QUrl::FullyEncoded));
+        addSecret(json, u"token"_s, prometheus.token);
+        addLogin(json, prometheus.login);
+        if (prometheus.tls != TlsSettings())
+            addTls(json, prometheus.tls);
+        return json;
+    }
+
     void addRetention(OrderedJson &json) const
     {
         const Retention defaults;
@@ -301,6 +320,7 @@ private:
         addInstall(json, node.install);
         if (node.ssh)
             json.add(u"ssh"_s, node.ssh->isEmpty() ? QJsonValue(true) : QJsonValue(*node.ssh));
+        json.addIfSet(u"instance"_s, node.instance);
         return json;
     }
 

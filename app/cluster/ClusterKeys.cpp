@@ -20,16 +20,18 @@ const QStringList &ClusterFile::products()
 
 const QStringList &knownKeys(FileSection section)
 {
-    static const QStringList cluster{u"schema"_s,       u"name"_s,      u"environment"_s, u"product"_s, u"publicUrl"_s,
-                                     u"interval"_s,     u"timeout"_s,   u"retryAfter"_s,  u"token"_s,   u"login"_s,
-                                     u"tls"_s,          u"httpProxy"_s, u"jumpHost"_s,    u"metrics"_s, u"gossip"_s,
-                                     u"startupGrace"_s, u"retention"_s, u"rules"_s,       u"canary"_s,  u"install"_s,
-                                     u"nodes"_s,        u"probes"_s};
+    static const QStringList cluster{u"schema"_s,    u"name"_s,         u"group"_s,      u"environment"_s, u"product"_s,
+                                     u"publicUrl"_s, u"interval"_s,     u"timeout"_s,    u"retryAfter"_s,  u"token"_s,
+                                     u"login"_s,     u"tls"_s,          u"httpProxy"_s,  u"jumpHost"_s,    u"metrics"_s,
+                                     u"gossip"_s,    u"startupGrace"_s, u"retention"_s,  u"rules"_s,       u"canary"_s,
+                                     u"install"_s,   u"ssh"_s,          u"prometheus"_s, u"nodes"_s,       u"probes"_s};
     static const QStringList login{u"user"_s, u"password"_s};
     static const QStringList tls{u"caFile"_s, u"pin"_s, u"clientCertificate"_s, u"clientKey"_s};
     static const QStringList metrics{u"port"_s, u"path"_s};
     static const QStringList gossip{u"port"_s, u"key"_s, u"label"_s};
     static const QStringList install{u"kind"_s, u"path"_s, u"service"_s};
+    static const QStringList ssh{u"proxy"_s, u"database"_s};
+    static const QStringList prometheus{u"url"_s, u"token"_s, u"login"_s, u"tls"_s};
     static const QStringList retention{u"raw"_s, u"minute"_s, u"hour"_s};
     static const QStringList rules{u"clockSkew"_s,    u"slow"_s,       u"goroutineThreshold"_s, u"peerFactor"_s,
                                    u"errorFactor"_s,  u"tlsWarning"_s, u"tlsCritical"_s,        u"deliverySlow"_s,
@@ -39,7 +41,7 @@ const QStringList &knownKeys(FileSection section)
     static const QStringList node{u"name"_s,      u"url"_s,    u"product"_s,     u"role"_s,    u"portOffset"_s,
                                   u"connectTo"_s, u"token"_s,  u"healthToken"_s, u"login"_s,   u"tls"_s,
                                   u"metrics"_s,   u"gossip"_s, u"interval"_s,    u"timeout"_s, u"startupGrace"_s,
-                                  u"install"_s,   u"ssh"_s};
+                                  u"install"_s,   u"ssh"_s,    u"instance"_s};
     static const QStringList probe{
         u"name"_s,       u"node"_s,       u"url"_s,        u"kind"_s,   u"port"_s,         u"method"_s,
         u"path"_s,       u"fallback"_s,   u"headers"_s,    u"auth"_s,   u"expectStatus"_s, u"expectType"_s,
@@ -58,6 +60,10 @@ const QStringList &knownKeys(FileSection section)
         return gossip;
     case FileSection::Install:
         return install;
+    case FileSection::Ssh:
+        return ssh;
+    case FileSection::Prometheus:
+        return prometheus;
     case FileSection::Retention:
         return retention;
     case FileSection::Rules:
@@ -89,10 +95,13 @@ QStringList requiredKeys(FileSection section)
         return {u"name"_s, u"url"_s};
     case FileSection::Probe:
         return {u"name"_s};
+    case FileSection::Prometheus:
+        return {u"url"_s};
     case FileSection::Tls:
     case FileSection::Metrics:
     case FileSection::Gossip:
     case FileSection::Install:
+    case FileSection::Ssh:
     case FileSection::Retention:
     case FileSection::Rules:
     case FileSection::CanarySearch:

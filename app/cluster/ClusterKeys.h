@@ -15,6 +15,8 @@ enum class FileSection {
     Metrics,
     Gossip,
     Install,
+    Ssh,
+    Prometheus,
     Retention,
     Rules,
     Canary,

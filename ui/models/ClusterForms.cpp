@@ -82,6 +82,7 @@ QList<FormField> ClusterForms::general()
 {
     return {
         {u"name"_s, tr("Name")},
+        {u"group"_s, tr("Group"), tr("A customer or a region, if you watch many clusters")},
         {u"environment"_s, tr("Environment"), u"production"_s, Kind::Choice, environmentWords()},
         {u"product"_s, tr("Product"), u"mattermost"_s, Kind::Choice, ClusterFile::products()},
         {u"publicUrl"_s, tr("Public URL"), tr("The proxy or load balancer, if there is one")},
@@ -102,6 +103,8 @@ QList<FormField> ClusterForms::network()
     return {
         {u"httpProxy"_s, tr("HTTP proxy"), tr("system (default), none, http://… or socks5h://…")},
         {u"jumpHost"_s, tr("Jump host"), tr("user@host:port, or a host from your ssh configuration")},
+        {u"ssh.proxy"_s, tr("ssh to the proxy"), tr("user@host, for running steps of the guide")},
+        {u"ssh.database"_s, tr("ssh to the database"), tr("user@host, for running steps of the guide")},
     };
 }
 
@@ -185,6 +188,17 @@ QList<FormField> ClusterForms::install()
     };
 }
 
+QList<FormField> ClusterForms::prometheus()
+{
+    QList<FormField> all = QList<FormField>{{u"url"_s, tr("URL"), u"http://10.10.10.9:9090"_s}} + credentials() + tls();
+    for (FormField &field : all) {
+        if (field.path == "login.user"_L1)
+            field.hint.clear();
+        field.path.prepend(u"prometheus."_s);
+    }
+    return all;
+}
+
 QList<FormField> ClusterForms::node()
 {
     QList<FormField> all{
@@ -195,6 +209,7 @@ QList<FormField> ClusterForms::node()
         {u"role"_s, tr("Role (WSO2)"), tr("Product default"), Kind::Choice, roleWords()},
         {u"portOffset"_s, tr("Port offset"), tr("Product default"), Kind::Number},
         {u"ssh"_s, tr("ssh access"), tr("user@host, or true for the URL's host"), Kind::TextOrTrue},
+        {u"instance"_s, tr("Instance in Prometheus"), tr("Found by address or name")},
         {u"healthToken"_s, tr("Health token (GitLab)"), tr("None"), Kind::Reference},
         {{}, tr("Where this node differs from the cluster"), {}, Kind::Heading},
     };
@@ -236,7 +251,7 @@ QList<FormPage> ClusterForms::clusterPages()
     return {{u"general"_s, tr("General")},          {u"network"_s, tr("Network and TLS")},
             {u"ports"_s, tr("Metrics and gossip")}, {u"rules"_s, tr("Thresholds")},
             {u"retention"_s, tr("History")},        {u"canary"_s, tr("Canary")},
-            {u"install"_s, tr("Installation")}};
+            {u"install"_s, tr("Installation")},     {u"prometheus"_s, u"Prometheus"_s}};
 }
 
 QList<FormPage> ClusterForms::pages(const ClusterDraft &draft)
@@ -267,6 +282,8 @@ QList<FormField> ClusterForms::fields(const QString &page)
         return canary();
     if (page == "install"_L1)
         return install();
+    if (page == "prometheus"_L1)
+        return prometheus();
     QList<FormField> all = page.startsWith("nodes"_L1) ? node() : probe();
     for (FormField &field : all) {
         if (field.kind != Kind::Heading)

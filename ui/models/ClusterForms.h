@@ -71,6 +71,7 @@ private:
     static QList<FormField> retention();
     static QList<FormField> canary();
     static QList<FormField> install();
+    static QList<FormField> prometheus();
     static QList<FormField> node();
     static QList<FormField> probe();
 };

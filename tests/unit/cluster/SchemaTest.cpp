@@ -60,6 +60,8 @@ const std::vector<std::pair<QString, FileSection>> Sections{{u"cluster"_s, FileS
                                                             {u"metrics"_s, FileSection::Metrics},
                                                             {u"gossip"_s, FileSection::Gossip},
                                                             {u"install"_s, FileSection::Install},
+                                                            {u"ssh"_s, FileSection::Ssh},
+                                                            {u"prometheus"_s, FileSection::Prometheus},
                                                             {u"retention"_s, FileSection::Retention},
                                                             {u"rules"_s, FileSection::Rules},
                                                             {u"canary"_s, FileSection::Canary},
