@@ -14,6 +14,7 @@ endif()
 rollcall_room(net net DEPENDS rollcall_cluster Qt6::Network Qt6::WebSockets CURL::libcurl OpenSSL::SSL)
 rollcall_room(probe probe DEPENDS rollcall_net)
 rollcall_room(host host DEPENDS rollcall_net)
+target_sources(rollcall_host PRIVATE host/host.qrc)
 rollcall_room(gossip gossip DEPENDS rollcall_net OpenSSL::Crypto)
 # Not its CMake package, which asks for all of Boost; only Fields.cpp includes it.
 find_path(ROLLCALL_MSGPACK msgpack.hpp REQUIRED)

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/GuideFollow.h"
+#include "guide/rollout/RolloutReport.h"
 
 #include <QJsonDocument>
 #include <QSocketNotifier>
@@ -35,6 +36,7 @@ QString publicName(Kind kind)
     case Kind::Begun:
     case Kind::Soaking:
     case Kind::Disturbed:
+    case Kind::Run:
     case Kind::Done:
         return u"step"_s;
     case Kind::Paused:
@@ -155,6 +157,7 @@ bool GuideFollow::begin(const ClusterStatePtr &state)
         return false;
     }
     m_rollout = std::move(begun).value();
+    m_runner = std::make_unique<StepRunner>(*m_rollout, m_clock);
     connect(m_rollout.get(), &Rollout::happened, this, &GuideFollow::happened);
     Result<std::unique_ptr<OngoingWork>> work = OngoingWork::publish(m_watch.file(), m_options.workFolder);
     if (work)
@@ -186,6 +189,7 @@ void GuideFollow::look()
     const ClusterStatePtr state = m_watch.state();
     if (m_isFinished || state->isFirstSweep || (!m_rollout && !begin(state)))
         return;
+    m_runner->observe(*state);
     m_rollout->observe(state);
     follow();
 }
@@ -297,6 +301,10 @@ void GuideFollow::happened(const RolloutEvent &event)
                 say(u"           the remaining servers take about %1 to %2"_s.arg(Wording().duration(left->least),
                                                                                   Wording().duration(left->most)));
         }
+        break;
+    case Kind::Run:
+        if (event.run.status != RunStatus::Running)
+            say(u"%1   %2"_s.arg(time, outcomeText(event.run).english()));
         break;
     case Kind::Paused:
         say(u"%1   paused"_s.arg(time));

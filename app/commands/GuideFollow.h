@@ -5,6 +5,7 @@
 #include "commands/Command.h"
 #include "guide/rollout/OngoingWork.h"
 #include "guide/rollout/Rollout.h"
+#include "guide/rollout/StepRunner.h"
 #include "watch/Watch.h"
 
 #include <QByteArray>
@@ -79,7 +80,8 @@ private:
     Terminal m_terminal;
     Options m_options;
     std::unique_ptr<Rollout> m_rollout;
-    std::unique_ptr<OngoingWork> m_work; ///< null: other processes cannot be told
+    std::unique_ptr<StepRunner> m_runner; ///< only collects the result of a command that the window started
+    std::unique_ptr<OngoingWork> m_work;  ///< null: other processes cannot be told
     PlannedWork m_told;
     std::map<TargetId, TimePoint> m_askedAt;
     QSocketNotifier *m_input = nullptr;

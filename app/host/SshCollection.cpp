@@ -21,15 +21,6 @@ constexpr qsizetype LongestReason = 200;
 constexpr int MostConnections = 4;
 constexpr int SshFailed = 255; ///< other exit statuses are the remote shell's
 
-/// A command line for the shell that ssh runs a ProxyCommand in. ssh itself replaces what begins with `%`.
-QString shellLine(const QStringList &words)
-{
-    QStringList quoted;
-    for (QString word : words)
-        quoted.append(u'\'' + word.replace(u'\'', u"'\\''"_s).replace(u'%', u"%%"_s) + u'\'');
-    return quoted.join(u' ');
-}
-
 /// The first line with a reason, without the shell's own address in it.
 QString reasonIn(const QByteArray &errors)
 {
@@ -102,25 +93,8 @@ void SshCollection::cancel()
 
 QStringList SshCollection::arguments() const
 {
-    const auto host = [this](const QString &text) {
-        const JumpHost read = *readJumpHost(text);
-        QStringList words = m_access.m_options.extraArguments;
-        if (!read.port.isEmpty())
-            words << u"-p"_s << read.port;
-        return words << u"--"_s << read.destination;
-    };
-    QStringList all = quietSshOptions();
-    all << u"-T"_s;
-    // The user's configuration may have these for interactive use.
-    for (const QString &option : {u"ClearAllForwardings=yes"_s, u"RemoteCommand=none"_s, u"Compression=yes"_s})
-        all << u"-o"_s << option;
-    if (!m_machine.jumpHost.isEmpty()) {
-        // As with -J, but an ssh started by that would not get these options and could prompt.
-        const QStringList jump = QStringList{m_access.m_options.program} + quietSshOptions();
-        all << u"-o"_s
-            << u"ProxyCommand="_s + shellLine(jump) + u" -W '[%h]:%p' "_s + shellLine(host(m_machine.jumpHost));
-    }
-    return all + host(m_machine.login) + QStringList{u"sh"_s};
+    return remoteShellArguments(m_access.m_options.program, m_machine.login, m_machine.jumpHost,
+                                m_access.m_options.extraArguments);
 }
 
 /// The beginning of a message about the connection.

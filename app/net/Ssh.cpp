@@ -3,6 +3,7 @@
 #include "net/Ssh.h"
 
 #include "base/ChildEnvironment.h"
+#include "cluster/FieldForms.h"
 
 #include <csignal>
 #include <sys/prctl.h>
@@ -50,6 +51,37 @@ QStringList quietSshOptions()
          })
         all << u"-o"_s << QString::fromLatin1(option);
     return all;
+}
+
+QString shellLine(const QStringList &words)
+{
+    QStringList quoted;
+    for (QString word : words)
+        quoted.append(u'\'' + word.replace(u'\'', u"'\\''"_s) + u'\'');
+    return quoted.join(u' ');
+}
+
+QStringList sshDestination(const QString &login)
+{
+    const JumpHost host = *readJumpHost(login);
+    return (host.port.isEmpty() ? QStringList() : QStringList{u"-p"_s, host.port}) << u"--"_s << host.destination;
+}
+
+QStringList remoteShellArguments(const QString &program, const QString &login, const QString &jumpHost,
+                                 const QStringList &extra)
+{
+    QStringList all = quietSshOptions() << u"-T"_s;
+    // The user's configuration may have these for interactive use.
+    for (const QString &option : {u"ClearAllForwardings=yes"_s, u"RemoteCommand=none"_s, u"Compression=yes"_s})
+        all << u"-o"_s << option;
+    if (!jumpHost.isEmpty()) {
+        // As with -J, but an ssh started by that would not get these options and could prompt.
+        const auto line = [](const QStringList &words) { return shellLine(words).replace(u'%', u"%%"_s); };
+        all << u"-o"_s
+            << u"ProxyCommand="_s + line(QStringList{program} + quietSshOptions()) + u" -W '[%h]:%p' "_s +
+                   line(extra + sshDestination(jumpHost));
+    }
+    return all << extra << sshDestination(login) << u"sh"_s;
 }
 
 void prepareSsh(QProcess &process, const QString &program)

@@ -15,6 +15,15 @@ namespace rollcall {
 /// rest, such as keys and known hosts, is the user's configuration.
 QStringList quietSshOptions();
 
+/// The arguments with which `program` runs `sh` on `login` without ever prompting. `login` and `jumpHost` (empty: none)
+/// must satisfy isJumpHost(). `extra` goes before each host.
+QStringList remoteShellArguments(const QString &program, const QString &login, const QString &jumpHost,
+                                 const QStringList &extra = {});
+/// The last arguments of ssh for `user@host:port`, which must satisfy isJumpHost().
+QStringList sshDestination(const QString &login);
+/// A line that a POSIX shell splits into exactly these words.
+QString shellLine(const QStringList &words);
+
 /// Sets the program and its minimal environment, and makes it end when this program dies.
 void prepareSsh(QProcess &process, const QString &program);
 

@@ -21,6 +21,9 @@ GuideSection interrupted(const GuideSessions::Interrupted &interrupted);
 /// `confirm`, `prove`, `override`; and `rehearse` if `canRehearse`. `now` is for ages.
 std::vector<GuideSection> step(const Rollout &rollout, std::size_t step, bool canRehearse, TimePoint now);
 
+/// Adds to the sections of step() what has run over ssh, and what can. Actions: `run`, `terminal`, `cancel`, `abandon`.
+void addRuns(std::vector<GuideSection> &sections, const GuideSession &session, std::size_t step);
+
 /// After the end: what is left to be undone, what was not proven, and how long each node was away.
 std::vector<GuideSection> report(const Rollout &rollout, const QDateTime &utc);
 

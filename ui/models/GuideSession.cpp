@@ -4,9 +4,13 @@
 
 namespace rollcall {
 
-GuideSession::GuideSession(OpenClusters &clusters, ClusterKey cluster, std::unique_ptr<Rollout> rollout,
+GuideSession::GuideSession(OpenClusters &clusters, ClusterKey cluster, std::unique_ptr<Rollout> rollout, Clock &clock,
                            const QString &workFolder, QObject *parent)
-    : QObject(parent), m_clusters(clusters), m_cluster(cluster), m_rollout(std::move(rollout))
+    : QObject(parent),
+      m_clusters(clusters),
+      m_cluster(cluster),
+      m_rollout(std::move(rollout)),
+      m_runner(*m_rollout, clock)
 {
     if (state().isOver())
         return;
@@ -20,6 +24,13 @@ GuideSession::GuideSession(OpenClusters &clusters, ClusterKey cluster, std::uniq
             observe();
     });
     connect(m_rollout.get(), &Rollout::changed, this, &GuideSession::follow);
+    connect(&m_runner, &StepRunner::changed, this, &GuideSession::changed);
+    connect(&m_runner, &StepRunner::stopped, this, [this](const CommandRun &last, bool isConsented) {
+        if (last.status == RunStatus::NeedsPassword && isConsented)
+            std::ignore = m_runner.runInTerminal(m_runner.offer()); // the page has a button, which says what fails
+        m_clusters.probeNow(m_cluster, {});
+    });
+    m_runner.observe(*clusters.state(cluster));
     tell();
 }
 
@@ -43,6 +54,7 @@ QStringList GuideSession::troubles() const
 void GuideSession::observe()
 {
     const ClusterStatePtr seen = m_clusters.state(m_cluster);
+    m_runner.observe(*seen);
     if (!seen->isFirstSweep)
         m_rollout->observe(seen);
 }

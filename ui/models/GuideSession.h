@@ -4,6 +4,7 @@
 
 #include "guide/rollout/OngoingWork.h"
 #include "guide/rollout/Rollout.h"
+#include "guide/rollout/StepRunner.h"
 #include "ui/models/OpenClusters.h"
 
 #include <QObject>
@@ -23,7 +24,7 @@ public:
     static constexpr Milliseconds BetweenProbes{5000};
 
     /// `clusters` must outlive this object, and `cluster` must be open. `workFolder`: see OngoingWork.
-    GuideSession(OpenClusters &clusters, ClusterKey cluster, std::unique_ptr<Rollout> rollout,
+    GuideSession(OpenClusters &clusters, ClusterKey cluster, std::unique_ptr<Rollout> rollout, Clock &clock,
                  const QString &workFolder, QObject *parent = nullptr);
     ~GuideSession() override;
 
@@ -32,6 +33,9 @@ public:
     /// For what the user does: pause, confirm, override and so on.
     Rollout &rollout() { return *m_rollout; }
     const Rollout &rollout() const { return *m_rollout; }
+    /// Runs the current step over ssh.
+    StepRunner &runner() { return m_runner; }
+    const StepRunner &runner() const { return m_runner; }
     /// Problems to show to the user: the journal cannot be written, or other processes cannot be told. Empty: none.
     QStringList troubles() const;
 
@@ -48,6 +52,7 @@ private:
     OpenClusters &m_clusters;
     ClusterKey m_cluster;
     std::unique_ptr<Rollout> m_rollout;
+    StepRunner m_runner;
     std::unique_ptr<OngoingWork> m_work; ///< null once the procedure is over, or if it cannot be written
     QString m_workTrouble;
     PlannedWork m_told;

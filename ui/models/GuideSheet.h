@@ -40,6 +40,7 @@ struct GuideRow
     std::optional<bool> tick = {};               ///< absent: no tick box
     QString field = {};                          ///< hint in a field for pasted text; empty: no field
     std::vector<Action> actions = {};
+    std::optional<QString> output = {}; ///< of commands, in a box that follows its end; absent: no box
     bool operator==(const GuideRow &) const = default;
 };
 

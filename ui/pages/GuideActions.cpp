@@ -73,6 +73,10 @@ void GuidePage::act(const QString &action, const QString &row)
         return;
     } else if (action == "rehearse"_L1)
         rehearse();
+    else if (action == "run"_L1 || action == "terminal"_L1)
+        runStep(action == "terminal"_L1);
+    else if (action == "cancel"_L1 || action == "abandon"_L1)
+        stopRun(action == "abandon"_L1);
     else if (action == "confirm"_L1)
         report(session()->rollout().confirm(row));
     else if (action == "prove"_L1)
@@ -176,6 +180,8 @@ void GuidePage::abort()
     const GuideSession *running = session();
     if (!running)
         return;
+    if (running->state().openRun())
+        return report(Error{{}, tr("A command is still running. Wait for it or stop it before you abort.")});
     QStringList lines = linesOf(guide_sections::undo(running->rollout()));
     if (lines.isEmpty())
         lines << tr("Nothing.");

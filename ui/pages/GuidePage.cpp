@@ -250,9 +250,13 @@ void GuidePage::showProgress(GuideSession &session)
 
 void GuidePage::showSelectedStep()
 {
-    if (const GuideSession *running = session())
-        m_sheet->setSections(guide_sections::step(running->rollout(), m_steps->step(),
-                                                  !m_guide.rehearsal(m_cluster).isEmpty(), m_clusters.now()));
+    const GuideSession *running = session();
+    if (!running)
+        return;
+    std::vector<GuideSection> sections = guide_sections::step(
+        running->rollout(), m_steps->step(), !m_guide.rehearsal(m_cluster).isEmpty(), m_clusters.now());
+    guide_sections::addRuns(sections, *running, m_steps->step());
+    m_sheet->setSections(std::move(sections));
 }
 
 void GuidePage::showReport(const GuideSession &session)

@@ -52,6 +52,8 @@ private:
     void tickRow(const QString &section, const QString &row, bool isTicked);
     void start();
     void rehearse();
+    void runStep(bool isInTerminal);
+    void stopRun(bool isAbandoned);
     void prove(const QString &gate);
     void overrideGate(const QString &gate);
     void pauseOrResume();

@@ -4,6 +4,7 @@
 
 #include "ui/widgets/CommandBox.h"
 #include "ui/widgets/GuideMarkView.h"
+#include "ui/widgets/OutputBox.h"
 #include "ui/widgets/WrapLayout.h"
 
 #include <QCheckBox>
@@ -55,6 +56,8 @@ std::vector<GuideSection> frameOf(std::vector<GuideSection> sections)
             row.details.fill(u"-"_s);
             if (row.tick)
                 row.tick = false;
+            if (row.output)
+                row.output->clear();
         }
     }
     return sections;
@@ -136,6 +139,8 @@ void GuideSheetView::replaceTexts()
             if (shown.tick)
                 shown.tick->setChecked(*row.tick);
             change(shown.text, row.text);
+            if (shown.output)
+                shown.output->setOutput(*row.output);
             for (std::size_t k = 0; k < shown.details.size(); ++k)
                 change(shown.details[k], row.details[static_cast<qsizetype>(k)]);
         }
@@ -145,7 +150,7 @@ void GuideSheetView::replaceTexts()
 void GuideSheetView::rebuild()
 {
     QMap<QString, QString> typed;
-    const auto fields = findChildren<QPlainTextEdit *>();
+    const auto fields = findChildren<QPlainTextEdit *>(QRegularExpression(u'^' + fieldName({})));
     for (const QPlainTextEdit *field : fields)
         typed.insert(field->objectName(), field->toPlainText());
     const QWidget *focus = widget()->focusWidget();
@@ -279,6 +284,11 @@ GuideSheetView::RowParts GuideSheetView::addRow(QVBoxLayout &layout, const Guide
                                    widget());
         connect(box, &CommandBox::copyWanted, this, &GuideSheetView::copyWanted);
         texts->addWidget(box);
+    }
+    if (row.output) {
+        parts.output = new OutputBox(m_theme, widget());
+        parts.output->setOutput(*row.output);
+        texts->addWidget(parts.output);
     }
     addControls(*texts, row);
     line->addLayout(texts, 1);

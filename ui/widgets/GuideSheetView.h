@@ -17,6 +17,7 @@ class QVBoxLayout;
 namespace rollcall {
 
 class GuideMarkView;
+class OutputBox;
 
 /// Shows sections of the guide page below each other. Changed texts are replaced in place, so that focus, selections
 /// and what was typed are kept.
@@ -47,6 +48,7 @@ private:
         QCheckBox *tick = nullptr;
         QLabel *text = nullptr;
         std::vector<QLabel *> details;
+        OutputBox *output = nullptr;
     };
     struct SectionParts
     {

@@ -85,6 +85,13 @@ public:
     /// Output for a gate that wants a proof; the result says what is wrong with it. Good or not, it is in the journal.
     Result<ProofResult> prove(const QString &gate, const QString &pasted);
 
+    /// For StepRunner. Does not go on to the next step: that is left to the next observe().
+    Result<void> recordRun(CommandRun run);
+    /// The text without the secrets that Options::redact knows.
+    QString withoutKnownSecrets(const QString &text) const { return m_options.redact ? m_options.redact(text) : text; }
+    /// The entry gates of the current step that were proven when it began, and do not hold now.
+    std::vector<GateStatus> lapsedEntryGates() const;
+
     /// What the watch is to be told (Watch::expect()) and other processes are to know. Changes with changed().
     PlannedWork expectations() const;
     /// What the current gates wait for; see WantedAnswer.

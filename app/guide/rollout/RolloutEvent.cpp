@@ -22,7 +22,7 @@ struct Row
     Kind kind;
     QLatin1StringView name;
 };
-constexpr std::array<Row, 13> rows{{
+constexpr std::array<Row, 14> rows{{
     {Kind::Started, "started"_L1},
     {Kind::Begun, "begun"_L1},
     {Kind::Gate, "gate"_L1},
@@ -31,6 +31,7 @@ constexpr std::array<Row, 13> rows{{
     {Kind::Soaking, "soaking"_L1},
     {Kind::Disturbed, "disturbed"_L1},
     {Kind::Done, "done"_L1},
+    {Kind::Run, "run"_L1},
     {Kind::Paused, "paused"_L1},
     {Kind::Resumed, "resumed"_L1},
     {Kind::TakenOver, "taken-over"_L1},
@@ -136,6 +137,9 @@ QJsonObject RolloutEvent::toJson() const
     case Kind::Done:
         object.insert(u"calmMs"_s, static_cast<qint64>(calm.count()));
         break;
+    case Kind::Run:
+        object.insert(u"run"_s, run.toJson());
+        break;
     case Kind::Begun:
     case Kind::Overridden:
     case Kind::Soaking:
@@ -197,6 +201,11 @@ Result<RolloutEvent> RolloutEvent::fromJson(const QJsonObject &object)
         if (const auto proof = json::object(object, "proof"_L1))
             event.statement.proof = ProofResult{proof->value("good"_L1).toBool(),
                                                 GuideText::fromJson(proof->value("evidence"_L1).toObject())};
+    } else if (event.kind == Kind::Run) {
+        const std::optional<CommandRun> run = CommandRun::fromJson(object.value("run"_L1).toObject());
+        if (!run)
+            return malformed(u"the command"_s);
+        event.run = *run;
     } else if (event.kind == Kind::Done) {
         event.calm = Milliseconds(json::integer(object, "calmMs"_L1).value_or(0));
     }
@@ -208,7 +217,8 @@ bool RolloutEvent::operator==(const RolloutEvent &other) const
     return kind == other.kind && utc == other.utc && step == other.step && gate == other.gate &&
            verdict == other.verdict && isProven == other.isProven && evidence == other.evidence &&
            seenAt == other.seenAt && statement == other.statement && by == other.by && reason == other.reason &&
-           isSamePlan(plan, other.plan) && before == other.before && soak == other.soak && calm == other.calm;
+           isSamePlan(plan, other.plan) && before == other.before && soak == other.soak && calm == other.calm &&
+           run == other.run;
 }
 
 bool RolloutState::operator==(const RolloutState &other) const
@@ -217,7 +227,7 @@ bool RolloutState::operator==(const RolloutState &other) const
            pauseReason == other.pauseReason && soak == other.soak && before == other.before &&
            startedAt == other.startedAt && endedAt == other.endedAt && calmSince == other.calmSince &&
            abortReason == other.abortReason && people == other.people && times == other.times && gates == other.gates &&
-           statements == other.statements && overrides == other.overrides;
+           statements == other.statements && overrides == other.overrides && runs == other.runs;
 }
 
 } // namespace rollcall

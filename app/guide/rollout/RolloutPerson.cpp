@@ -39,7 +39,7 @@ Error noSuchGate()
 /// A person may type or paste anything, and the journal goes to others.
 QString Rollout::withoutSecrets(const QString &text) const
 {
-    const QString known = m_options.redact ? m_options.redact(text.trimmed()) : text.trimmed();
+    const QString known = withoutKnownSecrets(text.trimmed());
     return Wording::plain(withoutSpoken(Redaction().text(known)), LongestReason);
 }
 
@@ -135,6 +135,29 @@ Result<ProofResult> Rollout::prove(const QString &gate, const QString &pasted)
     if (const Result<void> recorded = recordAct(std::move(stated)); !recorded)
         return recorded.error();
     return proof;
+}
+
+Result<void> Rollout::recordRun(CommandRun run)
+{
+    RolloutEvent event = newEvent(Kind::Run);
+    event.run = std::move(run);
+    if (event.run.by.isEmpty())
+        event.run.by = m_options.person;
+    return record(std::move(event));
+}
+
+std::vector<GateStatus> Rollout::lapsedEntryGates() const
+{
+    std::vector<GateStatus> lapsed;
+    const std::map<QString, TimePoint> stopped = stoppedNodes();
+    for (GateStatus each : m_gates) {
+        if (!each.isEntry || !each.result.holds() || !each.result.isProven)
+            continue;
+        each.result = evaluateGate(each.gate, *m_cluster, contextOf(each.gate, true, stopped));
+        if (!each.result.holds())
+            lapsed.push_back(std::move(each));
+    }
+    return lapsed;
 }
 
 QDateTime Rollout::since(const std::function<bool(const ProcedureStep &)> &isSo) const

@@ -90,6 +90,19 @@ QJsonArray gatesJson(const RolloutState &state, const ProcedureStep &step)
     return gates;
 }
 
+QJsonArray runsJson(const RolloutState &state, const ProcedureStep &step)
+{
+    QJsonArray runs;
+    for (const CommandRun &run : state.runs) {
+        if (run.step != step.id)
+            continue;
+        QJsonObject object = run.toJson();
+        object.insert(u"command"_s, step.commands[run.command].run);
+        runs.append(object);
+    }
+    return runs;
+}
+
 /// The page, piece by piece. Whatever is put in is text, never markup.
 class Page
 {
@@ -109,7 +122,7 @@ public:
                  u"</title>\n<style>body{font:15px/1.5 sans-serif;max-width:60em;margin:2em auto;padding:0 1em}"
                  "table{border-collapse:collapse;width:100%;margin-bottom:1.5em}"
                  "td,th{border-bottom:1px solid #ccc;padding:.3em .6em;text-align:left;vertical-align:top}"
-                 ".odd{font-weight:bold}</style>\n</head>\n<body>\n"_s;
+                 "pre{white-space:pre-wrap}.odd{font-weight:bold}</style>\n</head>\n<body>\n"_s;
         add(u"h1", title);
         add(u"p", outcome());
         facts();
@@ -207,6 +220,12 @@ private:
                     gateRow(gate);
             }
             m_html += u"</table>\n"_s;
+            for (const CommandRun &run : m_state.runs) {
+                if (run.step != step.id)
+                    continue;
+                add(u"pre", run.login + u"$ "_s + step.commands[run.command].run + u'\n' + run.output);
+                add(u"p", outcomeText(run).in(m_language) + u" ("_s + run.by + u')', !run.hasSucceeded());
+            }
         }
     }
 
@@ -248,6 +267,39 @@ std::vector<NodeAbsence> absencesOf(const RolloutState &state, const QDateTime &
     return absences;
 }
 
+GuideText outcomeText(const CommandRun &run)
+{
+    const char *text = [&run] {
+        switch (run.status) {
+        case RunStatus::Running:
+            return QT_TRANSLATE_NOOP("Wording", "No result from {host} yet.");
+        case RunStatus::Exited:
+            return run.hasSucceeded() ? QT_TRANSLATE_NOOP("Wording", "Finished on {host} with exit status 0.")
+                                      : QT_TRANSLATE_NOOP("Wording", "Failed on {host} with exit status {status}.");
+        case RunStatus::Cancelled:
+            return QT_TRANSLATE_NOOP("Wording", "Cancelled on {host}. It may be partly done.");
+        case RunStatus::TimedOut:
+            return QT_TRANSLATE_NOOP("Wording", "Timed out on {host} and was stopped. It may be partly done.");
+        case RunStatus::Killed:
+            return QT_TRANSLATE_NOOP("Wording", "Ended on {host} without an exit status. It may be partly done.");
+        case RunStatus::Rebooted:
+            return QT_TRANSLATE_NOOP("Wording",
+                                     "{host} rebooted before the command had a result. It may be partly done.");
+        case RunStatus::NotStarted:
+            return QT_TRANSLATE_NOOP("Wording", "Could not log in to {host}. The command did not run.");
+        case RunStatus::NoRecord:
+            return QT_TRANSLATE_NOOP("Wording", "{host} has no record of the command. It probably never started.");
+        case RunStatus::NeedsPassword:
+            return QT_TRANSLATE_NOOP("Wording", "{host} asks for a password. Run the command in a terminal.");
+        case RunStatus::Abandoned:
+            return QT_TRANSLATE_NOOP("Wording", "No longer waiting for {host}. The command may still be running.");
+        }
+        return "";
+    }();
+    return {.text = QString::fromUtf8(text),
+            .values = {{u"host"_s, run.login}, {u"status"_s, QString::number(run.exitStatus)}}};
+}
+
 QJsonObject reportJson(const RolloutState &state, const QDateTime &utc)
 {
     const ProcedurePlan &plan = *state.plan;
@@ -261,6 +313,7 @@ QJsonObject reportJson(const RolloutState &state, const QDateTime &utc)
                                  {u"enteredAt"_s, timeValue(state.times[i].enteredAt)},
                                  {u"begunAt"_s, timeValue(state.times[i].begunAt)},
                                  {u"doneAt"_s, timeValue(state.times[i].doneAt)},
+                                 {u"runs"_s, runsJson(state, step)},
                                  {u"gates"_s, gatesJson(state, step)}});
     }
     QJsonArray overrides;

@@ -28,4 +28,7 @@ QJsonObject reportJson(const RolloutState &state, const QDateTime &utc);
 QString reportHtml(const RolloutState &state, const QDateTime &utc,
                    const Wording::Language &language = Wording().language());
 
+/// What became of a command, in a sentence or two.
+GuideText outcomeText(const CommandRun &run);
+
 } // namespace rollcall

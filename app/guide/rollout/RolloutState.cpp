@@ -15,7 +15,7 @@ namespace {
 
 // What is not in here does not happen. Started has no row: it makes the state. From Done leads to the next step's
 // Entering; of the last one, to where nothing but Completed is left. After the end nothing happens any more.
-constexpr std::array<RolloutTransition, 27> table{{
+constexpr std::array<RolloutTransition, 28> table{{
     {Phase::Entering, Kind::Begun, Phase::Working, false},
     {Phase::Entering, Kind::Gate, Phase::Entering, true},
     {Phase::Entering, Kind::Stated, Phase::Entering, true},
@@ -28,6 +28,7 @@ constexpr std::array<RolloutTransition, 27> table{{
     {Phase::Working, Kind::Gate, Phase::Working, true},
     {Phase::Working, Kind::Stated, Phase::Working, true},
     {Phase::Working, Kind::Overridden, Phase::Working, true},
+    {Phase::Working, Kind::Run, Phase::Working, true},
     {Phase::Working, Kind::Soaking, Phase::Soaking, false},
     {Phase::Working, Kind::Done, Phase::Entering, false},
     {Phase::Working, Kind::Paused, Phase::Working, false},
@@ -69,6 +70,7 @@ bool isOfStep(Kind kind)
     case Kind::Overridden:
     case Kind::Soaking:
     case Kind::Disturbed:
+    case Kind::Run:
     case Kind::Done:
         return true;
     case Kind::Started:
@@ -80,6 +82,18 @@ bool isOfStep(Kind kind)
         return false;
     }
     return false;
+}
+
+std::optional<Error> objectionToRun(const RolloutState &state, const CommandRun &run)
+{
+    if (const CommandRun *open = state.openRun())
+        return run.id == open->id ? std::nullopt : std::optional(notAllowed(u"another command is still running"_s));
+    if (state.isPaused)
+        return notAllowed(u"the rollout is paused"_s);
+    if (run.step != state.current()->id || run.command >= state.current()->commands.size() ||
+        run.status != RunStatus::Running)
+        return notAllowed(u"the step in hand has no such command"_s);
+    return {};
 }
 
 bool hasGate(const ProcedureStep &step, const QString &id)
@@ -118,6 +132,11 @@ const ProcedureStep *RolloutState::current() const
     return plan && step < plan->steps.size() && !isOver() ? &plan->steps[step] : nullptr;
 }
 
+const CommandRun *RolloutState::openRun() const
+{
+    return !runs.empty() && runs.back().status == RunStatus::Running ? &runs.back() : nullptr;
+}
+
 bool RolloutState::isPassed(const Gate &gate) const
 {
     const auto memory = gates.find(gate.id);
@@ -143,9 +162,13 @@ std::optional<Error> RolloutState::objection(const RolloutEvent &event) const
         const auto gate = std::find_if(of.begin(), of.end(), [this](const Gate &each) { return !isPassed(each); });
         return gate == of.end() ? std::optional<Error>() : notAllowed(u"the gate %1 does not hold"_s.arg(gate->id));
     };
+    if (openRun() && (event.kind == Kind::Done || event.kind == Kind::Soaking))
+        return notAllowed(u"a command is still running"_s);
     switch (event.kind) {
     case Kind::Begun:
         return unpassed(in->entry);
+    case Kind::Run:
+        return objectionToRun(*this, event.run);
     case Kind::Gate:
     case Kind::Stated:
     case Kind::Overridden:
@@ -240,6 +263,16 @@ void RolloutState::take(const RolloutEvent &event)
         ++step;
         if (step < times.size())
             times[step].enteredAt = event.utc;
+        break;
+    case Kind::Run:
+        if (!openRun()) {
+            runs.push_back(event.run);
+            break;
+        }
+        runs.back().status = event.run.status;
+        runs.back().exitStatus = event.run.exitStatus;
+        runs.back().output += event.run.output;
+        runs.back().bytes = event.run.bytes;
         break;
     case Kind::Paused:
         isPaused = true;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "guide/procedure/Procedure.h"
+#include "guide/rollout/CommandRun.h"
 
 #include <QDateTime>
 #include <map>
@@ -34,6 +35,7 @@ struct RolloutEvent
         Soaking,    ///< the exit gates hold, and the quiet time begins
         Disturbed,  ///< something was red: the quiet time begins anew
         Done,       ///< the step is over
+        Run,        ///< a command is about to be sent to its host, printed something, or ended
         Paused,
         Resumed,
         TakenOver, ///< another process goes on with the journal, here or elsewhere
@@ -55,6 +57,7 @@ struct RolloutEvent
     Baseline before = {};                                       ///< Started
     Milliseconds soak{0};                                       ///< Started: how long it is to be quiet
     Milliseconds calm{0};                                       ///< Done: how long it was, by a clock nobody sets
+    CommandRun run = {};                                        ///< Run
 
     QJsonObject toJson() const;
     /// Strict: `journal.malformed`.
@@ -121,9 +124,12 @@ struct RolloutState
     std::map<QString, GateMemory> gates;
     std::map<QString, Statement> statements; ///< by gate
     std::vector<GateOverride> overrides;
+    std::vector<CommandRun> runs; ///< oldest first
 
     bool isOver() const { return phase == RolloutPhase::Completed || phase == RolloutPhase::Aborted; }
     const ProcedureStep *current() const;
+    /// The command whose result is not known yet; its step does not end before. Null: none.
+    const CommandRun *openRun() const;
     /// Whether the gate holds, or was overridden in this step.
     bool isPassed(const Gate &gate) const;
     /// What steps that are done brought about and what has to last: version, health, membership and configuration of

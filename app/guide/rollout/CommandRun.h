@@ -1,0 +1,32 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "host/RunStatus.h"
+
+#include <QJsonObject>
+
+namespace rollcall {
+
+/// A command of a step that the program ran for a person, as the journal has it.
+struct CommandRun
+{
+    QString id = {}; ///< see RemoteRun
+    QString step = {};
+    std::size_t command = 0; ///< index into the step's commands
+    QString login = {};
+    QString by = {}; ///< who consented
+    RunStatus status = RunStatus::Running;
+    int exitStatus = 0;
+    QString output = {}; ///< whole lines, without secrets or control characters; in an event, only the new ones
+    qint64 bytes = 0;    ///< how much of the raw output that covers
+
+    bool hasSucceeded() const { return status == RunStatus::Exited && exitStatus == 0; }
+    QJsonObject toJson() const;
+    /// Nothing if it is malformed.
+    static std::optional<CommandRun> fromJson(const QJsonObject &object);
+
+    bool operator==(const CommandRun &) const = default;
+};
+
+} // namespace rollcall

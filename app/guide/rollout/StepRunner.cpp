@@ -1,0 +1,256 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/rollout/StepRunner.h"
+
+#include "host/RemoteRun.h"
+#include "host/UserTerminal.h"
+#include "redaction/Redaction.h"
+
+#include <QRegularExpression>
+#include <QUuid>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// Of a long output, the journal keeps the beginning and the end.
+constexpr qsizetype HeadLength = 100'000;
+constexpr qsizetype TailLength = 8000;
+
+/// The successful runs of the current step, by command. Running a command again voids it and all after it.
+std::map<std::size_t, const CommandRun *> successes(const RolloutState &state)
+{
+    std::map<std::size_t, const CommandRun *> found;
+    for (const CommandRun &run : state.runs) {
+        if (run.step != state.current()->id)
+            continue;
+        found.erase(found.lower_bound(run.command), found.end());
+        if (run.hasSucceeded())
+            found.emplace(run.command, &run);
+    }
+    return found;
+}
+
+bool isProofFrom(ProofKind proof, const QString &host)
+{
+    switch (proof) {
+    case ProofKind::DatabaseBackup:
+        return host == "database"_L1;
+    case ProofKind::ProxyConfig:
+        return host == "proxy"_L1;
+    case ProofKind::Checksum:
+    case ProofKind::InstalledVersion:
+        break;
+    }
+    return true;
+}
+
+} // namespace
+
+StepRunner::StepRunner(Rollout &rollout, Clock &clock, QObject *parent)
+    : QObject(parent), m_rollout(rollout), m_clock(clock)
+{}
+
+void StepRunner::observe(const ClusterState &cluster)
+{
+    if (cluster.isFirstSweep)
+        return; // the secrets to hide may not be known yet
+    m_file = cluster.file;
+    const CommandRun *open = m_rollout.state().openRun();
+    if (open && !m_remote && !m_rollout.state().isOver() && trouble().isEmpty()) {
+        attach({open->login, m_file->jumpHost});
+        m_remote->follow();
+    }
+}
+
+QString StepRunner::trouble() const
+{
+    if (m_remote)
+        return m_rollout.withoutKnownSecrets(m_remote->trouble());
+    const RolloutState &state = m_rollout.state();
+    const CommandRun *open = state.openRun();
+    if (!open || !m_file || state.isOver())
+        return {};
+    // Anybody can write a journal, so only the cluster file decides where to log in.
+    const QString login = loginOf(state.current()->commands[open->command].host);
+    return !login.isEmpty() && login == open->login ? QString() : u"the cluster file does not have this login"_s;
+}
+
+QString StepRunner::loginOf(const QString &host) const
+{
+    const auto node = std::ranges::find(m_file->nodes, host, &Node::name);
+    if (node == m_file->nodes.end())
+        return host == "proxy"_L1 ? m_file->ssh.proxy : host == "database"_L1 ? m_file->ssh.database : QString();
+    if (host == "proxy"_L1 || host == "database"_L1)
+        return {}; // it could mean either machine
+    return m_file->settings(TargetId{int(node - m_file->nodes.begin())}).ssh;
+}
+
+StepOffer StepRunner::offer() const
+{
+    const RolloutState &state = m_rollout.state();
+    if (!m_file || state.phase != RolloutPhase::Working || state.isPaused || state.openRun())
+        return {};
+    const ProcedureStep &step = *state.current();
+    StepOffer offer{.step = step.id, .limit = m_file->rules.upgradeLimit, .earlierRuns = state.runs.size()};
+    for (std::size_t i = 0; i < step.commands.size(); ++i) {
+        const ProcedureCommand &command = step.commands[i];
+        if (const QString login = loginOf(command.host); login.isEmpty())
+            offer.byHand.push_back(command);
+        else
+            offer.commands.push_back({i, command.host, {login, m_file->jumpHost, command.run}});
+        offer.isInteractive = offer.isInteractive || command.run.contains("sudoedit "_L1);
+    }
+    const auto done = successes(state);
+    const auto first =
+        std::ranges::find_if(offer.commands, [&done](const auto &each) { return !done.contains(each.index); });
+    offer.isRest = first != offer.commands.begin() && first != offer.commands.end();
+    if (offer.isRest)
+        offer.commands.erase(offer.commands.begin(), first);
+    return offer;
+}
+
+Result<void> StepRunner::check(const StepOffer &consented) const
+{
+    if (consented.commands.empty() || consented != offer())
+        return Error{u"rollout.changed"_s, tr("The step or its hosts changed in the meantime. Nothing was run.")};
+    return {};
+}
+
+Result<void> StepRunner::run(const StepOffer &consented)
+{
+    if (Result<void> current = check(consented); !current)
+        return current;
+    m_queue.assign(consented.commands.begin(), consented.commands.end());
+    m_limit = consented.limit;
+    return startNext();
+}
+
+Result<void> StepRunner::runInTerminal(const StepOffer &consented) const
+{
+    if (Result<void> current = check(consented); !current)
+        return current;
+    std::vector<RemoteCommand> commands;
+    std::ranges::transform(consented.commands, std::back_inserter(commands), &StepOffer::Command::remote);
+    if (openInTerminal(commands, tr("Press Enter to run this, or Ctrl+C to leave it.")))
+        return {};
+    return Error{u"rollout.no_terminal"_s,
+                 tr("No terminal was found. Set the variable TERMINAL, or copy the commands.")};
+}
+
+Result<void> StepRunner::startNext()
+{
+    const StepOffer::Command next = m_queue.front();
+    m_queue.pop_front();
+    Result<void> recorded = m_rollout.recordRun({.id = QUuid::createUuid().toString(QUuid::Id128),
+                                                 .step = m_rollout.state().current()->id,
+                                                 .command = next.index,
+                                                 .login = next.remote.login});
+    if (recorded) {
+        attach(next.remote);
+        m_remote->start(m_limit);
+    }
+    Q_EMIT changed();
+    return recorded;
+}
+
+void StepRunner::attach(const RemoteCommand &command)
+{
+    const CommandRun &run = *m_rollout.state().openRun();
+    m_filter.emplace([this, patterns = Redaction()](
+                         const QString &text) { return patterns.text(m_rollout.withoutKnownSecrets(text)); },
+                     run.bytes);
+    m_remote = new RemoteRun(m_clock, run.id, command, this);
+    connect(m_remote, &RemoteRun::output, this, [this](const QByteArray &bytes) { takeOutput(m_filter->take(bytes)); });
+    connect(m_remote, &RemoteRun::troubleChanged, this, &StepRunner::changed);
+    connect(m_remote, &RemoteRun::finished, this, [this](RunStatus status, int exitStatus) {
+        m_unsaved += m_filter->finish();
+        end(status, exitStatus);
+    });
+}
+
+void StepRunner::takeOutput(const QString &lines)
+{
+    if (lines.isEmpty())
+        return;
+    m_unsaved += lines;
+    CommandRun run = *m_rollout.state().openRun();
+    const bool fits = std::exchange(run.output, m_unsaved).size() < HeadLength;
+    run.bytes = m_filter->bytes();
+    if (fits && m_rollout.recordRun(run))
+        m_unsaved.clear();
+    else if (m_unsaved.size() > TailLength)
+        m_unsaved.replace(0, m_unsaved.indexOf(u'\n', -TailLength), u"[…]"_s);
+    Q_EMIT changed();
+}
+
+void StepRunner::cancel()
+{
+    m_queue.clear();
+    if (m_remote)
+        m_remote->cancel();
+    Q_EMIT changed();
+}
+
+bool StepRunner::isCancelling() const
+{
+    return m_remote && m_remote->isCancelling();
+}
+
+void StepRunner::abandon()
+{
+    if (m_rollout.state().openRun())
+        end(RunStatus::Abandoned, 0);
+}
+
+void StepRunner::end(RunStatus status, int exitStatus)
+{
+    static const QRegularExpression SudoAsks(
+        u"^sudo(-rs)?: .*((password|terminal|authentication) is required|must have a tty)"_s,
+        QRegularExpression::MultilineOption);
+    CommandRun run = *m_rollout.state().openRun();
+    // Whatever the exit status: a pipeline hides the failure of its first part.
+    const bool needsPassword = status == RunStatus::Exited && QString(run.output + m_unsaved).contains(SudoAsks);
+    run.status = needsPassword ? RunStatus::NeedsPassword : status;
+    run.exitStatus = run.status == RunStatus::Exited ? exitStatus : 0;
+    run.output = std::exchange(m_unsaved, {});
+    const bool isRecorded = m_rollout.recordRun(run).ok(); // if not, observe() asks the host again
+    if (RemoteRun *remote = std::exchange(m_remote, nullptr)) {
+        remote->disconnect(this);
+        isRecorded ? remote->release() : remote->deleteLater();
+    }
+    if (isRecorded && run.hasSucceeded() && !m_queue.empty() && startNext())
+        return;
+    m_queue.clear();
+    if (isRecorded) {
+        Q_EMIT stopped(run, m_limit > Milliseconds::zero());
+        proveByOutput();
+    }
+    Q_EMIT changed();
+}
+
+/// Saves the pasting, if every command of the step ran here. Each host has to pass by its own output.
+void StepRunner::proveByOutput()
+{
+    const ProcedureStep &step = *m_rollout.state().current();
+    const auto done = successes(m_rollout.state());
+    if (done.size() != step.commands.size())
+        return;
+    std::map<QString, QString> outputs;
+    for (const auto &[index, run] : done)
+        outputs[step.commands[index].host] += run->output;
+    for (const Gate &gate : step.exit) {
+        const QString *decisive = nullptr;
+        for (const auto &[host, output] : outputs) {
+            if (gate.kind == GateKind::Proved && isProofFrom(gate.proof, host) &&
+                (!decisive || !judgeProof(gate.proof, output, gate.expected, m_clock.utc()).isGood))
+                decisive = &output;
+        }
+        if (decisive)
+            std::ignore = m_rollout.prove(gate.id, *decisive);
+    }
+}
+
+} // namespace rollcall

@@ -1,0 +1,88 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "guide/rollout/OutputFilter.h"
+#include "guide/rollout/Rollout.h"
+
+#include <deque>
+
+namespace rollcall {
+
+class RemoteRun;
+
+/// What a person consents to: the commands of the current step that have not succeeded yet, or else all of them again.
+struct StepOffer
+{
+    struct Command
+    {
+        std::size_t index = 0; ///< in the step
+        QString host;          ///< as the step names it
+        RemoteCommand remote;
+        bool operator==(const Command &) const = default;
+    };
+    QString step = {};
+    std::vector<Command> commands = {};        ///< empty: nothing can be run now
+    std::vector<ProcedureCommand> byHand = {}; ///< for hosts without `ssh`, and for this computer
+    Milliseconds limit{0};                     ///< for each command
+    bool isInteractive = false;                ///< opens an editor, so it needs a terminal
+    bool isRest = false;                       ///< the step's earlier commands have succeeded
+    std::size_t earlierRuns = 0;               ///< so that one consent cannot be used twice
+
+    bool operator==(const StepOffer &) const = default;
+};
+
+/// Runs the commands of one step over ssh, in order, up to the first that does not succeed. Each is in the journal
+/// before it is sent. It never runs anything of another step, and a consent does not outlive this object.
+class StepRunner final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// Both must outlive this object.
+    StepRunner(Rollout &rollout, Clock &clock, QObject *parent = nullptr);
+
+    /// Call with each state of the watch. Picks up a command that an earlier process left running.
+    void observe(const ClusterState &cluster);
+
+    StepOffer offer() const;
+    /// `rollout.changed` if offer() is no longer what the person saw. Besides: the errors of the journal.
+    Result<void> run(const StepOffer &consented);
+    /// Hands the commands to the user's terminal instead; see openInTerminal(). `rollout.no_terminal`.
+    Result<void> runInTerminal(const StepOffer &consented) const;
+    /// Stops the running command, and drops those after it.
+    void cancel();
+    bool isCancelling() const;
+    /// Gives up on a command whose host does not come back.
+    void abandon();
+
+    /// Why the running command's host cannot be reached, in English; empty: it can.
+    QString trouble() const;
+    /// The latest output of the running command that is not in the journal.
+    const QString &unsavedOutput() const { return m_unsaved; }
+
+Q_SIGNALS:
+    void changed();
+    /// No more commands run; `last` says why. `isConsented`: it came from run(), not from an earlier process.
+    void stopped(const rollcall::CommandRun &last, bool isConsented);
+
+private:
+    QString loginOf(const QString &host) const;
+    Result<void> check(const StepOffer &consented) const;
+    Result<void> startNext();
+    void attach(const RemoteCommand &command);
+    void takeOutput(const QString &lines);
+    void end(RunStatus status, int exitStatus);
+    void proveByOutput();
+
+    Rollout &m_rollout;
+    Clock &m_clock;
+    std::shared_ptr<const ClusterFile> m_file;
+    std::deque<StepOffer::Command> m_queue;
+    Milliseconds m_limit{0}; ///< zero until a consent
+    RemoteRun *m_remote = nullptr;
+    std::optional<OutputFilter> m_filter;
+    QString m_unsaved;
+};
+
+} // namespace rollcall

@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "base/Clock.h"
+#include "host/RunStatus.h"
+
+#include <QProcess>
+
+namespace rollcall {
+
+/// One command that runs on a host independently of the ssh connection, at most once. Reconnects until its result is
+/// known. Destroying this object does not stop the command. Signals come from the event loop, and their receivers must
+/// use deleteLater().
+class RemoteRun final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// `id`: hexadecimal digits that identify this run on the host.
+    RemoteRun(Clock &clock, QString id, RemoteCommand command, QObject *parent = nullptr);
+    ~RemoteRun() override;
+
+    /// The host enforces `limit`, with or without a connection.
+    void start(Milliseconds limit);
+    /// Finds the output and result of an earlier start(), also by another process. Starts nothing.
+    void follow();
+    /// Asks the host to stop it, as soon as there is a connection.
+    void cancel();
+    bool isCancelling() const { return m_isCancelling; }
+    /// Why there is no connection, in English; empty: nothing is wrong.
+    const QString &trouble() const { return m_trouble; }
+    /// Call once the result is stored: deletes the output on the host, and then this object.
+    void release();
+
+Q_SIGNALS:
+    /// Standard output and error, raw, from the first byte and without repeats.
+    void output(const QByteArray &bytes);
+    void troubleChanged();
+    /// Once. `exitStatus` only counts with RunStatus::Exited.
+    void finished(rollcall::RunStatus status, int exitStatus);
+
+private:
+    enum class Phase { Offline, LoggingIn, Polling, Waiting, Finished };
+
+    void enter(Phase phase, Milliseconds atMost);
+    void onTimer();
+    void logIn();
+    void read();
+    void attach();
+    void poll();
+    void take(const QString &state, const QByteArray &bytes);
+    void onDisconnect();
+    void finish(RunStatus status, int exitStatus = 0);
+
+    Clock &m_clock;
+    QString m_id;
+    RemoteCommand m_command;
+    std::optional<Milliseconds> m_unsent; ///< the time limit, until the command has been sent
+    Phase m_phase = Phase::Offline;
+    QProcess m_ssh;
+    std::unique_ptr<Timer> m_timer;
+    QByteArray m_errors;
+    QString m_trouble;
+    qint64 m_offset = 0;
+    int m_failures = 0; ///< in a row
+    bool m_isCancelling = false;
+};
+
+} // namespace rollcall

@@ -1,0 +1,56 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "host/UserTerminal.h"
+
+#include "base/ChildEnvironment.h"
+#include "net/Ssh.h"
+
+#include <QFileInfo>
+#include <QStandardPaths>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString terminalScript(const std::vector<RemoteCommand> &commands, const QString &prompt)
+{
+    QStringList shown{u"printf"_s, u"%s\\n\\n"_s};
+    QString steps;
+    for (const RemoteCommand &command : commands) {
+        shown << command.login + u"$ "_s + command.shell;
+        QStringList ssh{u"ssh"_s, u"-t"_s, u"-o"_s, u"RemoteCommand=none"_s};
+        if (!command.jumpHost.isEmpty())
+            ssh << u"-J"_s << command.jumpHost;
+        steps += u" && "_s + shellLine(ssh << sshDestination(command.login) << command.shell);
+    }
+    // The shell at the end keeps the output on the screen.
+    return shellLine(shown << prompt) + u"; read -r _"_s + steps + u"; exec \"${SHELL:-sh}\""_s;
+}
+
+} // namespace
+
+bool openInTerminal(const std::vector<RemoteCommand> &commands, const QString &prompt)
+{
+    // What precedes the command, where it is not `-e`.
+    const QMap<QString, QStringList> options{{u"xdg-terminal-exec"_s, {}},
+                                             {u"gnome-terminal"_s, {u"--"_s}},
+                                             {u"ptyxis"_s, {u"--"_s}},
+                                             {u"xfce4-terminal"_s, {u"-x"_s}},
+                                             {u"mate-terminal"_s, {u"-x"_s}}};
+    for (const QString &name :
+         QStringList{qEnvironmentVariable("TERMINAL"), u"xdg-terminal-exec"_s, u"x-terminal-emulator"_s, u"konsole"_s}
+             << options.keys() << u"xterm"_s) {
+        QProcess terminal;
+        terminal.setProgram(name.isEmpty() ? name : QStandardPaths::findExecutable(name));
+        terminal.setProcessEnvironment(childEnvironment());
+        terminal.setArguments(options.value(QFileInfo(name).fileName(), {u"-e"_s})
+                              << u"sh"_s << u"-c"_s << terminalScript(commands, prompt));
+        if (!terminal.program().isEmpty() && terminal.startDetached())
+            return true;
+    }
+    return false;
+}
+
+} // namespace rollcall

@@ -1,0 +1,67 @@
+# SPDX-FileCopyrightText: 2026 The Rollcall authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# shellcheck shell=sh
+# The host's side of RemoteRun. A run is a folder. Its supervisor holds `lock` and finally writes `status`, so a free
+# lock without a status means that it was killed or the host rebooted.
+
+# Arguments: time limit in seconds, umask, shell, command.
+# shellcheck disable=SC2016
+supervisor='
+uptime() { cut -d. -f1 /proc/uptime; }
+end=$(($(uptime) + $1))
+(umask "$2" && cd && exec setsid sh -c "\"\$@\" 9>&-; exit" sh "$3" -c "$4") >output 2>&1 &
+group=$!
+result=
+while [ -z "$result" ] && sleep 0.2 9>&- && kill -0 $group; do
+  [ "$(uptime)" -le $end ] || result=timeout
+  [ ! -e cancel ] || result=cancelled
+done
+tries=0
+while [ -n "$result" ] && grep -qsE "\) [^Z] [0-9]+ $group " /proc/[0-9]*/stat; do
+  case $((tries += 1)) in
+    1) kill -s TERM -- -$group ;;
+    6) sudo -n kill -s TERM -- -$group ;;
+    40) sudo -n kill -s KILL -- -$group || kill -s KILL -- -$group ;;
+  esac
+  sleep 0.5 9>&-
+done
+wait $group
+echo "${result:-$?}" >status.new && sync status.new output
+mv status.new status
+'
+
+# attach ID [SECONDS COMMAND]: starts the command, unless this ID has been seen before.
+attach() {
+  for tool in flock setsid base64; do
+    command -v $tool >/dev/null || { echo "$tool is not installed" >&2; exit 1; }
+  done
+  mask=$(umask)
+  umask 077
+  mkdir -p "$HOME/.rollcall-runs/$1" && cd "$HOME/.rollcall-runs/$1" || exit 1
+  {
+    if flock -n 9 && [ ! -e boot ]; then
+      cat /proc/sys/kernel/random/boot_id >boot || exit 1
+      sync boot . ..
+      if [ $# -eq 3 ]; then
+        setsid sh -c "$supervisor" rollcall-run "$2" "$mask" "$(command -v bash || echo sh)" \
+          "sudo() { command sudo -n \"\$@\"; }; $3" </dev/null >/dev/null 2>&1 &
+      else
+        echo no-record >status # a start that is still on its way must not run any more
+      fi
+    fi
+  } 9>>lock
+}
+
+# poll OFFSET BYTES: prints the status, then that part of the output.
+poll() {
+  if ! flock -n lock true; then
+    state=running
+  elif [ -s status ]; then
+    state=$(cat status)
+  elif [ "$(cat boot)" = "$(cat /proc/sys/kernel/random/boot_id)" ]; then
+    state=killed
+  else
+    state=rebooted
+  fi
+  printf '\nrollcall-run %s %s\n' "$state" "$(tail -c +$(($1 + 1)) output 2>/dev/null | head -c "$2" | base64 | tr -d '\n')"
+}
