@@ -40,6 +40,7 @@ struct SeriesPoint
     quint32 count = 1;           ///< number of samples
     bool isAfterGap = false;     ///< no data between the previous point and this one, so no line is drawn
     bool isAfterRestart = false; ///< the target restarted (counters began again), so no drop is drawn
+    bool isForeign = false;      ///< read from Prometheus, not measured by this program
     bool operator==(const SeriesPoint &) const = default;
 };
 
@@ -54,6 +55,7 @@ struct SeriesQuery
     /// At most this many points per series: one for each pixel, with the minimum and maximum of its values, so that no
     /// spike is lost. 0: all points.
     int columns = 0;
+    bool wantsForeign = false; ///< fill the gaps with foreign points; the caller has to mark them
 };
 
 struct SeriesLine
@@ -67,6 +69,7 @@ struct SeriesAnswer
 {
     std::vector<SeriesLine> lines;    ///< in the order of the query's keys; without points if nothing is known
     std::vector<HistoryEvent> events; ///< within the time range, oldest first
+    QString trouble = {};             ///< why foreign points are missing, in English; empty: none are
 };
 
 /// The time range with data for a series.
@@ -92,6 +95,8 @@ public:
 Q_SIGNALS:
     /// More data can be read; emitted at most once a second.
     void grown();
+    /// More series, or more of their past, can be read.
+    void backfilled();
 };
 
 } // namespace rollcall

@@ -230,6 +230,7 @@ std::set<SecretReference> mentionedSecrets(const ClusterFile &file)
             add(owner.gossip->key);
     };
     addCommon(file, file.tls);
+    secrets.merge(secretsOfPrometheus(file));
     for (const Node &node : file.nodes) {
         addCommon(node, node.tls.value_or(TlsSettings()));
         add(node.healthToken);

@@ -4,6 +4,7 @@
 
 #include "history/ClusterHistory.h"
 #include "history/ObservationSamples.h"
+#include "history/PrometheusSource.h"
 #include "history/Series.h"
 #include "watch/Watch.h"
 
@@ -110,6 +111,20 @@ void loadGoroutineBaseline(ClusterHistory &history, Watch &watch)
                           [&history, &watch](std::vector<Incident> &&incidents) {
                               loadGoroutineBaseline(history.series(), incidents, watch);
                           });
+}
+
+void learnFromPrometheus(Watch &watch, ClusterHistory *history)
+{
+    const auto load = [&watch](std::vector<Incident> &&incidents) {
+        loadGoroutineBaseline(watch.prometheus(), incidents, watch);
+    };
+    QObject::connect(&watch.prometheus(), &SeriesSource::backfilled, &watch, [&watch, history, load] {
+        if (history)
+            history->readIncidents(utcOf(watch) - lookBack, utcOf(watch), mostIncidents, &watch, load);
+        else
+            load({});
+    });
+    watch.prometheus().catalogue(&watch, [](std::vector<SeriesInfo> &&) {}); // it connects when first asked
 }
 
 } // namespace rollcall

@@ -17,4 +17,8 @@ void loadGoroutineBaseline(ClusterHistory &history, Watch &watch);
 /// The same from any source. Periods in which `incidents` report a climb are excluded from the baseline.
 void loadGoroutineBaseline(SeriesSource &series, const std::vector<Incident> &incidents, Watch &watch);
 
+/// The same from the cluster's Prometheus, each time that becomes readable. `history` has the incidents, and may be
+/// null.
+void learnFromPrometheus(Watch &watch, ClusterHistory *history);
+
 } // namespace rollcall

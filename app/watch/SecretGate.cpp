@@ -183,6 +183,11 @@ SecretGate::SecretGate(std::shared_ptr<const ClusterFile> file, Agreements *agre
                 names.emplace(secret, thing.name);
         }
     }
+    for (const TrustPlan::Need &need : m_plan.prometheus()) {
+        const TlsSettings &tls = m_file->prometheus->tls;
+        if (isAgreed(need) && (tls.clientKey || need.secret != clientIdentityOf(tls)))
+            names.emplace(*need.secret, m_plan.thingOf(*need.secret).name);
+    }
     if (!m_isCanaryAgreed) {
         auto asked = std::make_shared<ClusterFile>(*m_file);
         asked->canary.reset();
@@ -284,6 +289,37 @@ Credentials SecretGate::credentials(TargetId target, const std::set<SecretRefere
         trust = std::make_shared<const TlsTrust>(trustOf(tls, key));
     credentials.tls = trust;
     return credentials;
+}
+
+Result<HttpRequest> SecretGate::prometheusAccess(const QString &proxy) const
+{
+    if (!std::ranges::all_of(m_plan.prometheus(), [this](const auto &need) { return isAgreed(need); }))
+        return Error{u"secret.untrusted"_s, u"nobody has agreed yet to send its credentials there"_s};
+    std::optional<Error> error;
+    const auto read = [&](const SecretReference &reference) {
+        const std::optional<Secret> secret = m_reader->secret(reference);
+        if (!secret)
+            error =
+                m_reader->error(reference).value_or(Error{u"secret.pending"_s, u"waiting for "_s + placeOf(reference)});
+        return secret.value_or(Secret());
+    };
+    const PrometheusSettings &settings = *m_file->prometheus;
+    HttpRequest request;
+    request.url = settings.url;
+    request.proxy = proxy;
+    request.headers.push_back({"User-Agent", "Rollcall/" ROLLCALL_VERSION});
+    request.tls = std::make_shared<const TlsTrust>(
+        trustOf(settings.tls, settings.tls.clientKey ? read(*settings.tls.clientKey) : Secret()));
+    if (settings.token)
+        request.secretHeaders.emplace_back("Authorization",
+                                           Secret(QByteArray("Bearer ").append(read(*settings.token).reveal())));
+    if (settings.login) {
+        const Secret pair(settings.login->user.toUtf8().append(':').append(read(settings.login->password).reveal()));
+        request.secretHeaders.emplace_back("Authorization", Secret(pair.reveal().toBase64().prepend("Basic ")));
+    }
+    if (error)
+        return *error;
+    return request;
 }
 
 std::vector<Agreement> SecretGate::awaited() const

@@ -48,6 +48,9 @@ public:
     /// The cluster file as passed to the products: without the canary if it may not run.
     const std::shared_ptr<const ClusterFile> &askedFile() const { return m_asked; }
 
+    /// The URL of the file's Prometheus with its credentials, or why they cannot be sent.
+    Result<HttpRequest> prometheusAccess(const QString &proxy) const;
+
     /// Agreements that are still missing, in file order.
     std::vector<Agreement> awaited() const;
     /// One line for each secret that could not be read or is still pending.

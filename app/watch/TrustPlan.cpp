@@ -141,6 +141,13 @@ public:
         }
     }
 
+    void planPrometheus()
+    {
+        m_settings = {};
+        m_settings.tls = m_file.prometheus->tls;
+        add(m_plan.m_prometheus, secretsOfPrometheus(m_file), destination(m_file.prometheus->url, {}));
+    }
+
 private:
     /// A marker that no server would accept as a secret, but that has a valid form for every kind: its 32 bytes are
     /// also a gossip key, and the hyphens prevent it from being read as base64.
@@ -299,6 +306,8 @@ TrustPlan::TrustPlan(std::shared_ptr<const ClusterFile> file) : m_file(std::move
     }
     if (m_file->canary)
         reader.planCanary();
+    if (m_file->prometheus)
+        reader.planPrometheus();
 }
 
 TrustPlan::ProbeNeeds TrustPlan::needs(TargetId target, const std::set<SecretReference> &given)
@@ -340,6 +349,18 @@ std::set<SecretReference> credentialsOfCanary(const TargetSettings &settings)
     const auto identity = clientIdentityOf(settings.tls);
     if (!secrets.empty() && identity && settings.url.scheme() == "https"_L1)
         secrets.insert(*identity);
+    return secrets;
+}
+
+std::set<SecretReference> secretsOfPrometheus(const ClusterFile &file)
+{
+    const PrometheusSettings settings = file.prometheus.value_or(PrometheusSettings{});
+    const auto password = settings.login ? std::optional(settings.login->password) : std::nullopt;
+    std::set<SecretReference> secrets;
+    for (const auto &secret : {settings.token, password, clientIdentityOf(settings.tls)}) {
+        if (secret)
+            secrets.insert(*secret);
+    }
     return secrets;
 }
 

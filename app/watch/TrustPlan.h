@@ -46,6 +46,8 @@ public:
     ProbeNeeds bundleNeeds(TargetId target, const std::set<SecretReference> &given);
     /// What the canary sends to a target; empty if there is no canary, or it has no credentials.
     const std::vector<Need> &canary(TargetId target) const { return m_targets[target.index()].canary; }
+    /// What is sent to the file's Prometheus.
+    const std::vector<Need> &prometheus() const { return m_prometheus; }
     /// Kind and name of a secret; `to` is unused.
     const Agreement &thingOf(const SecretReference &secret);
 
@@ -64,6 +66,7 @@ private:
     std::map<Agreement, std::size_t> m_places;
     std::map<SecretReference, Agreement> m_things;
     std::vector<Target> m_targets;
+    std::vector<Need> m_prometheus;
 };
 
 /// All agreements that the file needs, for callers that need nothing else.
@@ -80,6 +83,8 @@ TlsTrust trustOf(const TlsSettings &settings, const std::optional<Secret> &clien
 /// What represents the client certificate in an agreement: its key, or the certificate's file if
 /// that also holds the key.
 std::optional<SecretReference> clientIdentityOf(const TlsSettings &settings);
+/// All that the file's `prometheus` refers to.
+std::set<SecretReference> secretsOfPrometheus(const ClusterFile &file);
 /// The credentials that a canary gets for this target.
 std::set<SecretReference> credentialsOfCanary(const TargetSettings &settings);
 

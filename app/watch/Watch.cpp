@@ -83,6 +83,11 @@ std::vector<ShownAnswer> Watch::lastAnswers(TargetId target) const
     return d->lastAnswers(target);
 }
 
+PrometheusSource &Watch::prometheus()
+{
+    return d->prometheus();
+}
+
 std::unique_ptr<BundleSource> Watch::bundleSource()
 {
     return std::make_unique<WatchBundleSource>(*this);

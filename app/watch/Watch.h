@@ -20,6 +20,7 @@ namespace rollcall {
 
 class Agreements;
 class BundleSource;
+class PrometheusSource;
 
 /// The three places where secrets can be stored. Shared by all watches; in tests, any may be null.
 struct SecretStores
@@ -95,6 +96,8 @@ public:
     /// The last answer of each probe of a target, newest first, for the node page. Bodies are kept up to 64 KiB (16 KiB
     /// from 100 targets on); if a body was cut, `detail` says so.
     std::vector<ShownAnswer> lastAnswers(TargetId target) const;
+    /// The past as the cluster's Prometheus has it; empty if the file names none.
+    PrometheusSource &prometheus();
     /// For one troubleshooting bundle. It may outlive the watch; then it cannot ask anything more.
     std::unique_ptr<BundleSource> bundleSource();
     /// See Scheduler; empty unless `recordsLateness` is set.

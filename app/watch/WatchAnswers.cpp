@@ -459,4 +459,22 @@ void Watch::Private::dropAnswers()
     ++m_generation;
 }
 
+void Watch::Private::connectPrometheus()
+{
+    if (!m_file->prometheus)
+        return m_prometheus.configure(m_file, Error{});
+    Target server; // reached like a node
+    server.settings.url = m_file->prometheus->url;
+    const Result<HttpRequest> access = m_secrets->prometheusAccess(proxyOf(server));
+    if (access) {
+        ProbeSpec spec;
+        spec.request = std::make_shared<const HttpRequest>(access.value());
+        Credentials credentials;
+        credentials.tls = access.value().tls;
+        m_redaction.learn(credentials);
+        m_redaction.learn(spec);
+    }
+    m_prometheus.configure(m_file, access);
+}
+
 } // namespace rollcall

@@ -152,6 +152,11 @@ std::unique_ptr<BundleSource::Exchange> WatchBundleSource::ask(Wish wish)
     return std::make_unique<Asking>(*m_watch->d, spec, std::move(wish));
 }
 
+SeriesSource *WatchBundleSource::prometheus() const
+{
+    return m_watch && m_watch->file().prometheus ? &m_watch->prometheus() : nullptr;
+}
+
 BundleSource::LastKnown WatchBundleSource::lastKnown() const
 {
     return &lastKnownOf;

@@ -27,6 +27,7 @@ public:
     LastKnown lastKnown() const override;
     std::shared_ptr<const Redaction> redaction() const override;
     Secrets secrets() const override;
+    SeriesSource *prometheus() const override;
 
 private:
     class Asking;

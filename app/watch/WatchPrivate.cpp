@@ -294,6 +294,7 @@ void Watch::Private::makeProbes()
     m_scheduler->probeNow(renewed);
     tellMissingSecrets();
     startCanary();
+    connectPrometheus();
 }
 
 bool Watch::Private::isOnDemand(const ProbeSpec &spec, const Target &target)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "history/PrometheusSource.h"
 #include "net/SshTunnel.h"
 #include "probe/Scheduler.h"
 #include "products/Product.h"
@@ -44,6 +45,7 @@ public:
     std::vector<Agreement> awaitedAgreements() const;
     std::vector<ShownAnswer> lastAnswers(TargetId target) const;
     std::vector<Milliseconds> takeLateness();
+    PrometheusSource &prometheus() { return m_prometheus; }
     // For a bundle.
     bool hasBegun() const { return m_phase == Phase::Asking || m_phase == Phase::Finished; }
     /// Whether every target has an answer, or the single round is over.
@@ -86,6 +88,7 @@ private:
     void makeProbes();
     void tellMissingSecrets();
     void startCanary();
+    void connectPrometheus();
     bool takesPart(TargetId id) const;
     void askFirstRound(bool isOfAll);
     /// Whether the probe may be wanted in addition to its interval, or has no interval.
@@ -148,6 +151,7 @@ private:
     std::unique_ptr<SnapshotBuilder> m_snapshots;
     std::unique_ptr<Scheduler> m_scheduler;
     CanaryRunner m_canary;
+    PrometheusSource m_prometheus{m_clock, m_http};
 
     std::vector<Answer> m_inbox;
     std::size_t m_inboxBegin = 0;

@@ -3,7 +3,9 @@
 #include "watch/Watches.h"
 
 #include "base/BackgroundTask.h"
+#include "history/BackfilledSeries.h"
 #include "history/HistoryFolders.h"
+#include "history/PrometheusSource.h"
 #include "watch/GoroutineBaseline.h"
 #include "watch/HostAgreement.h"
 
@@ -121,6 +123,9 @@ int Watches::insert(ClusterFile file, const QString &path, const QString &notice
     }
     entry->watch = std::make_unique<Watch>(std::move(file), d->clock, d->http, d->secrets, std::move(options));
     Watch *watch = entry->watch.get();
+    learnFromPrometheus(*watch, entry->history.get());
+    if (entry->history)
+        entry->series = std::make_unique<BackfilledSeries>(entry->history->series(), watch->prometheus(), d->clock);
     connect(watch, &Watch::stateChanged, this, [this, watch] {
         const auto it =
             std::ranges::find_if(d->entries, [watch](const auto &known) { return known->watch.get() == watch; });

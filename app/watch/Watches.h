@@ -27,6 +27,7 @@ public:
         QString notice;                          ///< shown above everything about this cluster; empty: none
         std::unique_ptr<ClusterHistory> history; ///< null: no history is kept
         std::unique_ptr<Watch> watch;
+        std::unique_ptr<SeriesSource> series; ///< of the history, filled in from Prometheus; null without a history
     };
 
     /// `historyFolder` holds the histories, each in its own folder (see historyfolders); if empty, none are kept.

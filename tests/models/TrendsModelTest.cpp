@@ -326,9 +326,9 @@ TEST_F(TrendsModelTest, CsvHoldsWhatIsSeenAndNoFormulas)
     model.setCluster(clusters.add(fixture));
     settle();
     model.toggle(u"app2"_s);
-    EXPECT_EQ(model.csv(), u"time,node,metric,unit,minimum,mean,maximum,samples,after_gap,after_restart\n"
-                           "2026-11-20T19:10:00.000Z,app1,goroutines,count,400,400,400,1,0,0\n"
-                           "2026-11-20T19:40:00.000Z,\"'=a\"\"b\",goroutines,count,1.5,1.5,1.5,1,1,0\n"_s);
+    EXPECT_EQ(model.csv(), u"time,node,metric,unit,minimum,mean,maximum,samples,after_gap,after_restart,source\n"
+                           "2026-11-20T19:10:00.000Z,app1,goroutines,count,400,400,400,1,0,0,rollcall\n"
+                           "2026-11-20T19:40:00.000Z,\"'=a\"\"b\",goroutines,count,1.5,1.5,1.5,1,1,0,rollcall\n"_s);
 }
 
 TEST_F(TrendsModelTest, AClosedClusterLeavesNothingBehind)

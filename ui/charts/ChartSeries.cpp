@@ -153,6 +153,8 @@ void ChartSeries::updateLine(const TimePlot &plot, const ChartLine &line, std::s
         pen.setDashPattern({5, 3});
         pen.setCapStyle(Qt::FlatCap); // other styles would lengthen the dashes
     }
+    const QPen foreign(line.colour, LineWidth, Qt::DotLine, Qt::FlatCap);
+    bool isForeign = false;
     QList<QPointF> run;
     const auto flush = [&] {
         if (run.isEmpty())
@@ -161,7 +163,7 @@ void ChartSeries::updateLine(const TimePlot &plot, const ChartLine &line, std::s
         if (isLine)
             cutTo(run, from, to);
         QLineSeries &series = nextSeries();
-        series.setPen(isLine ? pen : QPen(Qt::NoPen));
+        series.setPen(!isLine ? QPen(Qt::NoPen) : isForeign ? foreign : pen);
         series.setColor(line.colour);
         series.setPointsVisible(!isLine);
         series.replace(run);
@@ -170,6 +172,7 @@ void ChartSeries::updateLine(const TimePlot &plot, const ChartLine &line, std::s
     for (const SeriesPoint &point : points) {
         if (begins(point) && !isDotted)
             flush();
+        isForeign = point.isForeign;
         run.append({static_cast<double>(point.at), point.mean});
     }
     flush();

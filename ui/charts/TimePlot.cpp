@@ -164,6 +164,14 @@ void TimePlot::paint(QPainter *painter, const QStyleOptionGraphicsItem *, QWidge
     const QFontMetricsF metrics(painter->font());
     const QRectF head(m_theme.unit(1), m_theme.unit(0.5), m_size.width() - m_theme.unit(2), metrics.height());
     painter->drawText(head, Qt::AlignLeft | Qt::AlignVCenter, m_content.title);
+    if (std::ranges::any_of(m_content.lines, [](const ChartLine &line) {
+            return std::ranges::any_of(line.points, &SeriesPoint::isForeign);
+        })) {
+        painter->setFont(m_theme.font(Theme::Text::Caption));
+        painter->setPen(colours.secondary);
+        painter->drawText(head.adjusted(metrics.horizontalAdvance(m_content.title) + m_theme.unit(), 0, 0, 0),
+                          Qt::AlignLeft | Qt::AlignVCenter, tr("dotted: from Prometheus"));
+    }
     if (m_content.hasThreshold && shownThreshold() && !isThresholdInSight()) {
         painter->setFont(m_theme.font(Theme::Text::Caption));
         painter->setPen(colours.secondary);

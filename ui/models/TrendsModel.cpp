@@ -104,8 +104,10 @@ void TrendsModel::setCluster(ClusterKey cluster)
         if (m_span == 0)
             m_span = spans()[1];
     }
-    if (m_source)
+    if (m_source) {
         connect(m_source, &SeriesSource::grown, this, &TrendsModel::grown);
+        connect(m_source, &SeriesSource::backfilled, this, &TrendsModel::readCatalogue);
+    }
     if (m_follows)
         m_range = {utcNow() - m_span, utcNow()};
     refresh();
@@ -358,7 +360,7 @@ void TrendsModel::read()
 /// is read.
 void TrendsModel::readNext()
 {
-    SeriesQuery query{.keys = {}, .from = m_range.from, .to = m_range.to, .columns = m_columns};
+    SeriesQuery query{.keys = {}, .from = m_range.from, .to = m_range.to, .columns = m_columns, .wantsForeign = true};
     QString id;
     if (!m_due.empty()) { // if all charts are done, reads the events
         const TrendChart &chart = m_due.back();
@@ -463,8 +465,11 @@ QString TrendsModel::readOut(qint64 at) const
         for (const QString &target : m_targets) {
             if (!isVisible(target))
                 continue;
-            if (const auto point = pointAt(chart, target, at))
-                figures << Wording::plain(target, 40) + u' ' + trends::figure(chart.unit, point->mean);
+            const auto point = pointAt(chart, target, at);
+            if (!point)
+                continue;
+            const QString figure = Wording::plain(target, 40) + u' ' + trends::figure(chart.unit, point->mean);
+            figures << (point->isForeign ? tr("%1 (from Prometheus)").arg(figure) : figure);
         }
         if (!figures.isEmpty())
             parts << chart.title + u": " + figures.join(u", "_s);
@@ -506,7 +511,7 @@ std::vector<TrendForecast> TrendsModel::forecasts() const
 
 QString TrendsModel::csv() const
 {
-    QString text = u"time,node,metric,unit,minimum,mean,maximum,samples,after_gap,after_restart\n"_s;
+    QString text = u"time,node,metric,unit,minimum,mean,maximum,samples,after_gap,after_restart,source\n"_s;
     const auto number = [](double value) { return QString::number(value, 'g', 12); };
     for (const TrendChart &chart : m_charts) {
         if (!chart.isShown)
@@ -528,7 +533,8 @@ QString TrendsModel::csv() const
                                     number(point.maximum),
                                     QString::number(point.count),
                                     point.isAfterGap ? u"1"_s : u"0"_s,
-                                    point.isAfterRestart ? u"1"_s : u"0"_s}
+                                    point.isAfterRestart ? u"1"_s : u"0"_s,
+                                    point.isForeign ? u"prometheus"_s : u"rollcall"_s}
                             .join(u',') +
                         u'\n';
             }

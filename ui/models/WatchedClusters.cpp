@@ -3,6 +3,7 @@
 #include "ui/models/WatchedClusters.h"
 
 #include "bundle/collect/BundleSource.h"
+#include "history/PrometheusSource.h"
 
 namespace rollcall {
 
@@ -57,7 +58,7 @@ void WatchedClusters::findLastContacts(ClusterKey key)
     names.removeIf([&known](const QString &name) { return known.contains(name); });
     for (const QString &name : std::as_const(names))
         known.try_emplace(name);
-    storedboard::readLastContacts(*series(key), names, state->utc, this,
+    storedboard::readLastContacts(history(key)->series(), names, state->utc, this,
                                   [this, key](const storedboard::LastContacts &found) {
                                       const auto unseen = m_unseen.find(key);
                                       if (found.empty() || unseen == m_unseen.end())
@@ -96,14 +97,16 @@ ClusterHistory *WatchedClusters::history(ClusterKey key) const
 
 SeriesSource *WatchedClusters::series(ClusterKey key) const
 {
-    const ClusterHistory *kept = history(key);
-    return kept ? &kept->series() : nullptr;
+    return entry(key).series.get();
 }
 
 QString WatchedClusters::historyTrouble(ClusterKey key) const
 {
     const ClusterHistory *kept = history(key);
-    return kept ? kept->troubles().join(u'\n') : QString();
+    QStringList lines = kept ? kept->troubles() : QStringList();
+    if (const QString trouble = entry(key).watch->prometheus().trouble(); !trouble.isEmpty())
+        lines << withoutSecrets(key, trouble);
+    return lines.join(u'\n');
 }
 
 Result<void> WatchedClusters::setGoroutineThreshold(ClusterKey key, int threshold)

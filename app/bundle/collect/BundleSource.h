@@ -18,6 +18,7 @@
 namespace rollcall {
 
 class Redaction;
+class SeriesSource;
 
 /// One thing that a target can be asked for a bundle. The request itself stays in the watch, because it may carry
 /// secrets.
@@ -100,6 +101,9 @@ public:
     using LastKnown = std::map<QString, QJsonObject> (*)(const QString &recording, const QStringList &nodes);
     /// May be called on any thread.
     virtual LastKnown lastKnown() const = 0;
+    /// The cluster's Prometheus; null if it has none. It ends with the watch.
+    virtual SeriesSource *prometheus() const { return nullptr; }
+
     /// Knows all secrets of the cluster.
     virtual std::shared_ptr<const Redaction> redaction() const = 0;
     /// To prove that none of them is in the archive.

@@ -81,7 +81,15 @@ void teachNames(Pseudonyms &pseudonyms, const ClusterState &state)
 {
     Names names;
     QStringList nodes;
-    names.addPlace(state.file->jumpHost);
+    for (const QString &login : {state.file->jumpHost, state.file->ssh.proxy, state.file->ssh.database})
+        names.addPlace(login);
+    for (const Node &node : state.file->nodes)
+        names.addPlace(node.instance);
+    if (const auto &prometheus = state.file->prometheus) {
+        names.addHost(prometheus->url.host());
+        if (prometheus->login)
+            names.users.append(prometheus->login->user);
+    }
     for (const TargetStatePtr &target : state.targets) {
         names.add(*target);
         if (!target->settings.name.contains(u'.'))

@@ -6,6 +6,7 @@
 #include "bundle/collect/ClusterNames.h"
 #include "bundle/collect/HistoryCollector.h"
 #include "bundle/collect/HostCollector.h"
+#include "bundle/collect/PrometheusCollector.h"
 #include "bundle/collect/ReadingAids.h"
 #include "bundle/collect/RequestCollector.h"
 #include "bundle/collect/SizeShares.h"
@@ -108,6 +109,13 @@ CollectJob::CollectJob(std::unique_ptr<BundleSource> source, BundleOptions optio
                                              .from = m_options.from,
                                              .to = m_options.to,
                                              .mostBytes = qint64(double(m_options.mostBytes) * ShareOfHistory)}));
+    if (m_source->prometheus()) {
+        HistoryTask span;
+        span.from = m_options.from;
+        span.to = m_options.to;
+        span.mostBytes = qint64(double(m_options.mostBytes) * ShareOfHistory);
+        m_collectors.push_back(std::make_unique<PrometheusCollector>(*m_source, span));
+    }
     if (m_means.hosts && m_options.asksHosts)
         m_collectors.push_back(
             std::make_unique<HostCollector>(*m_means.hosts, m_means.clock, *m_source->state()->file, m_options));

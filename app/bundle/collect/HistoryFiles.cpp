@@ -24,8 +24,6 @@ namespace {
 
 using Status = BundleFile::Status;
 
-/// Enough to see a pattern of each hour in two weeks.
-constexpr int PointsOfASeries = 336;
 constexpr std::size_t MostPoints = 200'000;
 constexpr int MostIncidents = 5000;
 constexpr qint64 LargestJournal = qint64{4} * 1024 * 1024;
@@ -62,27 +60,7 @@ void addTrends(const HistoryTask &task)
         addMissing(*task.staging, describe(u"history/trends.csv"_s), trends.error().message);
         return;
     }
-    const auto writer = task.staging->create(describe(u"history/trends.csv"_s), task.mostBytes);
-    writer->write("target,metric,time,minimum,mean,maximum\n");
-    std::size_t points = 0;
-    for (const SeriesLine &line : trends.value().lines) {
-        const QByteArray start = line.key.target.toUtf8() + ',' + line.key.metric.toUtf8() + ',';
-        QByteArray text;
-        for (const SeriesPoint &point : line.points) {
-            text += start + isoOf(point.at) + ',' + QByteArray::number(point.minimum, 'g', 8) + ',' +
-                    QByteArray::number(point.mean, 'g', 8) + ',' + QByteArray::number(point.maximum, 'g', 8) + '\n';
-        }
-        writer->write(text);
-        points += line.points.size();
-        if (points > MostPoints || *task.isCancelled)
-            break;
-    }
-    if (*task.isCancelled)
-        writer->finish(Status::Partial, u"cancelled"_s);
-    else if (points > MostPoints)
-        writer->finish(Status::Partial, u"only some of the series, to keep the size limit"_s);
-    else
-        writer->finish();
+    addSeries(task, describe(u"history/trends.csv"_s), trends.value());
 }
 
 void addIncidents(const HistoryTask &task)
@@ -227,6 +205,35 @@ void addJournals(const HistoryTask &task)
 }
 
 } // namespace
+
+void addSeries(const HistoryTask &task, const BundleFile &file, const SeriesAnswer &series)
+{
+    if (series.lines.empty() && !series.trouble.isEmpty())
+        return addMissing(*task.staging, file, series.trouble);
+    const auto writer = task.staging->create(file, task.mostBytes);
+    writer->write("target,metric,time,minimum,mean,maximum\n");
+    std::size_t points = 0;
+    for (const SeriesLine &line : series.lines) {
+        const QByteArray start = line.key.target.toUtf8() + ',' + line.key.metric.toUtf8() + ',';
+        QByteArray text;
+        for (const SeriesPoint &point : line.points) {
+            text += start + isoOf(point.at) + ',' + QByteArray::number(point.minimum, 'g', 8) + ',' +
+                    QByteArray::number(point.mean, 'g', 8) + ',' + QByteArray::number(point.maximum, 'g', 8) + '\n';
+        }
+        writer->write(text);
+        points += line.points.size();
+        if (points > MostPoints || *task.isCancelled)
+            break;
+    }
+    if (*task.isCancelled)
+        writer->finish(Status::Partial, u"cancelled"_s);
+    else if (points > MostPoints)
+        writer->finish(Status::Partial, u"only some of the series, to keep the size limit"_s);
+    else if (!series.trouble.isEmpty())
+        writer->finish(Status::Partial, series.trouble);
+    else
+        writer->finish();
+}
 
 qint64 estimateHistory(const HistoryTask &task)
 {

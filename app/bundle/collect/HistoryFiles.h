@@ -4,6 +4,7 @@
 
 #include "bundle/Staging.h"
 #include "bundle/collect/BundleSource.h"
+#include "history/Series.h"
 
 #include <atomic>
 
@@ -24,6 +25,12 @@ struct HistoryTask
     std::shared_ptr<Staging> staging;
     std::shared_ptr<const std::atomic<bool>> isCancelled;
 };
+
+/// Enough to see a pattern of each hour in two weeks.
+inline constexpr int PointsOfASeries = 336;
+
+/// Writes the series as CSV. Blocks. Uses the staging, the size limit and the cancel flag of `task`.
+void addSeries(const HistoryTask &task, const BundleFile &file, const SeriesAnswer &series);
 
 /// Adds everything to the staging. Blocks. Returns the number of bytes.
 qint64 addHistory(const HistoryTask &task);

@@ -55,7 +55,7 @@ struct Known
     QLatin1StringView text;
 };
 
-constexpr std::array<Known, 26> knownFiles{{
+constexpr std::array<Known, 27> knownFiles{{
     {"findings.html"_L1, "this text with evidence, next steps and a timeline; open it in a browser"_L1},
     {"manifest.json"_L1, "every file with its source, time and checksum"_L1},
     {"report.json"_L1, "the state of the cluster when this was made, with what to do about each finding"_L1},
@@ -72,6 +72,7 @@ constexpr std::array<Known, 26> knownFiles{{
     {"mattermost.log"_L1, "its log"_L1},
     {"last-known.json"_L1, "its last answers before it went down"_L1},
     {"host"_L1, "what its machine says: service, limits, disks, ports, journal"_L1},
+    {"prometheus.csv"_L1, "its figures over time, from Prometheus"_L1},
     {"trends.csv"_L1, "its figures over time"_L1},
     {"beliefs.txt"_L1, "which nodes each node counts as members"_L1},
     {"cluster.json"_L1, "the nodes and their addresses, as the administrator described them"_L1},

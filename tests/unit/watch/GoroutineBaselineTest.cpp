@@ -4,6 +4,7 @@
 
 #include "Cluster.h"
 #include "history/ObservationSamples.h"
+#include "history/PrometheusSource.h"
 #include "support/SyntheticSeries.h"
 #include "support/WaitFor.h"
 
@@ -48,6 +49,28 @@ TEST_F(GoroutineBaselineTest, AsksForEightDaysInBatches)
     EXPECT_EQ(last.keys.back(), (SeriesKey{u"app45"_s, figures::Goroutines}));
     EXPECT_EQ(last.to, m_clock.utc().toMSecsSinceEpoch());
     EXPECT_EQ(last.to - last.from, 8LL * 24 * 3'600'000);
+}
+
+TEST_F(GoroutineBaselineTest, PrometheusTellsWhatIsUsual)
+{
+    const QByteArray labels = R"({"__name__":"go_goroutines","instance":"127.0.0.2:8067","of":"avg"})";
+    QByteArrayList values;
+    for (int ago = 3 * 86'400; ago > 0; ago -= 600)
+        values << '[' + QByteArray::number(m_clock.utc().toSecsSinceEpoch() - ago) + R"(,"5000"])";
+    m_replies[u"/api/v1/series"_s] = FakeHttp::answer(200, R"({"status":"success","data":[)" + labels + "]}");
+    m_replies[u"/api/v1/query_range"_s] =
+        FakeHttp::answer(200, R"({"status":"success","data":{"result":[{"metric":)" + labels + R"(,"values":[)" +
+                                  values.join(',') + "]}]}}");
+    ClusterFile file = makeFile(1);
+    file.prometheus = PrometheusSettings{QUrl(u"http://127.0.0.99:9090"_s)};
+    learnFromPrometheus(make(file), nullptr);
+    m_watch->start();
+    for (int turn = 0; turn < 2; ++turn) { // the series, then their values
+        bool isAnswered = false;
+        m_watch->prometheus().read({}, m_watch.get(), [&](SeriesAnswer &&) { isAnswered = true; });
+        ASSERT_TRUE(waitFor([&] { return m_clock.advance(1ms), isAnswered; }));
+    }
+    EXPECT_FALSE(isClimbTold());
 }
 
 TEST_F(GoroutineBaselineTest, WhatWasSoBeforeIsNoClimb)
