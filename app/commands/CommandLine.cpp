@@ -75,9 +75,10 @@ constexpr std::array GossipOptions{
 constexpr std::array DemoGossipOptions{
     OptionRow{"gossip"_L1, "MODE"_L1, "with --demo: how its gossip ports speak; see rollcall demo --help"_L1},
 };
-constexpr std::array RecordOptions{
+constexpr std::array WatchOptions{
     OptionRow{"record"_L1, "FILE"_L1,
               "writes a recording there, for rollcall replay; goes on with one that is there"_L1},
+    OptionRow{"metrics"_L1, "ADDRESS"_L1, "serves states and findings for Prometheus there, such as 127.0.0.1:9465"_L1},
 };
 constexpr std::array AuditOptions{
     OptionRow{"host-output"_L1, "FILE"_L1,
@@ -127,7 +128,7 @@ std::vector<OptionRow> optionsOf(Invocation::Kind kind)
     else if (kind != Invocation::Kind::Replay && kind != Invocation::Kind::Trust)
         rows.insert(rows.end(), DemoOptions.begin(), DemoOptions.end());
     if (kind == Invocation::Kind::Watch)
-        rows.insert(rows.end(), RecordOptions.begin(), RecordOptions.end());
+        rows.insert(rows.end(), WatchOptions.begin(), WatchOptions.end());
     if (kind == Invocation::Kind::Audit)
         rows.insert(rows.end(), AuditOptions.begin(), AuditOptions.end());
     if (kind == Invocation::Kind::Guide)
@@ -340,6 +341,8 @@ Result<Invocation> readCommand(Invocation invocation, const QString &name, const
         invocation.file = files.front();
         return invocation;
     }
+    if (invocation.kind == Invocation::Kind::Watch && parser.isSet(u"metrics"_s))
+        invocation.metrics = parser.value(u"metrics"_s);
     if (invocation.kind == Invocation::Kind::Watch && parser.isSet(u"record"_s)) {
         invocation.recording = parser.value(u"record"_s);
         if (invocation.recording.isEmpty())

@@ -44,6 +44,7 @@ struct Invocation
     QString file;                                   ///< empty with `isDemo`, and for the window
     QStringList files;                              ///< the window: existing files to open
     QString recording;                              ///< Watch: file to record to; empty: none
+    std::optional<QString> metrics;                 ///< Watch: the address on which to serve metrics
     bool isDemo = false;                            ///< use the built-in cluster
     QString product = QStringLiteral("mattermost"); ///< for the built-in cluster: one of DemoCluster::products()
     QString gossip = QStringLiteral("compressed");  ///< for the built-in cluster: one of DemoCluster::gossipModes()

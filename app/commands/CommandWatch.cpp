@@ -5,6 +5,7 @@
 #include "cluster/PipedClusterFile.h"
 #include "commands/TrustQuestion.h"
 #include "health/Wording.h"
+#include "history/PrometheusSource.h"
 #include "watch/HostAgreement.h"
 #include "watch/TrustPlan.h"
 
@@ -84,6 +85,8 @@ std::vector<Agreement> CommandWatch::awaited() const
 QStringList CommandWatch::problems() const
 {
     QStringList lines = m_watch->problems();
+    if (const QString trouble = m_watch->prometheus().trouble(); !trouble.isEmpty())
+        lines.append(m_watch->withoutSecrets(trouble));
     if (m_watch->awaitedAgreements().empty())
         return lines;
     if (!m_agreements.trouble().isEmpty())

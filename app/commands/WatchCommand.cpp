@@ -4,6 +4,8 @@
 
 #include "health/Report.h"
 #include "history/FlightRecorder.h"
+#include "history/OpenMetrics.h"
+#include "watch/GoroutineBaseline.h"
 
 namespace rollcall {
 
@@ -36,11 +38,28 @@ Result<void> WatchCommand::start()
     if (!engine.ok())
         return engine.error();
     m_engine = std::move(engine).value();
+    if (Result<void> serving = m_invocation.metrics ? serveMetrics() : Result<void>(); !serving)
+        return serving;
+    learnFromPrometheus(m_engine->watch(), nullptr);
     connect(&m_engine->watch(), &Watch::stateChanged, this, &WatchCommand::look);
     m_question = TrustQuestion::ask(m_engine->awaited(), m_engine->agreements(), m_invocation, m_terminal,
                                     [this](bool) { m_engine->watch().start(); });
     if (!m_question)
         m_engine->watch().start();
+    return {};
+}
+
+Result<void> WatchCommand::serveMetrics()
+{
+    const Watch *watch = &m_engine->watch();
+    connect(watch, &Watch::stateChanged, this, [this, watch] { m_incidents.take(stableOf(*watch->state())); });
+    m_metrics =
+        std::make_unique<MetricsServer>([this, watch] { return openMetricsOf(*watch->state(), m_incidents.open()); });
+    const Result<QString> url = m_metrics->listen(*m_invocation.metrics);
+    if (!url)
+        return url.error();
+    if (!m_invocation.isQuiet)
+        complain(m_terminal.errors, u"serving metrics at "_s + url.value());
     return {};
 }
 

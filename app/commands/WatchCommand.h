@@ -5,7 +5,9 @@
 #include "commands/ChangeLines.h"
 #include "commands/Command.h"
 #include "commands/CommandWatch.h"
+#include "commands/MetricsServer.h"
 #include "commands/TrustQuestion.h"
+#include "history/IncidentTracker.h"
 
 namespace rollcall {
 
@@ -25,6 +27,7 @@ public:
     void interrupt() override;
 
 private:
+    Result<void> serveMetrics();
     void look();
     void finish();
 
@@ -35,6 +38,8 @@ private:
     std::unique_ptr<TrustQuestion> m_question; ///< null: nothing to ask
     QStringList m_problems;                    ///< already printed
     QString m_trouble;                         ///< the recorder's last error message
+    IncidentTracker m_incidents;               ///< only for the metrics
+    std::unique_ptr<MetricsServer> m_metrics;
     ChangeLines m_lines;
     bool m_isFinished = false;
 };
