@@ -44,13 +44,19 @@ std::vector<CommandPalette::Entry> paletteEntries(MainWindow &window, const QLis
                            follow({page->id()}), page->keywords()});
     }
     const OpenClusters &clusters = window.timeline();
+    QSet<QString> groups{QString()};
     for (const ClusterKey key : clusters.worstFirst()) {
         const ClusterStatePtr state = clusters.state(key);
+        const QString &group = state->file->group;
+        if (!groups.contains(group))
+            entries.push_back({Wording::plain(group, 80), CommandPalette::tr("group of clusters"),
+                               stableOf(state)->state, [&shell, group] { shell.showGroup(group); }});
+        groups.insert(group);
         const QString name = Wording::plain(state->file->name, 80);
-        entries.push_back(
-            {name, CommandPalette::tr("cluster"), stableOf(state)->state, follow({QStringLiteral("board"), key})});
+        entries.push_back({name, CommandPalette::tr("cluster"), stableOf(state)->state,
+                           follow({QStringLiteral("board"), key}), group});
         for (const TargetStatePtr &target : state->targets) {
-            QStringList keywords{target->settings.url.host()};
+            QStringList keywords{target->settings.url.host(), target->version.value_or(QString()), group};
             for (const Finding &finding : target->findings)
                 keywords << codeName(finding.code) << words::wording().message(*state->file, finding);
             const QString title =

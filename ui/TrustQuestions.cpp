@@ -46,7 +46,7 @@ void TrustQuestions::look(ClusterKey cluster)
     const ClusterStatePtr state = m_clusters.state(cluster);
     const auto asked = m_asked.find(cluster);
     const bool isAsked = asked != m_asked.end() && asked->second == state->file;
-    if (isAsked || !isAgreementAwaited(*state) || m_clusters.isRecorded())
+    if (isAsked || !m_clusters.awaitsAgreement(cluster))
         return;
     if (std::find(m_waiting.begin(), m_waiting.end(), cluster) == m_waiting.end())
         m_waiting.push_back(cluster);

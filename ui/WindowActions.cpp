@@ -109,7 +109,7 @@ void WindowActions::makePages(QMenu *menu)
         return action;
     };
     m_allClusters = add(menu, u"allClusters"_s, tr("&All Clusters"), {QKeySequence(Qt::CTRL | Qt::Key_L)});
-    connect(m_allClusters, &QAction::triggered, &m_window, [this] { m_window.shell().showCluster({}); });
+    connect(m_allClusters, &QAction::triggered, &m_window, [this] { m_window.shell().showGroup({}); });
     page(u"board"_s, tr("B&oard"), Qt::Key_H);
     m_incidents = page(u"incidents"_s, tr("I&ncidents"), Qt::Key_I);
     page(u"trends"_s, tr("Tr&ends"), Qt::Key_T);

@@ -32,6 +32,8 @@ void BoardModel::showOnly(ClusterKey cluster)
         else
             add(key);
     }
+    if (isFiltered())
+        refilter();
     Q_EMIT summaryChanged();
 }
 
@@ -129,6 +131,8 @@ SectionContent BoardModel::section(int index) const
     const ClusterFile &file = *cluster.state->file;
     SectionContent content;
     content.name = Wording::plain(file.name, 120);
+    if (!file.group.isEmpty())
+        content.name.prepend(Wording::plain(file.group, 40) + u" / ");
     content.environment = words::environment(file.environment);
     content.isProduction = file.environment == ClusterFile::Environment::Production;
     if (!cluster.verdict)
@@ -148,11 +152,13 @@ std::vector<BoardModel::Section> BoardModel::sections() const
     std::vector<Section> all;
     int at = 0;
     for (const Cluster &cluster : m_clusters) {
+        if (cluster.isHidden)
+            continue;
         qsizetype longest = 0;
         for (const Node &node : cluster.state->file->nodes)
             longest = std::max(longest, node.name.size());
         all.push_back({at, static_cast<int>(cluster.order.size()), cluster.sick, static_cast<int>(longest)});
-        at += 1 + static_cast<int>(cluster.order.size());
+        at += cluster.rowCount();
     }
     return all;
 }
@@ -179,7 +185,18 @@ StateCounts BoardModel::counts() const
 
 int BoardModel::tileCount() const
 {
-    return static_cast<int>(m_rows.size() - m_clusters.size());
+    return static_cast<int>(std::ssize(m_rows) - std::ranges::count(m_clusters, false, &Cluster::isHidden));
+}
+
+QString BoardModel::groupFilter(const QString &group)
+{
+    return u"group:" % QString(group).replace(u' ', u'_');
+}
+
+void BoardModel::setOrder(Cluster &cluster, std::vector<int> order) const
+{
+    cluster.order = std::move(order);
+    cluster.isHidden = cluster.order.empty() && !m_only.isValid() && m_source.keys().size() > 1;
 }
 
 void BoardModel::setFilter(const QString &text)
@@ -206,7 +223,7 @@ void BoardModel::refilter()
 {
     beginResetModel();
     for (Cluster &cluster : m_clusters) {
-        cluster.order = wantedOrder(cluster);
+        setOrder(cluster, wantedOrder(cluster));
         cluster.isOrderOld = false;
     }
     rebuildRows();
@@ -238,7 +255,8 @@ void BoardModel::tick()
         const bool isSameSilence =
             before.phrases == cluster.silence.phrases && before.ofTarget == cluster.silence.ofTarget;
         if (!isSameSilence) {
-            changed.push_back(header);
+            if (!cluster.isHidden)
+                changed.push_back(header);
             for (Slot &slot : cluster.targets)
                 slot.content.reset();
         }
@@ -251,7 +269,7 @@ void BoardModel::tick()
             slot.content.reset();
             changed.push_back(header + 1 + static_cast<int>(i));
         }
-        header += 1 + static_cast<int>(cluster.order.size());
+        header += cluster.rowCount();
     }
     emitChanged(changed);
 }
@@ -264,12 +282,14 @@ void BoardModel::add(ClusterKey key)
     cluster.key = key;
     cluster.silence = Silence::of(m_source, key);
     load(cluster, m_source.state(key));
-    cluster.order = wantedOrder(cluster);
-    const int first = static_cast<int>(m_rows.size());
-    beginInsertRows({}, first, first + static_cast<int>(cluster.order.size()));
+    setOrder(cluster, wantedOrder(cluster));
+    const int rows = cluster.rowCount();
+    if (rows > 0)
+        beginInsertRows({}, rowCount(), rowCount() + rows - 1);
     m_clusters.push_back(std::move(cluster));
     rebuildRows();
-    endInsertRows();
+    if (rows > 0)
+        endInsertRows();
     sortClusters();
     m_trends.read(key);
 }
@@ -316,10 +336,13 @@ void BoardModel::remove(ClusterKey key)
     if (index < 0)
         return;
     const int first = headerRow(index);
-    beginRemoveRows({}, first, first + static_cast<int>(m_clusters[static_cast<std::size_t>(index)].order.size()));
+    const int rows = m_clusters[static_cast<std::size_t>(index)].rowCount();
+    if (rows > 0)
+        beginRemoveRows({}, first, first + rows - 1);
     m_clusters.erase(m_clusters.begin() + index);
     rebuildRows();
-    endRemoveRows();
+    if (rows > 0)
+        endRemoveRows();
     Q_EMIT summaryChanged();
 }
 
@@ -353,7 +376,7 @@ void BoardModel::update(ClusterKey key)
         // The nodes come from a changed cluster file, so no row can be kept by its position.
         beginResetModel();
         load(cluster, next);
-        cluster.order = wantedOrder(cluster);
+        setOrder(cluster, wantedOrder(cluster));
         rebuildRows();
         endResetModel();
         m_trends.read(key);
@@ -395,7 +418,8 @@ void BoardModel::update(ClusterKey key)
         if (isChanged[static_cast<std::size_t>(cluster.order[i])])
             rows.push_back(rows.front() + 1 + static_cast<int>(i));
     }
-    emitChanged(rows);
+    if (!cluster.isHidden)
+        emitChanged(rows);
     sortClusters();
     Q_EMIT summaryChanged();
 }
@@ -436,11 +460,10 @@ void BoardModel::applyOrder(int index)
     const std::vector<int> wanted = wantedOrder(cluster);
     if (wanted == cluster.order && cluster.sick == sickIn(cluster))
         return;
-    if (cluster.order.size() > wanted.size() + 256) {
-        // If so many rows disappear at once, a reset is cheaper than individual removals, and nobody could follow those
-        // anyway.
+    if (cluster.order.size() > wanted.size() + 256 || cluster.isHidden || (wanted.empty() && m_clusters.size() > 1)) {
+        // A whole section comes or goes, or so many rows that a reset is cheaper and nobody could follow them anyway.
         beginResetModel();
-        cluster.order = wanted;
+        setOrder(cluster, wanted);
         rebuildRows();
         endResetModel();
         return;
@@ -527,15 +550,20 @@ bool BoardModel::passes(const Cluster &cluster, const Slot &slot) const
         return true;
     const TileContent &tile = *contentOf(cluster, slot);
     QString text = tile.name % u'\n' % tile.word % u'\n' % tile.product % u'\n' % tile.reason % u'\n' %
-                   cluster.state->file->name % u'\n' % slot.state->settings.url.host();
+                   cluster.state->file->name % u'\n' % cluster.state->file->group % u'\n' %
+                   slot.state->settings.url.host();
     for (const Finding &finding : slot.state->findings)
         text += u'\n' % codeName(finding.code);
     if (tile.isLeader)
         text += u'\n' % tr("presumed leader");
     const QString folded = text.toCaseFolded();
-    return std::all_of(m_terms.begin(), m_terms.end(), [&folded](const QString &term) {
+    return std::all_of(m_terms.begin(), m_terms.end(), [&](const QString &term) {
         const bool isInverted = term.startsWith(u'!') && term.size() > 1;
-        return term == u"!" || folded.contains(isInverted ? QStringView(term).mid(1) : QStringView(term)) != isInverted;
+        const QStringView word = QStringView(term).mid(isInverted ? 1 : 0);
+        const bool matches = word.startsWith(groupFilter({}))
+                                 ? word == groupFilter(cluster.state->file->group).toCaseFolded()
+                                 : folded.contains(word);
+        return term == u"!" || matches != isInverted;
     });
 }
 
@@ -562,7 +590,7 @@ int BoardModel::headerRow(int index) const
 {
     int at = 0;
     for (int i = 0; i < index; ++i)
-        at += 1 + static_cast<int>(m_clusters[static_cast<std::size_t>(i)].order.size());
+        at += m_clusters[static_cast<std::size_t>(i)].rowCount();
     return at;
 }
 
@@ -571,7 +599,8 @@ void BoardModel::rebuildRows()
     m_rows.clear();
     for (std::size_t i = 0; i < m_clusters.size(); ++i) {
         m_clusters[i].sick = sickIn(m_clusters[i]);
-        m_rows.push_back({static_cast<int>(i), -1});
+        if (!m_clusters[i].isHidden)
+            m_rows.push_back({static_cast<int>(i), -1});
         for (const int target : m_clusters[i].order)
             m_rows.push_back({static_cast<int>(i), target});
     }

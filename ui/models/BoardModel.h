@@ -66,6 +66,8 @@ public:
     /// Shows tiles that match all words in name, product, version, state, reason, code or cluster. `!` before a word
     /// excludes its matches.
     void setFilter(const QString &text);
+    /// The word that matches exactly the clusters of this group.
+    static QString groupFilter(const QString &group);
     QString filter() const { return m_filterText; }
     /// Limits the tiles to these states; empty: all.
     void setShownStates(const std::vector<State> &states);
@@ -100,6 +102,9 @@ private:
         int sick = 0;            ///< see Section
         bool isOrderOld = false; ///< a reordering was postponed
         mutable std::optional<QString> verdict;
+        bool isHidden = false; ///< one of several, and nothing of it passes the filter
+
+        int rowCount() const { return isHidden ? 0 : 1 + static_cast<int>(order.size()); }
     };
     struct Row
     {
@@ -112,6 +117,8 @@ private:
     void update(ClusterKey key);
     void load(Cluster &cluster, ClusterStatePtr state);
     std::vector<int> wantedOrder(const Cluster &cluster) const;
+    /// Only while its rows are inserted or reset.
+    void setOrder(Cluster &cluster, std::vector<int> order) const;
     static int sickIn(const Cluster &cluster);
     void sortClusters();
     void applyOrder(int clusterIndex);

@@ -38,6 +38,7 @@ public:
     ClusterHistory *history(ClusterKey key) const override { return m_live.history(key); }
     SeriesSource *series(ClusterKey key) const override { return m_live.series(key); }
     QString historyTrouble(ClusterKey key) const override { return m_live.historyTrouble(key); }
+    AgreementRequest awaited(ClusterKey key) const override { return m_live.awaited(key); }
     void probeNow(ClusterKey key, TargetId target) override { m_live.probeNow(key, target); }
     void setPaused(ClusterKey key, bool isPaused) override { m_live.setPaused(key, isPaused); }
     Result<ClusterKey> open(const QString &path) override { return m_live.open(path); }

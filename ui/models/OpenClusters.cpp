@@ -19,10 +19,12 @@ Error unchangeable()
 
 } // namespace
 
-bool isAgreementAwaited(const ClusterState &state)
+bool OpenClusters::awaitsAgreement(ClusterKey key) const
 {
-    return std::any_of(state.findings.begin(), state.findings.end(),
-                       [](const Finding &finding) { return finding.code == Code::SecretUntrusted; });
+    const ClusterStatePtr now = state(key);
+    // Prometheus is no target, so no finding tells of its secrets.
+    return !isRecorded() && (std::ranges::count(now->findings, Code::SecretUntrusted, &Finding::code) > 0 ||
+                             (now->file->prometheus && !awaited(key).agreements.empty()));
 }
 
 bool OpenClusters::contains(ClusterKey key) const

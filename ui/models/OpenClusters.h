@@ -15,9 +15,6 @@ namespace rollcall {
 class BundleSource;
 class ClusterHistory;
 
-/// Whether the findings report that something in the cluster's file still needs the user's agreement.
-bool isAgreementAwaited(const ClusterState &state);
-
 /// The open clusters as seen by the window: their snapshots, and the available operations. Separates window and engine,
 /// so that pages and models can be tested with hand-made states.
 class OpenClusters : public QObject
@@ -59,6 +56,8 @@ public:
 
     /// The secrets and requests in the cluster's file that the user has not agreed to yet; may be empty.
     virtual AgreementRequest awaited(ClusterKey) const { return {}; }
+    /// Whether the watch goes without something until the user agrees.
+    bool awaitsAgreement(ClusterKey key) const;
     /// The commands on the nodes' machines that the user has not agreed to yet; may be empty.
     virtual AgreementRequest awaitedForHosts(ClusterKey) const { return {}; }
     /// Records the user's agreement. If saving it fails, it still holds until the program ends, and the error can be

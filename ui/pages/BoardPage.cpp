@@ -94,7 +94,7 @@ QWidget *BoardPage::makeTools()
     m_filter->setObjectName(u"filter"_s);
     m_filter->setAccessibleName(tr("Filter"));
     m_filter->setPlaceholderText(tr("Filter ( / )"));
-    m_filter->setToolTip(tr("Name, version, state or reason. !word leaves out what matches."));
+    m_filter->setToolTip(tr("Name, version, state, reason, cluster or group. !word leaves out what matches."));
     m_filter->setClearButtonEnabled(true);
     m_filter->setMinimumWidth(m_theme.unit(12));
     // Takes what the row leaves, instead of pushing the view switch into a second row.
@@ -155,6 +155,8 @@ void BoardPage::showCluster(ClusterKey cluster)
 {
     if (cluster == m_model.only())
         return;
+    if (m_filter->text().startsWith(BoardModel::groupFilter({})))
+        m_filter->clear();
     m_model.showOnly(cluster);
     // The selection decides which of all clusters the pages and the time strip are about, so it starts at the worst.
     m_view->setCurrentIndex(m_model.index(1));
@@ -164,6 +166,12 @@ void BoardPage::entered()
 {
     tick();
     setFocus();
+}
+
+void BoardPage::reveal(const Link &link)
+{
+    if (!link.search.isNull())
+        m_filter->setText(link.search);
 }
 
 void BoardPage::tick()
@@ -270,7 +278,7 @@ void BoardPage::refresh()
             say(key, prefix + notice);
         for (const QString &error : m_clusters.secretErrors(key))
             say(key, prefix + error);
-        if (isAgreementAwaited(*state) && !m_clusters.isRecorded())
+        if (m_clusters.awaitsAgreement(key))
             say(key, prefix + tr("Some secrets of this cluster's file need your consent before they are sent."),
                 tr("&Review…"));
         // A probe with its own URL belongs to no node, so no tile can show it.
@@ -278,6 +286,12 @@ void BoardPage::refresh()
             if (finding.code == Code::ProbeFailed && finding.targets.empty())
                 say(key, prefix + words::wording().message(*state->file, finding));
         }
+    }
+    // One locked keychain would otherwise bury fifty clusters under their notices.
+    if (constexpr int Most = 3; keys.size() > 1 && notices.size() > Most + 1) {
+        notices[Most] = {
+            tr("%n more notice(s). Choose a cluster to see its own.", nullptr, int(notices.size()) - Most)};
+        notices.resize(Most + 1);
     }
     m_notices->setNotices(notices);
     m_area->refresh();

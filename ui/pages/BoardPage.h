@@ -38,6 +38,7 @@ public:
     ClusterKey cluster() const override;
     TargetId target() const override;
     void entered() override;
+    void reveal(const Link &link) override;
     void tick() override;
     bool takeEscape() override;
     QWidget *filterField() override;

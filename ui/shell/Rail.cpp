@@ -92,22 +92,27 @@ void Rail::showChooser()
         m_menu = new QMenu(this);
         m_menu->setObjectName(u"clusterMenu"_s);
     }
+    qDeleteAll(m_menu->findChildren<QMenu *>());
     m_menu->clear();
-    const auto add = [this](const QString &name, ClusterKey key) {
-        QAction *action = m_menu->addAction(name);
-        action->setFont(m_theme.font(Theme::Text::Body, key == m_cluster));
-        connect(action, &QAction::triggered, this, [this, key] { Q_EMIT clusterWanted(key); });
-        return action;
-    };
+    const auto label = [](const QString &name) { return Wording::plain(name, 60).replace(u'&', u"&&"_s); };
     const std::vector<ClusterKey> keys = m_clusters.worstFirst();
     if (keys.size() > 1)
-        add(tr("All clusters"), {});
+        m_menu->addAction(tr("All clusters"), this, [this] { Q_EMIT groupWanted({}); })
+            ->setFont(m_theme.font(Theme::Text::Body, !m_cluster.isValid()));
     const Colours &colours = m_theme.colours();
+    std::map<QString, QMenu *> menus{{QString(), m_menu}};
     for (const ClusterKey key : keys) {
         const ClusterStatePtr state = stableOf(m_clusters.state(key));
-        add(Wording::plain(state->file->name, 60).replace(u'&', u"&&"_s), key)
-            ->setIcon(shapePixmap(shapeOf(state->state), colours.state(state->state), colours.card, m_theme.unit(2),
-                                  devicePixelRatioF()));
+        const QIcon icon = shapePixmap(shapeOf(state->state), colours.state(state->state), colours.card,
+                                       m_theme.unit(2), devicePixelRatioF());
+        const QString &group = state->file->group;
+        QMenu *&menu = menus[group.toCaseFolded()];
+        if (!menu) { // its first cluster is its worst
+            menu = m_menu->addMenu(icon, label(group));
+            menu->addAction(tr("The whole group"), this, [this, group] { Q_EMIT groupWanted(group); });
+        }
+        menu->addAction(icon, label(state->file->name), this, [this, key] { Q_EMIT clusterWanted(key); })
+            ->setFont(m_theme.font(Theme::Text::Body, key == m_cluster));
     }
     m_menu->addSeparator();
     m_menu->addActions(m_actions);

@@ -31,7 +31,8 @@ public:
 
 Q_SIGNALS:
     void pageWanted(const QString &id);
-    /// Invalid: all clusters.
+    /// Empty: all clusters.
+    void groupWanted(const QString &group);
     void clusterWanted(rollcall::ClusterKey cluster);
 
 protected:

@@ -5,6 +5,7 @@
 #include "health/Causes.h"
 #include "history/ClusterHistory.h"
 #include "ui/Notifications.h"
+#include "ui/models/BoardModel.h"
 #include "ui/models/Words.h"
 #include "ui/shell/Header.h"
 #include "ui/shell/Rail.h"
@@ -72,6 +73,7 @@ Shell::Shell(OpenClusters &live, Timeline &timeline, const Theme &theme, GuideSe
 
     connect(m_rail, &Rail::pageWanted, this, [this](const QString &id) { go({id}); });
     connect(m_rail, &Rail::clusterWanted, this, &Shell::showCluster);
+    connect(m_rail, &Rail::groupWanted, this, &Shell::showGroup);
     connect(m_header, &Header::findWanted, this, &Shell::findWanted);
     connect(m_band, &GuideBand::guideWanted, this, [this](ClusterKey cluster) { go({u"guide"_s, cluster}); });
     connect(m_alert, &NoticeBar::actionWanted, this,
@@ -173,6 +175,12 @@ void Shell::showCluster(ClusterKey cluster)
         remember(m_cluster.isValid());
     enter(
         {!cluster.isValid() || currentPage()->id() == u"node" ? m_pages.front()->id() : currentPage()->id(), cluster});
+}
+
+void Shell::showGroup(const QString &group)
+{
+    showCluster({});
+    go({.page = m_pages.front()->id(), .search = group.isEmpty() ? u""_s : BoardModel::groupFilter(group)});
 }
 
 void Shell::go(const Link &link)

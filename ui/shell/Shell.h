@@ -48,6 +48,8 @@ public:
     ClusterKey shownCluster() const { return m_cluster; }
     /// Shows the current page for another cluster; invalid: the board of all.
     void showCluster(ClusterKey cluster);
+    /// Shows the board of a group of clusters; empty: of all.
+    void showGroup(const QString &group);
     /// Shows the board of all clusters, and forgets the way back.
     void reset();
     void go(const Link &link);

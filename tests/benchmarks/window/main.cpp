@@ -181,6 +181,38 @@ bool changes(TimedApplication &application)
     return areReached;
 }
 
+bool manyClusters(TimedApplication &application)
+{
+    Window it(0);
+    for (int i = 0; i < 50; ++i) {
+        ClusterFixture fixture = largeCluster(u"chat-%1"_s.arg(i), 20, it.clock);
+        fixture.file.group = u"region %1"_s.arg(i % 5);
+        it.clusters.add(fixture);
+    }
+    const auto timed = [](const std::function<void()> &work) {
+        const double before = threadTime();
+        work();
+        QCoreApplication::processEvents();
+        return threadTime() - before;
+    };
+    const double all = timed([&it] { it.window->shell().reset(); });
+    const double frame = percentile(scrollFrames(it.view(), 40), 0.99);
+    application.takeLongest();
+    for (const ClusterKey key : it.clusters.keys()) {
+        QTimer::singleShot(0, qApp, [&it, key, state = it.clusters.fixture(key).breakDown(1).state()] {
+            it.clusters.publish(key, state);
+        });
+        QCoreApplication::processEvents();
+    }
+    bool areReached = show(u"50 clusters of 20 nodes: longest event while each changes"_s, application.takeLongest(),
+                           u"ms"_s, 8, application.what());
+    areReached &= show(u"  frame while scrolling, p99"_s, frame, u"ms"_s, 16.6);
+    areReached &= show(u"  showing all"_s, all, u"ms"_s, 100);
+    areReached &=
+        show(u"  filtering for a group"_s, timed([&it] { it.window->shell().showGroup(u"region 3"_s); }), u"ms"_s, 100);
+    return show(u"  opening the search"_s, timed([&it] { it.window->showPalette(); }), u"ms"_s, 100) && areReached;
+}
+
 /// What an earlier run has stored of all tiles comes at once.
 bool storedTrends(TimedApplication &application)
 {
@@ -347,6 +379,8 @@ int main(int argc, char **argv)
         areReached &= timeStrip();
     if (isWanted(u"start"_s))
         areReached &= startWithHistory();
+    if (isWanted(u"clusters"_s))
+        areReached &= manyClusters(application);
     if (isWanted(u"clicks"_s))
         areReached &= clicks();
     return areReached ? 0 : 1;
