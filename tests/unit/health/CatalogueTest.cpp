@@ -62,12 +62,11 @@ TEST(Catalogue, NamesAreUniqueAndFound)
     EXPECT_EQ(std::set<QString>(words.begin(), words.end()), names);
 }
 
-TEST(Catalogue, TheReadmeHasEveryCodeWithItsSeverity)
+TEST(Catalogue, TheHelpHasEveryCodeWithItsSeverity)
 {
-    QFile readme(QStringLiteral(ROLLCALL_SOURCE_DIR "/README.md"));
-    ASSERT_TRUE(readme.open(QFile::ReadOnly));
-    const QString table =
-        QString::fromUtf8(readme.readAll()).section(u"\n## Findings\n"_s, 1).section(u"\n## "_s, 0, 0);
+    QFile page(QStringLiteral(ROLLCALL_SOURCE_DIR "/resources/help/findings.md"));
+    ASSERT_TRUE(page.open(QFile::ReadOnly));
+    const QString table = QString::fromUtf8(page.readAll());
     static const QRegularExpression row(u"^\\| `([a-z_.]+)` \\| (\\w+) \\| .+ \\|$"_s,
                                         QRegularExpression::MultilineOption);
     QStringList written;
