@@ -33,6 +33,21 @@ QString placeOf(const char *variable, const char *standard)
     return QString::fromLocal8Bit(chosen.isEmpty() ? QByteArray(standard) : chosen);
 }
 
+/// The OpenSSL in the relocatable archive only knows where the distribution that built it keeps the roots.
+const char *usualRootsFile()
+{
+    const char *builtIn = X509_get_default_cert_file();
+    if (!qEnvironmentVariableIsEmpty(X509_get_default_cert_dir_env()))
+        return builtIn; // whoever chose the roots gets no others from here
+    for (const char *path : {builtIn, "/etc/ssl/certs/ca-certificates.crt",       // Debian, Arch, Gentoo
+                             "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem", // Fedora, RHEL
+                             "/etc/ssl/ca-bundle.pem"}) {                         // openSUSE
+        if (QFile::exists(QFile::decodeName(path)))
+            return path;
+    }
+    return builtIn;
+}
+
 /// Adds the system's roots. A folder prepared by c_rehash, as update-ca-certificates does, is searched by name when a
 /// chain needs a root. X509_STORE_set_default_paths() would load all roots at once, which blocks the main thread for
 /// too long. The single file is only loaded if there is no such folder, or if it is somewhere else, because then
@@ -40,7 +55,7 @@ QString placeOf(const char *variable, const char *standard)
 void addSystemRoots(X509_STORE *store)
 {
     const QDir folder(placeOf(X509_get_default_cert_dir_env(), X509_get_default_cert_dir()));
-    const QFileInfo file(placeOf(X509_get_default_cert_file_env(), X509_get_default_cert_file()));
+    const QFileInfo file(placeOf(X509_get_default_cert_file_env(), usualRootsFile()));
     const bool isHashed = !folder.entryList({u"*.0"_s}, QDir::Files).isEmpty();
     if (isHashed)
         X509_LOOKUP_add_dir(X509_STORE_add_lookup(store, X509_LOOKUP_hash_dir()),
