@@ -31,6 +31,7 @@ if(NOT ROLLCALL_FUZZ)
   target_link_libraries(rollcall PRIVATE rollcall_commands rollcall_ui)
   # Only what a process really uses is bound: commands link the window's libraries and call none of them.
   target_link_options(rollcall PRIVATE -Wl,-z,lazy -Wl,--as-needed)
+  include(RollcallPackages)
 endif()
 if(ROLLCALL_TESTS OR ROLLCALL_FUZZ OR ROLLCALL_BENCHMARKS)
   enable_testing()
