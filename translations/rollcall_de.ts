@@ -696,23 +696,23 @@ Oder nach mmctl auth login:</translation>
     </message>
     <message>
         <source>an object { &quot;url&quot;: URL, &quot;token&quot;: secret reference }</source>
-        <translation type="unfinished"></translation>
+        <translation>ein Objekt { &quot;url&quot;: URL, &quot;token&quot;: Verweis auf ein Geheimnis }</translation>
     </message>
     <message>
         <source>expected token or login, not both</source>
-        <translation type="unfinished"></translation>
+        <translation>erwartet wird token oder login, nicht beides</translation>
     </message>
     <message>
         <source>an object with proxy or database; each node has its own ssh</source>
-        <translation type="unfinished"></translation>
+        <translation>ein Objekt mit proxy oder database; jeder Knoten hat sein eigenes ssh</translation>
     </message>
     <message>
         <source>the node&apos;s instance label in Prometheus</source>
-        <translation type="unfinished"></translation>
+        <translation>das Label instance des Knotens in Prometheus</translation>
     </message>
     <message>
         <source> and </source>
-        <translation type="unfinished"></translation>
+        <translation> und </translation>
     </message>
 </context>
 <context>
@@ -1087,31 +1087,31 @@ Oder nach mmctl auth login:</translation>
     </message>
     <message>
         <source>Group</source>
-        <translation type="unfinished"></translation>
+        <translation>Gruppe</translation>
     </message>
     <message>
         <source>A customer or a region, if you watch many clusters</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Kunde oder eine Region, bei vielen Clustern</translation>
     </message>
     <message>
         <source>ssh to the proxy</source>
-        <translation type="unfinished"></translation>
+        <translation>ssh zum Proxy</translation>
     </message>
     <message>
         <source>user@host, for running steps of the guide</source>
-        <translation type="unfinished"></translation>
+        <translation>user@host, um Schritte der Anleitung auszuführen</translation>
     </message>
     <message>
         <source>ssh to the database</source>
-        <translation type="unfinished"></translation>
+        <translation>ssh zur Datenbank</translation>
     </message>
     <message>
         <source>Instance in Prometheus</source>
-        <translation type="unfinished"></translation>
+        <translation>Instanz in Prometheus</translation>
     </message>
     <message>
         <source>Found by address or name</source>
-        <translation type="unfinished"></translation>
+        <translation>Wird über Adresse oder Name gefunden</translation>
     </message>
 </context>
 <context>
@@ -2115,47 +2115,47 @@ Oder nach mmctl auth login:</translation>
     <name>GuideRuns</name>
     <message>
         <source>No connection to %1. That does not stop the command; Rollcall keeps trying to get its result.</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Verbindung zu %1. Das stoppt den Befehl nicht; Rollcall versucht weiter, sein Ergebnis zu holen.</translation>
     </message>
     <message>
         <source>Stopping the command on %1…</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Befehl auf %1 wird gestoppt…</translation>
     </message>
     <message>
         <source>Running command %1 of %2 on %3…</source>
-        <translation type="unfinished"></translation>
+        <translation>Befehl %1 von %2 läuft auf %3…</translation>
     </message>
     <message>
         <source>Stop the command…</source>
-        <translation type="unfinished"></translation>
+        <translation>Befehl stoppen…</translation>
     </message>
     <message>
         <source>Stop waiting…</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht mehr warten…</translation>
     </message>
     <message>
         <source>Run the remaining commands…</source>
-        <translation type="unfinished"></translation>
+        <translation>Restliche Befehle ausführen…</translation>
     </message>
     <message>
         <source>Run this step again…</source>
-        <translation type="unfinished"></translation>
+        <translation>Diesen Schritt erneut ausführen…</translation>
     </message>
     <message>
         <source>Run this step…</source>
-        <translation type="unfinished"></translation>
+        <translation>Diesen Schritt ausführen…</translation>
     </message>
     <message>
         <source>Shows what will run where over ssh, and asks first</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeigt, was wo über ssh laufen wird, und fragt vorher</translation>
     </message>
     <message>
         <source>Run in a terminal…</source>
-        <translation type="unfinished"></translation>
+        <translation>Im Terminal ausführen…</translation>
     </message>
     <message>
         <source>For commands that ask for a password or other input</source>
-        <translation type="unfinished"></translation>
+        <translation>Für Befehle, die ein Passwort oder andere Eingaben verlangen</translation>
     </message>
 </context>
 <context>
@@ -3163,11 +3163,11 @@ Oder nach mmctl auth login:</translation>
     </message>
     <message>
         <source>MMM yyyy</source>
-        <translation type="unfinished"></translation>
+        <translation>MMM yyyy</translation>
     </message>
     <message>
         <source>d MMM</source>
-        <translation type="unfinished"></translation>
+        <translation>d. MMM</translation>
     </message>
 </context>
 <context>
@@ -8584,47 +8584,47 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>No result from {host} yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Noch kein Ergebnis von {host}.</translation>
     </message>
     <message>
         <source>Finished on {host} with exit status 0.</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf {host} mit Exit-Status 0 beendet.</translation>
     </message>
     <message>
         <source>Failed on {host} with exit status {status}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf {host} mit Exit-Status {status} fehlgeschlagen.</translation>
     </message>
     <message>
         <source>Cancelled on {host}. It may be partly done.</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf {host} abgebrochen. Ein Teil kann schon ausgeführt sein.</translation>
     </message>
     <message>
         <source>Timed out on {host} and was stopped. It may be partly done.</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf {host} nach Ablauf der Zeit gestoppt. Ein Teil kann schon ausgeführt sein.</translation>
     </message>
     <message>
         <source>Ended on {host} without an exit status. It may be partly done.</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf {host} ohne Exit-Status beendet. Ein Teil kann schon ausgeführt sein.</translation>
     </message>
     <message>
         <source>{host} rebooted before the command had a result. It may be partly done.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} wurde neu gestartet, bevor der Befehl ein Ergebnis hatte. Ein Teil kann schon ausgeführt sein.</translation>
     </message>
     <message>
         <source>Could not log in to {host}. The command did not run.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Anmeldung an {host} ist fehlgeschlagen. Der Befehl wurde nicht ausgeführt.</translation>
     </message>
     <message>
         <source>{host} has no record of the command. It probably never started.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} kennt den Befehl nicht. Wahrscheinlich wurde er nie gestartet.</translation>
     </message>
     <message>
         <source>{host} asks for a password. Run the command in a terminal.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} verlangt ein Passwort. Führen Sie den Befehl in einem Terminal aus.</translation>
     </message>
     <message>
         <source>No longer waiting for {host}. The command may still be running.</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf {host} wird nicht mehr gewartet. Der Befehl läuft vielleicht noch.</translation>
     </message>
 </context>
 <context>
@@ -8835,7 +8835,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>yyyy-MM-dd</source>
         <extracomment>A date in figures. English uses the ISO form, which reads the same in every country.</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>dd.MM.yyyy</translation>
     </message>
 </context>
 <context>
@@ -9041,13 +9041,13 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>Name, version, state, reason, cluster or group. !word leaves out what matches.</source>
-        <translation type="unfinished"></translation>
+        <translation>Name, Version, Zustand, Grund, Cluster oder Gruppe. !Wort lässt Treffer weg.</translation>
     </message>
     <message numerus="yes">
         <source>%n more notice(s). Choose a cluster to see its own.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n weiterer Hinweis. Wählen Sie einen Cluster, um seine Hinweise zu sehen.</numerusform>
+            <numerusform>%n weitere Hinweise. Wählen Sie einen Cluster, um seine Hinweise zu sehen.</numerusform>
         </translation>
     </message>
 </context>
@@ -9733,7 +9733,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>group of clusters</source>
-        <translation type="unfinished"></translation>
+        <translation>Gruppe von Clustern</translation>
     </message>
 </context>
 <context>
@@ -9945,11 +9945,11 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <name>rollcall::DesktopSession</name>
     <message>
         <source>Crash report</source>
-        <translation type="unfinished"></translation>
+        <translation>Absturzbericht</translation>
     </message>
     <message>
         <source>Rollcall crashed. The report below contains no secrets and nothing about your clusters, and it was not sent anywhere. It is saved in %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Rollcall ist abgestürzt. Der Bericht unten enthält keine Geheimnisse und nichts über Ihre Cluster, und er wurde nirgendwohin gesendet. Er liegt in %1.</translation>
     </message>
 </context>
 <context>
@@ -10904,35 +10904,35 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>A command is still running. Wait for it or stop it before you abort.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Befehl läuft noch. Warten Sie auf ihn oder stoppen Sie ihn, bevor Sie abbrechen.</translation>
     </message>
     <message>
         <source>Warning: this held when the step began, but not now</source>
-        <translation type="unfinished"></translation>
+        <translation>Warnung: Das galt zu Beginn des Schritts, jetzt aber nicht mehr</translation>
     </message>
     <message>
         <source>Not included: run this yourself on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht enthalten: selbst auf diesem Computer ausführen</translation>
     </message>
     <message>
         <source>Not included: run this yourself on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht enthalten: selbst auf %1 ausführen</translation>
     </message>
     <message>
         <source>On %1 (ssh %2)</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf %1 (ssh %2)</translation>
     </message>
     <message>
         <source>Open your terminal with these commands?</source>
-        <translation type="unfinished"></translation>
+        <translation>Ihr Terminal mit diesen Befehlen öffnen?</translation>
     </message>
     <message>
         <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1. If ssh or sudo needs a password, your terminal opens instead.</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Befehle in dieser Reihenfolge ausführen? Der erste Fehler stoppt den Rest, und jeder Befehl darf bis zu %1 dauern. Verlangt ssh oder sudo ein Passwort, öffnet sich stattdessen Ihr Terminal.</translation>
     </message>
     <message>
         <source>&amp;Run</source>
-        <translation type="unfinished"></translation>
+        <translation>A&amp;usführen</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -10940,31 +10940,31 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>This is production. Type %1 to confirm.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dies ist die Produktion. Geben Sie zur Bestätigung %1 ein.</translation>
     </message>
     <message>
         <source>Stop waiting</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht mehr warten</translation>
     </message>
     <message>
         <source>Stop the command</source>
-        <translation type="unfinished"></translation>
+        <translation>Befehl stoppen</translation>
     </message>
     <message>
         <source>The command may still be running, and its result will not be recorded. Check the host before you run it again.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Befehl läuft vielleicht noch, und sein Ergebnis wird nicht festgehalten. Prüfen Sie den Host, bevor Sie ihn erneut ausführen.</translation>
     </message>
     <message>
         <source>This kills the command, with sudo if necessary, and skips those after it. Its work may be left half done.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das beendet den Befehl, wenn nötig mit sudo, und lässt die folgenden aus. Seine Arbeit bleibt vielleicht halb fertig.</translation>
     </message>
     <message>
         <source>&amp;Stop</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Stoppen</translation>
     </message>
     <message>
         <source>Keep Waiting</source>
-        <translation type="unfinished"></translation>
+        <translation>Weiter warten</translation>
     </message>
 </context>
 <context>
@@ -11046,23 +11046,23 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <name>rollcall::HelpWindow</name>
     <message>
         <source>No page contains these words.</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Seite enthält diese Wörter.</translation>
     </message>
     <message>
         <source>Help</source>
-        <translation type="unfinished"></translation>
+        <translation>Hilfe</translation>
     </message>
     <message>
         <source>Search the help (English)</source>
-        <translation type="unfinished"></translation>
+        <translation>Hilfe durchsuchen (englisch)</translation>
     </message>
     <message>
         <source>Table of contents</source>
-        <translation type="unfinished"></translation>
+        <translation>Inhaltsverzeichnis</translation>
     </message>
     <message>
         <source>Back</source>
-        <translation type="unfinished"></translation>
+        <translation>Zurück</translation>
     </message>
     <message>
         <source>Close</source>
@@ -12078,7 +12078,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <name>rollcall::OutputBox</name>
     <message>
         <source>Output of the commands</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausgabe der Befehle</translation>
     </message>
 </context>
 <context>
@@ -12182,7 +12182,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>The whole group</source>
-        <translation type="unfinished"></translation>
+        <translation>Die ganze Gruppe</translation>
     </message>
 </context>
 <context>
@@ -12752,15 +12752,15 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <name>rollcall::StepRunner</name>
     <message>
         <source>The step or its hosts changed in the meantime. Nothing was run.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Schritt oder seine Hosts haben sich inzwischen geändert. Nichts wurde ausgeführt.</translation>
     </message>
     <message>
         <source>Press Enter to run this, or Ctrl+C to leave it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eingabetaste führt dies aus, Strg+C bricht ab.</translation>
     </message>
     <message>
         <source>No terminal was found. Set the variable TERMINAL, or copy the commands.</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Terminal gefunden. Setzen Sie die Variable TERMINAL, oder kopieren Sie die Befehle.</translation>
     </message>
 </context>
 <context>
@@ -12849,7 +12849,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <name>rollcall::TimePlot</name>
     <message>
         <source>dotted: from Prometheus</source>
-        <translation type="unfinished"></translation>
+        <translation>gepunktet: aus Prometheus</translation>
     </message>
 </context>
 <context>
@@ -12929,7 +12929,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>%1 (from Prometheus)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (aus Prometheus)</translation>
     </message>
 </context>
 <context>
@@ -13464,7 +13464,7 @@ Freie Software: GNU General Public License, Version 3 oder später. Kein Konto, 
     </message>
     <message>
         <source>&amp;Help for This Page</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Hilfe zu dieser Seite</translation>
     </message>
 </context>
 </TS>

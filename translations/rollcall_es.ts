@@ -296,15 +296,15 @@ O bien, después de mmctl auth login:</translation>
     </message>
     <message>
         <source>an object { &quot;url&quot;: URL, &quot;token&quot;: secret reference }</source>
-        <translation type="unfinished"></translation>
+        <translation>un objeto { &quot;url&quot;: URL, &quot;token&quot;: referencia a un secreto }</translation>
     </message>
     <message>
         <source>expected token or login, not both</source>
-        <translation type="unfinished"></translation>
+        <translation>se esperaba token o login, no ambos</translation>
     </message>
     <message>
         <source>an object with proxy or database; each node has its own ssh</source>
-        <translation type="unfinished"></translation>
+        <translation>un objeto con proxy o database; cada nodo tiene su propio ssh</translation>
     </message>
     <message>
         <source>user@host:port, or a host of the ssh configuration</source>
@@ -336,7 +336,7 @@ O bien, después de mmctl auth login:</translation>
     </message>
     <message>
         <source>the node&apos;s instance label in Prometheus</source>
-        <translation type="unfinished"></translation>
+        <translation>la etiqueta instance del nodo en Prometheus</translation>
     </message>
     <message>
         <source>a list of nodes</source>
@@ -420,7 +420,7 @@ O bien, después de mmctl auth login:</translation>
     </message>
     <message>
         <source> and </source>
-        <translation type="unfinished"></translation>
+        <translation> y </translation>
     </message>
     <message>
         <source>expected node or url, not both</source>
@@ -723,11 +723,11 @@ O bien, después de mmctl auth login:</translation>
     </message>
     <message>
         <source>Group</source>
-        <translation type="unfinished"></translation>
+        <translation>Grupo</translation>
     </message>
     <message>
         <source>A customer or a region, if you watch many clusters</source>
-        <translation type="unfinished"></translation>
+        <translation>Un cliente o una región, si hay muchos clústeres</translation>
     </message>
     <message>
         <source>Environment</source>
@@ -783,15 +783,15 @@ O bien, después de mmctl auth login:</translation>
     </message>
     <message>
         <source>ssh to the proxy</source>
-        <translation type="unfinished"></translation>
+        <translation>ssh al proxy</translation>
     </message>
     <message>
         <source>user@host, for running steps of the guide</source>
-        <translation type="unfinished"></translation>
+        <translation>user@host, para ejecutar pasos de la guía</translation>
     </message>
     <message>
         <source>ssh to the database</source>
-        <translation type="unfinished"></translation>
+        <translation>ssh a la base de datos</translation>
     </message>
     <message>
         <source>CA file</source>
@@ -991,11 +991,11 @@ O bien, después de mmctl auth login:</translation>
     </message>
     <message>
         <source>Instance in Prometheus</source>
-        <translation type="unfinished"></translation>
+        <translation>Instancia en Prometheus</translation>
     </message>
     <message>
         <source>Found by address or name</source>
-        <translation type="unfinished"></translation>
+        <translation>Se busca por dirección o nombre</translation>
     </message>
     <message>
         <source>Health token (GitLab)</source>
@@ -2115,47 +2115,47 @@ O bien, después de mmctl auth login:</translation>
     <name>GuideRuns</name>
     <message>
         <source>No connection to %1. That does not stop the command; Rollcall keeps trying to get its result.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sin conexión con %1. Eso no detiene el comando; Rollcall sigue intentando obtener su resultado.</translation>
     </message>
     <message>
         <source>Stopping the command on %1…</source>
-        <translation type="unfinished"></translation>
+        <translation>Deteniendo el comando en %1…</translation>
     </message>
     <message>
         <source>Running command %1 of %2 on %3…</source>
-        <translation type="unfinished"></translation>
+        <translation>Ejecutando el comando %1 de %2 en %3…</translation>
     </message>
     <message>
         <source>Stop the command…</source>
-        <translation type="unfinished"></translation>
+        <translation>Detener el comando…</translation>
     </message>
     <message>
         <source>Stop waiting…</source>
-        <translation type="unfinished"></translation>
+        <translation>Dejar de esperar…</translation>
     </message>
     <message>
         <source>Run the remaining commands…</source>
-        <translation type="unfinished"></translation>
+        <translation>Ejecutar los comandos restantes…</translation>
     </message>
     <message>
         <source>Run this step again…</source>
-        <translation type="unfinished"></translation>
+        <translation>Volver a ejecutar este paso…</translation>
     </message>
     <message>
         <source>Run this step…</source>
-        <translation type="unfinished"></translation>
+        <translation>Ejecutar este paso…</translation>
     </message>
     <message>
         <source>Shows what will run where over ssh, and asks first</source>
-        <translation type="unfinished"></translation>
+        <translation>Muestra qué se ejecutará por ssh y dónde, y pide confirmación</translation>
     </message>
     <message>
         <source>Run in a terminal…</source>
-        <translation type="unfinished"></translation>
+        <translation>Ejecutar en un terminal…</translation>
     </message>
     <message>
         <source>For commands that ask for a password or other input</source>
-        <translation type="unfinished"></translation>
+        <translation>Para comandos que piden una contraseña u otros datos</translation>
     </message>
 </context>
 <context>
@@ -3123,11 +3123,11 @@ O bien, después de mmctl auth login:</translation>
     </message>
     <message>
         <source>MMM yyyy</source>
-        <translation type="unfinished"></translation>
+        <translation>MMM yyyy</translation>
     </message>
     <message>
         <source>d MMM</source>
-        <translation type="unfinished"></translation>
+        <translation>d MMM</translation>
     </message>
     <message>
         <source>The cluster</source>
@@ -4636,47 +4636,47 @@ O bien, después de mmctl auth login:</translation>
     </message>
     <message>
         <source>No result from {host} yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Aún no hay resultado de {host}.</translation>
     </message>
     <message>
         <source>Finished on {host} with exit status 0.</source>
-        <translation type="unfinished"></translation>
+        <translation>Terminó en {host} con el código de salida 0.</translation>
     </message>
     <message>
         <source>Failed on {host} with exit status {status}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Falló en {host} con el código de salida {status}.</translation>
     </message>
     <message>
         <source>Cancelled on {host}. It may be partly done.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cancelado en {host}. Puede haberse ejecutado en parte.</translation>
     </message>
     <message>
         <source>Timed out on {host} and was stopped. It may be partly done.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se agotó el tiempo en {host} y se detuvo. Puede haberse ejecutado en parte.</translation>
     </message>
     <message>
         <source>Ended on {host} without an exit status. It may be partly done.</source>
-        <translation type="unfinished"></translation>
+        <translation>Terminó en {host} sin código de salida. Puede haberse ejecutado en parte.</translation>
     </message>
     <message>
         <source>{host} rebooted before the command had a result. It may be partly done.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} se reinició antes de que el comando tuviera un resultado. Puede haberse ejecutado en parte.</translation>
     </message>
     <message>
         <source>Could not log in to {host}. The command did not run.</source>
-        <translation type="unfinished"></translation>
+        <translation>No se pudo iniciar sesión en {host}. El comando no se ejecutó.</translation>
     </message>
     <message>
         <source>{host} has no record of the command. It probably never started.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} no tiene constancia del comando. Probablemente nunca se inició.</translation>
     </message>
     <message>
         <source>{host} asks for a password. Run the command in a terminal.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} pide una contraseña. Ejecute el comando en un terminal.</translation>
     </message>
     <message>
         <source>No longer waiting for {host}. The command may still be running.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ya no se espera a {host}. El comando puede seguir en ejecución.</translation>
     </message>
     <message numerus="yes">
         <source>{nodes} has not told its list yet</source>
@@ -8652,7 +8652,7 @@ Sin filas: no es un bloqueo.</translation>
     <message>
         <source>yyyy-MM-dd</source>
         <extracomment>A date in figures. English uses the ISO form, which reads the same in every country.</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>dd/MM/yyyy</translation>
     </message>
     <message>
         <source>Generic</source>
@@ -9002,7 +9002,7 @@ Sin filas: no es un bloqueo.</translation>
     </message>
     <message>
         <source>Name, version, state, reason, cluster or group. !word leaves out what matches.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nombre, versión, estado, motivo, clúster o grupo. !palabra excluye las coincidencias.</translation>
     </message>
     <message>
         <source>Tiles</source>
@@ -9030,9 +9030,9 @@ Sin filas: no es un bloqueo.</translation>
     </message>
     <message numerus="yes">
         <source>%n more notice(s). Choose a cluster to see its own.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n aviso más. Elija un clúster para ver los suyos.</numerusform>
+            <numerusform>%n avisos más. Elija un clúster para ver los suyos.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -9717,7 +9717,7 @@ Sin filas: no es un bloqueo.</translation>
     </message>
     <message>
         <source>group of clusters</source>
-        <translation type="unfinished"></translation>
+        <translation>grupo de clústeres</translation>
     </message>
     <message>
         <source>cluster</source>
@@ -9945,11 +9945,11 @@ Sin filas: no es un bloqueo.</translation>
     <name>rollcall::DesktopSession</name>
     <message>
         <source>Crash report</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe de fallo</translation>
     </message>
     <message>
         <source>Rollcall crashed. The report below contains no secrets and nothing about your clusters, and it was not sent anywhere. It is saved in %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Rollcall se cerró por un fallo. El informe siguiente no contiene secretos ni datos de sus clústeres, y no se envió a ningún sitio. Está guardado en %1.</translation>
     </message>
 </context>
 <context>
@@ -10745,7 +10745,7 @@ Sin filas: no es un bloqueo.</translation>
     </message>
     <message>
         <source>A command is still running. Wait for it or stop it before you abort.</source>
-        <translation type="unfinished"></translation>
+        <translation>Aún hay un comando en ejecución. Espere a que termine o deténgalo antes de abortar.</translation>
     </message>
     <message>
         <source>Nothing.</source>
@@ -10908,31 +10908,31 @@ Sin filas: no es un bloqueo.</translation>
     </message>
     <message>
         <source>Warning: this held when the step began, but not now</source>
-        <translation type="unfinished"></translation>
+        <translation>Advertencia: esto se cumplía al empezar el paso, pero ya no</translation>
     </message>
     <message>
         <source>Not included: run this yourself on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>No incluido: ejecútelo usted en este equipo</translation>
     </message>
     <message>
         <source>Not included: run this yourself on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>No incluido: ejecútelo usted en %1</translation>
     </message>
     <message>
         <source>On %1 (ssh %2)</source>
-        <translation type="unfinished"></translation>
+        <translation>En %1 (ssh %2)</translation>
     </message>
     <message>
         <source>Open your terminal with these commands?</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Abrir su terminal con estos comandos?</translation>
     </message>
     <message>
         <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1. If ssh or sudo needs a password, your terminal opens instead.</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Ejecutar estos comandos en este orden? El primer fallo detiene el resto, y cada uno puede tardar hasta %1. Si ssh o sudo piden una contraseña, se abrirá su terminal.</translation>
     </message>
     <message>
         <source>&amp;Run</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Ejecutar</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -10940,31 +10940,31 @@ Sin filas: no es un bloqueo.</translation>
     </message>
     <message>
         <source>This is production. Type %1 to confirm.</source>
-        <translation type="unfinished"></translation>
+        <translation>Esto es producción. Escriba %1 para confirmar.</translation>
     </message>
     <message>
         <source>Stop waiting</source>
-        <translation type="unfinished"></translation>
+        <translation>Dejar de esperar</translation>
     </message>
     <message>
         <source>Stop the command</source>
-        <translation type="unfinished"></translation>
+        <translation>Detener el comando</translation>
     </message>
     <message>
         <source>The command may still be running, and its result will not be recorded. Check the host before you run it again.</source>
-        <translation type="unfinished"></translation>
+        <translation>El comando puede seguir en ejecución y su resultado no se registrará. Revise el host antes de volver a ejecutarlo.</translation>
     </message>
     <message>
         <source>This kills the command, with sudo if necessary, and skips those after it. Its work may be left half done.</source>
-        <translation type="unfinished"></translation>
+        <translation>Esto termina el comando, con sudo si hace falta, y omite los siguientes. Su trabajo puede quedar a medias.</translation>
     </message>
     <message>
         <source>&amp;Stop</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Detener</translation>
     </message>
     <message>
         <source>Keep Waiting</source>
-        <translation type="unfinished"></translation>
+        <translation>Seguir esperando</translation>
     </message>
 </context>
 <context>
@@ -11046,23 +11046,23 @@ Sin filas: no es un bloqueo.</translation>
     <name>rollcall::HelpWindow</name>
     <message>
         <source>No page contains these words.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ninguna página contiene estas palabras.</translation>
     </message>
     <message>
         <source>Help</source>
-        <translation type="unfinished"></translation>
+        <translation>Ayuda</translation>
     </message>
     <message>
         <source>Search the help (English)</source>
-        <translation type="unfinished"></translation>
+        <translation>Buscar en la ayuda (en inglés)</translation>
     </message>
     <message>
         <source>Table of contents</source>
-        <translation type="unfinished"></translation>
+        <translation>Índice</translation>
     </message>
     <message>
         <source>Back</source>
-        <translation type="unfinished"></translation>
+        <translation>Atrás</translation>
     </message>
     <message>
         <source>Close</source>
@@ -12078,7 +12078,7 @@ Sin filas: no es un bloqueo.</translation>
     <name>rollcall::OutputBox</name>
     <message>
         <source>Output of the commands</source>
-        <translation type="unfinished"></translation>
+        <translation>Salida de los comandos</translation>
     </message>
 </context>
 <context>
@@ -12182,7 +12182,7 @@ Sin filas: no es un bloqueo.</translation>
     </message>
     <message>
         <source>The whole group</source>
-        <translation type="unfinished"></translation>
+        <translation>Todo el grupo</translation>
     </message>
 </context>
 <context>
@@ -12752,15 +12752,15 @@ Sin filas: no es un bloqueo.</translation>
     <name>rollcall::StepRunner</name>
     <message>
         <source>The step or its hosts changed in the meantime. Nothing was run.</source>
-        <translation type="unfinished"></translation>
+        <translation>El paso o sus hosts cambiaron entretanto. No se ejecutó nada.</translation>
     </message>
     <message>
         <source>Press Enter to run this, or Ctrl+C to leave it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Pulse Intro para ejecutar, o Ctrl+C para cancelar.</translation>
     </message>
     <message>
         <source>No terminal was found. Set the variable TERMINAL, or copy the commands.</source>
-        <translation type="unfinished"></translation>
+        <translation>No se encontró ningún terminal. Defina la variable TERMINAL o copie los comandos.</translation>
     </message>
 </context>
 <context>
@@ -12849,7 +12849,7 @@ Sin filas: no es un bloqueo.</translation>
     <name>rollcall::TimePlot</name>
     <message>
         <source>dotted: from Prometheus</source>
-        <translation type="unfinished"></translation>
+        <translation>punteado: de Prometheus</translation>
     </message>
 </context>
 <context>
@@ -12929,7 +12929,7 @@ Sin filas: no es un bloqueo.</translation>
     </message>
     <message>
         <source>%1 (from Prometheus)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (de Prometheus)</translation>
     </message>
 </context>
 <context>
@@ -13432,7 +13432,7 @@ Sin filas: no es un bloqueo.</translation>
     </message>
     <message>
         <source>&amp;Help for This Page</source>
-        <translation type="unfinished"></translation>
+        <translation>A&amp;yuda sobre esta página</translation>
     </message>
     <message>
         <source>&amp;Keys</source>

@@ -296,15 +296,15 @@ Ou, après mmctl auth login :</translation>
     </message>
     <message>
         <source>an object { &quot;url&quot;: URL, &quot;token&quot;: secret reference }</source>
-        <translation type="unfinished"></translation>
+        <translation>un objet { &quot;url&quot;: URL, &quot;token&quot;: référence de secret }</translation>
     </message>
     <message>
         <source>expected token or login, not both</source>
-        <translation type="unfinished"></translation>
+        <translation>attendu : token ou login, pas les deux</translation>
     </message>
     <message>
         <source>an object with proxy or database; each node has its own ssh</source>
-        <translation type="unfinished"></translation>
+        <translation>un objet avec proxy ou database ; chaque nœud a son propre ssh</translation>
     </message>
     <message>
         <source>user@host:port, or a host of the ssh configuration</source>
@@ -336,7 +336,7 @@ Ou, après mmctl auth login :</translation>
     </message>
     <message>
         <source>the node&apos;s instance label in Prometheus</source>
-        <translation type="unfinished"></translation>
+        <translation>le label instance du nœud dans Prometheus</translation>
     </message>
     <message>
         <source>a list of nodes</source>
@@ -420,7 +420,7 @@ Ou, après mmctl auth login :</translation>
     </message>
     <message>
         <source> and </source>
-        <translation type="unfinished"></translation>
+        <translation> et </translation>
     </message>
     <message>
         <source>expected node or url, not both</source>
@@ -723,11 +723,11 @@ Ou, après mmctl auth login :</translation>
     </message>
     <message>
         <source>Group</source>
-        <translation type="unfinished"></translation>
+        <translation>Groupe</translation>
     </message>
     <message>
         <source>A customer or a region, if you watch many clusters</source>
-        <translation type="unfinished"></translation>
+        <translation>Un client ou une région, si les clusters sont nombreux</translation>
     </message>
     <message>
         <source>Environment</source>
@@ -783,15 +783,15 @@ Ou, après mmctl auth login :</translation>
     </message>
     <message>
         <source>ssh to the proxy</source>
-        <translation type="unfinished"></translation>
+        <translation>ssh vers le proxy</translation>
     </message>
     <message>
         <source>user@host, for running steps of the guide</source>
-        <translation type="unfinished"></translation>
+        <translation>user@host, pour exécuter les étapes du guide</translation>
     </message>
     <message>
         <source>ssh to the database</source>
-        <translation type="unfinished"></translation>
+        <translation>ssh vers la base de données</translation>
     </message>
     <message>
         <source>CA file</source>
@@ -991,11 +991,11 @@ Ou, après mmctl auth login :</translation>
     </message>
     <message>
         <source>Instance in Prometheus</source>
-        <translation type="unfinished"></translation>
+        <translation>Instance dans Prometheus</translation>
     </message>
     <message>
         <source>Found by address or name</source>
-        <translation type="unfinished"></translation>
+        <translation>Trouvée par adresse ou par nom</translation>
     </message>
     <message>
         <source>Health token (GitLab)</source>
@@ -2115,47 +2115,47 @@ Ou, après mmctl auth login :</translation>
     <name>GuideRuns</name>
     <message>
         <source>No connection to %1. That does not stop the command; Rollcall keeps trying to get its result.</source>
-        <translation type="unfinished"></translation>
+        <translation>Pas de connexion à %1. Cela n’arrête pas la commande ; Rollcall tente toujours d’obtenir son résultat.</translation>
     </message>
     <message>
         <source>Stopping the command on %1…</source>
-        <translation type="unfinished"></translation>
+        <translation>Arrêt de la commande sur %1…</translation>
     </message>
     <message>
         <source>Running command %1 of %2 on %3…</source>
-        <translation type="unfinished"></translation>
+        <translation>Exécution de la commande %1 sur %2 (%3)…</translation>
     </message>
     <message>
         <source>Stop the command…</source>
-        <translation type="unfinished"></translation>
+        <translation>Arrêter la commande…</translation>
     </message>
     <message>
         <source>Stop waiting…</source>
-        <translation type="unfinished"></translation>
+        <translation>Ne plus attendre…</translation>
     </message>
     <message>
         <source>Run the remaining commands…</source>
-        <translation type="unfinished"></translation>
+        <translation>Exécuter les commandes restantes…</translation>
     </message>
     <message>
         <source>Run this step again…</source>
-        <translation type="unfinished"></translation>
+        <translation>Réexécuter cette étape…</translation>
     </message>
     <message>
         <source>Run this step…</source>
-        <translation type="unfinished"></translation>
+        <translation>Exécuter cette étape…</translation>
     </message>
     <message>
         <source>Shows what will run where over ssh, and asks first</source>
-        <translation type="unfinished"></translation>
+        <translation>Montre ce qui sera exécuté par ssh et où, puis demande confirmation</translation>
     </message>
     <message>
         <source>Run in a terminal…</source>
-        <translation type="unfinished"></translation>
+        <translation>Exécuter dans un terminal…</translation>
     </message>
     <message>
         <source>For commands that ask for a password or other input</source>
-        <translation type="unfinished"></translation>
+        <translation>Pour les commandes qui demandent un mot de passe ou une autre saisie</translation>
     </message>
 </context>
 <context>
@@ -3123,11 +3123,11 @@ Ou, après mmctl auth login :</translation>
     </message>
     <message>
         <source>MMM yyyy</source>
-        <translation type="unfinished"></translation>
+        <translation>MMM yyyy</translation>
     </message>
     <message>
         <source>d MMM</source>
-        <translation type="unfinished"></translation>
+        <translation>d MMM</translation>
     </message>
     <message>
         <source>The cluster</source>
@@ -4636,47 +4636,47 @@ Ou, après mmctl auth login :</translation>
     </message>
     <message>
         <source>No result from {host} yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Pas encore de résultat sur {host}.</translation>
     </message>
     <message>
         <source>Finished on {host} with exit status 0.</source>
-        <translation type="unfinished"></translation>
+        <translation>Terminée sur {host} avec le code de sortie 0.</translation>
     </message>
     <message>
         <source>Failed on {host} with exit status {status}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Échec sur {host} avec le code de sortie {status}.</translation>
     </message>
     <message>
         <source>Cancelled on {host}. It may be partly done.</source>
-        <translation type="unfinished"></translation>
+        <translation>Annulée sur {host}. Elle a pu s’exécuter en partie.</translation>
     </message>
     <message>
         <source>Timed out on {host} and was stopped. It may be partly done.</source>
-        <translation type="unfinished"></translation>
+        <translation>Arrêtée sur {host} à l’expiration du délai. Elle a pu s’exécuter en partie.</translation>
     </message>
     <message>
         <source>Ended on {host} without an exit status. It may be partly done.</source>
-        <translation type="unfinished"></translation>
+        <translation>Terminée sur {host} sans code de sortie. Elle a pu s’exécuter en partie.</translation>
     </message>
     <message>
         <source>{host} rebooted before the command had a result. It may be partly done.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} a redémarré avant que la commande ait un résultat. Elle a pu s’exécuter en partie.</translation>
     </message>
     <message>
         <source>Could not log in to {host}. The command did not run.</source>
-        <translation type="unfinished"></translation>
+        <translation>Connexion à {host} impossible. La commande n’a pas été exécutée.</translation>
     </message>
     <message>
         <source>{host} has no record of the command. It probably never started.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} n’a aucune trace de la commande. Elle n’a sans doute jamais démarré.</translation>
     </message>
     <message>
         <source>{host} asks for a password. Run the command in a terminal.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} demande un mot de passe. Exécutez la commande dans un terminal.</translation>
     </message>
     <message>
         <source>No longer waiting for {host}. The command may still be running.</source>
-        <translation type="unfinished"></translation>
+        <translation>Rollcall n’attend plus {host}. La commande est peut-être encore en cours.</translation>
     </message>
     <message numerus="yes">
         <source>{nodes} has not told its list yet</source>
@@ -8652,7 +8652,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     <message>
         <source>yyyy-MM-dd</source>
         <extracomment>A date in figures. English uses the ISO form, which reads the same in every country.</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>dd/MM/yyyy</translation>
     </message>
     <message>
         <source>Generic</source>
@@ -9002,7 +9002,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     </message>
     <message>
         <source>Name, version, state, reason, cluster or group. !word leaves out what matches.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nom, version, état, motif, cluster ou groupe. !mot exclut les correspondances.</translation>
     </message>
     <message>
         <source>Tiles</source>
@@ -9030,9 +9030,9 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     </message>
     <message numerus="yes">
         <source>%n more notice(s). Choose a cluster to see its own.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n autre avis. Choisissez un cluster pour voir les siens.</numerusform>
+            <numerusform>%n autres avis. Choisissez un cluster pour voir les siens.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -9717,7 +9717,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     </message>
     <message>
         <source>group of clusters</source>
-        <translation type="unfinished"></translation>
+        <translation>groupe de clusters</translation>
     </message>
     <message>
         <source>cluster</source>
@@ -9945,11 +9945,11 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     <name>rollcall::DesktopSession</name>
     <message>
         <source>Crash report</source>
-        <translation type="unfinished"></translation>
+        <translation>Rapport de plantage</translation>
     </message>
     <message>
         <source>Rollcall crashed. The report below contains no secrets and nothing about your clusters, and it was not sent anywhere. It is saved in %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Rollcall a planté. Le rapport ci-dessous ne contient aucun secret ni rien sur vos clusters, et n’a été envoyé nulle part. Il est enregistré dans %1.</translation>
     </message>
 </context>
 <context>
@@ -10745,7 +10745,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     </message>
     <message>
         <source>A command is still running. Wait for it or stop it before you abort.</source>
-        <translation type="unfinished"></translation>
+        <translation>Une commande est encore en cours. Attendez sa fin ou arrêtez-la avant d’abandonner.</translation>
     </message>
     <message>
         <source>Nothing.</source>
@@ -10908,31 +10908,31 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     </message>
     <message>
         <source>Warning: this held when the step began, but not now</source>
-        <translation type="unfinished"></translation>
+        <translation>Attention : c’était vrai au début de l’étape, mais plus maintenant</translation>
     </message>
     <message>
         <source>Not included: run this yourself on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Non inclus : à exécuter vous-même sur cet ordinateur</translation>
     </message>
     <message>
         <source>Not included: run this yourself on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Non inclus : à exécuter vous-même sur %1</translation>
     </message>
     <message>
         <source>On %1 (ssh %2)</source>
-        <translation type="unfinished"></translation>
+        <translation>Sur %1 (ssh %2)</translation>
     </message>
     <message>
         <source>Open your terminal with these commands?</source>
-        <translation type="unfinished"></translation>
+        <translation>Ouvrir votre terminal avec ces commandes ?</translation>
     </message>
     <message>
         <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1. If ssh or sudo needs a password, your terminal opens instead.</source>
-        <translation type="unfinished"></translation>
+        <translation>Exécuter ces commandes dans cet ordre ? Le premier échec arrête la suite, et chacune peut durer jusqu’à %1. Si ssh ou sudo demande un mot de passe, votre terminal s’ouvre à la place.</translation>
     </message>
     <message>
         <source>&amp;Run</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Exécuter</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -10940,31 +10940,31 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     </message>
     <message>
         <source>This is production. Type %1 to confirm.</source>
-        <translation type="unfinished"></translation>
+        <translation>Il s’agit de la production. Saisissez %1 pour confirmer.</translation>
     </message>
     <message>
         <source>Stop waiting</source>
-        <translation type="unfinished"></translation>
+        <translation>Ne plus attendre</translation>
     </message>
     <message>
         <source>Stop the command</source>
-        <translation type="unfinished"></translation>
+        <translation>Arrêter la commande</translation>
     </message>
     <message>
         <source>The command may still be running, and its result will not be recorded. Check the host before you run it again.</source>
-        <translation type="unfinished"></translation>
+        <translation>La commande est peut-être encore en cours et son résultat ne sera pas consigné. Vérifiez l’hôte avant de la relancer.</translation>
     </message>
     <message>
         <source>This kills the command, with sudo if necessary, and skips those after it. Its work may be left half done.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cela tue la commande, avec sudo si nécessaire, et ignore les suivantes. Son travail peut rester à moitié fait.</translation>
     </message>
     <message>
         <source>&amp;Stop</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Arrêter</translation>
     </message>
     <message>
         <source>Keep Waiting</source>
-        <translation type="unfinished"></translation>
+        <translation>Continuer d’attendre</translation>
     </message>
 </context>
 <context>
@@ -11046,23 +11046,23 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     <name>rollcall::HelpWindow</name>
     <message>
         <source>No page contains these words.</source>
-        <translation type="unfinished"></translation>
+        <translation>Aucune page ne contient ces mots.</translation>
     </message>
     <message>
         <source>Help</source>
-        <translation type="unfinished"></translation>
+        <translation>Aide</translation>
     </message>
     <message>
         <source>Search the help (English)</source>
-        <translation type="unfinished"></translation>
+        <translation>Chercher dans l’aide (en anglais)</translation>
     </message>
     <message>
         <source>Table of contents</source>
-        <translation type="unfinished"></translation>
+        <translation>Sommaire</translation>
     </message>
     <message>
         <source>Back</source>
-        <translation type="unfinished"></translation>
+        <translation>Retour</translation>
     </message>
     <message>
         <source>Close</source>
@@ -12078,7 +12078,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     <name>rollcall::OutputBox</name>
     <message>
         <source>Output of the commands</source>
-        <translation type="unfinished"></translation>
+        <translation>Sortie des commandes</translation>
     </message>
 </context>
 <context>
@@ -12182,7 +12182,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     </message>
     <message>
         <source>The whole group</source>
-        <translation type="unfinished"></translation>
+        <translation>Tout le groupe</translation>
     </message>
 </context>
 <context>
@@ -12752,15 +12752,15 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     <name>rollcall::StepRunner</name>
     <message>
         <source>The step or its hosts changed in the meantime. Nothing was run.</source>
-        <translation type="unfinished"></translation>
+        <translation>L’étape ou ses hôtes ont changé entre-temps. Rien n’a été exécuté.</translation>
     </message>
     <message>
         <source>Press Enter to run this, or Ctrl+C to leave it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Appuyez sur Entrée pour exécuter, ou sur Ctrl+C pour annuler.</translation>
     </message>
     <message>
         <source>No terminal was found. Set the variable TERMINAL, or copy the commands.</source>
-        <translation type="unfinished"></translation>
+        <translation>Aucun terminal trouvé. Définissez la variable TERMINAL ou copiez les commandes.</translation>
     </message>
 </context>
 <context>
@@ -12849,7 +12849,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     <name>rollcall::TimePlot</name>
     <message>
         <source>dotted: from Prometheus</source>
-        <translation type="unfinished"></translation>
+        <translation>pointillés : issu de Prometheus</translation>
     </message>
 </context>
 <context>
@@ -12929,7 +12929,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     </message>
     <message>
         <source>%1 (from Prometheus)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (issu de Prometheus)</translation>
     </message>
 </context>
 <context>
@@ -13432,7 +13432,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     </message>
     <message>
         <source>&amp;Help for This Page</source>
-        <translation type="unfinished"></translation>
+        <translation>Ai&amp;de sur cette page</translation>
     </message>
     <message>
         <source>&amp;Keys</source>

@@ -296,15 +296,15 @@ Or, after mmctl auth login:</source>
     </message>
     <message>
         <source>an object { &quot;url&quot;: URL, &quot;token&quot;: secret reference }</source>
-        <translation type="unfinished"></translation>
+        <translation>オブジェクト { &quot;url&quot;: URL, &quot;token&quot;: シークレット参照 }</translation>
     </message>
     <message>
         <source>expected token or login, not both</source>
-        <translation type="unfinished"></translation>
+        <translation>token と login はどちらか一方だけ指定してください</translation>
     </message>
     <message>
         <source>an object with proxy or database; each node has its own ssh</source>
-        <translation type="unfinished"></translation>
+        <translation>proxy または database を持つオブジェクト (ノードの ssh は各ノードに指定)</translation>
     </message>
     <message>
         <source>user@host:port, or a host of the ssh configuration</source>
@@ -336,7 +336,7 @@ Or, after mmctl auth login:</source>
     </message>
     <message>
         <source>the node&apos;s instance label in Prometheus</source>
-        <translation type="unfinished"></translation>
+        <translation>Prometheus でのノードの instance ラベル</translation>
     </message>
     <message>
         <source>a list of nodes</source>
@@ -420,7 +420,7 @@ Or, after mmctl auth login:</source>
     </message>
     <message>
         <source> and </source>
-        <translation type="unfinished"></translation>
+        <translation> と </translation>
     </message>
     <message>
         <source>expected node or url, not both</source>
@@ -723,11 +723,11 @@ Or, after mmctl auth login:</source>
     </message>
     <message>
         <source>Group</source>
-        <translation type="unfinished"></translation>
+        <translation>グループ</translation>
     </message>
     <message>
         <source>A customer or a region, if you watch many clusters</source>
-        <translation type="unfinished"></translation>
+        <translation>顧客や地域 (クラスターが多い場合)</translation>
     </message>
     <message>
         <source>Environment</source>
@@ -783,15 +783,15 @@ Or, after mmctl auth login:</source>
     </message>
     <message>
         <source>ssh to the proxy</source>
-        <translation type="unfinished"></translation>
+        <translation>プロキシへの ssh</translation>
     </message>
     <message>
         <source>user@host, for running steps of the guide</source>
-        <translation type="unfinished"></translation>
+        <translation>user@host (ガイドのステップ実行用)</translation>
     </message>
     <message>
         <source>ssh to the database</source>
-        <translation type="unfinished"></translation>
+        <translation>データベースへの ssh</translation>
     </message>
     <message>
         <source>CA file</source>
@@ -991,11 +991,11 @@ Or, after mmctl auth login:</source>
     </message>
     <message>
         <source>Instance in Prometheus</source>
-        <translation type="unfinished"></translation>
+        <translation>Prometheus のインスタンス</translation>
     </message>
     <message>
         <source>Found by address or name</source>
-        <translation type="unfinished"></translation>
+        <translation>アドレスまたは名前で検出</translation>
     </message>
     <message>
         <source>Health token (GitLab)</source>
@@ -2114,47 +2114,47 @@ Or, after mmctl auth login:</source>
     <name>GuideRuns</name>
     <message>
         <source>No connection to %1. That does not stop the command; Rollcall keeps trying to get its result.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 に接続できません。切断でコマンドは止まりません。Rollcall は結果の取得を再試行します。</translation>
     </message>
     <message>
         <source>Stopping the command on %1…</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 のコマンドを停止しています…</translation>
     </message>
     <message>
         <source>Running command %1 of %2 on %3…</source>
-        <translation type="unfinished"></translation>
+        <translation>%3 でコマンド %1/%2 を実行しています…</translation>
     </message>
     <message>
         <source>Stop the command…</source>
-        <translation type="unfinished"></translation>
+        <translation>コマンドを停止…</translation>
     </message>
     <message>
         <source>Stop waiting…</source>
-        <translation type="unfinished"></translation>
+        <translation>待機をやめる…</translation>
     </message>
     <message>
         <source>Run the remaining commands…</source>
-        <translation type="unfinished"></translation>
+        <translation>残りのコマンドを実行…</translation>
     </message>
     <message>
         <source>Run this step again…</source>
-        <translation type="unfinished"></translation>
+        <translation>このステップを再実行…</translation>
     </message>
     <message>
         <source>Run this step…</source>
-        <translation type="unfinished"></translation>
+        <translation>このステップを実行…</translation>
     </message>
     <message>
         <source>Shows what will run where over ssh, and asks first</source>
-        <translation type="unfinished"></translation>
+        <translation>ssh でどこで何を実行するかを表示し、事前に確認します</translation>
     </message>
     <message>
         <source>Run in a terminal…</source>
-        <translation type="unfinished"></translation>
+        <translation>端末で実行…</translation>
     </message>
     <message>
         <source>For commands that ask for a password or other input</source>
-        <translation type="unfinished"></translation>
+        <translation>パスワードなどの入力を求めるコマンド用</translation>
     </message>
 </context>
 <context>
@@ -3111,11 +3111,11 @@ Or, after mmctl auth login:</source>
     </message>
     <message>
         <source>MMM yyyy</source>
-        <translation type="unfinished"></translation>
+        <translation>yyyy年M月</translation>
     </message>
     <message>
         <source>d MMM</source>
-        <translation type="unfinished"></translation>
+        <translation>M月d日</translation>
     </message>
     <message>
         <source>The cluster</source>
@@ -4578,47 +4578,47 @@ Or, after mmctl auth login:</source>
     </message>
     <message>
         <source>No result from {host} yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} からの結果はまだありません。</translation>
     </message>
     <message>
         <source>Finished on {host} with exit status 0.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} で終了ステータス 0 で完了しました。</translation>
     </message>
     <message>
         <source>Failed on {host} with exit status {status}.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} で終了ステータス {status} で失敗しました。</translation>
     </message>
     <message>
         <source>Cancelled on {host}. It may be partly done.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} でキャンセルしました。途中まで実行された可能性があります。</translation>
     </message>
     <message>
         <source>Timed out on {host} and was stopped. It may be partly done.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} でタイムアウトし、停止されました。途中まで実行された可能性があります。</translation>
     </message>
     <message>
         <source>Ended on {host} without an exit status. It may be partly done.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} で終了ステータスなしに終了しました。途中まで実行された可能性があります。</translation>
     </message>
     <message>
         <source>{host} rebooted before the command had a result. It may be partly done.</source>
-        <translation type="unfinished"></translation>
+        <translation>コマンドの結果が出る前に {host} が再起動しました。途中まで実行された可能性があります。</translation>
     </message>
     <message>
         <source>Could not log in to {host}. The command did not run.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} にログインできませんでした。コマンドは実行されていません。</translation>
     </message>
     <message>
         <source>{host} has no record of the command. It probably never started.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} にコマンドの記録がありません。おそらく開始されていません。</translation>
     </message>
     <message>
         <source>{host} asks for a password. Run the command in a terminal.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} がパスワードを要求しています。端末でコマンドを実行してください。</translation>
     </message>
     <message>
         <source>No longer waiting for {host}. The command may still be running.</source>
-        <translation type="unfinished"></translation>
+        <translation>{host} の待機をやめました。コマンドはまだ実行中の可能性があります。</translation>
     </message>
     <message numerus="yes">
         <source>{nodes} has not told its list yet</source>
@@ -8470,7 +8470,7 @@ No rows: it is no lock.</source>
     <message>
         <source>yyyy-MM-dd</source>
         <extracomment>A date in figures. English uses the ISO form, which reads the same in every country.</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>yyyy/MM/dd</translation>
     </message>
     <message>
         <source>Generic</source>
@@ -8818,7 +8818,7 @@ No rows: it is no lock.</source>
     </message>
     <message>
         <source>Name, version, state, reason, cluster or group. !word leaves out what matches.</source>
-        <translation type="unfinished"></translation>
+        <translation>名前、バージョン、状態、理由、クラスター、グループ。!語句 で一致するものを除外します。</translation>
     </message>
     <message>
         <source>Tiles</source>
@@ -8846,8 +8846,8 @@ No rows: it is no lock.</source>
     </message>
     <message numerus="yes">
         <source>%n more notice(s). Choose a cluster to see its own.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>ほかに %n 件のお知らせがあります。クラスターを選ぶと表示されます。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -9526,7 +9526,7 @@ No rows: it is no lock.</source>
     </message>
     <message>
         <source>group of clusters</source>
-        <translation type="unfinished"></translation>
+        <translation>クラスターのグループ</translation>
     </message>
     <message>
         <source>cluster</source>
@@ -9754,11 +9754,11 @@ No rows: it is no lock.</source>
     <name>rollcall::DesktopSession</name>
     <message>
         <source>Crash report</source>
-        <translation type="unfinished"></translation>
+        <translation>クラッシュレポート</translation>
     </message>
     <message>
         <source>Rollcall crashed. The report below contains no secrets and nothing about your clusters, and it was not sent anywhere. It is saved in %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Rollcall がクラッシュしました。以下のレポートにシークレットやクラスターの情報は含まれず、どこにも送信されていません。保存先は %1 です。</translation>
     </message>
 </context>
 <context>
@@ -10548,7 +10548,7 @@ No rows: it is no lock.</source>
     </message>
     <message>
         <source>A command is still running. Wait for it or stop it before you abort.</source>
-        <translation type="unfinished"></translation>
+        <translation>コマンドがまだ実行中です。中止する前に、終了を待つか停止してください。</translation>
     </message>
     <message>
         <source>Nothing.</source>
@@ -10710,31 +10710,31 @@ No rows: it is no lock.</source>
     </message>
     <message>
         <source>Warning: this held when the step began, but not now</source>
-        <translation type="unfinished"></translation>
+        <translation>警告: ステップ開始時には満たされていましたが、現在は満たされていません</translation>
     </message>
     <message>
         <source>Not included: run this yourself on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>対象外: このコンピューターで手動で実行してください</translation>
     </message>
     <message>
         <source>Not included: run this yourself on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>対象外: %1 で手動で実行してください</translation>
     </message>
     <message>
         <source>On %1 (ssh %2)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 で実行 (ssh %2)</translation>
     </message>
     <message>
         <source>Open your terminal with these commands?</source>
-        <translation type="unfinished"></translation>
+        <translation>これらのコマンドを端末で開きますか?</translation>
     </message>
     <message>
         <source>Run these commands, in this order? The first failure stops the rest, and each may take up to %1. If ssh or sudo needs a password, your terminal opens instead.</source>
-        <translation type="unfinished"></translation>
+        <translation>これらのコマンドをこの順に実行しますか? 失敗した時点で残りは実行されません。各コマンドの制限時間は %1 です。ssh や sudo にパスワードが必要な場合は、代わりに端末が開きます。</translation>
     </message>
     <message>
         <source>&amp;Run</source>
-        <translation type="unfinished"></translation>
+        <translation>実行(&amp;R)</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -10742,31 +10742,31 @@ No rows: it is no lock.</source>
     </message>
     <message>
         <source>This is production. Type %1 to confirm.</source>
-        <translation type="unfinished"></translation>
+        <translation>本番環境です。確認のため %1 と入力してください。</translation>
     </message>
     <message>
         <source>Stop waiting</source>
-        <translation type="unfinished"></translation>
+        <translation>待機をやめる</translation>
     </message>
     <message>
         <source>Stop the command</source>
-        <translation type="unfinished"></translation>
+        <translation>コマンドを停止</translation>
     </message>
     <message>
         <source>The command may still be running, and its result will not be recorded. Check the host before you run it again.</source>
-        <translation type="unfinished"></translation>
+        <translation>コマンドはまだ実行中の可能性があり、結果は記録されません。再実行する前にホストを確認してください。</translation>
     </message>
     <message>
         <source>This kills the command, with sudo if necessary, and skips those after it. Its work may be left half done.</source>
-        <translation type="unfinished"></translation>
+        <translation>コマンドを強制終了し (必要なら sudo を使用)、後続のコマンドは実行しません。作業が途中のままになる可能性があります。</translation>
     </message>
     <message>
         <source>&amp;Stop</source>
-        <translation type="unfinished"></translation>
+        <translation>停止(&amp;S)</translation>
     </message>
     <message>
         <source>Keep Waiting</source>
-        <translation type="unfinished"></translation>
+        <translation>待機を続ける</translation>
     </message>
 </context>
 <context>
@@ -10848,23 +10848,23 @@ No rows: it is no lock.</source>
     <name>rollcall::HelpWindow</name>
     <message>
         <source>No page contains these words.</source>
-        <translation type="unfinished"></translation>
+        <translation>この語句を含むページはありません。</translation>
     </message>
     <message>
         <source>Help</source>
-        <translation type="unfinished"></translation>
+        <translation>ヘルプ</translation>
     </message>
     <message>
         <source>Search the help (English)</source>
-        <translation type="unfinished"></translation>
+        <translation>ヘルプを検索 (英語)</translation>
     </message>
     <message>
         <source>Table of contents</source>
-        <translation type="unfinished"></translation>
+        <translation>目次</translation>
     </message>
     <message>
         <source>Back</source>
-        <translation type="unfinished"></translation>
+        <translation>戻る</translation>
     </message>
     <message>
         <source>Close</source>
@@ -11877,7 +11877,7 @@ No rows: it is no lock.</source>
     <name>rollcall::OutputBox</name>
     <message>
         <source>Output of the commands</source>
-        <translation type="unfinished"></translation>
+        <translation>コマンドの出力</translation>
     </message>
 </context>
 <context>
@@ -11981,7 +11981,7 @@ No rows: it is no lock.</source>
     </message>
     <message>
         <source>The whole group</source>
-        <translation type="unfinished"></translation>
+        <translation>グループ全体</translation>
     </message>
 </context>
 <context>
@@ -12550,15 +12550,15 @@ No rows: it is no lock.</source>
     <name>rollcall::StepRunner</name>
     <message>
         <source>The step or its hosts changed in the meantime. Nothing was run.</source>
-        <translation type="unfinished"></translation>
+        <translation>確認中にステップまたはホストが変わりました。何も実行されていません。</translation>
     </message>
     <message>
         <source>Press Enter to run this, or Ctrl+C to leave it.</source>
-        <translation type="unfinished"></translation>
+        <translation>実行するには Enter、やめるには Ctrl+C を押してください。</translation>
     </message>
     <message>
         <source>No terminal was found. Set the variable TERMINAL, or copy the commands.</source>
-        <translation type="unfinished"></translation>
+        <translation>端末が見つかりません。環境変数 TERMINAL を設定するか、コマンドをコピーしてください。</translation>
     </message>
 </context>
 <context>
@@ -12647,7 +12647,7 @@ No rows: it is no lock.</source>
     <name>rollcall::TimePlot</name>
     <message>
         <source>dotted: from Prometheus</source>
-        <translation type="unfinished"></translation>
+        <translation>点線: Prometheus のデータ</translation>
     </message>
 </context>
 <context>
@@ -12727,7 +12727,7 @@ No rows: it is no lock.</source>
     </message>
     <message>
         <source>%1 (from Prometheus)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (Prometheus のデータ)</translation>
     </message>
 </context>
 <context>
@@ -13228,7 +13228,7 @@ No rows: it is no lock.</source>
     </message>
     <message>
         <source>&amp;Help for This Page</source>
-        <translation type="unfinished"></translation>
+        <translation>このページのヘルプ(&amp;H)</translation>
     </message>
     <message>
         <source>&amp;Keys</source>

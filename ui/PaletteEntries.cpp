@@ -6,6 +6,7 @@
 #include "ui/models/Words.h"
 #include "ui/pages/SettingsPage.h"
 #include "ui/shell/Shell.h"
+#include "ui/widgets/Mnemonic.h"
 
 #include <QAction>
 #include <QFileInfo>
@@ -67,9 +68,8 @@ std::vector<CommandPalette::Entry> paletteEntries(MainWindow &window, const QLis
     }
     for (QAction *action : std::as_const(others)) {
         if (action->isEnabled())
-            entries.push_back({QString(action->text()).remove(u'&'),
-                               action->shortcut().toString(QKeySequence::NativeText), std::nullopt,
-                               [action] { action->trigger(); }, action->whatsThis()});
+            entries.push_back({withoutMnemonic(action->text()), action->shortcut().toString(QKeySequence::NativeText),
+                               std::nullopt, [action] { action->trigger(); }, action->whatsThis()});
     }
     const auto *settings = window.findChild<SettingsPage *>();
     for (const SettingsPage::Section &section : settings->sections())
@@ -79,7 +79,7 @@ std::vector<CommandPalette::Entry> paletteEntries(MainWindow &window, const QLis
         ExtraAction root;
         if (!menu.isVisible || menu.isVisible())
             root.children = menu.actions();
-        addExtras(entries, QString(menu.title).remove(u'&'), root);
+        addExtras(entries, withoutMnemonic(menu.title), root);
     }
     for (const QString &path : window.recentFiles())
         entries.push_back({QFileInfo(path).fileName(), CommandPalette::tr("open %1").arg(path), std::nullopt,

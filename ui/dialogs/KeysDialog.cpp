@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dialogs/KeysDialog.h"
+#include "ui/widgets/Mnemonic.h"
 
 #include <QAction>
 #include <QDialogButtonBox>
@@ -34,7 +35,7 @@ KeysDialog::KeysDialog(const Theme &theme, const QList<QAction *> &actions, QWid
         const QString keys = QKeySequence::listToString(action->shortcuts(), QKeySequence::NativeText);
         if (!keys.isEmpty())
             rows << std::pair(QString(keys).replace(QStringLiteral("; "), QStringLiteral(", ")),
-                              QString(action->text()).remove(u'&').remove(u'…'));
+                              withoutMnemonic(action->text()).remove(u'…'));
     }
     rows << std::pair(tr("Arrows"), tr("Move between tiles, between cells"))
          << std::pair(tr("Home, End"), tr("To the first, the last tile"))

@@ -6,6 +6,7 @@
 #include "health/Wording.h"
 #include "ui/Languages.h"
 #include "ui/shell/TabOrder.h"
+#include "ui/widgets/Mnemonic.h"
 #include "ui/widgets/NotificationSettings.h"
 #include "ui/widgets/PageHead.h"
 #include "ui/widgets/WrapLayout.h"
@@ -41,7 +42,7 @@ QString textOf(const QWidget &section)
         for (int i = 0; i < choice->count(); ++i)
             texts << choice->itemText(i);
     }
-    return texts.join(u' ').remove(u'&');
+    return withoutMnemonic(texts.join(u' '));
 }
 
 /// Scrolling the page must not change the setting that passes under the pointer.

@@ -5,6 +5,7 @@
 #include "ui/charts/TimeChart.h"
 #include "ui/charts/TrendContent.h"
 #include "ui/models/Words.h"
+#include "ui/widgets/Mnemonic.h"
 #include "ui/widgets/WrapLayout.h"
 
 #include <QCheckBox>
@@ -104,7 +105,7 @@ QWidget *BundleForm::addField(const QString &label, QWidget *control, const char
     auto *text = new QLabel(label, field);
     text->setBuddy(control);
     control->setObjectName(QLatin1StringView(name));
-    control->setAccessibleName(QString(label).remove(u'&').remove(u':'));
+    control->setAccessibleName(withoutMnemonic(label).remove(u':'));
     line->addWidget(text);
     line->addWidget(control);
     m_fields->addWidget(field);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/GuideForm.h"
 
+#include "ui/widgets/Mnemonic.h"
 #include "ui/widgets/WrapLayout.h"
 
 #include <QCheckBox>
@@ -94,7 +95,7 @@ QWidget *GuideForm::addField(const QString &label, QWidget *control, const char 
     auto *text = new QLabel(label, field);
     text->setBuddy(control);
     control->setObjectName(QLatin1StringView(name));
-    control->setAccessibleName(QString(label).remove(u'&').remove(u':'));
+    control->setAccessibleName(withoutMnemonic(label).remove(u':'));
     line->addWidget(text);
     line->addWidget(control);
     m_layout->addWidget(field);

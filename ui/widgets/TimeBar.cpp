@@ -3,6 +3,7 @@
 #include "ui/widgets/TimeBar.h"
 
 #include "ui/models/Words.h"
+#include "ui/widgets/Mnemonic.h"
 #include "ui/widgets/TimeSlider.h"
 #include "ui/widgets/WrappedLabel.h"
 
@@ -207,12 +208,12 @@ void TimeBar::restyle()
     m_previous->setIcon(iconOf(isMirrored ? Sign::On : Sign::Back, ink, size, ratio));
     m_next->setIcon(iconOf(isMirrored ? Sign::Back : Sign::On, ink, size, ratio));
     for (QAction *action : {m_play, m_previous, m_next}) {
-        const QString text = QString(action->text()).remove(u'&');
+        const QString text = withoutMnemonic(action->text());
         action->setToolTip(tr("%1 (%2)").arg(text, action->shortcut().toString(QKeySequence::NativeText)));
     }
     for (QToolButton *button : std::as_const(m_buttons)) {
         button->setIconSize(QSize(size, size));
-        button->setAccessibleName(QString(button->defaultAction()->text()).remove(u'&'));
+        button->setAccessibleName(withoutMnemonic(button->defaultAction()->text()));
     }
     m_moment->setFont(m_theme.font(Theme::Text::Title, true));
     m_moment->updateGeometry();
