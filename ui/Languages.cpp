@@ -33,8 +33,6 @@ QString Languages::nameOf(const QString &code)
     // Qt adds the country to some: "American English", "español de España".
     QString name = code == u"en" ? u"English"_s : QLocale(code).nativeLanguageName().section(u' ', 0, 0);
     return name.replace(0, 1, name.left(1).toUpper());
-_s:
-    QLocale(code).nativeLanguageName(); // Qt says "American English"
 }
 
 QString Languages::choice() const

@@ -10,7 +10,7 @@ namespace rollcall {
 // Internal parts of the cluster file reader. Other code calls ClusterFile::parse().
 
 /// A larger file cannot be a cluster file.
-constexpr qsizetype LargestFile = 8 * 1024 * 1024;
+constexpr qsizetype LargestFile = qsizetype{8} * 1024 * 1024;
 
 /// Reads all of `probes[]`. The nodes must be read first, because probes refer to them.
 std::vector<GenericProbe> readProbes(FaultList &faults, const JsonAt &at, const ClusterFile &file);

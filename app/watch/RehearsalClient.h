@@ -29,7 +29,7 @@ public:
     static constexpr Milliseconds StartPatience{30000};
     static constexpr Milliseconds AnswerPatience{10000};
     /// The longest line that is read.
-    static constexpr qsizetype LongestLine = 1024 * 1024;
+    static constexpr qsizetype LongestLine = qsizetype{1024} * 1024;
 
     struct Node
     {

@@ -170,7 +170,8 @@ void TimePlot::paint(QPainter *painter, const QStyleOptionGraphicsItem *, QWidge
         painter->setFont(m_theme.font(Theme::Text::Caption));
         painter->setPen(colours.secondary);
         painter->drawText(head.adjusted(metrics.horizontalAdvance(m_content.title) + m_theme.unit(), 0, 0, 0),
-                          Qt::AlignLeft | Qt::AlignVCenter, tr("dotted: from Prometheus"));
+                          Qt::AlignLeft | Qt::AlignVCenter,
+                          QCoreApplication::translate("TimeChart", "dotted: from Prometheus"));
     }
     if (m_content.hasThreshold && shownThreshold() && !isThresholdInSight()) {
         painter->setFont(m_theme.font(Theme::Text::Caption));
