@@ -68,7 +68,8 @@ std::optional<BeliefRow> listedBy(const MemberView &view, const TargetFacts &fac
     if (!view.wasRead)
         return std::nullopt;
     BeliefRow row;
-    row.at = view.at;
+    // The view is only dated when the rules run, which an unchanged list does not make them do.
+    row.at = facts.membership ? facts.membership->at : view.at;
     row.isCurrent = view.isKnown;
     row.of.reserve(view.nodes.size());
     for (const TargetId node : view.nodes)
@@ -88,7 +89,7 @@ std::optional<BeliefRow> heldBy(const MemberView &view, const TargetFacts &facts
     if (!view.wasRead)
         return std::nullopt;
     BeliefRow row;
-    row.at = view.at;
+    row.at = facts.gossipList ? facts.gossipList->at : view.at;
     row.isCurrent = view.isKnown;
     row.of.reserve(view.held.size());
     for (const auto &[node, state] : view.held)

@@ -280,6 +280,24 @@ TEST_F(GateTest, InClusterIsSeenByAllAndSeesAll)
     EXPECT_EQ(verdict(GateKind::InCluster, {u"app1"_s}), Holds) << "who is stopped is no peer";
 }
 
+TEST_F(GateTest, AnUnchangedListCountsAlthoughTheRulesDidNotRunAgain)
+{
+    begin();
+    sweep();
+    ClusterMoment moment;
+    moment.file = m_cluster.last->file;
+    m_cluster.bench.elapsed += 2min;
+    for (int node = 1; node <= 3; ++node) {
+        const TargetFacts &facts = m_cluster.last->targets[static_cast<std::size_t>(node - 1)]->facts;
+        m_cluster.bench.answer(node, facts.health->probe, {facts.health->value});
+        m_cluster.bench.answer(node, facts.membership->probe, {facts.membership->value});
+    }
+    moment.at = m_cluster.bench.now();
+    moment.utc = m_cluster.bench.utc();
+    m_cluster.last = buildClusterState(std::move(moment), m_cluster.bench.evaluator(), m_cluster.bench.evaluation);
+    EXPECT_EQ(verdict(GateKind::InCluster), Holds) << m_evidence.toStdString();
+}
+
 TEST_F(GateTest, TheFirstThatRunsHasNobodyToBeSeenBy)
 {
     m_cluster.node(u"app1"_s).isRunning = false;
