@@ -25,11 +25,11 @@ Colours light()
     c.accentSoft = QColor(0xdd, 0xeb, 0xf9);
     c.production = QColor(0x7a, 0x2f, 0x8f);
     c.productionText = QColor(0xff, 0xff, 0xff);
-    c.ok = QColor(0x0f, 0x6b, 0x33);
-    c.unknown = QColor(0x73, 0x7f, 0x8d);
-    c.warning = QColor(0xb8, 0x6e, 0x00);
-    c.critical = QColor(0xd0, 0x36, 0x0e);
-    c.info = QColor(0x2f, 0x6c, 0xc0);
+    c.ok = QColor(0x0b, 0x5a, 0x2a);
+    c.unknown = QColor(0x61, 0x6c, 0x79);
+    c.warning = QColor(0x98, 0x5b, 0x00);
+    c.critical = QColor(0xb0, 0x28, 0x08);
+    c.info = QColor(0x26, 0x60, 0xb0);
     c.warningSoft = QColor(0xff, 0xf8, 0xea);
     c.criticalSoft = QColor(0xff, 0xf0, 0xeb);
     return c;
@@ -51,10 +51,10 @@ Colours dark()
     c.accentSoft = QColor(0x23, 0x36, 0x4c);
     c.production = QColor(0xc0, 0x84, 0xd6);
     c.productionText = QColor(0x1c, 0x0c, 0x22);
-    c.ok = QColor(0x38, 0x9e, 0x5a);
+    c.ok = QColor(0x26, 0xaa, 0x94);
     c.unknown = QColor(0x8b, 0x97, 0xa5);
     c.warning = QColor(0xf5, 0xb8, 0x3d);
-    c.critical = QColor(0xff, 0x6e, 0x45);
+    c.critical = QColor(0xff, 0x85, 0x60);
     c.info = QColor(0x6f, 0xa8, 0xf0);
     c.warningSoft = QColor(0x2b, 0x26, 0x1b);
     c.criticalSoft = QColor(0x33, 0x20, 0x1b);
@@ -81,7 +81,7 @@ Colours highContrast()
     c.unknown = QColor(0xc8, 0xc8, 0xc8);
     c.warning = QColor(0xff, 0xdd, 0x33);
     c.critical = QColor(0xff, 0x72, 0x50);
-    c.info = QColor(0x80, 0xc0, 0xff);
+    c.info = QColor(0x8c, 0xc8, 0xff);
     c.warningSoft = c.card;
     c.criticalSoft = c.card;
     return c;
@@ -162,14 +162,14 @@ const QColor &Colours::surface(State state) const
 
 QColor Colours::chartLine(int index) const
 {
-    static constexpr std::array<QRgb, LineColours> Light{0x0072b2, 0xb0568a, 0x00836a, 0xa65e00,
-                                                         0x5b4bb5, 0x555b63, 0x2a8fc7, 0x7a7400};
-    static constexpr std::array<QRgb, LineColours> Dark{0x56b4e9, 0xe08bc0, 0x2fc6a4, 0xe69f00,
-                                                        0xa99bff, 0xd5d9de, 0xf0e442, 0xf4a582};
+    static constexpr std::array<QRgb, LineColours> Light{0x0069a8, 0xa04a7c, 0x00785f, 0xa75d00,
+                                                         0x40308f, 0x40454c, 0x5a2a10, 0x565410};
+    static constexpr std::array<QRgb, LineColours> Dark{0x56b4e9, 0xe08bc0, 0x2fc69c, 0xe69f00,
+                                                        0xa99bff, 0xd5d9de, 0xf0e442, 0xffbe64};
     if (index >= LineColours) {
         // Steps of the golden angle keep any number of hues apart; three levels of contrast separate the close ones.
         const auto hue = static_cast<float>(std::fmod(index * 0.381966, 1.0));
-        const double wanted = 4.5 + 2 * (index % 3);
+        const double wanted = (kind == Kind::HighContrast ? 7 : 6) + 2 * (index % 3);
         QColor colour;
         for (int step = 0; step < 50 && (step == 0 || contrast(colour, card) < wanted); ++step)
             colour = QColor::fromHslF(hue, 0.7F, static_cast<float>(kind == Kind::Light ? 60 - step : 40 + step) / 100)
@@ -205,7 +205,7 @@ QPalette Colours::palette() const
     p.setColor(QPalette::Shadow, kind == Kind::Light ? QColor(0x60, 0x68, 0x74) : QColor(0, 0, 0));
     QColor faint = secondary;
     if (kind == Kind::HighContrast)
-        faint = QColor(0x90, 0x90, 0x90); // contrast 7:1, yet clearly different from controls
+        faint = QColor(0x99, 0x99, 0x99); // contrast 7:1, yet clearly different from controls
     else
         faint.setAlphaF(0.7F);
     for (const QPalette::ColorRole role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText})

@@ -288,7 +288,7 @@ void TilePainter::paintHeader(QPainter &painter, const QRect &rect, const Sectio
             x = chip(painter, x, line, silence, Qt::transparent, m_colours.info);
     }
     if (section.isOffline)
-        x = chip(painter, x, line, Tile::tr("This computer is offline"), m_colours.control, m_colours.text);
+        x = chip(painter, x, line, Tile::tr("This computer is offline"), m_colours.secondary, m_colours.window);
     if (section.shown < section.counts.total()) {
         text(painter, m_caption, QRect(x, line.top(), std::max(0, right - x), line.height()), Qt::AlignLeft,
              Tile::tr("%1 of %2 shown").arg(section.shown).arg(section.counts.total()), m_colours.secondary);

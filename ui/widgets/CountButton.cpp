@@ -74,7 +74,7 @@ void CountButton::paintEvent(QPaintEvent *)
     const int shape = QFontMetrics(wordFont).height();
     int x = unit * 3 / 2;
     paintShape(painter, QRectF(x, (height() - shape) / 2.0, shape, shape), shapeOf(m_state),
-               isActive ? colours.state(m_state) : colours.control, colours.card);
+               isActive ? colours.state(m_state) : colours.unknown, colours.card);
     x += shape + unit;
     const QColor ink = isActive ? colours.text : colours.secondary;
     painter.setPen(ink);
