@@ -16,6 +16,7 @@
 #include "ui/pages/NodePage.h"
 #include "ui/pages/SettingsPage.h"
 #include "ui/pages/TrendsPage.h"
+#include "ui/shell/Accessibility.h"
 #include "ui/shell/Rail.h"
 #include "ui/shell/Shell.h"
 #include "ui/theme/AppIcon.h"
@@ -35,6 +36,7 @@ using namespace Qt::StringLiterals;
 
 MainWindow::MainWindow(Parts parts, QWidget *parent) : QMainWindow(parent), m_parts(std::move(parts))
 {
+    installAccessibility();
     setObjectName(u"window"_s);
     Clock &clock = m_parts.clock ? *m_parts.clock : m_systemClock;
     m_timeline = qobject_cast<Timeline *>(&m_parts.clusters);

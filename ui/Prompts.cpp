@@ -43,6 +43,8 @@ QTextEdit *sectionList(const std::vector<Prompts::Confirmation::Section> &sectio
     auto *list = new QTextEdit(parent);
     list->setObjectName(QStringLiteral("sections"));
     list->setReadOnly(true);
+    // A screen reader follows the caret.
+    list->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     list->setTabChangesFocus(true);
     list->setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     list->setAccessibleName(DialogPrompts::tr("Details"));

@@ -298,8 +298,9 @@ TEST_F(RecordingWindowTest, IsASliderToAssistiveTechnology)
     EXPECT_TRUE(spoken->text(QAccessible::Description).startsWith(words::fullMoment(*s_down)));
     EXPECT_TRUE(spoken->text(QAccessible::Description).endsWith(u"Critical"_s));
     ASSERT_NE(spoken->valueInterface(), nullptr);
-    EXPECT_EQ(spoken->valueInterface()->currentValue().toInt(), slider().value());
-    EXPECT_EQ(spoken->valueInterface()->maximumValue().toInt(), slider().maximum());
+    EXPECT_EQ(spoken->valueInterface()->currentValue().toInt(), slider().value() - slider().maximum());
+    EXPECT_EQ(spoken->valueInterface()->minimumValue().toInt(), -slider().maximum());
+    EXPECT_EQ(spoken->valueInterface()->maximumValue().toInt(), 0);
     for (const QToolButton *button : opened().bar().findChildren<QToolButton *>())
         EXPECT_FALSE(button->accessibleName().isEmpty());
 }

@@ -23,6 +23,7 @@ KeysDialog::KeysDialog(const Theme &theme, const QList<QAction *> &actions, QWid
     layout->setSpacing(theme.unit(2));
     auto *area = new QScrollArea(this);
     area->setObjectName(QStringLiteral("keysArea"));
+    area->setAccessibleName(windowTitle());
     area->setFrameShape(QFrame::NoFrame);
     area->setWidgetResizable(true);
     auto *sheet = new QWidget(area);

@@ -219,7 +219,8 @@ void BundlePage::refresh()
                                              "of all nodes in one archive, without secrets."));
     if (std::exchange(m_phase, phase) == phase || !shown)
         return;
-    Q_EMIT announced(m_summary->text());
+    if (phase != BundleJob::Phase::Collecting || !shown->items().empty()) // not "0 of 0"
+        Q_EMIT announced(m_summary->text());
     // The button that had the focus is hidden now.
     for (QPushButton *next : {m_cancel, m_save, m_folder, m_collect}) {
         if (next->isVisible()) {

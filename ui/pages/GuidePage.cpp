@@ -12,8 +12,10 @@
 #include "ui/widgets/GuideStepList.h"
 #include "ui/widgets/NoticeBar.h"
 #include "ui/widgets/PageHead.h"
+#include "ui/widgets/Speech.h"
 #include "ui/widgets/WrappedLabel.h"
 
+#include <QAccessible>
 #include <QHBoxLayout>
 #include <QPushButton>
 
@@ -157,6 +159,9 @@ void GuidePage::setSummary(GuideMark mark, const QString &text)
 {
     m_mark->setVisible(mark != GuideMark::None);
     m_mark->setMark(mark);
+    // The steps of a running procedure are announced with their titles.
+    if (isVisible() && !m_steps->isVisible() && text != m_summary->text())
+        speech::say(*this, text);
     m_summary->setSentence(text);
 }
 
@@ -165,6 +170,12 @@ void GuidePage::refresh()
     GuideSession *running = session();
     const bool isOpen = m_cluster.isValid() && m_clusters.contains(m_cluster);
     const bool isOver = running && running->state().isOver();
+    // Before its button vanishes, or Qt passes the focus on to whatever comes next, such as Abort.
+    const bool isNewPhase = m_form->isVisible() != (isOpen && !running) || m_close->isVisible() != isOver;
+    if (isNewPhase && isVisible() && isAncestorOf(window()->focusWidget()))
+        m_sheet->setFocus();
+    if (!running)
+        m_announced.clear();
     m_form->setVisible(isOpen && !running);
     m_steps->setVisible(running && !isOver);
     m_start->setVisible(isOpen && !running);
@@ -239,13 +250,41 @@ void GuidePage::showProgress(GuideSession &session)
     setSummary(state.isPaused ? GuideMark::Warning : GuideMark::Waiting, parts.join(u" · "_s));
     if (const ProcedureStep *step = state.current()) {
         const QString announcement = tr("%1: %2").arg(position, guide_words::text(step->title));
-        if (!m_announced.isEmpty() && m_announced != announcement) {
+        if (m_announced != announcement) {
+            m_marks.clear();
             Q_EMIT announced(announcement);
             m_sheet->toTop();
         }
         m_announced = announcement;
+        sayConditions(session);
     }
     showSelectedStep();
+}
+
+/// Says what the current step waits for, and when that changes.
+void GuidePage::sayConditions(const GuideSession &session)
+{
+    if (!QAccessible::isActive() || !isVisible())
+        return;
+    for (const GuideSection &section :
+         guide_sections::step(session.rollout(), session.state().step, false, m_clusters.now())) {
+        if (section.isFolded || section.id == "overrides"_L1)
+            continue;
+        QStringList awaited;
+        for (const GuideRow &row : section.rows) {
+            // Unknown and not yet take turns while the answers come in; both mean waiting.
+            const GuideMark mark = row.mark == GuideMark::Unknown ? GuideMark::Waiting : row.mark;
+            const auto before = std::exchange(m_marks[section.id + row.id], {mark, row.actions.size()});
+            if (mark != GuideMark::None && before.first == GuideMark::None)
+                awaited << row.text;
+            else if (mark != before.first || row.actions.size() > before.second)
+                speech::say(*this, speech::sentences(QStringList{row.text} + row.details));
+        }
+        if (!awaited.isEmpty())
+            speech::say(*this, section.heading.isEmpty()
+                                   ? speech::sentences(awaited)
+                                   : tr("%1: %2").arg(section.heading, speech::sentences(awaited)));
+    }
 }
 
 void GuidePage::showSelectedStep()

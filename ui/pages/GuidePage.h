@@ -7,6 +7,8 @@
 #include "ui/models/GuideSessions.h"
 #include "ui/models/GuideSheet.h"
 
+#include <QMap>
+
 class QBoxLayout;
 
 namespace rollcall {
@@ -45,6 +47,7 @@ private:
     void showPlan();
     void showProgress(GuideSession &session);
     void showSelectedStep();
+    void sayConditions(const GuideSession &session);
     void showReport(const GuideSession &session);
     void setSummary(GuideMark mark, const QString &text);
 
@@ -71,6 +74,8 @@ private:
     GuideDraft m_draft;
     ClusterKey m_cluster;
     QString m_announced; ///< the step announced last
+    /// The mark of each of its conditions, as announced, and how many buttons it had.
+    QMap<QString, std::pair<GuideMark, std::size_t>> m_marks;
 
     PageHead *m_head = nullptr;
     QPushButton *m_start = nullptr;

@@ -168,7 +168,7 @@ void IncidentsPage::showCluster(ClusterKey cluster)
 void IncidentsPage::entered()
 {
     m_wantsFocus = true;
-    m_table->setFocus();
+    (m_table->isVisible() ? static_cast<QWidget *>(m_table) : m_empty)->setFocus();
 }
 
 void IncidentsPage::reveal(const Link &link)

@@ -10,6 +10,7 @@
 #include "ui/setup/CredentialForm.h"
 #include "ui/setup/FoundServersView.h"
 #include "ui/shell/TabOrder.h"
+#include "ui/widgets/Speech.h"
 #include "ui/widgets/WrapLayout.h"
 #include "ui/widgets/WrappedLabel.h"
 
@@ -208,6 +209,8 @@ void SetupDialog::refresh()
 {
     const ClusterFile file = m_discovery.file();
     const QStringList titles{tr("Find the nodes"), tr("Give Rollcall read access (optional)"), tr("Name the cluster")};
+    if (isVisible() && m_title->text() != titles[static_cast<int>(m_step)])
+        speech::say(*this, titles[static_cast<int>(m_step)]);
     m_title->setSentence(titles[static_cast<int>(m_step)]);
     m_nodesStep->setVisible(m_step == Step::Nodes);
     if (m_access)
@@ -277,6 +280,7 @@ QString SetupDialog::saveNotes(const ClusterFile &file) const
 void SetupDialog::complain(const QString &message)
 {
     m_error->setSentence(message);
+    speech::say(*this, message);
     m_error->setVisible(!message.isEmpty());
     m_inMemory->hide();
 }

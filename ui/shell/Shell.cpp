@@ -13,14 +13,17 @@
 #include "ui/widgets/GuideBand.h"
 #include "ui/widgets/NoticeBar.h"
 #include "ui/widgets/ProductionFrame.h"
+#include "ui/widgets/Speech.h"
 #include "ui/widgets/TimeBar.h"
 
+#include <QAccessible>
 #include <QApplication>
 #include <QBoxLayout>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QScrollArea>
 #include <QStackedWidget>
+#include <QTimer>
 
 namespace rollcall {
 
@@ -242,6 +245,20 @@ void Shell::enter(const Link &place)
     page->entered();
     page->reveal(place);
     refresh();
+    // What the eye takes in first is text, where the focus never gets. Most pages have read theirs after a moment.
+    if (QAccessible::isActive()) {
+        QTimer::singleShot(150, this, [this, page] {
+            if (page != currentPage() || QApplication::activeModalWidget())
+                return;
+            QStringList parts;
+            if (page == m_pages.front()) {
+                parts << (m_header->isVisible() ? speech::textIn(*m_header) : QString());
+                for (const NoticeBar *bar : findChildren<NoticeBar *>())
+                    parts << (bar->isVisible() ? speech::textIn(*bar) : QString());
+            }
+            speech::say(*this, speech::sentences(parts << speech::textIn(*page)));
+        });
+    }
 }
 
 void Shell::setWall(bool isWall)

@@ -32,21 +32,27 @@ bool isStop(const QWidget &widget)
 
 } // namespace
 
-QList<QWidget *> tabStops(QWidget &root)
+QList<QWidget *> childrenInOrder(const QWidget &root)
 {
     QList<QWidget *> children;
-    if (const auto *tabs = qobject_cast<QTabWidget *>(&root))
+    if (const auto *tabs = qobject_cast<const QTabWidget *>(&root))
         children << tabs->tabBar();
     addWidgets(root.layout(), children);
     for (QWidget *child : root.findChildren<QWidget *>(Qt::FindDirectChildrenOnly)) {
         if (!children.contains(child))
             children << child;
     }
+    return children;
+}
+
+QList<QWidget *> tabStops(QWidget &root)
+{
     QList<QWidget *> stops;
-    for (QWidget *child : std::as_const(children)) {
+    for (QWidget *child : childrenInOrder(root)) {
         if (child->isWindow() || !child->isVisible() || !child->isEnabled())
             continue;
-        if (isStop(*child))
+        // Tab goes on from a line that is being read.
+        if (isStop(*child) || (child->hasFocus() && !child->focusProxy()))
             stops << child;
         stops << tabStops(*child);
     }

@@ -8,6 +8,8 @@ class QWidget;
 
 namespace rollcall {
 
+/// The direct children of `root`, in the order of its layout.
+QList<QWidget *> childrenInOrder(const QWidget &root);
 /// The visible and enabled controls below `root`, in the order of their layouts. Qt's own order is that of their
 /// creation, which is wrong for everything that is added later.
 QList<QWidget *> tabStops(QWidget &root);

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/tiles/BoardView.h"
 
+#include "ui/widgets/Speech.h"
+
 #include <QAccessible>
 #include <QHelpEvent>
 #include <QMouseEvent>
@@ -427,6 +429,13 @@ void BoardView::dataChanged(const QModelIndex &topLeft, const QModelIndex &botto
         QAccessible::updateAccessibility(&event);
     }
 #endif
+}
+
+/// QListView would look for the tile in its own layout, which is empty, and leave a screen reader silent.
+void BoardView::currentChanged(const QModelIndex &current, const QModelIndex &previous)
+{
+    QAbstractItemView::currentChanged(current, previous); // NOLINT(bugprone-parent-virtual-call)
+    speech::pointToCurrent(*this);
 }
 
 } // namespace rollcall

@@ -3,8 +3,7 @@
 #include "ui/widgets/Announcer.h"
 
 #include "ui/models/Words.h"
-
-#include <QAccessible>
+#include "ui/widgets/Speech.h"
 
 namespace rollcall {
 
@@ -30,8 +29,7 @@ void Announcer::say(const QString &text)
     setText(text);
     m_expiry->startAt(m_clock.now() + Stays);
     setAccessibleName(text);
-    QAccessibleEvent event(this, QAccessible::NameChanged);
-    QAccessible::updateAccessibility(&event);
+    speech::say(*this, text);
 }
 
 void Announcer::sayChanges(ClusterKey cluster)

@@ -7,8 +7,7 @@
 
 namespace rollcall {
 
-/// The latest event as one line in the status bar. Screen readers read it when the label's text changes. This works on
-/// every desktop, unlike alert events.
+/// The latest event as one line in the status bar. Screen readers say it, too.
 class Announcer final : public QLabel
 {
     Q_OBJECT

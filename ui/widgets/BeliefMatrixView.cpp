@@ -4,6 +4,7 @@
 
 #include "ui/theme/StateShape.h"
 #include "ui/widgets/BeliefMark.h"
+#include "ui/widgets/Speech.h"
 
 #include <QHeaderView>
 #include <QHelpEvent>
@@ -420,7 +421,9 @@ void BeliefMatrixView::leaveEvent(QEvent *event)
 
 void BeliefMatrixView::currentChanged(const QModelIndex &current, const QModelIndex &previous)
 {
-    QTableView::currentChanged(current, previous);
+    // QTableView would pull a screen reader to the other matrix, which follows this one.
+    QAbstractItemView::currentChanged(current, previous); // NOLINT(bugprone-parent-virtual-call)
+    speech::pointToCurrent(*this);
     showCell(current);
     m_rows->viewport()->update();
     m_columns->viewport()->update();

@@ -45,6 +45,7 @@ CommandBox::CommandBox(const Theme &theme, const QString &host, const QString &c
     auto *copy = new QPushButton(tr("Copy"), this);
     copy->setObjectName(QStringLiteral("copyCommand"));
     copy->setAccessibleName(copyName);
+    copy->setAccessibleDescription(m_host->text() + u' ' + command);
     copy->setAutoDefault(true);
     connect(copy, &QPushButton::clicked, this, [this, command] { Q_EMIT copyWanted(command); });
     line->addWidget(copy, 0, Qt::AlignBottom);

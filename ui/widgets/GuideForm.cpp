@@ -53,8 +53,10 @@ GuideForm::GuideForm(GuideDraft &draft, const Theme &theme, QWidget *parent)
     m_layout->setContentsMargins(0, 0, 0, 0);
     m_layout->setSpacing(theme.unit(2));
     m_procedure = addChoice(tr("&Procedure:"), "guideProcedure");
+    setFocusProxy(m_procedure);
     m_version = addChoice(tr("To &version:"), "guideVersion");
     m_version->setEditable(true);
+    m_version->lineEdit()->setAccessibleName(m_version->accessibleName());
     m_version->setInsertPolicy(QComboBox::NoInsert);
     m_strategy = addChoice(tr("&How:"), "guideStrategy");
     m_node = addChoice(tr("&Node:"), "guideNode");

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/GuideMarkView.h"
 
+#include "ui/models/Words.h"
 #include "ui/theme/StateShape.h"
 
 #include <QFontMetrics>
@@ -45,6 +46,25 @@ QPixmap guideMarkPixmap(GuideMark mark, const Colours &colours, int size, double
     return shapePixmap(look.shape, look.colour, colours.window, size, devicePixelRatio);
 }
 
+QString guideMarkWord(GuideMark mark)
+{
+    switch (mark) {
+    case GuideMark::None:
+        break;
+    case GuideMark::Good:
+        return words::stateWord(State::Ok);
+    case GuideMark::Waiting:
+        return GuideMarkView::tr("Waiting");
+    case GuideMark::Unknown:
+        return words::stateWord(State::Unknown);
+    case GuideMark::Warning:
+        return words::stateWord(State::Warning);
+    case GuideMark::Bad:
+        return words::stateWord(State::Critical);
+    }
+    return {};
+}
+
 GuideMarkView::GuideMarkView(const Theme &theme, QWidget *parent) : QWidget(parent), m_theme(theme)
 {
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
@@ -59,6 +79,7 @@ void GuideMarkView::setMark(GuideMark mark)
     if (mark == m_mark)
         return;
     m_mark = mark;
+    setAccessibleName(guideMarkWord(mark));
     update();
 }
 

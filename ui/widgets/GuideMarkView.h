@@ -13,6 +13,9 @@ namespace rollcall {
 /// The mark as an icon; null for GuideMark::None. `size` is in device-independent pixels.
 QPixmap guideMarkPixmap(GuideMark mark, const Colours &colours, int size, double devicePixelRatio);
 
+/// The mark for a screen reader; empty for GuideMark::None.
+QString guideMarkWord(GuideMark mark);
+
 /// The mark in front of an entry of the guide page, in the size of a text line.
 class GuideMarkView final : public QWidget
 {

@@ -2,15 +2,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/GuideSheetView.h"
 
+#include "ui/shell/TabOrder.h"
 #include "ui/widgets/CommandBox.h"
 #include "ui/widgets/GuideMarkView.h"
 #include "ui/widgets/OutputBox.h"
+#include "ui/widgets/Speech.h"
 #include "ui/widgets/WrapLayout.h"
 
+#include <QAccessible>
+#include <QApplication>
 #include <QCheckBox>
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QMouseEvent>
+#include <QPainter>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollBar>
@@ -26,6 +32,7 @@ namespace {
 constexpr auto IsBold = "isBold";
 constexpr auto IsQuiet = "isQuiet";
 constexpr auto TextSize = "textSize";
+constexpr auto IsReadWithRow = "isReadWithRow";
 
 /// The text of a tick box. A tick box itself cannot wrap its text.
 class TickText final : public QLabel
@@ -68,6 +75,28 @@ QString fieldName(const QString &row)
     return u"field:"_s + row;
 }
 
+/// Texts and controls from top to bottom. A field keeps the arrow keys for itself, so it is left to Tab.
+QList<QWidget *> linesIn(const QWidget &root)
+{
+    QList<QWidget *> lines;
+    for (QWidget *child : childrenInOrder(root)) {
+        if (!child->isVisible() || child->property(IsReadWithRow).toBool() || qobject_cast<QPlainTextEdit *>(child))
+            continue;
+        if (child->focusPolicy() != Qt::NoFocus)
+            lines << child;
+        else
+            lines << linesIn(*child);
+    }
+    return lines;
+}
+
+/// Tells apart the lines, and the buttons that have the same name.
+QString subjectOf(const QWidget &widget)
+{
+    const auto *label = qobject_cast<const QLabel *>(&widget);
+    return label ? label->text() : widget.accessibleDescription();
+}
+
 void change(QLabel *label, const QString &text)
 {
     if (label && label->text() != text)
@@ -91,6 +120,9 @@ GuideSheetView::GuideSheetView(const Theme &theme, QWidget *parent) : QScrollAre
     viewport()->setAutoFillBackground(false);
     content->setAutoFillBackground(false);
     connect(&theme, &Theme::changed, this, &GuideSheetView::restyle);
+    installEventFilter(this);
+    setAccessibleDescription(tr("Up and Down read line by line."));
+    connect(qApp, &QApplication::focusChanged, viewport(), qOverload<>(&QWidget::update));
 }
 
 void GuideSheetView::setSections(std::vector<GuideSection> sections)
@@ -103,6 +135,49 @@ void GuideSheetView::setSections(std::vector<GuideSection> sections)
         replaceTexts();
     else
         rebuild();
+}
+
+/// A row is heard as one line: its mark, its text and its details.
+void GuideSheetView::nameRows()
+{
+    for (std::size_t i = 0; i < m_sections.size(); ++i) {
+        for (std::size_t j = 0; j < m_sections[i].rows.size(); ++j) {
+            const GuideRow &row = m_sections[i].rows[j];
+            const RowParts &shown = m_parts[i].rows[j];
+            if (!shown.text)
+                continue;
+            QWidget *line = shown.tick ? static_cast<QWidget *>(shown.tick) : shown.text;
+            const QString name = speech::sentences(QStringList{guideMarkWord(row.mark), row.text} + row.details);
+            if (line->accessibleName() != name)
+                line->setAccessibleName(name);
+            for (QLabel *detail : shown.details)
+                detail->setProperty(IsReadWithRow, true);
+        }
+    }
+}
+
+bool GuideSheetView::eventFilter(QObject *watched, QEvent *event)
+{
+    const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event)->key() : 0;
+    if (key != Qt::Key_Up && key != Qt::Key_Down)
+        return QScrollArea::eventFilter(watched, event);
+    const QList<QWidget *> lines = linesIn(*widget());
+    if (QWidget *next = lines.value(lines.indexOf(focusWidget()) + (key == Qt::Key_Down ? 1 : -1))) {
+        next->setFocus(Qt::TabFocusReason);
+        ensureWidgetVisible(next, 0);
+    }
+    return true;
+}
+
+void GuideSheetView::paintEvent(QPaintEvent *event)
+{
+    QScrollArea::paintEvent(event);
+    const auto *line = qobject_cast<QLabel *>(focusWidget());
+    if (!line || !line->hasFocus())
+        return;
+    QPainter painter(viewport());
+    painter.setPen(QPen(m_theme.colours().accent, 2));
+    painter.drawRect(QRect(line->mapTo(viewport(), QPoint()), line->size()).adjusted(-3, -2, 2, 1));
 }
 
 QString GuideSheetView::fieldText(const QString &row) const
@@ -145,6 +220,7 @@ void GuideSheetView::replaceTexts()
                 change(shown.details[k], row.details[static_cast<qsizetype>(k)]);
         }
     }
+    nameRows();
 }
 
 void GuideSheetView::rebuild()
@@ -156,6 +232,7 @@ void GuideSheetView::rebuild()
     const QWidget *focus = widget()->focusWidget();
     const QString focused = focus && focus->hasFocus() ? focus->objectName() : QString();
     const bool hadFocus = focus && focus->hasFocus();
+    const QString about = hadFocus ? subjectOf(*focus) : QString();
     const int position = verticalScrollBar()->value();
 
     m_parts.clear();
@@ -163,10 +240,16 @@ void GuideSheetView::rebuild()
         delete item->widget();
         delete item;
     }
+    // A screen reader knows none of these widgets yet, and would need seconds for their hundreds of events.
+    const QAccessible::UpdateHandler usual = QAccessible::installUpdateHandler([](QAccessibleEvent *) {});
     for (const GuideSection &section : m_sections)
         m_parts.push_back(addSection(section));
     m_layout->addStretch(1);
+    for (QAbstractButton *button : findChildren<QAbstractButton *>())
+        button->installEventFilter(this);
     restyle();
+    nameRows();
+    QAccessible::installUpdateHandler(usual);
 
     for (auto it = typed.cbegin(); it != typed.cend(); ++it) {
         if (auto *field = findChild<QPlainTextEdit *>(it.key()))
@@ -174,6 +257,12 @@ void GuideSheetView::rebuild()
     }
     if (hadFocus) {
         QWidget *same = focused.isEmpty() ? nullptr : findChild<QWidget *>(focused);
+        for (QWidget *each : widget()->findChildren<QWidget *>()) {
+            if (each->objectName() == focused && !about.isEmpty() && subjectOf(*each) == about) {
+                same = each;
+                break;
+            }
+        }
         (same ? same : this)->setFocus();
     }
     // Once the layout has its new height.
@@ -253,7 +342,6 @@ GuideSheetView::RowParts GuideSheetView::addRow(QVBoxLayout &layout, const Guide
     if (row.tick) {
         parts.tick = new QCheckBox(widget());
         parts.tick->setObjectName(u"tick:"_s + row.id);
-        parts.tick->setAccessibleName(row.text);
         parts.tick->setChecked(*row.tick);
         line->addWidget(parts.tick, 0, Qt::AlignTop);
         connect(
@@ -303,6 +391,7 @@ void GuideSheetView::addControls(QVBoxLayout &layout, const GuideRow &row)
         field->setObjectName(fieldName(row.id));
         field->setPlaceholderText(row.field);
         field->setAccessibleName(row.field);
+        field->setAccessibleDescription(row.text);
         field->setTabChangesFocus(true);
         field->setFixedHeight(m_theme.unit(9));
         layout.addWidget(field);

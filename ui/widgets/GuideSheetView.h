@@ -41,6 +41,11 @@ Q_SIGNALS:
     /// Its button was pressed. Emitted from the event loop, so the handler may replace the sections.
     void actionWanted(const QString &action, const QString &row);
 
+protected:
+    /// Up and Down move the focus from line to line, so that a screen reader reads them.
+    bool eventFilter(QObject *watched, QEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
+
 private:
     struct RowParts
     {
@@ -64,6 +69,7 @@ private:
     void addControls(QVBoxLayout &layout, const GuideRow &row);
     QLabel *addLabel(const QString &text, Theme::Text size, bool isBold, bool isQuiet);
     void replaceTexts();
+    void nameRows();
     void restyle();
 
     const Theme &m_theme;

@@ -4,6 +4,7 @@
 
 #include "ui/models/GuideWords.h"
 #include "ui/widgets/GuideMarkView.h"
+#include "ui/widgets/Speech.h"
 
 #include <QPainter>
 
@@ -108,6 +109,13 @@ void GuideStepList::restyle()
     setIconSize({size, size});
     if (m_state.plan)
         fill();
+}
+
+/// QListView would pull a screen reader here with each step, wherever the focus is.
+void GuideStepList::currentChanged(const QModelIndex &current, const QModelIndex &previous)
+{
+    QAbstractItemView::currentChanged(current, previous); // NOLINT(bugprone-parent-virtual-call)
+    speech::pointToCurrent(*this);
 }
 
 } // namespace rollcall

@@ -25,6 +25,9 @@ Q_SIGNALS:
     /// The user has selected another step.
     void stepChosen();
 
+protected:
+    void currentChanged(const QModelIndex &current, const QModelIndex &previous) override;
+
 private:
     void fill();
     void restyle();

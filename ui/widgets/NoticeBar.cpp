@@ -2,11 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/NoticeBar.h"
 
+#include "ui/widgets/Speech.h"
+
+#include <QAccessible>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPainter>
 #include <QPushButton>
 #include <QVBoxLayout>
+#include <algorithm>
 
 namespace rollcall {
 
@@ -32,6 +36,18 @@ void NoticeBar::setNotices(const std::vector<Notice> &notices)
 {
     if (notices == m_notices)
         return;
+    // A time or a count that moves on is no news, nor is what another page has said.
+    const auto wordsOf = [](const Notice &notice) {
+        return QString(notice.text).removeIf([](QChar c) { return c.isDigit(); });
+    };
+    for (const Notice &notice : notices) {
+        const auto hasIt = [&](const NoticeBar *bar) {
+            return std::ranges::count(bar->m_notices, wordsOf(notice), wordsOf) > 0;
+        };
+        if (QAccessible::isActive() && window()->isVisible() &&
+            std::ranges::none_of(window()->findChildren<NoticeBar *>(), hasIt))
+            speech::say(*this, notice.text);
+    }
     m_notices = notices;
     while (QLayoutItem *item = m_layout->takeAt(0)) {
         delete item->widget();
@@ -50,6 +66,7 @@ void NoticeBar::setNotices(const std::vector<Notice> &notices)
         if (!notices[i].action.isEmpty()) {
             auto *button = new QPushButton(notices[i].action, row);
             button->setAutoDefault(false);
+            button->setAccessibleDescription(notices[i].text);
             // Queued, because the handler may replace these lines, including this button.
             connect(
                 button, &QPushButton::clicked, this, [this, i] { Q_EMIT actionWanted(static_cast<int>(i)); },

@@ -64,7 +64,8 @@ void NotificationSettings::addNotices(QFormLayout *form)
 {
     m_on = new QCheckBox(tr("&Notify about problems that last"), this);
     m_on->setObjectName(u"on"_s);
-    form->addRow(tr("Desktop:"), m_on);
+    // Not a buddy, which a screen reader would say in place of the text of the box.
+    form->addRow(new QLabel(tr("Desktop:")), m_on);
     m_service = addHint(form, u"service"_s);
     auto *button = new QPushButton(tr("Send a &Test Notification"), this);
     button->setObjectName(u"test"_s);
@@ -110,7 +111,7 @@ void NotificationSettings::addCommandAndTray(QFormLayout *form)
 {
     m_commandOn = new QCheckBox(tr("Run it when the &state of a cluster changes"), this);
     m_commandOn->setObjectName(u"commandOn"_s);
-    form->addRow(tr("Command:"), m_commandOn);
+    form->addRow(new QLabel(tr("Command:")), m_commandOn);
     m_command = new QLineEdit(this);
     m_command->setObjectName(u"command"_s);
     m_command->setAccessibleName(tr("Program and its arguments"));
@@ -119,7 +120,7 @@ void NotificationSettings::addCommandAndTray(QFormLayout *form)
     addHint(form, u"commandHint"_s)->setText(tr("Runs without a shell, with the report as JSON on standard input."));
     m_tray = new QCheckBox(tr("&Keep watching when the window is closed"), this);
     m_tray->setObjectName(u"tray"_s);
-    form->addRow(tr("Tray:"), m_tray);
+    form->addRow(new QLabel(tr("Tray:")), m_tray);
     m_trayHint = addHint(form, u"trayHint"_s);
     m_trayHint->setText(tr("This desktop has no tray: closing the window stops watching."));
 }

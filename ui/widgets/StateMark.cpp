@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/StateMark.h"
 
+#include "ui/models/Words.h"
 #include "ui/theme/StateShape.h"
 
 #include <QFontMetrics>
@@ -13,6 +14,7 @@ StateMark::StateMark(const Theme &theme, Theme::Text size, QWidget *parent)
     : QWidget(parent), m_theme(theme), m_size(size)
 {
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    setAccessibleName(words::stateWord(m_state));
     connect(&theme, &Theme::changed, this, [this] {
         updateGeometry();
         update();
@@ -25,6 +27,7 @@ void StateMark::setState(State state, bool isGrey)
         return;
     m_state = state;
     m_isGrey = isGrey;
+    setAccessibleName(words::stateWord(m_state));
     update();
 }
 

@@ -3,6 +3,7 @@
 #include "ui/widgets/TextTableView.h"
 
 #include "ui/theme/StateShape.h"
+#include "ui/widgets/Speech.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -265,6 +266,13 @@ void TextTableView::keyPressEvent(QKeyEvent *event)
         return;
     }
     QTableView::keyPressEvent(event);
+}
+
+/// QTableView would pull a screen reader here, wherever the focus is.
+void TextTableView::currentChanged(const QModelIndex &current, const QModelIndex &previous)
+{
+    QAbstractItemView::currentChanged(current, previous); // NOLINT(bugprone-parent-virtual-call)
+    speech::pointToCurrent(*this);
 }
 
 } // namespace rollcall

@@ -4,6 +4,7 @@
 
 #include "ui/models/Words.h"
 #include "ui/theme/StateShape.h"
+#include "ui/widgets/Speech.h"
 
 #include <QHelpEvent>
 #include <QMouseEvent>
@@ -44,6 +45,8 @@ TimeSlider::TimeSlider(const Theme &theme, QWidget *parent) : QSlider(Qt::Horizo
         const QDateTime wanted = m_outline.begin.addSecs(sliderPosition());
         // The slider counts whole seconds, but the recording may end in between.
         Q_EMIT momentWanted(sliderPosition() == maximum() ? m_outline.end : wanted);
+        if (!isSliderDown())
+            speech::say(*this, textAt(wanted));
     });
 }
 
