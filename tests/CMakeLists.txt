@@ -126,3 +126,8 @@ foreach(subject gossip history commands guide bundle)
     add_dependencies(live_${subject} rollcall)
   endif()
 endforeach()
+# The program by keyboard, as Orca speaks it. Only the distribution's Python has the modules.
+add_custom_target(live_accessibility DEPENDS rollcall)
+add_test(NAME live_accessibility
+         COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/live/accessibility/scenes.py $<TARGET_FILE:rollcall>)
+set_tests_properties(live_accessibility PROPERTIES LABELS live TIMEOUT 1800 RUN_SERIAL ON)

@@ -1,0 +1,213 @@
+# SPDX-FileCopyrightText: 2026 The Rollcall authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""scenes.py PROGRAM [TEST...]: the program by keyboard alone, in German and dark. Prints the keys and what Orca says."""
+import atexit
+import os
+import re
+import sys
+import unittest
+import zipfile
+
+from desk import Desk, role, shown, states, wait_for
+
+PROGRAM = os.path.abspath(sys.argv.pop(1))
+IS_LONG = 'ROLLCALL_LONG' in os.environ
+# What only arranges other widgets, or may be empty.
+NAMELESS = {'filler', 'panel', 'frame', 'section', 'split-pane', 'scroll-bar', 'menu-bar', 'status-bar', 'separator', 'label'}
+VALUES = {'slider': 'Value', 'progress-bar': 'Value', 'scroll-bar': 'Value', 'spin-button': 'Text', 'text': 'Text',
+          'password-text': 'Text', 'table': 'Table', 'list': 'Table', 'tree': 'Table'}
+desk = Desk()
+
+
+def setUpModule():
+    atexit.register(desk.close)
+    desk.open(PROGRAM)
+    wait_for(lambda: find('Alle 3 Knoten sind gesund'), 'a healthy cluster')
+
+
+def find(name, root=None):
+    return next((each for each in shown(root or desk.window('frame')) if re.match(name, each.name)), None)
+
+
+def faults_of(widget):
+    kind, name, state, description = role(widget), widget.name, states(widget), widget.description
+    if kind in ('unknown', 'invalid'):
+        if role(widget.parent) != 'split-pane':  # Qt's handle for the mouse
+            yield 'no role'
+    elif kind == 'filler':
+        if (widget.childCount == 0 and role(widget.parent) != 'text') or ('focusable' in state and name):
+            yield 'no role'
+    elif kind == 'table-cell' and not name:
+        table = widget.parent.queryTable()
+        row = table.getRowAtIndex(widget.getIndexInParent())
+        if not any(table.getAccessibleAt(row, column).name for column in range(table.nColumns)):
+            yield 'no name in the whole row'
+    elif not name and (kind not in NAMELESS or (kind == 'section' and 'focusable' in state)):
+        yield 'no name'
+    if re.search(r'</?(qt|b|br|p|div|nobr)>', name + description):
+        yield 'markup'
+    if (kind in VALUES and VALUES[kind] not in widget.get_interfaces()) or \
+            (kind == 'chart' and not re.search(r': von .* bis |Keine Werte', description)):
+        yield 'no value'
+    if kind in ('check-box', 'radio-button'):
+        if kind == 'radio-button' and sum('checked' in states(each) for each in widget.parent) != 1:
+            yield 'no state'
+        if any(each.get_relation_type().value_nick == 'labelled-by' for each in widget.getRelationSet()):
+            yield 'a label that is said instead of its text'
+    if kind in ('push-button', 'check-box', 'radio-button', 'combo-box', 'text', 'slider', 'table', 'list', 'tree') and \
+            'enabled' in state and 'focusable' not in state:
+        yield 'no way to get the focus'
+
+
+class Scenes(unittest.TestCase):
+    def tearDown(self):
+        self.assertIsNone(desk.program.poll())
+
+    def examine(self, kind='frame'):
+        def walk():
+            widgets = list(shown(desk.window(kind)))
+            return len(widgets), [f'{role(each)} "{each.name}", child {each.getIndexInParent()} of {role(each.parent)} '
+                                  f'"{each.parent.name}": {fault}' for each in widgets for fault in faults_of(each)]
+        count, faults = wait_for(walk, 'a walk over the window')
+        print(f'Examined {count} widgets', flush=True)
+        with self.subTest(desk.window(kind).name):
+            self.assertGreater(count, 5)
+            self.assertFalse(faults)
+
+    def say(self, key, answer):
+        desk.press(key)
+        desk.hear(answer)
+
+    def enter(self, key, introduction):
+        self.say(key, 'notification.*' + introduction)
+        wait_for(lambda: {'focused', 'showing'} <= states(desk.focus) and desk.focus.name, 'the focus on something named')
+
+    def test_1_board_and_node(self):
+        self.enter('ctrl+h', 'Alle 3 Knoten sind gesund')
+        self.examine()
+        self.say('Right', r'node2, Ok, Mattermost .*Latenz .*\d+ Goroutinen')
+        wait_for(lambda: role(desk.focus) == 'list-item' and {'focused', 'selected'} <= states(desk.focus), 'the tile')
+        self.enter('Return', 'node2 – Ok')
+        self.examine()
+        self.enter('Escape', 'Alle 3 Knoten')
+        desk.hear('node2, Ok')
+        self.say('slash', 'Filter text')
+        self.say('shift+Tab', 'Ok: 4 check box not checked')
+        self.say('space', '(?<!not )checked')
+        self.say('space', 'not checked')
+
+    def test_2_other_pages(self):
+        self.enter('ctrl+i', 'Vorfälle – demonstration')
+        self.examine()
+        self.enter('ctrl+t', 'Verlauf – demonstration')
+        desk.hear('Goroutinen über die Zeit chart')
+        self.examine()
+        self.say('Tab', r'Latenz über die Zeit chart.*node1: von \d')
+        self.say('Left', r'notification.*\d\d:\d\d')
+        self.enter('ctrl+g', 'Wer sieht wen')
+        self.examine()
+        self.say('Down', 'node. .*node., laut API')
+        self.enter('ctrl+comma', 'Einstellungen')
+        self.examine()
+        self.say('Tab', 'Farbschema.*Dunkel')
+
+    def test_3_dialogs(self):
+        for key, title in [('ctrl+m', 'Wartungsfenster'), ('question', 'Tasten'), ('ctrl+shift+e', 'Aufzeichnung'),
+                           ('ctrl+k', 'Finden'), ('ctrl+n', 'Neuer Cluster')]:
+            self.say(key, title + '.* dialog')
+            self.examine('dialog')
+            if key == 'ctrl+m':
+                desk.go_to('Von')
+                desk.hear(r'Von.*\d\d:\d\d')
+            if key == 'ctrl+n':
+                desk.go_to('Editor verwenden')
+                self.say('space', 'dialog')
+                self.examine('dialog')
+            self.say('Escape', 'frame')
+
+    def test_4_bundle(self):
+        self.enter('ctrl+b', 'Ein Archiv aller Knoten')
+        self.examine()
+        self.say('Tab', 'Zeitraum.*Letzte 2 Wochen')
+        self.say('Up', 'Letzte 7 Tage')
+        desk.go_to('Sammeln', 'shift+Tab')
+        self.say('space', 'Gesammelt, aber noch nicht gespeichert')
+        self.examine()
+        self.say('space', 'Dateiname')
+        self.say('Return', 'Gespeichert als .*Keines der Geheimnisse')
+        with zipfile.ZipFile(next(desk.home.glob('*.zip'))) as archive:
+            self.assertTrue(any('node3' in name for name in archive.namelist()))
+
+    def test_5_upgrade(self):
+        """The first steps; all of them in the long run, because each node has a quiet time of a minute."""
+        self.enter('ctrl+u', 'Upgrade von 10.* auf 11')
+        self.examine()
+        desk.go_to('2 Minuten')
+        self.say('Up', '1 Minute')
+        self.say('Tab', 'Einzelheiten')
+        desk.go_to('^Warnung. .*PostgreSQL', 'Down')
+        desk.hear('PostgreSQL 14')
+        desk.go_to('Starten', 'shift+Tab')
+        self.say('space', 'Starten dialog')
+        self.examine('dialog')
+        desk.go_to('Einzelheiten')
+        self.say('Down', 'Dokumentation')
+        desk.go_to('^Starten$')
+        self.say('space', r'Schritt 1 von \d+')
+        start = desk.mark
+        wait_for(lambda: desk.focus.name == 'Einzelheiten', 'the focus on the step')
+        sheet = desk.focus
+        self.examine()
+        desk.go_to('Befehl 1 kopieren', 'Down')
+        self.say('space', 'Der Befehl ist kopiert')
+        rehearsed = set()
+
+        def step():
+            return int(re.findall(r'Schritt (\d+) von', ' '.join(desk.speech))[-1])
+
+        def is_over():
+            return desk.heard('Abgeschlossen .*Alle Prüfpunkte waren erfüllt', start) if IS_LONG else step() > 3
+
+        def next_button():
+            return (step() not in rehearsed and find('In der Übung', sheet)) or find('Ja, bestätigen', sheet)
+
+        while True:
+            name = wait_for(lambda: 'over' if is_over() else (button := next_button()) and button.name, 'the next step', 240)
+            if name == 'over':
+                break
+            if desk.focus.name != name:
+                desk.move('Tab')
+            elif name.startswith('In der Übung'):
+                rehearsed.add(step())
+                self.say('space', 'Im eingebauten Cluster ausgeführt')
+            else:
+                self.say('space', 'notification')
+        desk.hear('Erledigt, wenn: Nicht im Proxy: node1', start)
+        desk.hear('bestätigt, nicht nachgewiesen', start)
+        if IS_LONG:
+            desk.hear('Nachgewiesen', start)
+            self.assertFalse(desk.heard('Mitgliederliste seither nicht', start), 'a calm cluster lost its proof')
+            self.examine()
+            desk.go_to('node3', 'Down')
+            self.enter('ctrl+h', 'Alle 3 Knoten sind gesund mit 11')
+
+    def test_6_a_failure_is_spoken_wherever_the_focus_is(self):
+        self.enter('ctrl+comma', 'Einstellungen')
+        desk.move('alt+s')
+        desk.go_to('^Knoten$', 'Down')
+        desk.move('Right')
+        desk.go_to('stürzt', 'Down')
+        desk.move('Right')
+        desk.go_to('node3', 'Down')
+        desk.press('Return')
+        desk.hear('notification.*node3 ist kritisch')
+        self.enter('ctrl+h', 'demonstration, 3 Knoten')
+        self.say('Home', 'node3, Kritisch')
+        self.examine()
+        self.enter('Return', 'node3 – Kritisch')
+        self.examine()
+        self.enter('ctrl+i', 'Vorfälle')
+        self.examine()
+
+
+unittest.main(verbosity=2, warnings='ignore')
