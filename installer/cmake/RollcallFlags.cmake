@@ -51,7 +51,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   target_compile_options(rollcall_flags INTERFACE "SHELL:-Xclang -fno-pch-timestamp")
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  target_compile_options(rollcall_flags INTERFACE -Winvalid-pch)
+  # Without -fpch-deps, ccache does not learn of the headers inside a precompiled one, and returns stale objects.
+  target_compile_options(rollcall_flags INTERFACE -Winvalid-pch -fpch-deps)
   if(CMAKE_BUILD_TYPE STREQUAL "Release" OR ROLLCALL_SANITIZE)
     # Here g++ 12 reports false null pointers in inlined library headers. Debug builds and clang-tidy still check.
     target_compile_options(rollcall_flags INTERFACE -Wno-null-dereference)
