@@ -83,6 +83,21 @@ Oder nach mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>Accessibility</name>
+    <message>
+        <source>%1: from %2 to %3</source>
+        <translation>%1: von %2 bis %3</translation>
+    </message>
+    <message>
+        <source>No values</source>
+        <translation>Keine Werte</translation>
+    </message>
+    <message>
+        <source>Chosen: %1</source>
+        <translation>Gewählt: %1</translation>
+    </message>
+</context>
+<context>
     <name>Application</name>
     <message>
         <source>The built-in cluster cannot be started</source>
@@ -3062,6 +3077,13 @@ Oder nach mmctl auth login:</translation>
     <message>
         <source>Note</source>
         <translation>Hinweis</translation>
+    </message>
+</context>
+<context>
+    <name>TimeChart</name>
+    <message>
+        <source>dotted: from Prometheus</source>
+        <translation>gepunktet: aus Prometheus</translation>
     </message>
 </context>
 <context>
@@ -10687,6 +10709,13 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
 </context>
 <context>
+    <name>rollcall::GuideMarkView</name>
+    <message>
+        <source>Waiting</source>
+        <translation>Wartet</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::GuidePage</name>
     <message>
         <source>This did not work</source>
@@ -11002,6 +11031,10 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>Copy command %1</source>
         <translation>Befehl %1 kopieren</translation>
+    </message>
+    <message>
+        <source>Up and Down read line by line.</source>
+        <translation>Mit Pfeil auf und Pfeil ab lesen Sie Zeile für Zeile.</translation>
     </message>
 </context>
 <context>
@@ -12843,13 +12876,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>Return to &amp;Live</source>
         <translation>Zurück zu &amp;Live</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::TimePlot</name>
-    <message>
-        <source>dotted: from Prometheus</source>
-        <translation>gepunktet: aus Prometheus</translation>
     </message>
 </context>
 <context>

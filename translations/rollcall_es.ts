@@ -83,6 +83,21 @@ O bien, después de mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>Accessibility</name>
+    <message>
+        <source>%1: from %2 to %3</source>
+        <translation>%1: de %2 a %3</translation>
+    </message>
+    <message>
+        <source>No values</source>
+        <translation>Sin valores</translation>
+    </message>
+    <message>
+        <source>Chosen: %1</source>
+        <translation>Selección: %1</translation>
+    </message>
+</context>
+<context>
     <name>Application</name>
     <message>
         <source>The built-in cluster cannot be started</source>
@@ -3062,6 +3077,13 @@ O bien, después de mmctl auth login:</translation>
     <message>
         <source>%1 of %2 shown</source>
         <translation>Mostrando %1 de %2</translation>
+    </message>
+</context>
+<context>
+    <name>TimeChart</name>
+    <message>
+        <source>dotted: from Prometheus</source>
+        <translation>punteado: de Prometheus</translation>
     </message>
 </context>
 <context>
@@ -10687,6 +10709,13 @@ Sin filas: no es un bloqueo.</translation>
     </message>
 </context>
 <context>
+    <name>rollcall::GuideMarkView</name>
+    <message>
+        <source>Waiting</source>
+        <translation>En espera</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::GuidePage</name>
     <message>
         <source>This did not work</source>
@@ -11002,6 +11031,10 @@ Sin filas: no es un bloqueo.</translation>
     <message>
         <source>Copy command %1</source>
         <translation>Copiar el comando %1</translation>
+    </message>
+    <message>
+        <source>Up and Down read line by line.</source>
+        <translation>Las flechas arriba y abajo leen línea por línea.</translation>
     </message>
 </context>
 <context>
@@ -12843,13 +12876,6 @@ Sin filas: no es un bloqueo.</translation>
     <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::TimePlot</name>
-    <message>
-        <source>dotted: from Prometheus</source>
-        <translation>punteado: de Prometheus</translation>
     </message>
 </context>
 <context>

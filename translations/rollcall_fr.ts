@@ -83,6 +83,21 @@ Ou, après mmctl auth login :</translation>
     </message>
 </context>
 <context>
+    <name>Accessibility</name>
+    <message>
+        <source>%1: from %2 to %3</source>
+        <translation>%1 : de %2 à %3</translation>
+    </message>
+    <message>
+        <source>No values</source>
+        <translation>Aucune valeur</translation>
+    </message>
+    <message>
+        <source>Chosen: %1</source>
+        <translation>Sélection : %1</translation>
+    </message>
+</context>
+<context>
     <name>Application</name>
     <message>
         <source>The built-in cluster cannot be started</source>
@@ -3062,6 +3077,13 @@ Ou, après mmctl auth login :</translation>
     <message>
         <source>%1 of %2 shown</source>
         <translation>affichés : %1 sur %2</translation>
+    </message>
+</context>
+<context>
+    <name>TimeChart</name>
+    <message>
+        <source>dotted: from Prometheus</source>
+        <translation>pointillés : issu de Prometheus</translation>
     </message>
 </context>
 <context>
@@ -10687,6 +10709,13 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     </message>
 </context>
 <context>
+    <name>rollcall::GuideMarkView</name>
+    <message>
+        <source>Waiting</source>
+        <translation>En attente</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::GuidePage</name>
     <message>
         <source>This did not work</source>
@@ -11002,6 +11031,10 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     <message>
         <source>Copy command %1</source>
         <translation>Copier la commande %1</translation>
+    </message>
+    <message>
+        <source>Up and Down read line by line.</source>
+        <translation>Les flèches Haut et Bas lisent ligne par ligne.</translation>
     </message>
 </context>
 <context>
@@ -12843,13 +12876,6 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::TimePlot</name>
-    <message>
-        <source>dotted: from Prometheus</source>
-        <translation>pointillés : issu de Prometheus</translation>
     </message>
 </context>
 <context>

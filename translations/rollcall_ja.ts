@@ -83,6 +83,21 @@ Or, after mmctl auth login:</source>
     </message>
 </context>
 <context>
+    <name>Accessibility</name>
+    <message>
+        <source>%1: from %2 to %3</source>
+        <translation>%1: %2 から %3 まで</translation>
+    </message>
+    <message>
+        <source>No values</source>
+        <translation>値なし</translation>
+    </message>
+    <message>
+        <source>Chosen: %1</source>
+        <translation>選択中: %1</translation>
+    </message>
+</context>
+<context>
     <name>Application</name>
     <message>
         <source>The built-in cluster cannot be started</source>
@@ -3050,6 +3065,13 @@ Or, after mmctl auth login:</source>
     <message>
         <source>%1 of %2 shown</source>
         <translation>%2件中%1件を表示</translation>
+    </message>
+</context>
+<context>
+    <name>TimeChart</name>
+    <message>
+        <source>dotted: from Prometheus</source>
+        <translation>点線: Prometheus のデータ</translation>
     </message>
 </context>
 <context>
@@ -10491,6 +10513,13 @@ No rows: it is no lock.</source>
     </message>
 </context>
 <context>
+    <name>rollcall::GuideMarkView</name>
+    <message>
+        <source>Waiting</source>
+        <translation>待機中</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::GuidePage</name>
     <message>
         <source>This did not work</source>
@@ -10804,6 +10833,10 @@ No rows: it is no lock.</source>
     <message>
         <source>Copy command %1</source>
         <translation>コマンド%1をコピー</translation>
+    </message>
+    <message>
+        <source>Up and Down read line by line.</source>
+        <translation>上下キーで 1 行ずつ読み上げます。</translation>
     </message>
 </context>
 <context>
@@ -12641,13 +12674,6 @@ No rows: it is no lock.</source>
     <message>
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
-    </message>
-</context>
-<context>
-    <name>rollcall::TimePlot</name>
-    <message>
-        <source>dotted: from Prometheus</source>
-        <translation>点線: Prometheus のデータ</translation>
     </message>
 </context>
 <context>

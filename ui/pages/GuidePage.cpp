@@ -266,8 +266,10 @@ void GuidePage::sayConditions(const GuideSession &session)
 {
     if (!QAccessible::isActive() || !isVisible())
         return;
-    for (const GuideSection &section :
-         guide_sections::step(session.rollout(), session.state().step, false, m_clusters.now())) {
+    std::vector<GuideSection> sections =
+        guide_sections::step(session.rollout(), session.state().step, false, m_clusters.now());
+    guide_sections::addRuns(sections, session, session.state().step);
+    for (const GuideSection &section : sections) {
         if (section.isFolded || section.id == "overrides"_L1)
             continue;
         QStringList awaited;
