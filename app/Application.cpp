@@ -224,7 +224,7 @@ void Application::Private::joinRehearsal(const QString &release, bool isStarted)
     options.release = release;
     rehearsal = std::make_unique<RehearsalClient>(clock, options);
     QObject::connect(rehearsal.get(), &RehearsalClient::opened, &context, [this] {
-        constexpr qint64 Largest = 1024 * 1024;
+        constexpr qint64 Largest = qint64{1024} * 1024;
         const Result<QByteArray> file = NamedFile::readPatiently(rehearsal->clusterFile(), Largest);
         settings.setValue(RehearsalKey, true);
         watchDemo(file ? file.value() : QByteArray(),

@@ -83,7 +83,7 @@ NamedFile::~NamedFile()
 Result<QByteArray> NamedFile::readAll(qint64 largest)
 {
     const auto tooLarge = [largest] {
-        const bool isInMebibytes = largest % (1024 * 1024) == 0;
+        const bool isInMebibytes = largest % (qint64{1024} * 1024) == 0;
         const QString bound = isInMebibytes ? u"%1 MiB"_s.arg(largest / 1024 / 1024) : u"%1 KiB"_s.arg(largest / 1024);
         return Error{u"file.too_large"_s, u"is larger than "_s + bound};
     };

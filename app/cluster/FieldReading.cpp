@@ -93,6 +93,7 @@ std::vector<FileFault> FaultList::sorted() const
     auto ordered = m_faults;
     std::stable_sort(ordered.begin(), ordered.end(), [](const auto &a, const auto &b) { return a.first < b.first; });
     std::vector<FileFault> faults;
+    faults.reserve(ordered.size());
     for (auto &entry : ordered)
         faults.push_back(std::move(entry.second));
     return faults;

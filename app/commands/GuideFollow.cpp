@@ -20,7 +20,7 @@ namespace {
 
 /// How often a target is asked out of turn because a gate waits for it.
 constexpr Milliseconds Earlier = 5s;
-constexpr qsizetype LongestLine = 64 * 1024;
+constexpr qsizetype LongestLine = qsizetype{64} * 1024;
 constexpr qsizetype LongestPaste = qsizetype{4} * 1024 * 1024;
 constexpr int StatusFailed = 2;
 

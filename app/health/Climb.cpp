@@ -34,8 +34,8 @@ constexpr qint64 slotLength = GoroutineTracker::SlotLength;
 constexpr qint64 hourLength = 3'600'000;
 constexpr qint64 dayLength = 24 * hourLength;
 constexpr qint64 latestUtc = qint64(4102444800) * 1000; // 2100
-constexpr std::size_t mostSlots = 72 * 6;
-constexpr std::size_t mostHours = 8 * 24;
+constexpr std::size_t mostSlots = std::size_t{72} * 6;
+constexpr std::size_t mostHours = std::size_t{8} * 24;
 constexpr double leastGrowth = 50;
 /// Sessions return to a restarted node gradually.
 constexpr qint64 refillLength = 8 * hourLength;

@@ -3,6 +3,7 @@
 #include "bundle/archive/Manifest.h"
 
 #include "base/JsonReading.h"
+#include <QJsonDocument>
 
 namespace rollcall {
 
@@ -124,7 +125,7 @@ Result<Manifest> Manifest::parse(const QByteArray &text)
     manifest.head.mode = isIdentities ? RedactionMode::Identities : RedactionMode::Secrets;
     manifest.hidden = json::integer(redaction, "hidden"_L1).value_or(0);
     const QJsonArray files = document.value("files"_L1).toArray();
-    for (const QJsonValue &each : files) {
+    for (const QJsonValue each : files) {
         Result<BundleFile> file = toFile(each.toObject());
         if (!file)
             return file.error();

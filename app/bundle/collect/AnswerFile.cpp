@@ -26,7 +26,7 @@ bool isSpace(char c)
 /// The product's own name for an error, such as `api.context.permissions.app_error`.
 QString errorId(const QByteArray &body)
 {
-    const QString id = QJsonDocument::fromJson(body.left(64 * 1024)).object().value("id"_L1).toString();
+    const QString id = QJsonDocument::fromJson(body.left(65536)).object().value("id"_L1).toString();
     const bool isPlain = id.size() <= 100 && std::all_of(id.begin(), id.end(), [](QChar c) {
                              return c == u'.' || c == u'_' || (c.unicode() < 128 && c.isLetterOrNumber());
                          });

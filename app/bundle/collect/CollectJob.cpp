@@ -76,6 +76,7 @@ void addStagingGaps(const Staging &staging, std::vector<BundleGap> &gaps)
 void limitEstimates(std::vector<BundleItem> &items, qint64 most)
 {
     std::vector<qint64> sizes;
+    sizes.reserve(items.size());
     for (const BundleItem &item : items)
         sizes.push_back(std::max<qint64>(item.expectedBytes, 1));
     const std::vector<qint64> shares = fairShares(sizes, most);

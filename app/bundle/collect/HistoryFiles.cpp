@@ -81,7 +81,7 @@ void addIncidents(const HistoryTask &task)
 /// Copies the recording, as much of its end as fits. Empty if there is none.
 QString exportFitting(const HistoryTask &task, const PrivateFolder &folder, QString &reason)
 {
-    const QString path = folder.filePath(u"recording"_s);
+    QString path = folder.filePath(u"recording"_s);
     const QString recording = storedhistory::recordingIn(task.folder);
     const qint64 to = task.to.toMSecsSinceEpoch();
     qint64 from = task.from.toMSecsSinceEpoch();

@@ -59,7 +59,7 @@ CollectOutcome PacketAnswer::giveUp(const QString &reason)
 
 CollectOutcome PacketAnswer::unpack()
 {
-    const CollectOutcome unreadable{.status = Status::Missing, .reason = u"the answer is no readable ZIP file"_s};
+    CollectOutcome unreadable{.status = Status::Missing, .reason = u"the answer is no readable ZIP file"_s};
     zip_source_t *source = zip_source_buffer_create(m_archive.constData(), zip_uint64_t(m_archive.size()), 0, nullptr);
     if (!source)
         return unreadable;

@@ -115,7 +115,7 @@ private:
                                              u"support_packet.yaml"_s, u"heap.prof"_s};
         for (const BundleFile &file : m_content.files()) {
             m_isBundle = m_isBundle || file.path.startsWith("nodes/"_L1) || file.path == "report.json"_L1;
-            if (marks.count(nameOf(file.path)) != 0)
+            if (marks.contains(nameOf(file.path)))
                 m_folders.insert(folderOf(file.path));
         }
     }
@@ -131,7 +131,7 @@ private:
         // A packet inside of a bundle names the nodes by their hosts, or not at all.
         if (m_isBundle)
             return isOfPacket(file) ? m_hosts.value(nameOf(folder)) : QString();
-        if (m_folders.count(folder) != 0)
+        if (m_folders.contains(folder))
             return folder.isEmpty() ? m_onlyNode : nameOf(folder);
         // Logs that somebody just put together.
         return m_folders.empty() && file.path.endsWith(".log"_L1) ? nameOf(file.path).chopped(4) : QString();
