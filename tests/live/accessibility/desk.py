@@ -132,7 +132,11 @@ class Desk:
     def press(self, *keys):
         print('Keys:', *keys, flush=True)
         self.mark = len(self.speech)
-        subprocess.run(['xdotool', 'key', *keys], check=True)
+        for key in keys:
+            # Qt holds a key back for up to 100 ms to ask Orca, but not a shortcut. An Alt that arrives after its letter
+            # closes the menu again, so it is held as a finger would hold it.
+            held = ['keydown', 'alt', 'sleep', '0.7', 'key', key[4:], 'keyup', 'alt']
+            subprocess.run(['xdotool', *(held if key.startswith('alt+') else ['key', key])], check=True)
 
     def move(self, *keys):
         """Presses keys that must move the focus, and that Orca must answer."""
