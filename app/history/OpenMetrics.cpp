@@ -129,8 +129,7 @@ QByteArray openMetricsOf(const ClusterState &state, const std::vector<Incident> 
                      {"severity", severityName(incident.severity)},
                      {"node", node},
                      {"subject", subjectOf(incident.evidence)},
-                     {"root", flag(incident.isRoot())},
-                     {"planned", flag(incident.isInMaintenance)}},
+                     {"root", flag(incident.isRoot())}},
                     double(incident.openedAt.toSecsSinceEpoch()));
     }
     return out.text();

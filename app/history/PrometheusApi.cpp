@@ -83,13 +83,15 @@ Match matchOf(const TargetSettings &node, const QUrl &address, const Instance &i
     // Every Go program on that machine has go_goroutines, so anything less needs proof that it is the server.
     if (node.product != "mattermost"_L1 || instance.serverJobs.empty())
         return Match::None;
-    if (instance.host == host || instance.host == node.url.host())
-        return Match::Host;
+    // A port of its own suggests several servers on that machine.
+    if (instance.host == host)
+        return instance.port < 0 || !node.metrics || port == MetricsSettings().port ? Match::Host : Match::None;
     const auto isDomain = [](const QString &name) { return name.contains(u'.') && QHostAddress(name).isNull(); };
     const QString name = node.name.toLower();
     // app1.staging.example.com is not app1.example.com.
-    const bool isNamed = instance.host.section(u'.', 0, 0) == name && !(isDomain(host) && isDomain(instance.host));
-    return isNamed || instance.names.contains(name) ? Match::Name : Match::None;
+    if (isDomain(host) && isDomain(instance.host))
+        return Match::None;
+    return instance.host.section(u'.', 0, 0) == name || instance.names.contains(name) ? Match::Name : Match::None;
 }
 
 Scraped scrapedAs(const QString &label, const Instance &instance)
@@ -124,12 +126,16 @@ QString literal(const QString &text)
 
 } // namespace
 
-QString selector()
+QString selector(const ClusterFile &file)
 {
+    QStringList instances;
+    for (const Node &node : file.nodes)
+        instances << literal(node.instance);
+    const QString only = instances.contains(QString()) ? QString() : u",instance=~`%1`"_s.arg(instances.join(u'|'));
     QStringList names;
     for (const auto &[metric, family] : Families)
         names << family.toString();
-    return u"{__name__=~\"%1\"}"_s.arg(names.join(u'|'));
+    return u"{__name__=~\"%1\"%2}"_s.arg(names.join(u'|'), only);
 }
 
 Result<Inventory> readInventory(const QByteArray &body, const ClusterFile &file)
@@ -144,7 +150,8 @@ Result<Inventory> readInventory(const QByteArray &body, const ClusterFile &file)
         const TargetSettings node = file.settings(TargetId{i});
         const QUrl address = node.connectTo.isEmpty() ? node.url : QUrl(u"//"_s + node.connectTo);
         const QString &configured = file.nodes[std::size_t(i)].instance;
-        missing << node.name;
+        if (node.product == "mattermost"_L1 || node.metrics || !configured.isEmpty())
+            missing << node.name;
         for (const auto &[label, instance] : instances) {
             const Match match = configured.isEmpty()  ? matchOf(node, address, instance)
                                 : configured == label ? Match::Configured

@@ -30,7 +30,7 @@ struct Inventory
 };
 
 /// For `/api/v1/series`: all the metrics that are read.
-QString selector();
+QString selector(const ClusterFile &file);
 /// Matches its answer to the nodes: by `instance`, else by address, else by name. Where that is ambiguous, it does not
 /// guess. `prometheus.malformed`.
 Result<Inventory> readInventory(const QByteArray &body, const ClusterFile &file);

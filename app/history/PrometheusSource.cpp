@@ -14,6 +14,8 @@ namespace {
 
 QString failureOf(const HttpResult &result)
 {
+    if (result.failure == NetFailure::TooLarge)
+        return u"it has too many series; give every node its \"instance\" in the cluster file"_s;
     if (!result.answered())
         return u"no answer (%1)"_s.arg(result.detail);
     if (result.status == 401 || result.status == 403)
@@ -130,14 +132,14 @@ void PrometheusSource::get(const QString &endpoint, const QMap<QString, QString>
 void PrometheusSource::fail(const QString &why)
 {
     m_failure = why;
-    m_discoverAt = m_clock.now() + 1min;
+    m_discoverAt = m_clock.now() + (1 << std::clamp(m_failedRanges - 1, 0, 5)) * 1min;
 }
 
 void PrometheusSource::discover()
 {
     get<promapi::Inventory>(
         u"series"_s,
-        {{u"match%5B%5D"_s, promapi::selector()},
+        {{u"match%5B%5D"_s, promapi::selector(*m_file)},
          {u"start"_s, QString::number(m_clock.utc().addDays(-15).toSecsSinceEpoch())}},
         [file = m_file](const QByteArray &body) { return promapi::readInventory(body, *file); },
         [this](promapi::Inventory &&inventory) {
@@ -151,6 +153,7 @@ void PrometheusSource::discover()
 
 void PrometheusSource::readRange(const promapi::Range &range)
 {
+    ++m_failedRanges;
     const auto seconds = [](qint64 milliseconds) { return QString::number(milliseconds / 1000); };
     get<std::vector<SeriesLine>>(
         u"query_range"_s,
@@ -162,6 +165,7 @@ void PrometheusSource::readRange(const promapi::Range &range)
         [this](std::vector<SeriesLine> &&lines) {
             Reading &reading = m_readings.front();
             reading.ranges->pop_back();
+            m_failedRanges = 0;
             for (SeriesLine &line : lines)
                 std::ranges::find(reading.answer.lines, line.key, &SeriesLine::key)->points = std::move(line.points);
         });

@@ -55,6 +55,7 @@ private:
     QString m_failure;
     bool m_isWanted = false;
     TimePoint m_discoverAt;
+    int m_failedRanges = 0; ///< in a row; a server that is overloaded by them is asked less and less often
     std::deque<Reading> m_readings;
     std::unique_ptr<Timer> m_timer;
     std::unique_ptr<HttpCall> m_call; ///< kept until its answer is parsed

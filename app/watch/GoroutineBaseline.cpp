@@ -63,6 +63,18 @@ bool isUsual(const std::vector<ToldClimb> &told, const QString &node, qint64 at)
     });
 }
 
+/// No incident marks a leak from before the watch. It shows as a node far above its peers, or above the threshold.
+bool looksLikeLeak(const SeriesAnswer &all, const SeriesLine &own, const SeriesPoint &point, const Rules &rules)
+{
+    int balance = 0;
+    for (const SeriesLine &line : all.lines) {
+        const auto peer = std::ranges::lower_bound(line.points, point.at, {}, &SeriesPoint::at);
+        if (&line != &own && peer != line.points.end() && peer->at == point.at)
+            balance += point.mean > 1.5 * peer->mean ? 1 : -1;
+    }
+    return balance > 0 || (rules.goroutineThreshold && point.mean >= *rules.goroutineThreshold);
+}
+
 void rememberBatch(const std::shared_ptr<const Reading> &reading, std::size_t from)
 {
     const std::vector<SeriesKey> &keys = reading->keys;
@@ -79,8 +91,10 @@ void rememberBatch(const std::shared_ptr<const Reading> &reading, std::size_t fr
         for (const SeriesLine &line : answer.lines) {
             const QString &node = line.key.target;
             values.clear();
-            for (const SeriesPoint &point : line.points)
-                values.push_back({point.at, point.mean, isUsual(reading->told, node, point.at)});
+            for (const SeriesPoint &point : line.points) {
+                const bool isLeak = point.isForeign && looksLikeLeak(answer, line, point, reading->watch.file().rules);
+                values.push_back({point.at, point.mean, !isLeak && isUsual(reading->told, node, point.at)});
+            }
             reading->watch.rememberGoroutines(node, values);
         }
         rememberBatch(reading, from + batch);

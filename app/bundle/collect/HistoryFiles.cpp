@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/HistoryFiles.h"
 
+#include "base/Spreadsheet.h"
 #include "bundle/archive/PrivateFolder.h"
 #include "guide/rollout/JournalFolder.h"
 #include "history/IncidentJson.h"
@@ -214,7 +215,7 @@ void addSeries(const HistoryTask &task, const BundleFile &file, const SeriesAnsw
     writer->write("target,metric,time,minimum,mean,maximum\n");
     std::size_t points = 0;
     for (const SeriesLine &line : series.lines) {
-        const QByteArray start = line.key.target.toUtf8() + ',' + line.key.metric.toUtf8() + ',';
+        const QByteArray start = spreadsheetCell(line.key.target).toUtf8() + ',' + line.key.metric.toUtf8() + ',';
         QByteArray text;
         for (const SeriesPoint &point : line.points) {
             text += start + isoOf(point.at) + ',' + QByteArray::number(point.minimum, 'g', 8) + ',' +

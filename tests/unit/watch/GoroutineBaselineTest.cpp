@@ -73,6 +73,20 @@ TEST_F(GoroutineBaselineTest, PrometheusTellsWhatIsUsual)
     EXPECT_FALSE(isClimbTold());
 }
 
+TEST_F(GoroutineBaselineTest, AnEarlierLeakInForeignDataIsNotUsual)
+{
+    const qint64 now = m_clock.utc().toMSecsSinceEpoch();
+    for (qint64 at = now - 3LL * 24 * 3'600'000; at < now; at += 600'000) {
+        for (const auto &[node, value] : {std::pair(u"app1"_s, 5000.0), std::pair(u"app2"_s, 400.0)})
+            m_series.series[{node, figures::Goroutines}].push_back({at, value, value, value, 1, false, false, true});
+    }
+    m_replies[hostOf(1)] = FakeHttp::failure(NetFailure::Refused);
+    loadGoroutineBaseline(m_series, {}, make(makeFile(2)));
+    waitForAnswers();
+    m_watch->start();
+    EXPECT_TRUE(isClimbTold());
+}
+
 TEST_F(GoroutineBaselineTest, WhatWasSoBeforeIsNoClimb)
 {
     make(makeFile(1)).start();
