@@ -3196,7 +3196,7 @@ Oder nach mmctl auth login:</translation>
     <name>Wording</name>
     <message>
         <source>the proxy</source>
-        <translation>der Proxy</translation>
+        <translation>Proxy</translation>
     </message>
     <message>
         <source>two</source>
@@ -4551,8 +4551,8 @@ Oder nach mmctl auth login:</translation>
     <message numerus="yes">
         <source>all {count} nodes</source>
         <translation>
-            <numerusform>allen {count} Knoten</numerusform>
-            <numerusform>allen {count} Knoten</numerusform>
+            <numerusform>{count} von {count} Knoten</numerusform>
+            <numerusform>{count} von {count} Knoten</numerusform>
         </translation>
     </message>
     <message>
@@ -8957,7 +8957,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <name>rollcall::Announcer</name>
     <message>
         <source>%1 is %2</source>
-        <translation>%1 ist %2</translation>
+        <translation>%1, %2</translation>
     </message>
     <message numerus="yes">
         <source>; and %n more change(s)</source>

@@ -198,7 +198,7 @@ void GossipCommand::tell(const Reply *reply, const QString &error, int status)
     m_isFinished = true;
     if (m_invocation.isJson)
         m_terminal.out.write(QJsonDocument(json(reply, error)).toJson(QJsonDocument::Indented));
-    else if (!m_invocation.isQuiet && error.isEmpty())
+    else if (!m_invocation.isQuiet && error.isEmpty() && reply)
         m_terminal.out.write(plain(*reply));
     if (!error.isEmpty() && !m_invocation.isQuiet && !m_invocation.isJson)
         complain(m_terminal.errors, reply ? QString(address() + u": "_s + error) : error); // `error` has the address

@@ -111,7 +111,7 @@ void RemoteRun::logIn()
     m_errors.clear();
     enter(Phase::LoggingIn, 30s);
     m_ssh.start();
-    m_ssh.write(hostPreamble().toUtf8() + '\n' + hostScript() + "printf '\\nrollcall-run ready\\n'\n");
+    m_ssh.write(hostPreamble().toUtf8() + '\n' + hostScript() + "greet\n");
 }
 
 void RemoteRun::read()
@@ -167,8 +167,12 @@ void RemoteRun::take(const QString &state, const QByteArray &bytes)
         return;
     bool isNumber = false;
     const int exitStatus = state.toInt(&isNumber);
-    const RunStatus named = runStatusFromName(state).value_or(RunStatus::Killed);
-    finish(isNumber ? RunStatus::Exited : named, isNumber ? exitStatus : -1);
+    for (const RunStatus known :
+         {RunStatus::Cancelled, RunStatus::TimedOut, RunStatus::Rebooted, RunStatus::NoRecord}) {
+        if (state == runStatusName(known))
+            return finish(known);
+    }
+    finish(isNumber ? RunStatus::Exited : RunStatus::Killed, exitStatus);
 }
 
 void RemoteRun::onDisconnect()

@@ -3,6 +3,7 @@
 #include "host/UserTerminal.h"
 
 #include "base/ChildEnvironment.h"
+#include "host/HostCommand.h"
 #include "net/Ssh.h"
 
 #include <QFileInfo>
@@ -23,7 +24,9 @@ QString terminalScript(const std::vector<RemoteCommand> &commands, const QString
         QStringList ssh{u"ssh"_s, u"-t"_s, u"-o"_s, u"RemoteCommand=none"_s};
         if (!command.jumpHost.isEmpty())
             ssh << u"-J"_s << command.jumpHost;
-        steps += u" && "_s + shellLine(ssh << sshDestination(command.login) << command.shell);
+        // Not for the login shell, which may speak another language.
+        const QString remote = shellLine({u"sh"_s, u"-c"_s, hostPreamble() + u"; "_s + command.shell});
+        steps += u" && "_s + shellLine(ssh << sshDestination(command.login) << remote);
     }
     // The shell at the end keeps the output on the screen.
     return shellLine(shown << prompt) + u"; read -r _"_s + steps + u"; exec \"${SHELL:-sh}\""_s;

@@ -26,21 +26,28 @@ while [ -n "$result" ] && grep -qsE "\) [^Z] [0-9]+ $group " /proc/[0-9]*/stat; 
   sleep 0.5 9>&-
 done
 wait $group
-echo "${result:-$?}" >status.new && sync status.new output
+echo "${result:-$?}" 1<>status.new && sync status.new output
 mv status.new status
 '
 
-# attach ID [SECONDS COMMAND]: starts the command, unless this ID has been seen before.
-attach() {
+# Fails before any command is sent if this host cannot keep a run.
+greet() {
   for tool in flock setsid base64; do
     command -v $tool >/dev/null || { echo "$tool is not installed" >&2; exit 1; }
   done
   mask=$(umask)
   umask 077
+  mkdir -p "$HOME/.rollcall-runs" && touch "$HOME/.rollcall-runs" || exit 1
+  printf '\nrollcall-run ready\n'
+}
+
+# attach ID [SECONDS COMMAND]: starts the command, unless this ID has been seen before.
+attach() {
   mkdir -p "$HOME/.rollcall-runs/$1" && cd "$HOME/.rollcall-runs/$1" || exit 1
   {
     if flock -n 9 && [ ! -e boot ]; then
       cat /proc/sys/kernel/random/boot_id >boot || exit 1
+      printf '%16s' '' >status.new # the command may fill the disk
       sync boot . ..
       if [ $# -eq 3 ]; then
         setsid sh -c "$supervisor" rollcall-run "$2" "$mask" "$(command -v bash || echo sh)" \
@@ -57,7 +64,7 @@ poll() {
   if ! flock -n lock true; then
     state=running
   elif [ -s status ]; then
-    state=$(cat status)
+    read -r state <status
   elif [ "$(cat boot)" = "$(cat /proc/sys/kernel/random/boot_id)" ]; then
     state=killed
   else

@@ -22,7 +22,9 @@ void describeOpenRun(GuideRow &row, const CommandRun &run, const ProcedureStep &
 {
     const QString trouble = runner.trouble();
     row.mark = trouble.isEmpty() ? GuideMark::Waiting : GuideMark::Warning;
-    if (!trouble.isEmpty()) {
+    if (!runner.isFollowing()) {
+        row.details << trouble;
+    } else if (!trouble.isEmpty()) {
         row.text = GuideRuns::tr(
                        "No connection to %1. That does not stop the command; Rollcall keeps trying to get its result.")
                        .arg(run.login);
@@ -36,7 +38,7 @@ void describeOpenRun(GuideRow &row, const CommandRun &run, const ProcedureStep &
                        .arg(run.login);
     }
     *row.output += runner.unsavedOutput();
-    if (!runner.isCancelling())
+    if (runner.isFollowing() && !runner.isCancelling())
         row.actions.push_back({u"cancel"_s, GuideRuns::tr("Stop the command…")});
     if (runner.isCancelling() || !trouble.isEmpty())
         row.actions.push_back({u"abandon"_s, GuideRuns::tr("Stop waiting…")});
@@ -52,6 +54,8 @@ void addOffer(GuideRow &row, const StepOffer &offer, const CommandRun *last)
                                : last       ? GuideRuns::tr("Run this step again…")
                                             : GuideRuns::tr("Run this step…"),
                                GuideRuns::tr("Shows what will run where over ssh, and asks first")});
+    if (offer.isRest)
+        row.actions.push_back({u"rerun"_s, GuideRuns::tr("Run this step again…")});
     if (offer.isInteractive || (last && !last->hasSucceeded()))
         row.actions.push_back({u"terminal"_s, GuideRuns::tr("Run in a terminal…"),
                                GuideRuns::tr("For commands that ask for a password or other input")});

@@ -25,11 +25,7 @@ GuideSession::GuideSession(OpenClusters &clusters, ClusterKey cluster, std::uniq
     });
     connect(m_rollout.get(), &Rollout::changed, this, &GuideSession::follow);
     connect(&m_runner, &StepRunner::changed, this, &GuideSession::changed);
-    connect(&m_runner, &StepRunner::stopped, this, [this](const CommandRun &last, bool isConsented) {
-        if (last.status == RunStatus::NeedsPassword && isConsented)
-            std::ignore = m_runner.runInTerminal(m_runner.offer()); // the page has a button, which says what fails
-        m_clusters.probeNow(m_cluster, {});
-    });
+    connect(&m_runner, &StepRunner::stopped, this, [this] { m_clusters.probeNow(m_cluster, {}); });
     m_runner.observe(*clusters.state(cluster));
     tell();
 }

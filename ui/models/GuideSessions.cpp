@@ -4,10 +4,10 @@
 
 #include "base/BackgroundTask.h"
 #include "guide/procedure/Rehearsal.h"
+#include "guide/rollout/JournalFolder.h"
 
 #include <QDir>
 #include <QFileInfo>
-#include <QStandardPaths>
 #include <algorithm>
 
 namespace rollcall {
@@ -63,7 +63,7 @@ void sendNext(const Rehearsal &rehearsal, const QStringList &lines, std::functio
 
 GuideSessions::Places GuideSessions::Places::usual()
 {
-    return {.journals = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) + u"/guide"_s};
+    return {.journals = journals::usualFolder()};
 }
 
 GuideSessions::GuideSessions(OpenClusters &clusters, Clock &clock, Places places, Rehearsal rehearsal, QObject *parent)

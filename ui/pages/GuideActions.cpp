@@ -73,8 +73,8 @@ void GuidePage::act(const QString &action, const QString &row)
         return;
     } else if (action == "rehearse"_L1)
         rehearse();
-    else if (action == "run"_L1 || action == "terminal"_L1)
-        runStep(action == "terminal"_L1);
+    else if (action == "run"_L1 || action == "rerun"_L1 || action == "terminal"_L1)
+        runStep(action);
     else if (action == "cancel"_L1 || action == "abandon"_L1)
         stopRun(action == "abandon"_L1);
     else if (action == "confirm"_L1)

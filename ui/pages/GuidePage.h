@@ -55,7 +55,7 @@ private:
     void tickRow(const QString &section, const QString &row, bool isTicked);
     void start();
     void rehearse();
-    void runStep(bool isInTerminal);
+    void runStep(const QString &action);
     void stopRun(bool isAbandoned);
     void prove(const QString &gate);
     void overrideGate(const QString &gate);

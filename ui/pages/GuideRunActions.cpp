@@ -38,10 +38,11 @@ std::vector<Prompts::Confirmation::Section> consentDetails(const StepOffer &offe
 
 } // namespace
 
-void GuidePage::runStep(bool isInTerminal)
+void GuidePage::runStep(const QString &action)
 {
+    const bool isInTerminal = action == "terminal"_L1;
     const QPointer<GuideSession> running = session();
-    const StepOffer offer = running->runner().offer();
+    const StepOffer offer = running->runner().offer(action == "rerun"_L1);
     if (offer.commands.empty())
         return;
     const ProcedureStep &step = *running->state().current();

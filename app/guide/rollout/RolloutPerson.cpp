@@ -151,6 +151,8 @@ std::vector<GateStatus> Rollout::lapsedEntryGates() const
     std::vector<GateStatus> lapsed;
     const std::map<QString, TimePoint> stopped = stoppedNodes();
     for (GateStatus each : m_gates) {
+        if (m_state.stepWith(each.gate.id) != m_state.current())
+            lapsed.push_back(each); // of an earlier step, and only listed because it is broken
         if (!each.isEntry || !each.result.holds() || !each.result.isProven)
             continue;
         each.result = evaluateGate(each.gate, *m_cluster, contextOf(each.gate, true, stopped));

@@ -33,18 +33,28 @@ std::map<std::size_t, const CommandRun *> successes(const RolloutState &state)
     return found;
 }
 
-bool isProofFrom(ProofKind proof, const QString &host)
+/// A part of the command whose output the proof is.
+QLatin1StringView sourceOf(ProofKind proof)
 {
     switch (proof) {
     case ProofKind::DatabaseBackup:
-        return host == "database"_L1;
+        return "pg_restore -l"_L1;
     case ProofKind::ProxyConfig:
-        return host == "proxy"_L1;
+        return "nginx -t"_L1;
     case ProofKind::Checksum:
+        return "sha256sum -c"_L1;
     case ProofKind::InstalledVersion:
-        break;
+        return "mattermost version"_L1;
     }
-    return true;
+    return {};
+}
+
+template <class Commands>
+bool handToTerminal(const Commands &commands)
+{
+    std::vector<RemoteCommand> remote;
+    std::ranges::transform(commands, std::back_inserter(remote), &StepOffer::Command::remote);
+    return openInTerminal(remote, StepRunner::tr("Press Enter to run this, or Ctrl+C to leave it."));
 }
 
 } // namespace
@@ -88,7 +98,7 @@ QString StepRunner::loginOf(const QString &host) const
     return m_file->settings(TargetId{int(node - m_file->nodes.begin())}).ssh;
 }
 
-StepOffer StepRunner::offer() const
+StepOffer StepRunner::offer(bool isWhole) const
 {
     const RolloutState &state = m_rollout.state();
     if (!m_file || state.phase != RolloutPhase::Working || state.isPaused || state.openRun())
@@ -106,7 +116,9 @@ StepOffer StepRunner::offer() const
     const auto done = successes(state);
     const auto first =
         std::ranges::find_if(offer.commands, [&done](const auto &each) { return !done.contains(each.index); });
-    offer.isRest = first != offer.commands.begin() && first != offer.commands.end();
+    for (const GateStatus &each : m_rollout.lapsedEntryGates())
+        offer.lapsed << each.gate.id;
+    offer.isRest = !isWhole && first != offer.commands.begin() && first != offer.commands.end();
     if (offer.isRest)
         offer.commands.erase(offer.commands.begin(), first);
     return offer;
@@ -114,7 +126,10 @@ StepOffer StepRunner::offer() const
 
 Result<void> StepRunner::check(const StepOffer &consented) const
 {
-    if (consented.commands.empty() || consented != offer())
+    StepOffer now = offer(!consented.isRest);
+    const bool wasWarned = std::ranges::all_of(std::exchange(now.lapsed, consented.lapsed),
+                                               [&](const QString &gate) { return consented.lapsed.contains(gate); });
+    if (consented.commands.empty() || consented != now || !wasWarned)
         return Error{u"rollout.changed"_s, tr("The step or its hosts changed in the meantime. Nothing was run.")};
     return {};
 }
@@ -132,9 +147,7 @@ Result<void> StepRunner::runInTerminal(const StepOffer &consented) const
 {
     if (Result<void> current = check(consented); !current)
         return current;
-    std::vector<RemoteCommand> commands;
-    std::ranges::transform(consented.commands, std::back_inserter(commands), &StepOffer::Command::remote);
-    if (openInTerminal(commands, tr("Press Enter to run this, or Ctrl+C to leave it.")))
+    if (handToTerminal(consented.commands))
         return {};
     return Error{u"rollout.no_terminal"_s,
                  tr("No terminal was found. Set the variable TERMINAL, or copy the commands.")};
@@ -143,7 +156,6 @@ Result<void> StepRunner::runInTerminal(const StepOffer &consented) const
 Result<void> StepRunner::startNext()
 {
     const StepOffer::Command next = m_queue.front();
-    m_queue.pop_front();
     Result<void> recorded = m_rollout.recordRun({.id = QUuid::createUuid().toString(QUuid::Id128),
                                                  .step = m_rollout.state().current()->id,
                                                  .command = next.index,
@@ -207,12 +219,14 @@ void StepRunner::abandon()
 
 void StepRunner::end(RunStatus status, int exitStatus)
 {
-    static const QRegularExpression SudoAsks(
-        u"^sudo(-rs)?: .*((password|terminal|authentication) is required|must have a tty)"_s,
+    static const QRegularExpression AsksForPassword(
+        u"^sudo(-rs)?: .*((password|terminal|authentication) is required|must "
+        u"have a tty)|fe_sendauth: no password supplied|"
+        "Permission denied \\(.*password"_s,
         QRegularExpression::MultilineOption);
     CommandRun run = *m_rollout.state().openRun();
     // Whatever the exit status: a pipeline hides the failure of its first part.
-    const bool needsPassword = status == RunStatus::Exited && QString(run.output + m_unsaved).contains(SudoAsks);
+    const bool needsPassword = status == RunStatus::Exited && QString(run.output + m_unsaved).contains(AsksForPassword);
     run.status = needsPassword ? RunStatus::NeedsPassword : status;
     run.exitStatus = run.status == RunStatus::Exited ? exitStatus : 0;
     run.output = std::exchange(m_unsaved, {});
@@ -221,11 +235,16 @@ void StepRunner::end(RunStatus status, int exitStatus)
         remote->disconnect(this);
         isRecorded ? remote->release() : remote->deleteLater();
     }
-    if (isRecorded && run.hasSucceeded() && !m_queue.empty() && startNext())
-        return;
+    if (isRecorded && run.hasSucceeded() && m_queue.size() > 1) {
+        m_queue.pop_front();
+        if (startNext())
+            return;
+    }
+    if (run.status == RunStatus::NeedsPassword && !m_queue.empty() && !m_rollout.state().isPaused)
+        handToTerminal(m_queue);
     m_queue.clear();
     if (isRecorded) {
-        Q_EMIT stopped(run, m_limit > Milliseconds::zero());
+        Q_EMIT stopped();
         proveByOutput();
     }
     Q_EMIT changed();
@@ -238,19 +257,18 @@ void StepRunner::proveByOutput()
     const auto done = successes(m_rollout.state());
     if (done.size() != step.commands.size())
         return;
-    std::map<QString, QString> outputs;
-    for (const auto &[index, run] : done)
-        outputs[step.commands[index].host] += run->output;
+    std::map<QString, QString> outputs; // by gate
     for (const Gate &gate : step.exit) {
-        const QString *decisive = nullptr;
-        for (const auto &[host, output] : outputs) {
-            if (gate.kind == GateKind::Proved && isProofFrom(gate.proof, host) &&
-                (!decisive || !judgeProof(gate.proof, output, gate.expected, m_clock.utc()).isGood))
-                decisive = &output;
+        for (const auto &[index, run] : done) {
+            if (gate.kind != GateKind::Proved || !step.commands[index].run.contains(sourceOf(gate.proof)))
+                continue;
+            outputs[gate.id] = run->output;
+            if (!judgeProof(gate.proof, run->output, gate.expected, m_clock.utc()).isGood)
+                break;
         }
-        if (decisive)
-            std::ignore = m_rollout.prove(gate.id, *decisive);
     }
+    for (const auto &[gate, output] : outputs)
+        std::ignore = m_rollout.prove(gate, output);
 }
 
 } // namespace rollcall

@@ -27,7 +27,8 @@ struct StepOffer
     Milliseconds limit{0};                     ///< for each command
     bool isInteractive = false;                ///< opens an editor, so it needs a terminal
     bool isRest = false;                       ///< the step's earlier commands have succeeded
-    std::size_t earlierRuns = 0;               ///< so that one consent cannot be used twice
+    QStringList lapsed = {};     ///< the ids of Rollout::lapsedEntryGates(), of which the person is warned
+    std::size_t earlierRuns = 0; ///< so that one consent cannot be used twice
 
     bool operator==(const StepOffer &) const = default;
 };
@@ -45,7 +46,8 @@ public:
     /// Call with each state of the watch. Picks up a command that an earlier process left running.
     void observe(const ClusterState &cluster);
 
-    StepOffer offer() const;
+    /// `isWhole`: also the commands that have succeeded.
+    StepOffer offer(bool isWhole = false) const;
     /// `rollout.changed` if offer() is no longer what the person saw. Besides: the errors of the journal.
     Result<void> run(const StepOffer &consented);
     /// Hands the commands to the user's terminal instead; see openInTerminal(). `rollout.no_terminal`.
@@ -53,6 +55,8 @@ public:
     /// Stops the running command, and drops those after it.
     void cancel();
     bool isCancelling() const;
+    /// Whether it is connected to the running command, or trying to.
+    bool isFollowing() const { return m_remote != nullptr; }
     /// Gives up on a command whose host does not come back.
     void abandon();
 
@@ -63,8 +67,8 @@ public:
 
 Q_SIGNALS:
     void changed();
-    /// No more commands run; `last` says why. `isConsented`: it came from run(), not from an earlier process.
-    void stopped(const rollcall::CommandRun &last, bool isConsented);
+    /// No more commands run.
+    void stopped();
 
 private:
     QString loginOf(const QString &host) const;
@@ -78,8 +82,8 @@ private:
     Rollout &m_rollout;
     Clock &m_clock;
     std::shared_ptr<const ClusterFile> m_file;
-    std::deque<StepOffer::Command> m_queue;
-    Milliseconds m_limit{0}; ///< zero until a consent
+    std::deque<StepOffer::Command> m_queue; ///< consented and not done; the first is running
+    Milliseconds m_limit{0};                ///< for each of them
     RemoteRun *m_remote = nullptr;
     std::optional<OutputFilter> m_filter;
     QString m_unsaved;

@@ -111,6 +111,23 @@ TEST_F(StepRunnerTest, AStepWaitsForItsCommandAndTheNextOneForANewConsent)
     EXPECT_FALSE(runner->run(second));
 }
 
+TEST_F(StepRunnerTest, AConsentIsVoidIfAnotherNodeFailsMeanwhile)
+{
+    bench.start(bench.plan(u"restart"_s));
+    for (int i = 0; i < 100 && state().current()->id != u"app1.stop"; ++i) {
+        bench.act();
+        bench.look();
+    }
+    restart();
+    const StepOffer offer = runner->offer();
+    ASSERT_FALSE(offer.commands.empty());
+    sshd.stop(); // these are real commands
+    bench.perform(u"stop"_s, {u"app2"_s});
+    bench.look();
+    EXPECT_FALSE(runner->run(offer));
+    EXPECT_FALSE(runner->offer().lapsed.isEmpty());
+}
+
 TEST_F(StepRunnerTest, ALostConnectionLosesAndRepeatsNothing)
 {
     plan({untilGo + u"; exit 7"_s});
@@ -188,7 +205,7 @@ TEST_F(StepRunnerTest, LongOutputKeepsItsEndsAndNoSecret)
 TEST_F(StepRunnerTest, OutputIsProofOnlyIfThatOfEachHostIs)
 {
     sshd.write(u"version"_s, "Build Number: 10.11.2\n");
-    plan({u"cat version"_s, u"echo Build Number: 10.12.0"_s},
+    plan({u"cat version # mattermost version"_s, u"echo Build Number: 10.12.0 # mattermost version"_s},
          {.id = u"ok"_s, .kind = GateKind::Proved, .expected = u"10.12.0"_s, .proof = ProofKind::InstalledVersion});
     consent();
     result();
