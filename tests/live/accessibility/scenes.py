@@ -200,7 +200,7 @@ class Scenes(unittest.TestCase):
         desk.move('Right')
         desk.go_to('node3', 'Down')
         desk.press('Return')
-        desk.hear('notification.*node3 ist kritisch')
+        desk.hear('notification.*node3, kritisch')
         self.enter('ctrl+h', 'demonstration, 3 Knoten')
         self.say('Home', 'node3, Kritisch')
         self.examine()
