@@ -1,0 +1,59 @@
+# SPDX-FileCopyrightText: 2026 The Rollcall authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Alerts on what `rollcall watch --metrics` serves. The scrape job must be named "rollcall".
+groups:
+  - name: rollcall
+    rules:
+      # No delay: Rollcall has already retried, and reports a finding only once it is stable.
+      - alert: RollcallCritical
+        expr: rollcall_finding{severity="critical", planned="false"}
+        labels:
+          severity: critical
+        annotations: &finding
+          summary: '{{ $labels.cluster }}: {{ $labels.code }}{{ with $labels.node }} on {{ . }}{{ end }}{{ with $labels.subject }} ({{ . }}){{ end }}'
+          description: Open the cluster in Rollcall, or run "rollcall check" on its file, to see what to do.
+
+      - alert: RollcallWarning
+        expr: rollcall_finding{severity="warning", planned="false"}
+        for: 5m
+        labels:
+          severity: warning
+        annotations: *finding
+
+      # The remaining alerts say that the silence of those above means nothing.
+      - alert: RollcallOffline
+        expr: rollcall_offline == 1
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.cluster }}: Rollcall is cut off from the cluster'
+          description: Check the network, VPN or jump host between them.
+
+      - alert: RollcallStateUnknown
+        expr: rollcall_cluster_state{state="unknown"} == 1 unless ignoring (state) rollcall_offline == 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.cluster }}: Rollcall cannot tell whether the cluster is healthy'
+          description: A secret may be unreadable or not agreed to. The output of "rollcall watch" says why.
+
+      # Raise the limit if the cluster file's interval is longer than ten minutes.
+      - alert: RollcallStalled
+        expr: time() - max without (node, probe) (rollcall_probe_timestamp_seconds) > 900
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.cluster }}: no probe has run for 15 minutes'
+          description: Check the clock and the output of "rollcall watch" on that machine.
+
+      - alert: RollcallDown
+        expr: up{job="rollcall"} == 0 or absent(up{job="rollcall"})
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'Prometheus cannot scrape Rollcall{{ with $labels.instance }} at {{ . }}{{ end }}'
+          description: Check that "rollcall watch --metrics" runs, and that its scrape job is named "rollcall".

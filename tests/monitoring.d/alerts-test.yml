@@ -1,0 +1,74 @@
+# SPDX-FileCopyrightText: 2026 The Rollcall authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Cases for `promtool test rules`. Each value of a series is one minute.
+rule_files: [../../resources/monitoring/alerts.yml]
+tests:
+  - name: a critical finding fires at once, and ends with the finding
+    interval: 1m
+    input_series:
+      - series: rollcall_finding{cluster="c",code="component.failed",node="a",subject="component=db",severity="critical",planned="false"}
+        values: 1 stale
+    alert_rule_test:
+      - eval_time: 0m
+        alertname: RollcallCritical
+        exp_alerts:
+          - exp_labels: {cluster: c, code: component.failed, node: a, subject: component=db, severity: critical, planned: 'false'}
+            exp_annotations:
+              summary: 'c: component.failed on a (component=db)'
+              description: &advice Open the cluster in Rollcall, or run "rollcall check" on its file, to see what to do.
+      - {eval_time: 1m, alertname: RollcallCritical}
+
+  - name: a warning has to last, and needs no node
+    interval: 1m
+    input_series:
+      - {series: 'rollcall_finding{cluster="c",code="clock.skew",severity="warning",planned="false"}', values: 1x10}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: RollcallWarning}
+      - eval_time: 5m
+        alertname: RollcallWarning
+        exp_alerts:
+          - exp_labels: {cluster: c, code: clock.skew, severity: warning, planned: 'false'}
+            exp_annotations: {summary: 'c: clock.skew', description: *advice}
+
+  - name: planned work and information wake nobody
+    interval: 1m
+    input_series:
+      - {series: 'up{job="rollcall"}', values: 1x30}
+      - {series: 'up{job="other"}', values: 0x30}
+      - {series: rollcall_offline, values: 0x30}
+      - {series: 'rollcall_cluster_state{state="unknown"}', values: 0x30}
+      - {series: 'rollcall_probe_timestamp_seconds{probe="often"}', values: 0+60x30}
+      - {series: 'rollcall_probe_timestamp_seconds{probe="once"}', values: 0x30}
+      - {series: 'rollcall_finding{severity="critical",planned="true"}', values: 1x30}
+      - {series: 'rollcall_finding{severity="warning",planned="true"}', values: 1x30}
+      - {series: 'rollcall_finding{severity="info",planned="false"}', values: 1x30}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 30m}
+
+  - name: each kind of blindness gives one alert
+    interval: 1m
+    input_series:
+      - {series: 'up{job="rollcall",instance="dead"}', values: 0x30}
+      - {series: 'rollcall_offline{instance="cut"}', values: 1x30}
+      - {series: 'rollcall_cluster_state{instance="cut",state="unknown"}', values: 1x30}
+      - {series: 'rollcall_offline{instance="untrusted"}', values: 0x30}
+      - {series: 'rollcall_cluster_state{instance="untrusted",state="unknown"}', values: 1x30}
+      - {series: 'rollcall_probe_timestamp_seconds{instance="stuck",node="a"}', values: 0x30}
+      - {series: 'rollcall_probe_timestamp_seconds{instance="stuck",node="b"}', values: 0x30}
+    promql_expr_test:
+      - {expr: &firing 'count by (alertname, instance) (ALERTS{alertstate="firing"})', eval_time: 1m}
+      - expr: *firing
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="RollcallDown",instance="dead"}', value: 1}
+          - {labels: '{alertname="RollcallOffline",instance="cut"}', value: 1}
+          - {labels: '{alertname="RollcallStateUnknown",instance="untrusted"}', value: 1}
+          - {labels: '{alertname="RollcallStalled",instance="stuck"}', value: 1}
+
+  - name: a missing or misnamed job is noticed
+    interval: 1m
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="RollcallDown"}', value: 1}
