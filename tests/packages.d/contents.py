@@ -51,6 +51,10 @@ class Contents(unittest.TestCase):
         print(f'{DEB.stat().st_size / 1e6:.1f} MB, {installed / 1e6:.1f} MB installed', end=' ', flush=True)
         self.assertLess(DEB.stat().st_size, 15e6)
 
+    def test_alerts_and_dashboard_are_where_the_help_says(self):
+        paths = re.findall(r'/usr/share/([\w/.]+)', (self.share / 'doc/rollcall/help/metrics.md').read_text())
+        self.assertEqual([(self.share / path).is_file() for path in paths], [True, True])
+
     def test_lintian(self):
         self.assertNotIn('unused-override', run('lintian', '--display-info', '--fail-on', 'error,warning', DEB))
 
