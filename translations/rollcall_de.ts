@@ -1128,6 +1128,10 @@ Oder nach mmctl auth login:</translation>
         <source>Found by address or name</source>
         <translation>Wird über Adresse oder Name gefunden</translation>
     </message>
+    <message>
+        <source>Fills the gaps in trends and bundles</source>
+        <translation>Füllt die Lücken in Verläufen und Diagnosepaketen</translation>
+    </message>
 </context>
 <context>
     <name>Comparison</name>
@@ -2454,6 +2458,10 @@ Oder nach mmctl auth login:</translation>
         <source>Conditions from earlier steps that no longer hold</source>
         <translation>Was frühere Schritte erreicht haben, gilt nicht mehr</translation>
     </message>
+    <message>
+        <source>Only the first %1 are listed.</source>
+        <translation>Nur die ersten %1 sind aufgeführt.</translation>
+    </message>
 </context>
 <context>
     <name>GuideWords</name>
@@ -3080,13 +3088,6 @@ Oder nach mmctl auth login:</translation>
     </message>
 </context>
 <context>
-    <name>TimeChart</name>
-    <message>
-        <source>dotted: from Prometheus</source>
-        <translation>gepunktet: aus Prometheus</translation>
-    </message>
-</context>
-<context>
     <name>TimePlot</name>
     <message>
         <source>Threshold %1, above the visible range</source>
@@ -3103,6 +3104,10 @@ Oder nach mmctl auth login:</translation>
     <message>
         <source>forecast</source>
         <translation>Prognose</translation>
+    </message>
+    <message>
+        <source>dotted: from Prometheus</source>
+        <translation>gepunktet: aus Prometheus</translation>
     </message>
 </context>
 <context>
@@ -10632,6 +10637,10 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>The checks now use this output.</source>
         <translation>In die Prüfungen übernommen.</translation>
+    </message>
+    <message>
+        <source>Preparing the steps…</source>
+        <translation>Die Schritte werden vorbereitet…</translation>
     </message>
 </context>
 <context>

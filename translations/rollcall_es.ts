@@ -1128,6 +1128,10 @@ O bien, después de mmctl auth login:</translation>
         <source>Probe %1</source>
         <translation>Sonda %1</translation>
     </message>
+    <message>
+        <source>Fills the gaps in trends and bundles</source>
+        <translation>Rellena los huecos de tendencias y paquetes</translation>
+    </message>
 </context>
 <context>
     <name>Comparison</name>
@@ -2454,6 +2458,10 @@ O bien, después de mmctl auth login:</translation>
         <source>Nothing.</source>
         <translation>Nada.</translation>
     </message>
+    <message>
+        <source>Only the first %1 are listed.</source>
+        <translation>Solo se muestran los primeros %1 elementos.</translation>
+    </message>
 </context>
 <context>
     <name>GuideWords</name>
@@ -3080,13 +3088,6 @@ O bien, después de mmctl auth login:</translation>
     </message>
 </context>
 <context>
-    <name>TimeChart</name>
-    <message>
-        <source>dotted: from Prometheus</source>
-        <translation>punteado: de Prometheus</translation>
-    </message>
-</context>
-<context>
     <name>TimePlot</name>
     <message>
         <source>Threshold %1, above the visible range</source>
@@ -3103,6 +3104,10 @@ O bien, después de mmctl auth login:</translation>
     <message>
         <source>No data for this time</source>
         <translation>Sin datos de este periodo</translation>
+    </message>
+    <message>
+        <source>dotted: from Prometheus</source>
+        <translation>punteado: de Prometheus</translation>
     </message>
 </context>
 <context>
@@ -10632,6 +10637,10 @@ Sin filas: no es un bloqueo.</translation>
     <message>
         <source>The checks now use this output.</source>
         <translation>Las comprobaciones usan ahora esta salida.</translation>
+    </message>
+    <message>
+        <source>Preparing the steps…</source>
+        <translation>Preparando los pasos…</translation>
     </message>
 </context>
 <context>

@@ -1128,6 +1128,10 @@ Ou, après mmctl auth login :</translation>
         <source>Probe %1</source>
         <translation>Sonde %1</translation>
     </message>
+    <message>
+        <source>Fills the gaps in trends and bundles</source>
+        <translation>Comble les lacunes des tendances et des archives</translation>
+    </message>
 </context>
 <context>
     <name>Comparison</name>
@@ -2454,6 +2458,10 @@ Ou, après mmctl auth login :</translation>
         <source>Nothing.</source>
         <translation>Rien.</translation>
     </message>
+    <message>
+        <source>Only the first %1 are listed.</source>
+        <translation>La liste est limitée aux %1 premiers éléments.</translation>
+    </message>
 </context>
 <context>
     <name>GuideWords</name>
@@ -3080,13 +3088,6 @@ Ou, après mmctl auth login :</translation>
     </message>
 </context>
 <context>
-    <name>TimeChart</name>
-    <message>
-        <source>dotted: from Prometheus</source>
-        <translation>pointillés : issu de Prometheus</translation>
-    </message>
-</context>
-<context>
     <name>TimePlot</name>
     <message>
         <source>Threshold %1, above the visible range</source>
@@ -3103,6 +3104,10 @@ Ou, après mmctl auth login :</translation>
     <message>
         <source>No data for this time</source>
         <translation>Aucune donnée pour cette période</translation>
+    </message>
+    <message>
+        <source>dotted: from Prometheus</source>
+        <translation>pointillés : issu de Prometheus</translation>
     </message>
 </context>
 <context>
@@ -10632,6 +10637,10 @@ Aucune ligne : ce n’est pas un verrou.</translation>
     <message>
         <source>The checks now use this output.</source>
         <translation>Les contrôles utilisent désormais cette sortie.</translation>
+    </message>
+    <message>
+        <source>Preparing the steps…</source>
+        <translation>Préparation des étapes…</translation>
     </message>
 </context>
 <context>

@@ -1128,6 +1128,10 @@ Or, after mmctl auth login:</source>
         <source>Probe %1</source>
         <translation>プローブ %1</translation>
     </message>
+    <message>
+        <source>Fills the gaps in trends and bundles</source>
+        <translation>トレンドとバンドルの欠損を補います</translation>
+    </message>
 </context>
 <context>
     <name>Comparison</name>
@@ -2452,6 +2456,10 @@ Or, after mmctl auth login:</source>
         <source>Nothing.</source>
         <translation>ありません。</translation>
     </message>
+    <message>
+        <source>Only the first %1 are listed.</source>
+        <translation>最初の %1 件のみ表示しています。</translation>
+    </message>
 </context>
 <context>
     <name>GuideWords</name>
@@ -3068,13 +3076,6 @@ Or, after mmctl auth login:</source>
     </message>
 </context>
 <context>
-    <name>TimeChart</name>
-    <message>
-        <source>dotted: from Prometheus</source>
-        <translation>点線: Prometheus のデータ</translation>
-    </message>
-</context>
-<context>
     <name>TimePlot</name>
     <message>
         <source>Threshold %1, above the visible range</source>
@@ -3091,6 +3092,10 @@ Or, after mmctl auth login:</source>
     <message>
         <source>No data for this time</source>
         <translation>この期間のデータはありません</translation>
+    </message>
+    <message>
+        <source>dotted: from Prometheus</source>
+        <translation>点線: Prometheus のデータ</translation>
     </message>
 </context>
 <context>
@@ -10437,6 +10442,10 @@ No rows: it is no lock.</source>
     <message>
         <source>The checks now use this output.</source>
         <translation>この出力をチェックに反映しました。</translation>
+    </message>
+    <message>
+        <source>Preparing the steps…</source>
+        <translation>ステップを準備しています…</translation>
     </message>
 </context>
 <context>

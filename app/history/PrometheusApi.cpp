@@ -88,8 +88,9 @@ Match matchOf(const TargetSettings &node, const QUrl &address, const Instance &i
         return instance.port < 0 || !node.metrics || port == MetricsSettings().port ? Match::Host : Match::None;
     const auto isDomain = [](const QString &name) { return name.contains(u'.') && QHostAddress(name).isNull(); };
     const QString name = node.name.toLower();
-    // app1.staging.example.com is not app1.example.com.
-    if (isDomain(host) && isDomain(instance.host))
+    const auto isAddress = [](const QString &text) { return !QHostAddress(text).isNull(); };
+    // app1.staging.example.com is not app1.example.com, and another address is another machine.
+    if ((isDomain(host) && isDomain(instance.host)) || (isAddress(host) && isAddress(instance.host)))
         return Match::None;
     return instance.host.section(u'.', 0, 0) == name || instance.names.contains(name) ? Match::Name : Match::None;
 }

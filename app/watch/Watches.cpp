@@ -46,6 +46,8 @@ QString uniquePath(const QString &path)
     return canonical.isEmpty() ? QFileInfo(path).absoluteFilePath() : canonical;
 }
 
+} // namespace
+
 /// The window stays open all day on a laptop. Large clusters are still asked evenly, which keeps each event short.
 Milliseconds batchFor(const ClusterFile &file)
 {
@@ -53,8 +55,6 @@ Milliseconds batchFor(const ClusterFile &file)
     const auto third = std::chrono::floor<std::chrono::seconds>(file.interval / 3);
     return file.targetCount() <= MostTargets ? std::min(third, std::chrono::seconds(5)) : Milliseconds(0);
 }
-
-} // namespace
 
 Watches::Watches(Clock &clock, HttpClient &http, SecretStores secrets, const QString &historyFolder,
                  Agreements *agreements, QObject *parent)

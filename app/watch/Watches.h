@@ -14,6 +14,9 @@
 
 namespace rollcall {
 
+/// The Watch::Options::batch with which Watches watches this cluster.
+Milliseconds batchFor(const ClusterFile &file);
+
 /// The open clusters, each with its watch and the file it came from. The window uses only this and does
 /// not deal with the network.
 class Watches : public QObject

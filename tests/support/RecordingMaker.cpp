@@ -4,6 +4,7 @@
 
 #include "places.h"
 #include "support/WaitFor.h"
+#include "watch/Watches.h"
 
 #include <QFile>
 #include <cstdio>
@@ -64,7 +65,11 @@ void RecordingMaker::start()
     WatchObserver *observer = m_history ? static_cast<WatchObserver *>(m_history.get()) : m_recorder.get();
     m_watch = std::make_unique<Watch>(
         m_file, m_clock, m_http, SecretStores{},
-        Watch::Options{.parsesInPlace = true, .seed = 5, .history = observer, .sockets = &m_sockets});
+        Watch::Options{.batch = m_file.interval == ClusterFile().interval ? Milliseconds(0) : batchFor(m_file),
+                       .parsesInPlace = true,
+                       .seed = 5,
+                       .history = observer,
+                       .sockets = &m_sockets});
     QObject::connect(m_watch.get(), &Watch::stateChanged, m_watch.get(), [this] {
         if (keepsSeen)
             m_seen.push_back(m_watch->state());

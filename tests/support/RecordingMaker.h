@@ -22,6 +22,7 @@ class RecordingMaker
 public:
     /// With History, `path` is a folder that also gets samples and incidents.
     enum class Keeps { Recording, History };
+    /// With another `interval` than the usual one, it asks in batches, as the window does.
     RecordingMaker(const QString &path, int nodes, Keeps keeps = Keeps::Recording,
                    Milliseconds interval = ClusterFile().interval);
     ~RecordingMaker();

@@ -162,24 +162,25 @@ void TimePlot::paint(QPainter *painter, const QStyleOptionGraphicsItem *, QWidge
     painter->setFont(m_theme.font(Theme::Text::Body, true));
     painter->setPen(colours.text);
     const QFontMetricsF metrics(painter->font());
-    const QRectF head(m_theme.unit(1), m_theme.unit(0.5), m_size.width() - m_theme.unit(2), metrics.height());
+    QRectF head(m_theme.unit(1), m_theme.unit(0.5), m_size.width() - m_theme.unit(2), metrics.height());
     painter->drawText(head, Qt::AlignLeft | Qt::AlignVCenter, m_content.title);
-    if (std::ranges::any_of(m_content.lines, [](const ChartLine &line) {
-            return std::ranges::any_of(line.points, &SeriesPoint::isForeign);
-        })) {
-        painter->setFont(m_theme.font(Theme::Text::Caption));
-        painter->setPen(colours.secondary);
-        painter->drawText(head.adjusted(metrics.horizontalAdvance(m_content.title) + m_theme.unit(), 0, 0, 0),
-                          Qt::AlignLeft | Qt::AlignVCenter,
-                          QCoreApplication::translate("TimeChart", "dotted: from Prometheus"));
-    }
-    if (m_content.hasThreshold && shownThreshold() && !isThresholdInSight()) {
-        painter->setFont(m_theme.font(Theme::Text::Caption));
-        painter->setPen(colours.secondary);
-        painter->drawText(head, Qt::AlignRight | Qt::AlignVCenter,
-                          QCoreApplication::translate("TimePlot", "Threshold %1, above the visible range")
-                              .arg(words::count(*shownThreshold())));
-    }
+    head.setLeft(head.left() + metrics.horizontalAdvance(m_content.title) + m_theme.unit());
+    painter->setFont(m_theme.font(Theme::Text::Caption));
+    painter->setPen(colours.secondary);
+    const auto caption = [&](const QString &text, Qt::Alignment side) {
+        painter->drawText(head, int(side | Qt::AlignVCenter),
+                          painter->fontMetrics().elidedText(text, Qt::ElideRight, int(head.width())));
+        head.setLeft(head.left() + painter->fontMetrics().horizontalAdvance(text) + m_theme.unit(2));
+    };
+    const auto hasForeign = [](const ChartLine &line) {
+        return std::ranges::any_of(line.points, &SeriesPoint::isForeign);
+    };
+    if (std::ranges::any_of(m_content.lines, hasForeign))
+        caption(QCoreApplication::translate("TimePlot", "dotted: from Prometheus"), Qt::AlignLeft);
+    if (m_content.hasThreshold && shownThreshold() && !isThresholdInSight())
+        caption(QCoreApplication::translate("TimePlot", "Threshold %1, above the visible range")
+                    .arg(words::count(*shownThreshold())),
+                Qt::AlignRight);
     painter->save();
     painter->setClipRect(m_plot.adjusted(-1, -1, 1, 1));
     for (const ChartLine &line : m_content.lines)

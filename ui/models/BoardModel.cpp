@@ -188,49 +188,6 @@ int BoardModel::tileCount() const
     return static_cast<int>(std::ssize(m_rows) - std::ranges::count(m_clusters, false, &Cluster::isHidden));
 }
 
-QString BoardModel::groupFilter(const QString &group)
-{
-    return u"group:" % QString(group).replace(u' ', u'_');
-}
-
-void BoardModel::setOrder(Cluster &cluster, std::vector<int> order) const
-{
-    cluster.order = std::move(order);
-    cluster.isHidden = cluster.order.empty() && !m_only.isValid() && m_source.keys().size() > 1;
-}
-
-void BoardModel::setFilter(const QString &text)
-{
-    if (text == m_filterText)
-        return;
-    m_filterText = text;
-    const QStringList terms = text.toCaseFolded().split(u' ', Qt::SkipEmptyParts);
-    if (terms == m_terms)
-        return;
-    m_terms = terms;
-    refilter();
-}
-
-void BoardModel::setShownStates(const std::vector<State> &states)
-{
-    if (states == m_shownStates)
-        return;
-    m_shownStates = states;
-    refilter();
-}
-
-void BoardModel::refilter()
-{
-    beginResetModel();
-    for (Cluster &cluster : m_clusters) {
-        setOrder(cluster, wantedOrder(cluster));
-        cluster.isOrderOld = false;
-    }
-    rebuildRows();
-    endResetModel();
-    Q_EMIT summaryChanged();
-}
-
 void BoardModel::setOrderHeld(bool isHeld)
 {
     if (isHeld == m_isHeld)
@@ -539,32 +496,6 @@ void BoardModel::emitChanged(const std::vector<int> &rows)
         Q_EMIT dataChanged(index(rows[begin]), index(rows[end - 1]));
         begin = end;
     }
-}
-
-bool BoardModel::passes(const Cluster &cluster, const Slot &slot) const
-{
-    if (!m_shownStates.empty() &&
-        std::find(m_shownStates.begin(), m_shownStates.end(), slot.state->state) == m_shownStates.end())
-        return false;
-    if (m_terms.isEmpty())
-        return true;
-    const TileContent &tile = *contentOf(cluster, slot);
-    QString text = tile.name % u'\n' % tile.word % u'\n' % tile.product % u'\n' % tile.reason % u'\n' %
-                   cluster.state->file->name % u'\n' % cluster.state->file->group % u'\n' %
-                   slot.state->settings.url.host();
-    for (const Finding &finding : slot.state->findings)
-        text += u'\n' % codeName(finding.code);
-    if (tile.isLeader)
-        text += u'\n' % tr("presumed leader");
-    const QString folded = text.toCaseFolded();
-    return std::all_of(m_terms.begin(), m_terms.end(), [&](const QString &term) {
-        const bool isInverted = term.startsWith(u'!') && term.size() > 1;
-        const QStringView word = QStringView(term).mid(isInverted ? 1 : 0);
-        const bool matches = word.startsWith(groupFilter({}))
-                                 ? word == groupFilter(cluster.state->file->group).toCaseFolded()
-                                 : folded.contains(word);
-        return term == u"!" || matches != isInverted;
-    });
 }
 
 bool BoardModel::isStale(const TargetState &target, const ClusterState &cluster) const

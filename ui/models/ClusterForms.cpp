@@ -196,6 +196,7 @@ QList<FormField> ClusterForms::prometheus()
             field.hint.clear();
         field.path.prepend(u"prometheus."_s);
     }
+    all.prepend({{}, tr("Fills the gaps in trends and bundles"), {}, Kind::Heading});
     return all;
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/GuideDraft.h"
 
+#include "base/BackgroundTask.h"
 #include "ui/models/GuideWords.h"
 #include "ui/models/Words.h"
 
@@ -249,9 +250,28 @@ void GuideDraft::makeThePlan()
     }
 }
 
+/// Null while they are made in the background; refresh() follows.
+Result<ProcedurePlan> *GuideDraft::stepsFor(const ProcedureRequest &request)
+{
+    constexpr std::size_t MostNodesAtOnce = 30;
+    if (m_filled.file && !m_filled.steps)
+        return nullptr;
+    if (m_filled.file == m_state->file && m_filled.request == request)
+        return &*m_filled.steps;
+    m_filled = {m_state->file, request, std::nullopt};
+    const auto fill = [book = *m_book, file = m_state->file, request] { return book.plan(*file, request); };
+    if (m_state->file->nodes.size() <= MostNodesAtOnce)
+        return &m_filled.steps.emplace(fill());
+    runInBackground<Result<ProcedurePlan>>(this, fill, [this](Result<ProcedurePlan> &&steps) {
+        m_filled.steps = std::move(steps);
+        refresh();
+    });
+    return nullptr;
+}
+
 void GuideDraft::makeTheSteps()
 {
-    m_steps.reset();
+    m_steps = nullptr;
     m_refusal.clear();
     if (isAudit())
         return;
@@ -268,9 +288,11 @@ void GuideDraft::makeTheSteps()
         request.to = m_plan->path.front().version.toString();
     if (const std::optional<Version> to = Version::parse(request.to); to && m_data)
         request.values.insert(m_data->downloadValues(*to, fromCluster(*m_state).facts.value(u"edition"_s)));
-    Result<ProcedurePlan> steps = m_book->plan(*m_state->file, request);
-    if (steps)
-        m_steps = std::move(steps).value();
+    const Result<ProcedurePlan> *steps = stepsFor(request);
+    if (!steps)
+        m_refusal = tr("Preparing the steps…");
+    else if (steps->ok())
+        m_steps = &steps->value();
     else if (needsKeys() && m_request.keys.isEmpty())
         m_refusal = tr("Enter the settings that are to be changed.");
     else if (needsNode() && m_request.node.isEmpty())
@@ -278,7 +300,7 @@ void GuideDraft::makeTheSteps()
     else if (request.from.isEmpty())
         m_refusal = tr("No node says which version it runs.");
     else
-        m_refusal = steps.error().message;
+        m_refusal = steps->error().message;
 }
 
 std::vector<OpenQuestion> GuideDraft::questions() const

@@ -66,7 +66,7 @@ public:
     /// Commands whose output would answer the unknown checks.
     std::vector<OpenQuestion> questions() const;
     /// The steps of the first stage. Null: `objection()` says why.
-    const ProcedurePlan *steps() const { return m_steps ? &*m_steps : nullptr; }
+    const ProcedurePlan *steps() const { return m_steps; }
     Plan::Decision decision() const;
     /// Why it cannot be started, as a sentence; empty if it can.
     QString objection() const;
@@ -95,6 +95,7 @@ private:
     void refresh();
     void makeThePlan();
     void makeTheSteps();
+    Result<ProcedurePlan> *stepsFor(const ProcedureRequest &request);
     QString runningVersion() const;
 
     ClusterKey m_cluster;
@@ -108,8 +109,16 @@ private:
     std::optional<Plan> m_whole; ///< before the user's answers
     std::optional<Plan> m_plan;
     std::vector<Check> m_checks;
-    std::optional<ProcedurePlan> m_steps;
-    QString m_refusal; ///< why there are no steps
+    /// The steps depend only on the file and the request, and take long for many nodes.
+    struct Filled
+    {
+        std::shared_ptr<const ClusterFile> file;
+        ProcedureRequest request;
+        std::optional<Result<ProcedurePlan>> steps; ///< absent: they are being made
+    };
+    Filled m_filled;
+    const ProcedurePlan *m_steps = nullptr; ///< in m_filled
+    QString m_refusal;                      ///< why there are no steps
     QSet<QString> m_denied;
     QSet<QString> m_done;
 };

@@ -215,6 +215,14 @@ private:
         add(std::move(passed));
     }
 
+    static void shorten(GuideSection &section, std::size_t most)
+    {
+        if (section.rows.size() <= most)
+            return;
+        section.rows.resize(most);
+        section.rows.push_back({.details = {GuideSections::tr("Only the first %1 are listed.").arg(most)}});
+    }
+
     void addQuestions()
     {
         GuideSection section{.id = u"questions"_s,
@@ -227,20 +235,23 @@ private:
                                     .commands = {{question.host, question.command}},
                                     .field = GuideSections::tr("Output from %1").arg(shown(question.host)),
                                     .actions = {{u"output"_s, GuideSections::tr("Use for the checks")}}});
+        shorten(section, 24);
         add(std::move(section));
     }
 
     void addSteps()
     {
+        constexpr std::size_t MostSteps = 150;
         const ProcedurePlan *steps = m_draft.steps();
         if (!steps)
             return;
         GuideSection section{.id = u"steps"_s,
                              .heading = GuideSections::tr("Steps (%1)").arg(steps->steps.size()),
                              .isFolded = m_draft.isUpgrade()};
-        for (std::size_t i = 0; i < steps->steps.size(); ++i)
+        for (std::size_t i = 0; i < std::min(steps->steps.size(), MostSteps + 1); ++i)
             section.rows.push_back(
                 {.text = QString::number(i + 1) + u". "_s + guide_words::text(steps->steps[i].title)});
+        shorten(section, MostSteps);
         add(std::move(section));
     }
 

@@ -86,6 +86,7 @@ void TrendsModel::setCluster(ClusterKey cluster)
         m_source->disconnect(this);
     m_cluster = cluster;
     m_source = source;
+    m_sourceSince = utcNow();
     ++m_generation;
     ++m_catalogueGeneration;
     m_isReading = false;
@@ -325,10 +326,19 @@ void TrendsModel::takeCatalogue(std::vector<SeriesInfo> &&catalogue)
     read();
 }
 
+void TrendsModel::setHidden(bool isHidden)
+{
+    if (std::exchange(m_isHidden, isHidden) && !isHidden)
+        grown();
+}
+
 void TrendsModel::grown()
 {
-    // The set of metrics rarely changes. While it is empty, any new data may add the first one.
-    if (!m_hasCatalogue || m_known.isEmpty() || std::abs(utcNow() - m_catalogueAt) >= Minute)
+    if (m_isHidden)
+        return;
+    // The set of metrics fills at first, and then rarely changes.
+    const qint64 interval = std::clamp((utcNow() - m_sourceSince) / 4, 2 * Second, 15 * Minute);
+    if (!m_hasCatalogue || m_known.isEmpty() || std::abs(utcNow() - m_catalogueAt) >= interval)
         readCatalogue();
     else if (m_isGlance)
         return;

@@ -52,6 +52,8 @@ public:
 
     /// Reads only the first chart, and only when the range has moved by a pixel.
     void setGlance(bool isGlance) { m_isGlance = isGlance; }
+    /// While nobody sees the charts, new samples are not read.
+    void setHidden(bool isHidden);
     void setCluster(ClusterKey cluster);
     ClusterKey cluster() const { return m_cluster; }
     /// Call when the cluster has a new snapshot, whose nodes or threshold may have changed.
@@ -145,6 +147,7 @@ private:
     QSet<QString> m_asked;                 ///< charts shown by the user that are hidden by default
     QSet<QString> m_put;                   ///< charts hidden by the user
     QSet<QPair<QString, QString>> m_known; ///< pairs of target and metric
+    qint64 m_sourceSince = 0;
     qint64 m_catalogueAt = 0;
     bool m_hasCatalogue = false;
     TrendRange m_range;
@@ -166,6 +169,7 @@ private:
     bool m_isReading = false;
     bool m_isStale = false;
     bool m_isGlance = false;
+    bool m_isHidden = false;
     std::optional<qint64> m_crosshair;
 };
 

@@ -53,6 +53,8 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
+    void showEvent(QShowEvent *) override { m_model.setHidden(false); }
+    void hideEvent(QHideEvent *) override { m_model.setHidden(true); }
 
 private:
     enum class Format { Png, Svg, Csv };

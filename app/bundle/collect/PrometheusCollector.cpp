@@ -24,11 +24,11 @@ void PrometheusCollector::collect(const std::shared_ptr<Staging> &staging)
     if (!server)
         return onClose();
     connect(server, &QObject::destroyed, this, onClose, Qt::QueuedConnection);
-    server->catalogue(this, [this, server](std::vector<SeriesInfo> &&all) {
+    server->catalogue(m_reading.get(), [this, server](std::vector<SeriesInfo> &&all) {
         const QDateTime to = m_task.to.isValid() ? m_task.to : m_source.state()->utc;
         SeriesQuery query{{}, m_task.from.toMSecsSinceEpoch(), to.toMSecsSinceEpoch(), PointsOfASeries};
         std::ranges::transform(all, std::back_inserter(query.keys), &SeriesInfo::key);
-        server->read(std::move(query), this, [this](SeriesAnswer &&answer) { store(std::move(answer)); });
+        server->read(std::move(query), m_reading.get(), [this](SeriesAnswer &&answer) { store(std::move(answer)); });
     });
 }
 
@@ -39,7 +39,7 @@ void PrometheusCollector::cancel(const QString &reason)
 
 void PrometheusCollector::store(SeriesAnswer answer)
 {
-    if (std::exchange(m_isStoring, true))
+    if (!std::exchange(m_reading, nullptr))
         return;
     // Without the advice, which names machines of other clusters.
     m_item.reason = answer.trouble = answer.trouble.section(u';', 0, 0);

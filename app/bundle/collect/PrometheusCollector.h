@@ -27,7 +27,7 @@ private:
     BundleSource &m_source;
     HistoryTask m_task;
     BundleItem m_item;
-    bool m_isStoring = false;
+    std::unique_ptr<QObject> m_reading = std::make_unique<QObject>(); ///< destroying it ends the queries
 };
 
 } // namespace rollcall

@@ -47,7 +47,7 @@ double yardstick()
     return threadTime() - before;
 }
 
-/// Each hour another node is down for ten minutes, and the user looks at every page.
+/// Each hour another node is down for ten minutes, and the user looks at the board and one other page.
 Day liveDay(WholeWindow &whole, std::vector<std::pair<QString, QDateTime>> &outages)
 {
     std::vector<double> latencies;
@@ -65,9 +65,10 @@ Day liveDay(WholeWindow &whole, std::vector<std::pair<QString, QDateTime>> &outa
                 whole.maker.mend(node);
             }
             whole.maker.run(1min);
-            if (minute % 5 == 4) {
+            if (minute % 10 == 4 || minute == 25) {
                 whole.run(0s);
-                shell.go({shell.pages()[minute / 5 % shell.pages().size()]->id(), whole.key, {node}});
+                shell.go(
+                    {shell.pages()[minute == 24 ? outages.size() % shell.pages().size() : 0]->id(), whole.key, {node}});
                 shell.tick();
                 unit += yardstick();
             }

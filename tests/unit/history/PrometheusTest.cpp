@@ -47,7 +47,7 @@ TEST(PrometheusApi, MatchesNodesAndNeverGuesses)
         {{"10.0.0.1:18067 mm", "app2 mm"}, u"10.0.0.1:18067|app2"_s},
         {{"10.0.0.1:1 mm", "10.0.0.1:2 mm", "app2.staging.example:8067 mm"}, u"|"_s},
         {{"10.0.0.1:8067 mm app2"}, u"10.0.0.1:8067|"_s},
-        {{"[fd00::7]:8067 mm app2", "10.0.0.11:8067 mm"}, u"|[fd00::7]:8067"_s}};
+        {{"[fd00::7]:8067 mm app2", "10.0.0.11:8067 mm app1"}, u"|[fd00::7]:8067"_s}};
     for (const auto &[targets, expected] : rows) {
         promapi::Inventory found = promapi::readInventory(seriesOf(targets), twoNodes()).value();
         EXPECT_EQ(found.trouble.isEmpty(), found.nodes.size() == 2);
