@@ -1130,7 +1130,7 @@ Oder nach mmctl auth login:</translation>
     </message>
     <message>
         <source>Fills the gaps in trends and bundles</source>
-        <translation>Füllt die Lücken in Verläufen und Diagnosepaketen</translation>
+        <translation>Füllt die Lücken in Verläufen und Bündeln</translation>
     </message>
 </context>
 <context>

@@ -1130,7 +1130,7 @@ Or, after mmctl auth login:</source>
     </message>
     <message>
         <source>Fills the gaps in trends and bundles</source>
-        <translation>トレンドとバンドルの欠損を補います</translation>
+        <translation>推移とバンドルの欠損を補います</translation>
     </message>
 </context>
 <context>

@@ -5,10 +5,10 @@
 #include "health/Wording.h"
 #include "history/PackedContent.h"
 
-#include <QCryptographicHash>
 #include <QSqlQuery>
 #include <QVariant>
 #include <limits>
+#include <openssl/sha.h>
 
 namespace rollcall {
 
@@ -26,7 +26,10 @@ constexpr qint64 MostBases = qint64(64) * 1024 * 1024; // bytes in memory
 
 QByteArray hashOf(const QByteArray &content)
 {
-    return QCryptographicHash::hash(content, QCryptographicHash::Sha256);
+    // Several times as fast as Qt's.
+    std::array<unsigned char, SHA256_DIGEST_LENGTH> digest{};
+    SHA256(reinterpret_cast<const unsigned char *>(content.constData()), std::size_t(content.size()), digest.data());
+    return QByteArrayView(digest).toByteArray();
 }
 
 /// The parts of a state that make it a change when they differ. Evidence is left out, because its figures change with
@@ -186,6 +189,7 @@ bool RecordingFile::write(const std::vector<RecordedItem> &items)
         if (!isDone)
             break;
     }
+    m_prepared.clear();
     isDone = isDone && prune() && run(query, u"COMMIT"_s);
     if (isDone) {
         m_trouble = StoreTrouble::None;
@@ -244,6 +248,20 @@ bool RecordingFile::write(const RecordedItem &item)
                          : writeObservation(*item.observation);
 }
 
+QSqlQuery *RecordingFile::runPrepared(const QString &statement, const QVariantList &values)
+{
+    const auto [place, isNew] = m_prepared.try_emplace(statement, m_database->connection());
+    QSqlQuery &query = place->second;
+    if (isNew)
+        return run(query, statement, values) ? &query : nullptr;
+    for (int i = 0; i < values.size(); ++i)
+        query.bindValue(i, values[i]);
+    if (query.exec())
+        return &query;
+    m_error = query.lastError();
+    return nullptr;
+}
+
 void RecordingFile::forgetBases()
 {
     m_bases.clear();
@@ -269,15 +287,17 @@ std::optional<QVariant> RecordingFile::keep(const QByteArray &content, const QSt
     if (content.isEmpty())
         return QVariant(QMetaType::fromType<qint64>());
     const QByteArray hash = hashOf(content);
-    QSqlQuery query(m_database->connection());
-    if (!run(query, u"SELECT id FROM body WHERE hash = ?"_s, {hash}))
+    QSqlQuery *known = runPrepared(u"SELECT id FROM body WHERE hash = ?"_s, {hash});
+    if (!known)
         return std::nullopt;
-    if (query.next())
-        return query.value(0);
+    if (known->next())
+        return known->value(0);
     const auto [packed, base] = pack(content, place);
-    if (!run(query, u"INSERT INTO body(hash, content, base) VALUES (?, ?, ?)"_s, {hash, packed, base}))
+    const QSqlQuery *added =
+        runPrepared(u"INSERT INTO body(hash, content, base) VALUES (?, ?, ?)"_s, {hash, packed, base});
+    if (!added)
         return std::nullopt;
-    const QVariant id = query.lastInsertId();
+    const QVariant id = added->lastInsertId();
     if (!place.isEmpty() && base.isNull())
         setBase(place, id.toLongLong(), content, packed.size());
     return id;
@@ -328,9 +348,7 @@ bool RecordingFile::writeAnswer(const RecordedAnswer &given)
     const std::optional<Packed> head = packEntry(toBytes(recorded, m_epoch), place + u"\nhead"_s);
     if (!bodyId || !certificateId || !head)
         return false;
-    QSqlQuery query(m_database->connection());
-    return run(
-        query,
+    return runPrepared(
         u"INSERT INTO entry(session, utc, kind, target, probe, alternative, content, base, body, certificate, at) "
         "VALUES (?, ?, 0, ?, ?, ?, ?, ?, ?, ?, ?)"_s,
         {m_session, recorded.answer.utc.toMSecsSinceEpoch(), recorded.target, recorded.probe,

@@ -11,6 +11,7 @@
 #include "redaction/Redaction.h"
 
 #include <QSqlError>
+#include <QSqlQuery>
 #include <QVariant>
 #include <map>
 
@@ -103,6 +104,8 @@ private:
     void setBase(const QString &place, qint64 id, const QByteArray &content, qsizetype alone);
     void forgetBases();
     bool write(const RecordedItem &item);
+    /// For statements that each answer needs. Null on failure.
+    QSqlQuery *runPrepared(const QString &statement, const QVariantList &values);
     bool writeAnswer(const RecordedAnswer &given);
     bool writeObservation(const RecordedObservation &given);
     bool writePast(const RecordedBaseline &recorded);
@@ -120,6 +123,7 @@ private:
     Options m_options;
     Redaction m_redaction; ///< finds secrets by their form; known secrets have already been removed
     std::unique_ptr<Database> m_database;
+    std::map<QString, QSqlQuery> m_prepared; ///< by statement; only during a transaction
     QSqlError m_error;
     StoreTrouble m_trouble = StoreTrouble::None;
     QString m_detail;

@@ -36,6 +36,10 @@ GuideDraft::GuideDraft(QObject *parent) : QObject(parent) {}
 
 void GuideDraft::setState(ClusterKey cluster, const ClusterStatePtr &state)
 {
+    if (cluster == m_cluster && state == m_state) {
+        Q_EMIT changed();
+        return;
+    }
     const bool isOther = cluster != m_cluster || m_product != state->file->product;
     m_cluster = cluster;
     m_state = state;
@@ -303,9 +307,9 @@ void GuideDraft::makeTheSteps()
         m_refusal = steps->error().message;
 }
 
-std::vector<OpenQuestion> GuideDraft::questions() const
+std::vector<OpenQuestion> GuideDraft::questions(std::size_t mostNodes) const
 {
-    return m_state ? openQuestions(*m_state, m_checks) : std::vector<OpenQuestion>();
+    return m_state ? openQuestions(*m_state, m_checks, mostNodes) : std::vector<OpenQuestion>();
 }
 
 Plan::Decision GuideDraft::decision() const

@@ -64,7 +64,7 @@ public:
     const std::optional<Plan> &plan() const { return m_plan; }
     const std::vector<Check> &checks() const { return m_checks; }
     /// Commands whose output would answer the unknown checks.
-    std::vector<OpenQuestion> questions() const;
+    std::vector<OpenQuestion> questions(std::size_t mostNodes = SIZE_MAX) const;
     /// The steps of the first stage. Null: `objection()` says why.
     const ProcedurePlan *steps() const { return m_steps; }
     Plan::Decision decision() const;

@@ -230,12 +230,13 @@ private:
                              .note = GuideSections::tr("Run these commands, which change nothing, and paste what "
                                                        "they print."),
                              .isFolded = true};
-        for (const OpenQuestion &question : m_draft.questions())
+        constexpr std::size_t Most = 12; // answered ones make room for the next
+        for (const OpenQuestion &question : m_draft.questions(Most + 1))
             section.rows.push_back({.id = question.host,
                                     .commands = {{question.host, question.command}},
                                     .field = GuideSections::tr("Output from %1").arg(shown(question.host)),
                                     .actions = {{u"output"_s, GuideSections::tr("Use for the checks")}}});
-        shorten(section, 24);
+        shorten(section, Most);
         add(std::move(section));
     }
 

@@ -70,7 +70,8 @@ std::vector<Check> preflightOf(const QString &procedure, const ClusterState &sta
     return auditCluster(state, answers, wording);
 }
 
-std::vector<OpenQuestion> openQuestions(const ClusterState &state, const std::vector<Check> &checks)
+std::vector<OpenQuestion> openQuestions(const ClusterState &state, const std::vector<Check> &checks,
+                                        std::size_t mostNodes)
 {
     QStringList hosts;
     bool isProxyOpen = false;
@@ -89,7 +90,8 @@ std::vector<OpenQuestion> openQuestions(const ClusterState &state, const std::ve
     }
     std::vector<OpenQuestion> questions;
     for (const TargetStatePtr &target : state.targets) {
-        if (!target->settings.isProxy && hosts.contains(Wording::plain(target->settings.name, 64)))
+        if (questions.size() < mostNodes && !target->settings.isProxy &&
+            hosts.contains(Wording::plain(target->settings.name, 64)))
             questions.push_back({target->settings.name, hostCommand(*target)});
     }
     if (isProxyOpen)

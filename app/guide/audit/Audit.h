@@ -32,7 +32,8 @@ struct OpenQuestion
 };
 
 /// The commands that would resolve the unknown ones among `checks`, in file order.
-std::vector<OpenQuestion> openQuestions(const ClusterState &state, const std::vector<Check> &checks);
+std::vector<OpenQuestion> openQuestions(const ClusterState &state, const std::vector<Check> &checks,
+                                        std::size_t mostNodes = SIZE_MAX);
 
 /// `pass`, `warn`, `fail` or `unknown`.
 QString checkResultName(Check::Result result);

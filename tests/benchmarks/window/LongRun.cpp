@@ -64,7 +64,8 @@ Day liveDay(WholeWindow &whole, std::vector<std::pair<QString, QDateTime>> &outa
             } else if (minute == 30) {
                 whole.maker.mend(node);
             }
-            whole.maker.run(1min);
+            for (int third = 0; third < 3; ++third) // more at once would pile up in the stores' queues
+                whole.maker.run(20s);
             if (minute % 10 == 4 || minute == 25) {
                 whole.run(0s);
                 shell.go(
