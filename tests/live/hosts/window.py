@@ -59,17 +59,33 @@ class Window:
     def text(self, within='frame'):
         return wait_for(lambda: '\n'.join(filter(None, map(text_of, self.widgets(within)))), f'a {within}')
 
-    def see(self, pattern, kind=None, within='frame', then=lambda widget: widget):
-        def find():
-            return next(([then(each)] for each in self.widgets(within)
-                         if kind in (None, role(each)) and re.search(pattern, text_of(each))), None)
-        try:
-            return wait_for(find, f'"{pattern}"')[0]
-        except AssertionError as error:
-            raise AssertionError(f'{error}in:\n{self.text(within)}') from None
+    def find(self, pattern, kind=None, within='frame'):
+        return (each for each in self.widgets(within) if kind in (None, role(each)) and re.search(pattern, text_of(each)))
 
-    def click(self, pattern, within='frame'):
-        self.see(pattern, 'push-button', within, lambda button: button.queryAction().doAction(0))
+    def wait(self, condition, what):
+        try:
+            return wait_for(condition, what)
+        except AssertionError as error:
+            assert self.process.poll() is None, f'the program ended with {self.process.returncode}'
+            raise AssertionError(f'{error}in:\n{self.text("dialog" if self.has_dialog() else "frame")}') from None
+
+    def see(self, pattern, kind=None, within='frame'):
+        return self.wait(lambda: next(([each] for each in self.find(pattern, kind, within)), None), f'"{pattern}"')[0]
+
+    def has_dialog(self):
+        return next(self.widgets('dialog'), None) is not None
+
+    def click(self, pattern, effect=None):
+        """Qt holds the button down for a moment. If the page replaces it meanwhile, the new one is pressed."""
+        effect, pressed = effect or self.has_dialog, []
+
+        def press():
+            for button in self.find(pattern, 'push-button'):
+                if button.path not in pressed and not effect():
+                    pressed.append(button.path)
+                    button.queryAction().doAction(0)
+                return
+        self.wait(lambda: effect() or press(), f'the effect of "{pattern}"')
 
     def agree(self, label, name=None):
         """Answers the dialog, which must insist on `name` if there is one. Returns its text."""
@@ -83,5 +99,5 @@ class Window:
             self.desktop.output('xdotool', 'type', name)
             wait_for(lambda: 'enabled' in states(button), f'"{name}" to be accepted')
         button.queryAction().doAction(0)
-        wait_for(lambda: next(self.widgets('dialog'), None) is None, 'the dialog to close')
+        self.wait(lambda: not self.has_dialog(), 'the dialog to close')
         return text
