@@ -56,7 +56,9 @@ void applyPlannedWork(const PlannedWork &expectations, const ClusterFile &file, 
     if (expectations.isEmpty())
         return;
     const std::vector<TargetId> worked = inForce(expectations.works, file, utc);
-    const std::vector<TargetId> drained = inForce(expectations.drains, file, utc);
+    std::vector<TargetId> drained = inForce(expectations.drains, file, utc);
+    if (!drained.empty() && file.hasProxy())
+        drained.push_back(file.proxyId()); // the finding names the proxy, too
     const auto &upgrade = expectations.upgrade;
     const bool isUpgrading = upgrade && utc < upgrade->since.addMSecs(file.rules.upgradeLimit.count());
     for (ProposedFinding &each : findings) {

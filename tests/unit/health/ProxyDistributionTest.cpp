@@ -84,6 +84,17 @@ TEST_F(ProxyDistributionTest, AllNodesInEqualShares)
     EXPECT_EQ(proxyReport()["reaches"_L1].toArray(), (QJsonArray{u"app1"_s, u"app2"_s, u"app3"_s}));
 }
 
+TEST_F(ProxyDistributionTest, OnlyANodeThatWasDrainedMayGetNothing)
+{
+    inTurn(16, {1, 3});
+    for (const auto &[drained, state] : {std::pair(u"app2"_s, State::Ok), std::pair(u"app1"_s, State::Warning)}) {
+        PlannedWork work;
+        work.drains = {{drained, bench.state()->utc.addDays(1)}};
+        bench.evaluator().expect(work);
+        EXPECT_EQ(bench.state()->state, state);
+    }
+}
+
 TEST_F(ProxyDistributionTest, ANodeThatGetsNothingIsNamed)
 {
     inTurn(14, {1, 3});
