@@ -42,9 +42,9 @@ bool openInTerminal(const std::vector<RemoteCommand> &commands, const QString &p
                                              {u"ptyxis"_s, {u"--"_s}},
                                              {u"xfce4-terminal"_s, {u"-x"_s}},
                                              {u"mate-terminal"_s, {u"-x"_s}}};
-    for (const QString &name :
-         QStringList{qEnvironmentVariable("TERMINAL"), u"xdg-terminal-exec"_s, u"x-terminal-emulator"_s, u"konsole"_s}
-             << options.keys() << u"xterm"_s) {
+    QStringList names{qEnvironmentVariable("TERMINAL"), u"xdg-terminal-exec"_s, u"x-terminal-emulator"_s, u"konsole"_s};
+    names << options.keys() << u"xterm"_s;
+    for (const QString &name : std::as_const(names)) {
         QProcess terminal;
         terminal.setProgram(name.isEmpty() ? name : QStandardPaths::findExecutable(name));
         terminal.setProcessEnvironment(childEnvironment());

@@ -20,8 +20,8 @@ tries=0
 while [ -n "$result" ] && grep -qsE "\) [^Z] [0-9]+ $group " /proc/[0-9]*/stat; do
   case $((tries += 1)) in
     1) kill -s TERM -- -$group ;;
-    6) sudo -n kill -s TERM -- -$group ;;
-    40) sudo -n kill -s KILL -- -$group || kill -s KILL -- -$group ;;
+    6) sudo -n sh -c "kill -s TERM -- -$group" ;;
+    40) sudo -n sh -c "kill -s KILL -- -$group" || kill -s KILL -- -$group ;;
   esac
   sleep 0.5 9>&-
 done
