@@ -52,6 +52,8 @@ QTextEdit *sectionList(const std::vector<Prompts::Confirmation::Section> &sectio
     bold.setFontWeight(QFont::DemiBold);
     QTextBlockFormat indented;
     indented.setLeftMargin(16);
+    QTextCharFormat command;
+    command.setFontFamilies(QFontDatabase::systemFont(QFontDatabase::FixedFont).families());
     QTextCursor cursor(list->document());
     for (const auto &section : sections) {
         QTextBlockFormat heading;
@@ -62,7 +64,7 @@ QTextEdit *sectionList(const std::vector<Prompts::Confirmation::Section> &sectio
         cursor.insertText(section.heading, bold);
         for (const QString &line : section.lines) {
             cursor.insertBlock(indented);
-            cursor.insertText(line, QTextCharFormat());
+            cursor.insertText(line, line.startsWith(u"$ ") ? command : QTextCharFormat());
         }
     }
     list->moveCursor(QTextCursor::Start);
@@ -148,7 +150,7 @@ void DialogPrompts::confirm(QWidget *parent, const Confirmation &question, std::
     QPushButton *refuse = question.refuse.isEmpty() ? buttons->addButton(QDialogButtonBox::Cancel)
                                                     : buttons->addButton(question.refuse, QDialogButtonBox::RejectRole);
     QPushButton *accept = buttons->addButton(question.confirm, QDialogButtonBox::AcceptRole);
-    if (!question.refuse.isEmpty()) {
+    if (!question.refuse.isEmpty() && question.typed.isEmpty()) {
         // Prevents users from agreeing by pressing a key without reading.
         accept->setAutoDefault(false);
         refuse->setDefault(true);
@@ -159,6 +161,8 @@ void DialogPrompts::confirm(QWidget *parent, const Confirmation &question, std::
         field->setAccessibleName(DialogPrompts::tr("Type the name to continue"));
         field->setPlaceholderText(question.typed);
         dialog->layout()->addWidget(field);
+        field->setFocus();
+        accept->setDefault(true);
         accept->setEnabled(false);
         QObject::connect(field, &QLineEdit::textChanged, accept,
                          [accept, typed = question.typed](const QString &text) { accept->setEnabled(text == typed); });

@@ -130,6 +130,8 @@ void GuideSheetView::setSections(std::vector<GuideSection> sections)
     if (sections == m_sections)
         return;
     const bool hasSameFrame = frameOf(sections) == frameOf(m_sections);
+    if (!hasSameFrame && std::ranges::any_of(findChildren<QAbstractButton *>(), &QAbstractButton::isDown))
+        return; // the click would be lost; the page calls again within a second
     m_sections = std::move(sections);
     if (hasSameFrame)
         replaceTexts();
@@ -141,7 +143,7 @@ void GuideSheetView::setSections(std::vector<GuideSection> sections)
 void GuideSheetView::nameRows()
 {
     for (std::size_t i = 0; i < m_sections.size(); ++i) {
-        for (std::size_t j = 0; j < m_sections[i].rows.size(); ++j) {
+        for (std::size_t j = 0; j < m_parts[i].rows.size(); ++j) {
             const GuideRow &row = m_sections[i].rows[j];
             const RowParts &shown = m_parts[i].rows[j];
             if (!shown.text)
@@ -206,7 +208,7 @@ void GuideSheetView::replaceTexts()
         if (auto *toggle = qobject_cast<QToolButton *>(parts.toggle))
             toggle->setText(section.heading);
         change(parts.note, section.note);
-        for (std::size_t j = 0; j < section.rows.size(); ++j) {
+        for (std::size_t j = 0; j < parts.rows.size(); ++j) {
             const GuideRow &row = section.rows[j];
             const RowParts &shown = parts.rows[j];
             if (shown.mark)
@@ -322,8 +324,15 @@ GuideSheetView::SectionParts GuideSheetView::addSection(const GuideSection &sect
         parts.note = addLabel(section.note, Theme::Text::Caption, false, true);
         layout->addWidget(parts.note);
     }
-    for (const GuideRow &row : section.rows)
-        parts.rows.push_back(addRow(*layout, section, row));
+    // Long lists that are folded get their widgets when they are opened.
+    if (auto *toggle = qobject_cast<QToolButton *>(parts.toggle);
+        toggle && m_folded.value(section.id, true) && section.rows.size() > 10) {
+        connect(toggle, &QToolButton::clicked, this, &GuideSheetView::rebuild, Qt::QueuedConnection);
+        connect(toggle, &QToolButton::clicked, this, &GuideSheetView::nameRows, Qt::QueuedConnection);
+    } else {
+        for (const GuideRow &row : section.rows)
+            parts.rows.push_back(addRow(*layout, section, row));
+    }
     outer->addWidget(body);
     m_layout->addWidget(box);
     return parts;
