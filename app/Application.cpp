@@ -148,7 +148,7 @@ struct Application::Private
     void joinRehearsal(const QString &release, bool isStarted);
     void rehearsalFailed(const Error &error);
     void leaveRehearsal();
-    void watchDemo(const QByteArray &clusterFile, const QString &notice);
+    void watchDemo(const QByteArray &clusterFile, const char *notice);
     Rehearsal administration();
     void command(const QString &line, const Rehearsal::Done &done = {});
     void changeDemo(const QString &product, const QString &release);
@@ -212,7 +212,7 @@ void Application::Private::serveDemo()
         return;
     }
     watchDemo(demo->clusterFile(),
-              QCoreApplication::translate(
+              QT_TRANSLATE_NOOP(
                   "Application",
                   "This is a demonstration. Break something in the Faults menu, or try another product there."));
 }
@@ -228,9 +228,9 @@ void Application::Private::joinRehearsal(const QString &release, bool isStarted)
         const Result<QByteArray> file = NamedFile::readPatiently(rehearsal->clusterFile(), Largest);
         settings.setValue(RehearsalKey, true);
         watchDemo(file ? file.value() : QByteArray(),
-                  QCoreApplication::translate(
-                      "Application", "This is a demonstration. Break something in the Faults menu, or rehearse an "
-                                     "upgrade in the Guide. To watch your own, choose File > New Cluster."));
+                  QT_TRANSLATE_NOOP("Application",
+                                    "This is a demonstration. Break something in the Faults menu, or rehearse an "
+                                    "upgrade in the Guide. To watch your own, choose File > New Cluster."));
     });
     // Queued, because the client cannot be deleted by its own signal.
     QObject::connect(
@@ -274,7 +274,7 @@ void Application::Private::leaveRehearsal()
     rehearsal.reset();
 }
 
-void Application::Private::watchDemo(const QByteArray &clusterFile, const QString &notice)
+void Application::Private::watchDemo(const QByteArray &clusterFile, const char *notice)
 {
     Result<ClusterFile> file = ClusterFile::parse(clusterFile, u"built-in cluster"_s);
     if (!file) {
@@ -284,7 +284,7 @@ void Application::Private::watchDemo(const QByteArray &clusterFile, const QStrin
         return;
     }
     agreements.agreeForThisRun(agreementsFor(file.value()));
-    watches.add(std::move(file).value(), notice);
+    watches.add(std::move(file).value(), QString::fromUtf8(notice));
 }
 
 /// The built-in cluster is the only one without a file.

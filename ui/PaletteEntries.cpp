@@ -49,10 +49,10 @@ std::vector<CommandPalette::Entry> paletteEntries(MainWindow &window, const QLis
     for (const ClusterKey key : clusters.worstFirst()) {
         const ClusterStatePtr state = clusters.state(key);
         const QString &group = state->file->group;
-        if (!groups.contains(group))
+        if (!groups.contains(group.toCaseFolded()))
             entries.push_back({Wording::plain(group, 80), CommandPalette::tr("group of clusters"),
                                stableOf(state)->state, [&shell, group] { shell.showGroup(group); }});
-        groups.insert(group);
+        groups.insert(group.toCaseFolded());
         const QString name = Wording::plain(state->file->name, 80);
         entries.push_back({name, CommandPalette::tr("cluster"), stableOf(state)->state,
                            follow({QStringLiteral("board"), key}), group});

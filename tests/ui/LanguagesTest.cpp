@@ -34,7 +34,7 @@ TEST_F(LanguagesTest, EachHasItsOwnPluralsNumbersAndDates)
         {u"en"_s, u"English"_s, u"1 attempt)"_s, u"2 attempts)"_s, u"4.5"_s, u"2026-11-20"_s},
         {u"es"_s, u"Español"_s, u"1 intento)"_s, u"2 intentos)"_s, u"4,5"_s, u"20/11/"_s},
         {u"fr"_s, u"Français"_s, u"1 tentative)"_s, u"2 tentatives)"_s, u"4,5"_s, u"20/11/"_s},
-        {u"ja"_s, u"日本語"_s, u"1 回"_s, u"2 回"_s, u"4.5"_s, u"2026/11/20"_s}};
+        {u"ja"_s, u"日本語"_s, u"1回"_s, u"2回"_s, u"4.5"_s, u"2026/11/20"_s}};
     ASSERT_EQ(Languages::available().size(), std::ssize(rows));
     for (const QStringList &row : rows) {
         languages.setChoice(row[0]);

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "WindowFixture.h"
+#include "support/StrictMessages.h"
 #include "ui/PaletteEntries.h"
 #include "ui/shell/Shell.h"
 
@@ -31,6 +32,7 @@ protected:
 TEST_F(ManyClustersTest, AGroupShowsItsClustersWorstFirst)
 {
     EXPECT_EQ(model().sections().size(), 50U);
+    const ExpectWarning noGrab(u"does not support grabbing the keyboard"_s); // offscreen, for any menu
     window().findChild<QWidget *>(u"rail"_s)->findChild<QAbstractButton *>()->click();
     QMenu *worst = child<QMenu>("clusterMenu").actions().at(1)->menu();
     ASSERT_TRUE(worst);
@@ -46,6 +48,17 @@ TEST_F(ManyClustersTest, AGroupShowsItsClustersWorstFirst)
     EXPECT_EQ(model().sections().size(), 40U);
     window().shell().showCluster(keys[0]);
     EXPECT_EQ(model().tileCount(), 3) << "another group's filter would hide it";
+}
+
+TEST_F(ManyClustersTest, TheSelectionFollowsTheWorstUntilTheUserMovesIt)
+{
+    view().setCurrentIndex(model().index(1));
+    for (const std::size_t broken : {10U, 5U}) {
+        clusters.fixture(keys[broken]).breakDown(0);
+        clusters.publish(keys[broken]);
+        EXPECT_EQ(window().currentCluster(), keys[10]);
+        view().setCurrentIndex(model().index(2));
+    }
 }
 
 TEST_F(ManyClustersTest, ASearchShowsOnlyClustersWithAMatchWhileTheyChange)

@@ -49,15 +49,11 @@ HelpBrowser::HelpBrowser(QWidget *parent) : QTextBrowser(parent)
     // A text cursor lets a screen reader go line by line.
     setTextInteractionFlags(Qt::TextBrowserInteraction | Qt::TextSelectableByKeyboard);
     connect(this, &QTextBrowser::sourceChanged, this, [this](const QUrl &url) {
+        m_topic = url.fileName().section(u'.', 0, 0);
         typeset();
         setAccessibleName(document()->firstBlock().text());
         scrollToAnchor(url.fragment());
     });
-}
-
-QString HelpBrowser::topic() const
-{
-    return source().fileName().section(u'.', 0, 0);
 }
 
 void HelpBrowser::setTopic(const QString &topic)

@@ -13,7 +13,7 @@ public:
     explicit HelpBrowser(QWidget *parent = nullptr);
 
     /// A page's file name without `.md`.
-    QString topic() const;
+    const QString &topic() const { return m_topic; }
     void setTopic(const QString &topic);
 
 protected:
@@ -21,6 +21,8 @@ protected:
 
 private:
     void typeset();
+
+    QString m_topic; ///< source() is still the old one during sourceChanged()
 };
 
 } // namespace rollcall

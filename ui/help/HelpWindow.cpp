@@ -12,6 +12,7 @@
 #include <QRegularExpression>
 #include <QScreen>
 #include <QShortcut>
+#include <QSplitter>
 #include <QTreeWidget>
 
 namespace rollcall {
@@ -58,19 +59,21 @@ HelpWindow::HelpWindow(QWidget *parent)
     back->setAutoDefault(false);
     close->setAutoDefault(false);
 
-    auto *side = new QVBoxLayout;
+    auto *body = new QSplitter;
+    auto *side = new QVBoxLayout(new QWidget(body));
+    side->setContentsMargins({});
     side->addWidget(m_search);
     side->addWidget(m_nothing);
     side->addWidget(m_contents, 1);
-    auto *body = new QHBoxLayout;
-    body->addLayout(side, 2);
-    body->addWidget(m_browser, 5);
+    body->addWidget(m_browser);
+    body->setChildrenCollapsible(false);
+    body->setSizes({1000, 2000});
     auto *buttons = new QHBoxLayout;
     buttons->addWidget(back);
     buttons->addStretch();
     buttons->addWidget(close);
     auto *layout = new QVBoxLayout(this);
-    layout->addLayout(body);
+    layout->addWidget(body, 1);
     layout->addLayout(buttons);
     resize((QSize(66, 44) * fontMetrics().height()).boundedTo(screen()->availableSize() * 0.9));
     fillContents();
@@ -80,16 +83,12 @@ HelpWindow::HelpWindow(QWidget *parent)
     connect(m_browser, &QTextBrowser::backwardAvailable, back, &QWidget::setEnabled);
     connect(m_browser, &QTextBrowser::sourceChanged, this, &HelpWindow::followPage);
     connect(m_search, &QLineEdit::textChanged, this, &HelpWindow::search);
-    connect(m_search, &QLineEdit::returnPressed, this, [this] {
-        m_contents->setCurrentItem(*QTreeWidgetItemIterator(m_contents, QTreeWidgetItemIterator::NotHidden |
-                                                                            QTreeWidgetItemIterator::NoChildren));
-        m_contents->setFocus();
-    });
+    connect(m_search, &QLineEdit::returnPressed, this, &HelpWindow::openBestMatch);
     connect(m_contents, &QTreeWidget::currentItemChanged, this, [this](const QTreeWidgetItem *item) {
         if (topicOf(item).isEmpty() || topicOf(item) == m_browser->topic())
             return;
         m_browser->setTopic(topicOf(item));
-        m_browser->find(m_search->text().simplified().section(u' ', 0, 0));
+        showMatch();
     });
     new QShortcut(QKeySequence::Find, this, [this] { m_search->setFocus(Qt::ShortcutFocusReason); });
 }
@@ -136,6 +135,27 @@ void HelpWindow::search()
         hasMatch = hasMatch || matches;
     }
     m_nothing->setVisible(!hasMatch);
+}
+
+void HelpWindow::openBestMatch()
+{
+    QTreeWidgetItemIterator it(m_contents, QTreeWidgetItemIterator::NotHidden | QTreeWidgetItemIterator::NoChildren);
+    QTreeWidgetItem *first = *it;
+    if (!first)
+        return;
+    while (*it && !(*it)->text(0).contains(m_search->text().simplified(), Qt::CaseInsensitive))
+        ++it;
+    m_contents->setCurrentItem(*it ? *it : first);
+    m_contents->setFocus();
+    showMatch();
+}
+
+void HelpWindow::showMatch()
+{
+    const QString phrase = m_search->text().simplified();
+    m_browser->moveCursor(QTextCursor::Start);
+    if (!m_browser->find(phrase))
+        m_browser->find(phrase.section(u' ', 0, 0));
 }
 
 void HelpWindow::followPage()

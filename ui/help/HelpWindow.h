@@ -26,6 +26,8 @@ public:
 private:
     void fillContents();
     void search();
+    void openBestMatch();
+    void showMatch();
     void followPage();
 
     QLineEdit *m_search;

@@ -254,7 +254,8 @@ void BoardModel::add(ClusterKey key)
 void BoardModel::sortClusters()
 {
     const auto rank = [](const Cluster &cluster) {
-        return std::pair(-static_cast<int>(stableOf(*cluster.state).state), cluster.key.value);
+        return std::tuple(-static_cast<int>(stableOf(*cluster.state).state), cluster.state->file->group,
+                          cluster.key.value);
     };
     if (m_isHeld || std::ranges::is_sorted(m_clusters, {}, rank))
         return;

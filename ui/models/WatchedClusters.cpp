@@ -4,6 +4,7 @@
 
 #include "bundle/collect/BundleSource.h"
 #include "history/PrometheusSource.h"
+#include <QCoreApplication>
 
 namespace rollcall {
 
@@ -77,7 +78,8 @@ QString WatchedClusters::path(ClusterKey key) const
 
 QString WatchedClusters::notice(ClusterKey key) const
 {
-    return entry(key).notice;
+    // Translated here, because the language may change while the cluster is open.
+    return QCoreApplication::translate("Application", qUtf8Printable(entry(key).notice));
 }
 
 QStringList WatchedClusters::secretErrors(ClusterKey key) const

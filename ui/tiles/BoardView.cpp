@@ -42,7 +42,6 @@ BoardView::BoardView(BoardModel &model, const Theme &theme, QWidget *parent)
     setTabKeyNavigation(false);
     viewport()->setAttribute(Qt::WA_Hover);
     m_pointerRests->setSingleShot(true);
-    m_pointerRests->setInterval(PointerRests);
     connect(m_pointerRests, &QTimer::timeout, this, [this] { m_model.setOrderHeld(false); });
     m_columns = new QWidget(this);
     m_columns->setObjectName(QStringLiteral("boardColumns"));
@@ -50,12 +49,16 @@ BoardView::BoardView(BoardModel &model, const Theme &theme, QWidget *parent)
     restyle();
     setModel(&model);
     connect(&model, &QAbstractItemModel::modelAboutToBeReset, this, [this] {
-        const QModelIndex at = currentIndex();
+        // Among several clusters, a selection at the very top stays there, on the worst.
+        const bool isAtTop = currentIndex().row() == 1 && m_model.sections().size() > 1;
+        const QModelIndex at = isAtTop ? QModelIndex() : currentIndex();
         m_keptCluster = at.isValid() ? m_model.cluster(at.row()) : ClusterKey{};
         m_keptTarget = at.isValid() ? m_model.target(at.row()) : TargetId{};
     });
     connect(&model, &QAbstractItemModel::modelReset, this, [this] {
-        const int row = m_keptTarget.isValid() ? m_model.rowOf(m_keptCluster, m_keptTarget) : -1;
+        const int row = m_keptTarget.isValid()     ? m_model.rowOf(m_keptCluster, m_keptTarget)
+                        : m_model.only().isValid() ? -1
+                                                   : 1;
         if (row >= 0)
             selectionModel()->setCurrentIndex(m_model.index(row), QItemSelectionModel::ClearAndSelect);
     });
@@ -253,7 +256,8 @@ bool BoardView::viewportEvent(QEvent *event)
 void BoardView::holdOrder()
 {
     m_model.setOrderHeld(true);
-    m_pointerRests->start();
+    // Among several clusters, one that turns critical may be out of sight until it moves up.
+    m_pointerRests->start(m_model.only().isValid() ? Milliseconds(PointerRests) : Milliseconds(3000));
 }
 
 void BoardView::showToolTip(const QPoint &position, const QPoint &globalPosition)
