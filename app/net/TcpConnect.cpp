@@ -107,7 +107,8 @@ private:
         if (m_isEnding || !m_hasAsked || !m_socket)
             return;
         const qint64 most = m_question->maxAnswer() - m_result.answer.size();
-        m_result.answer += m_socket->read(most + 1);
+        // Qt allocates all that is asked for, and the answer would keep it.
+        m_result.answer += m_socket->read(std::min<qint64>(most + 1, m_socket->bytesAvailable()));
         m_result.total = elapsed();
         m_result.answerSize = m_result.answer.size();
         if (m_result.answer.size() <= m_question->maxAnswer()) {
