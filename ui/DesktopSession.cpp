@@ -26,7 +26,9 @@ constexpr auto WallKey = "session/wall"_L1;
 DesktopSession::DesktopSession(MainWindow &window) : m_window(window)
 {
     connect(&window.shell(), &Shell::changed, this, &DesktopSession::save);
-    connect(qApp, &QGuiApplication::commitDataRequest, this, &DesktopSession::prepareLogout, Qt::DirectConnection);
+    // A session manager may send either one alone.
+    for (const auto request : {&QGuiApplication::commitDataRequest, &QGuiApplication::saveStateRequest})
+        connect(qApp, request, this, &DesktopSession::prepareLogout, Qt::DirectConnection);
 }
 
 void DesktopSession::restore(MainWindow &window)
