@@ -46,6 +46,18 @@ protected:
     GuideDraft draft;
 };
 
+TEST(GuideDraftOfManyNodes, CannotBeStartedBeforeItsChecksAndStepsAreThere)
+{
+    const FakeClock clock;
+    GuideDraft draft;
+    draft.setState({0}, ClusterFixture(u"large"_s, 40, clock).state());
+    draft.setProcedure(u"restart"_s);
+    EXPECT_TRUE(draft.isChecking());
+    EXPECT_FALSE(draft.objection().isEmpty());
+    ASSERT_TRUE(waitFor([&draft] { return draft.steps() && !draft.checks().empty(); }));
+    EXPECT_EQ(draft.steps()->procedure, u"restart"_s);
+}
+
 TEST_F(GuideDraftTest, ProposesTheNewestExtendedReleaseAndPlansIt)
 {
     ASSERT_TRUE(draft.plan());

@@ -20,7 +20,9 @@ inline QStringList clippedTexts(const QWidget &root)
         QSize needed;
         if (const auto *label = qobject_cast<const QLabel *>(widget)) {
             text = label->text();
-            needed = label->wordWrap() ? QSize(0, label->heightForWidth(label->width())) : label->sizeHint();
+            needed = label->wordWrap() || label->inherits("rollcall::WrappedLabel")
+                         ? QSize(0, label->heightForWidth(label->width()))
+                         : label->sizeHint();
         } else if (const auto *button = qobject_cast<const QAbstractButton *>(widget)) {
             text = button->text();
             needed = {button->sizeHint().width(), 0};

@@ -70,7 +70,7 @@ TEST_F(ManyClustersTest, ASearchShowsOnlyClustersWithAMatchWhileTheyChange)
     clusters.publish(keys[7]);
     clusters.publish(keys[49]);
     clusters.close(keys[3]);
-    EXPECT_EQ(model().rowOf(keys[45], {1}), 3);
+    EXPECT_EQ(model().rowOf(keys[7], {0}), 3);
     for (const int i : {7, 45})
         clusters.publish(keys[std::size_t(i)], nodes(2).state());
     model().tick();

@@ -33,7 +33,7 @@ ClusterEditorRow::ClusterEditorRow(const Theme &theme, FormField field, const Cl
     QWidget *control = nullptr;
     if (isReference || m_field.kind == Kind::Choice || m_field.kind == Kind::Switch) {
         makeChoice();
-        controls->addWidget(control = m_choice, 2);
+        controls->addWidget(control = m_choice, 3);
     }
     if (m_field.kind == Kind::TextMap || m_field.kind == Kind::JsonMap) {
         controls->addWidget(control = m_lines = new QPlainTextEdit(this));

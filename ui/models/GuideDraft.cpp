@@ -16,6 +16,8 @@ const QString GuideDraft::Audit = u"audit"_s;
 
 namespace {
 
+/// For larger clusters, checks and steps are made in the background.
+constexpr std::size_t MostNodesAtOnce = 30;
 const QString Upgrade = u"upgrade"_s;
 const QString UpgradeWithDowntime = u"upgrade-with-downtime"_s;
 
@@ -217,11 +219,33 @@ void GuideDraft::refresh()
 {
     if (!m_state)
         return;
-    m_checks = isAudit() ? auditCluster(*m_state, m_answers, words::wording())
-                         : preflightOf(m_request.procedure, *m_state, m_answers, words::wording());
+    makeTheChecks();
     makeThePlan();
     makeTheSteps();
     Q_EMIT changed();
+}
+
+void GuideDraft::makeTheChecks()
+{
+    const auto judge = [state = m_state, answers = m_answers, procedure = m_request.procedure,
+                        wording = words::wording()] {
+        return procedure == Audit ? auditCluster(*state, answers, wording)
+                                  : preflightOf(procedure, *state, answers, wording);
+    };
+    const std::pair subject(m_cluster, m_request.procedure);
+    if (std::exchange(m_checked, subject) != subject)
+        m_checks.clear();
+    if (m_state->file->nodes.size() <= MostNodesAtOnce) {
+        m_checks = judge();
+    } else if (++m_checksWanted == 1) {
+        runInBackground<std::vector<Check>>(this, judge, [this, subject](std::vector<Check> &&checks) {
+            if (subject == m_checked)
+                m_checks = std::move(checks);
+            if (std::exchange(m_checksWanted, 0) > 1)
+                makeTheChecks();
+            Q_EMIT changed();
+        });
+    }
 }
 
 void GuideDraft::makeThePlan()
@@ -257,7 +281,6 @@ void GuideDraft::makeThePlan()
 /// Null while they are made in the background; refresh() follows.
 Result<ProcedurePlan> *GuideDraft::stepsFor(const ProcedureRequest &request)
 {
-    constexpr std::size_t MostNodesAtOnce = 30;
     if (m_filled.file && !m_filled.steps)
         return nullptr;
     if (m_filled.file == m_state->file && m_filled.request == request)
@@ -328,7 +351,7 @@ Plan::Decision GuideDraft::decision() const
 
 QString GuideDraft::objection() const
 {
-    if (!m_state || m_state->isFirstSweep)
+    if (!m_state || m_state->isFirstSweep || isChecking())
         return tr("The first check of this cluster has not finished yet.");
     if (isUpgrade() && !Version::parse(m_request.to))
         return tr("Enter the wanted version, such as 10.12.0.");

@@ -67,6 +67,8 @@ public:
     std::vector<OpenQuestion> questions(std::size_t mostNodes = SIZE_MAX) const;
     /// The steps of the first stage. Null: `objection()` says why.
     const ProcedurePlan *steps() const { return m_steps; }
+    /// Whether the first checks are still being made; until then decision() means nothing.
+    bool isChecking() const { return m_checksWanted > 0 && m_checks.empty(); }
     Plan::Decision decision() const;
     /// Why it cannot be started, as a sentence; empty if it can.
     QString objection() const;
@@ -93,6 +95,7 @@ private:
     void loadData();
     void chooseDefaults();
     void refresh();
+    void makeTheChecks();
     void makeThePlan();
     void makeTheSteps();
     Result<ProcedurePlan> *stepsFor(const ProcedureRequest &request);
@@ -109,6 +112,8 @@ private:
     std::optional<Plan> m_whole; ///< before the user's answers
     std::optional<Plan> m_plan;
     std::vector<Check> m_checks;
+    std::pair<ClusterKey, QString> m_checked; ///< the cluster and procedure of m_checks
+    int m_checksWanted = 0;                   ///< since those in the background were begun; 0: none run
     /// The steps depend only on the file and the request, and take long for many nodes.
     struct Filled
     {

@@ -212,7 +212,7 @@ void GuidePage::showPlan()
     const QString objection = m_draft.objection();
     const PlanWording wording(words::wording());
     const QString decision = wording.decision(m_draft.decision());
-    if (m_draft.isAudit())
+    if (m_draft.isAudit() && !m_draft.isChecking())
         setSummary(markOf(m_draft.decision()), tr("Is this cluster ready for high availability? %1").arg(decision));
     else if (!objection.isEmpty())
         setSummary(m_draft.decision() == Plan::Decision::Refuse ? GuideMark::Bad : GuideMark::Unknown, objection);

@@ -17,6 +17,7 @@
 #include <QScrollArea>
 #include <QSpinBox>
 #include <QStackedLayout>
+#include <QTimer>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -181,8 +182,17 @@ void TrendsPage::showNodes()
     for (QToolButton *button : m_nodes)
         button->deleteLater();
     m_nodes.clear();
+    addNodes();
+}
+
+/// Some at a time, because a thousand buttons would hold up the click that opens the page.
+void TrendsPage::addNodes()
+{
     const QStringList &targets = m_model.targets();
-    for (qsizetype i = 0; i < targets.size(); ++i) {
+    const qsizetype end = std::min<qsizetype>(targets.size(), std::ssize(m_nodes) + 64);
+    if (end < targets.size())
+        QTimer::singleShot(std::chrono::milliseconds(250), this, &TrendsPage::addNodes);
+    for (qsizetype i = std::ssize(m_nodes); i < end; ++i) {
         auto *button = new QToolButton(m_nodeBox);
         const QString name = targets[i];
         const QString shown = Wording::plain(name, 60);

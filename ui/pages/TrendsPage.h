@@ -74,6 +74,7 @@ private:
     void showCharts();
     void showContents();
     void showRange();
+    void addNodes();
     void showEvents();
     void showCrosshair();
     void fillChartMenu();

@@ -150,6 +150,7 @@ QWidget *TrendsPage::makeSide()
     line->setContentsMargins(0, 0, 0, 0);
     line->setSpacing(2);
     m_eventsTitle = new QLabel(tr("No events"), head);
+    m_eventsTitle->setWordWrap(true);
     line->addWidget(m_eventsTitle, 1);
     const auto step = [this, line, head](Qt::ArrowType arrow, const QString &name, const QString &tip, int direction) {
         auto *button = new QToolButton(head);

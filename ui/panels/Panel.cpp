@@ -22,6 +22,7 @@ Panel::Panel(const PageContext &context, const QString &name, const QString &tit
     setObjectName(name);
     setTitle(title);
     m_title->setTextFormat(Qt::PlainText);
+    m_title->setWordWrap(true);
     m_body->setContentsMargins(m_theme.unit(1.5), m_theme.unit(0.75), m_theme.unit(0.75), m_theme.unit(0.75));
     m_body->setSpacing(m_theme.unit(0.5));
     m_body->setSizeConstraint(QLayout::SetNoConstraint);

@@ -232,10 +232,6 @@ void BoardView::paintEvent(QPaintEvent *event)
 bool BoardView::viewportEvent(QEvent *event)
 {
     switch (event->type()) {
-    case QEvent::Enter:
-    case QEvent::HoverEnter:
-        holdOrder();
-        break;
     case QEvent::Leave:
     case QEvent::HoverLeave:
         m_pointerRests->stop();

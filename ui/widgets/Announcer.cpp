@@ -8,13 +8,12 @@
 namespace rollcall {
 
 Announcer::Announcer(const OpenClusters &clusters, Clock &clock, QWidget *parent)
-    : QLabel(parent), m_clusters(clusters), m_clock(clock), m_expiry(clock.makeTimer([this] {
+    : WrappedLabel(1, parent), m_clusters(clusters), m_clock(clock), m_expiry(clock.makeTimer([this] {
           clear();
           setAccessibleName({});
       }))
 {
     setObjectName(QStringLiteral("announcer"));
-    setTextFormat(Qt::PlainText);
     setContentsMargins(8, 0, 8, 2);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     for (const ClusterKey key : clusters.keys())

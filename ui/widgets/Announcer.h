@@ -3,12 +3,12 @@
 #pragma once
 
 #include "ui/models/OpenClusters.h"
-#include <QLabel>
+#include "ui/widgets/WrappedLabel.h"
 
 namespace rollcall {
 
 /// The latest event as one line in the status bar. Screen readers say it, too.
-class Announcer final : public QLabel
+class Announcer final : public WrappedLabel
 {
     Q_OBJECT
 

@@ -34,11 +34,32 @@ constexpr auto IsQuiet = "isQuiet";
 constexpr auto TextSize = "textSize";
 constexpr auto IsReadWithRow = "isReadWithRow";
 
-/// The text of a tick box. A tick box itself cannot wrap its text.
-class TickText final : public QLabel
+/// Remembers its height for each width. Nested layouts ask many times, and QLabel would lay out the text each time.
+class Paragraph : public QLabel
 {
 public:
-    TickText(const QString &text, QCheckBox *box) : QLabel(text), m_box(box) {}
+    using QLabel::QLabel;
+
+    int heightForWidth(int width) const override
+    {
+        if (const std::pair now(text(), font()); std::exchange(m_measured, now) != now)
+            m_heights.clear();
+        int &height = m_heights[width];
+        if (height == 0)
+            height = QLabel::heightForWidth(width);
+        return height;
+    }
+
+private:
+    mutable std::pair<QString, QFont> m_measured;
+    mutable std::map<int, int> m_heights;
+};
+
+/// The text of a tick box. A tick box itself cannot wrap its text.
+class TickText final : public Paragraph
+{
+public:
+    TickText(const QString &text, QCheckBox *box) : Paragraph(text), m_box(box) {}
 
 protected:
     void mouseReleaseEvent(QMouseEvent *event) override
@@ -274,7 +295,7 @@ void GuideSheetView::rebuild()
 
 QLabel *GuideSheetView::addLabel(const QString &text, Theme::Text size, bool isBold, bool isQuiet)
 {
-    auto *label = new QLabel(text);
+    auto *label = new Paragraph(text);
     label->setTextFormat(Qt::PlainText);
     label->setWordWrap(true);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
