@@ -374,7 +374,7 @@ std::optional<Climb> GoroutineTracker::over(int scale, Trend trend, qint64 utc, 
                 continue;
             // In minutes relative to now, at the middle of each ten-minute slot.
             if (const auto value = m.slots.at(slot))
-                points.emplace_back(static_cast<double>(slot * slotLength + slotLength / 2 - utc) / 60'000, *value);
+                points.emplace_back((static_cast<double>(slot * slotLength - utc) + slotLength / 2.0) / 60'000, *value);
         }
         if (points.size() < 8 ||
             points.back().first - points.front().first < (scale == dayScale ? 0.95 : 0.6) * minutes(window))
@@ -407,7 +407,7 @@ void GoroutineTracker::Lasting::take(std::optional<Climb> &kept, std::optional<C
         // The climb must persist, because a staircase looks like one for a moment.
         const qint64 hold = std::clamp<qint64>(found->window.count() / 8, 30'000, 240'000);
         if (kept || utc - *since >= hold)
-            kept = std::move(found);
+            kept = found;
         return;
     }
     // A single evaluation without the climb does not end it.
@@ -457,8 +457,8 @@ void GoroutineTracker::add(Trend all, qint64 utc, std::optional<double> startTim
     std::optional<Climb> fast;
     for (int scale = slowScales - 1; scale >= 0 && !fast; --scale)
         fast = over(scale, trend, utc, threshold);
-    m.slowLasting.take(m.candidates.slow, std::move(slow), utc);
-    m.fastLasting.take(m.candidates.fast, std::move(fast), utc);
+    m.slowLasting.take(m.candidates.slow, slow, utc);
+    m.fastLasting.take(m.candidates.fast, fast, utc);
     // What has fallen back rises no more, whatever the longer windows still show.
     if (m.told && *levelOf(trend) < (m.told->begin + m.told->level) / 2)
         forgetClimbs();
@@ -476,7 +476,7 @@ const std::optional<Climb> &GoroutineTracker::tell(std::optional<Climb> own)
 {
     if (own) {
         m.ownAt = m.utc;
-        m.told = std::move(own);
+        m.told = own;
     } else if (m.told) {
         const qint64 patience = std::clamp<qint64>(m.told->window.count() / 6, 60'000, 1'800'000);
         if (m.utc - m.ownAt >= patience)

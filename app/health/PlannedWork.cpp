@@ -63,14 +63,13 @@ void applyPlannedWork(const PlannedWork &expectations, const ClusterFile &file, 
     const bool isUpgrading = upgrade && utc < upgrade->since.addMSecs(file.rules.upgradeLimit.count());
     for (ProposedFinding &each : findings) {
         Finding &finding = each.finding;
+        const bool followsVersion = finding.code == Code::SchemaMismatch || finding.code == Code::PluginMismatch;
         if (isUpgrading && finding.code == Code::VersionMismatch && isOfUpgrade(finding, *upgrade)) {
             finding.code = Code::UpgradeMixedVersions;
             finding.evidence.insert(u"from"_s, fit(upgrade->from));
             finding.evidence.insert(u"to"_s, fit(upgrade->to));
             expect(finding);
-        } else if (isUpgrading && (finding.code == Code::SchemaMismatch || finding.code == Code::PluginMismatch)) {
-            expect(finding); // a new version changes both
-        } else if (isWithin(finding.targets, worked) ||
+        } else if ((isUpgrading && followsVersion) || isWithin(finding.targets, worked) ||
                    (finding.code == Code::ProxyNodeNotReached && isWithin(finding.targets, drained))) {
             expect(finding);
         }

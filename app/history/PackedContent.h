@@ -34,7 +34,7 @@ class PackedRows
 {
 public:
     /// `hasBases`: whether the recording's version supports bases.
-    PackedRows(QSqlDatabase connection, bool hasBases) : m_connection(std::move(connection)), m_hasBases(hasBases) {}
+    PackedRows(const QSqlDatabase &connection, bool hasBases) : m_connection(connection), m_hasBases(hasBases) {}
 
     bool hasBases() const { return m_hasBases; }
     /// A row of the table `body`. The error's message describes the fault for people.

@@ -26,7 +26,7 @@ QString reasonIn(const QByteArray &errors)
 {
     static const QRegularExpression place(u"^(?:/bin/)?(?:ba|da|k|z)?sh: (?:(?:line )?[0-9]+: )?"_s);
     for (const QByteArray &line : errors.split('\n')) {
-        const QString text = plainText(QString::fromUtf8(line).trimmed().remove(place), LongestReason);
+        QString text = plainText(QString::fromUtf8(line).trimmed().remove(place), LongestReason);
         if (!text.isEmpty() && !text.startsWith("sudo: unable to resolve host"_L1))
             return text;
     }
@@ -218,7 +218,7 @@ void SshCollection::commandEnded()
     } else {
         outcome.reason = said.isEmpty() ? u"it printed nothing"_s : said;
     }
-    end(std::move(outcome));
+    end(outcome);
     if (m_current < m_commands.size())
         run(false);
     else
@@ -265,7 +265,7 @@ void SshCollection::lost(const QString &why)
     m_access.enter(this);
 }
 
-void SshCollection::end(HostOutcome outcome)
+void SshCollection::end(const HostOutcome &outcome)
 {
     m_bytes = 0;
     const HostCommand &command = m_commands[m_current++];

@@ -42,7 +42,7 @@ private:
     void processEnded(int status);
     void timedOut();
     void lost(const QString &why);
-    void end(HostOutcome outcome);
+    void end(const HostOutcome &outcome);
     void finishAll(Status status, const QString &why);
     void disconnectHost();
 

@@ -26,7 +26,7 @@ QString NoticeBody::footing(const Incident &incident, const ClusterStatePtr &sta
 {
     const QDateTime since = incident.openedAt.toLocalTime();
     const bool isToday = since.date() == now.toLocalTime().date();
-    const QString when = tr("Since %1").arg(since.toString(isToday ? u"HH:mm"_s : u"yyyy-MM-dd HH:mm"_s));
+    QString when = tr("Since %1").arg(since.toString(isToday ? u"HH:mm"_s : u"yyyy-MM-dd HH:mm"_s));
     if (!state || !state->file || incident.code == Code::SelfOffline)
         return when;
     const auto &nodes = state->file->nodes;

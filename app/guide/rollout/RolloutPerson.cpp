@@ -45,15 +45,15 @@ QString Rollout::withoutSecrets(const QString &text) const
 
 GuideText Rollout::withoutSecrets(GuideText text) const
 {
-    for (auto it = text.values.begin(); it != text.values.end(); ++it) {
-        if (it->isString()) {
-            *it = withoutSecrets(it->toString());
-        } else if (it->isArray()) {
+    for (QJsonValueRef value : text.values) {
+        if (value.isString()) {
+            value = withoutSecrets(value.toString());
+        } else if (value.isArray()) {
             QStringList names;
-            const QJsonArray array = it->toArray();
+            const QJsonArray array = value.toArray();
             for (const auto &name : array)
                 names.append(withoutSecrets(name.toString()));
-            *it = namesValue(names);
+            value = namesValue(names);
         }
     }
     return text;
@@ -62,7 +62,7 @@ GuideText Rollout::withoutSecrets(GuideText text) const
 Result<void> Rollout::recordAct(RolloutEvent event)
 {
     event.by = m_options.person;
-    if (const Result<void> recorded = record(std::move(event)); !recorded)
+    if (Result<void> recorded = record(std::move(event)); !recorded)
         return recorded;
     if (m_cluster && !m_state.isOver())
         observe(m_cluster);
