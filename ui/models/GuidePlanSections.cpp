@@ -273,7 +273,7 @@ private:
 
 std::vector<GuideSection> plan(const GuideDraft &draft)
 {
-    return draft.state() ? PlanSections(draft).make() : std::vector<GuideSection>();
+    return draft.state() && !draft.isChecking() ? PlanSections(draft).make() : std::vector<GuideSection>();
 }
 
 } // namespace rollcall::guide_sections

@@ -85,6 +85,8 @@ void TrendsPage::showCluster(ClusterKey cluster)
 
 void TrendsPage::entered()
 {
+    if (std::ssize(m_nodes) < m_model.targets().size())
+        addNodes();
     refresh();
     if (m_charts.empty())
         m_emptyAction->setFocus();
@@ -189,9 +191,10 @@ void TrendsPage::showNodes()
 void TrendsPage::addNodes()
 {
     const QStringList &targets = m_model.targets();
+    const bool isFirst = m_nodes.empty();
     const qsizetype end = std::min<qsizetype>(targets.size(), std::ssize(m_nodes) + 64);
-    if (end < targets.size())
-        QTimer::singleShot(std::chrono::milliseconds(250), this, &TrendsPage::addNodes);
+    if (end < targets.size() && isVisible())
+        QTimer::singleShot(std::chrono::milliseconds(50), this, &TrendsPage::addNodes);
     for (qsizetype i = std::ssize(m_nodes); i < end; ++i) {
         auto *button = new QToolButton(m_nodeBox);
         const QString name = targets[i];
@@ -213,6 +216,8 @@ void TrendsPage::addNodes()
         button->show();
         m_nodes.push_back(button);
     }
+    if (!isFirst && end < targets.size())
+        return; // these go through all buttons
     restyle();
     showContents();
 }

@@ -21,6 +21,7 @@
 #include <QSettings>
 #include <QStandardPaths>
 #include <QTemporaryDir>
+#include <QThread>
 #include <QTimer>
 #include <algorithm>
 #include <cstdio>
@@ -40,18 +41,21 @@ public:
     using QApplication::QApplication;
     bool notify(QObject *receiver, QEvent *event) override
     {
+        if (QThread::currentThread() != thread())
+            return QApplication::notify(receiver, event);
         if (m_depth++ > 0) {
             const bool handled = QApplication::notify(receiver, event);
             --m_depth;
             return handled;
         }
+        const char *name = receiver->metaObject()->className(); // the event may delete its receiver
         // Of this thread alone: what else runs on the machine must not count.
         const double before = threadTime();
         const bool handled = QApplication::notify(receiver, event);
         const double took = threadTime() - before;
         if (took > m_longest) {
             m_longest = took;
-            m_what = QString::fromLatin1(receiver->metaObject()->className()) + u' ' + QString::number(event->type());
+            m_what = QString::fromLatin1(name) + u' ' + QString::number(event->type());
         }
         --m_depth;
         return handled;
