@@ -62,6 +62,8 @@ BoardView::BoardView(BoardModel &model, const Theme &theme, QWidget *parent)
         if (row >= 0)
             selectionModel()->setCurrentIndex(m_model.index(row), QItemSelectionModel::ClearAndSelect);
     });
+    // Sorting discards the accessible tiles, among them the one that a screen reader takes for the focus.
+    connect(&model, &QAbstractItemModel::layoutChanged, this, [this] { speech::pointToCurrent(*this); });
     connect(&theme, &Theme::changed, this, &BoardView::restyle);
 }
 
@@ -127,7 +129,7 @@ bool BoardView::eventFilter(QObject *watched, QEvent *event)
 void BoardView::doItemsLayout()
 {
     relayout();
-    QAbstractItemView::doItemsLayout();
+    QAbstractItemView::doItemsLayout(); // NOLINT(bugprone-parent-virtual-call)
 }
 
 void BoardView::reset()
@@ -140,7 +142,7 @@ void BoardView::rowsInserted(const QModelIndex &parent, int start, int end)
 {
     // The list view's own implementation does work for each row. Here only the sections need a new layout.
     scheduleDelayedItemsLayout();
-    QAbstractItemView::rowsInserted(parent, start, end);
+    QAbstractItemView::rowsInserted(parent, start, end); // NOLINT(bugprone-parent-virtual-call)
 }
 
 QRect BoardView::visualRect(const QModelIndex &index) const
@@ -186,12 +188,12 @@ void BoardView::updateGeometries()
     verticalScrollBar()->setPageStep(page);
     verticalScrollBar()->setSingleStep(std::max(20, m_fit->large.metrics().body * 2));
     horizontalScrollBar()->setRange(0, 0);
-    QAbstractItemView::updateGeometries();
+    QAbstractItemView::updateGeometries(); // NOLINT(bugprone-parent-virtual-call)
 }
 
 void BoardView::resizeEvent(QResizeEvent *event)
 {
-    QAbstractItemView::resizeEvent(event);
+    QAbstractItemView::resizeEvent(event); // NOLINT(bugprone-parent-virtual-call)
     relayout();
 }
 
@@ -308,7 +310,7 @@ void BoardView::mouseMoveEvent(QMouseEvent *event)
 
 void BoardView::mouseReleaseEvent(QMouseEvent *event)
 {
-    QAbstractItemView::mouseReleaseEvent(event);
+    QAbstractItemView::mouseReleaseEvent(event); // NOLINT(bugprone-parent-virtual-call)
     const QModelIndex at = indexAt(event->position().toPoint());
     const int pressed = std::exchange(m_pressed, -1);
     if (event->button() != Qt::LeftButton || !at.isValid() || at.row() != pressed)
