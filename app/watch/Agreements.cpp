@@ -41,7 +41,7 @@ const QString DemoFolder = u"rollcall-demo-"_s;
 QString homeOfUser()
 {
     // Under sudo, HOME may still be another user's folder, where no files should be left.
-    const QString home = qEnvironmentVariable("HOME");
+    QString home = qEnvironmentVariable("HOME");
     struct stat status = {};
     if (QDir::isAbsolutePath(home) && ::stat(QFile::encodeName(home).constData(), &status) == 0 &&
         status.st_uid == ::geteuid())
@@ -338,7 +338,7 @@ Result<void> Agreements::agree(const std::vector<Agreement> &agreements)
     all.insert(all.end(), given.begin(), given.end());
     if (all.size() > MostKept)
         all.erase(all.begin(), all.end() - static_cast<std::ptrdiff_t>(MostKept));
-    const Result<void> written = writeFile(m_path, toBytes(all));
+    Result<void> written = writeFile(m_path, toBytes(all));
     if (!written)
         return written;
     m_trouble.clear();

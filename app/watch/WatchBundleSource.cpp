@@ -53,8 +53,8 @@ public:
         if (m_wish.isFirstWayOnly)
             m_spec.fallbacks.clear();
         m_spec.request = prepared(*std::get<0>(spec.request));
-        for (std::size_t i = 0; i < m_spec.fallbacks.size(); ++i)
-            m_spec.fallbacks[i] = prepared(*m_spec.fallbacks[i]);
+        for (auto &fallback : m_spec.fallbacks)
+            fallback = prepared(*fallback);
         ask(m_course.begin(m_spec, m_clock.now()));
     }
 

@@ -45,7 +45,7 @@ AcknowledgeDialog::AcknowledgeDialog(const Theme &theme, const QString &what, co
     if (morning <= now)
         morning = morning.addDays(1);
     m_until->addItem(tr("For an hour"), now.addSecs(3600));
-    m_until->addItem(tr("For four hours"), now.addSecs(4 * 3600));
+    m_until->addItem(tr("For four hours"), now.addSecs(qint64{4} * 3600));
     m_until->addItem(tr("Until 8 a.m."), morning);
     m_until->addItem(tr("For a week"), now.addDays(7));
     m_until->addItem(tr("Until it is resolved"), QDateTime());

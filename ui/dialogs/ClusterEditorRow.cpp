@@ -118,6 +118,8 @@ void ClusterEditorRow::onChosen()
 
 void ClusterEditorRow::refreshReference()
 {
+    if (!m_line || !m_choice)
+        return;
     if (m_field.kind == Kind::Reference)
         m_line->setVisible(m_choice->currentIndex() > 0);
     if (m_enter) {

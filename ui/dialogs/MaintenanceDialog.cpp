@@ -66,7 +66,7 @@ MaintenanceDialog::MaintenanceDialog(const Theme &theme, const QStringList &node
         return edit;
     };
     m_from = field(u"windowFrom"_s, now);
-    m_to = field(u"windowTo"_s, now.addSecs(2 * 3600));
+    m_to = field(u"windowTo"_s, now.addSecs(qint64{2} * 3600));
     form->addRow(tr("F&rom:"), m_from);
     form->addRow(tr("&To:"), m_to);
     m_repeat = new QComboBox(this);

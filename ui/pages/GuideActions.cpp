@@ -59,9 +59,9 @@ void GuidePage::act(const QString &action, const QString &row)
 {
     if (action == "open"_L1)
         Q_EMIT openWanted();
-    else if (!m_cluster.isValid() || !m_clusters.contains(m_cluster))
+    if (!m_clusters.contains(m_cluster))
         return;
-    else if (action == "stage"_L1)
+    if (action == "stage"_L1)
         m_draft.setVersion(row);
     else if (action == "continue"_L1)
         report(m_guide.resume(m_cluster, row));

@@ -183,7 +183,9 @@ Badge IncidentsPage::badge(const std::vector<ClusterKey> &clusters) const
     State worst = State::Unknown;
     for (const ClusterKey key : clusters) {
         const ClusterHistory *of = m_clusters.history(key);
-        for (const Incident &incident : of ? of->openIncidents() : std::vector<Incident>()) {
+        if (!of)
+            continue;
+        for (const Incident &incident : of->openIncidents()) {
             if (!incident.isRoot())
                 continue;
             ++count;
