@@ -9663,7 +9663,7 @@ Sin filas: no es un bloqueo.</translation>
     </message>
     <message>
         <source>Default (%1)</source>
-        <translation>Predeterminado (%1)</translation>
+        <translation>Predet. (%1)</translation>
     </message>
     <message>
         <source>On</source>
