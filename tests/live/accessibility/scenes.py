@@ -102,6 +102,7 @@ class Scenes(unittest.TestCase):
         self.enter('ctrl+t', 'Verlauf – demonstration')
         desk.hear('Goroutinen über die Zeit chart')
         self.examine()
+        wait_for(lambda: 'node1: von' in find('Latenz über die Zeit').description, 'the first values in the chart')
         self.say('Tab', r'Latenz über die Zeit chart.*node1: von \d')
         self.say('Left', r'notification.*\d\d:\d\d')
         self.enter('ctrl+g', 'Wer sieht wen')
