@@ -111,6 +111,7 @@ bool isDataSourceAddress(QByteArrayView text, qsizetype at)
 qsizetype dataSourcePasswordBefore(QByteArrayView text, qsizetype address)
 {
     qsizetype password = -1;
+    qsizetype afterBlank = -1; // the last resort, because a label looks the same
     for (qsizetype at = address - 1; at > 0 && address - at <= LongestField; --at) {
         const char sign = text[at];
         const QByteArrayView before = text.first(at);
@@ -122,14 +123,20 @@ qsizetype dataSourcePasswordBefore(QByteArrayView text, qsizetype address)
         const QByteArrayView user = lastWord(before);
         const char opening = charIn(text, at - user.size() - 1);
         const bool isOfEarlierUrl = password >= 0 && (opening == '/' || opening == '@');
+        const bool startsValue = opening == '=' || is(opening, Quote);
+        const qsizetype word = endOf(Blank, text, at + 1);
+        // Several words are a sentence, unless they are inside a value.
+        if (word > at + 1 && isLogin(user, text.sliced(word)) &&
+            (startsValue || endBefore(Blank, text.first(address), word) == address))
+            afterBlank = at + 1;
         if (isOfEarlierUrl || !isLogin(user, text.sliced(at + 1)))
             continue;
         password = at + 1;
         // Unless a value clearly starts here, this colon may itself be part of the password.
-        if (opening == '=' || is(opening, Quote))
+        if (startsValue)
             break;
     }
-    return password;
+    return password >= 0 ? password : afterBlank;
 }
 
 qsizetype netrcPasswordAfter(QByteArrayView text, qsizetype begin, qsizetype end)

@@ -79,6 +79,8 @@ const std::vector<QByteArray> Texts{
     R"(x_glpat-zq9secretzq9secret old-ghp_zq9secretzq9secret x%5Fglpat-zq9secretzq9secret)",
     R"(session_eyJhbGciOi.zq9secret.zq9secret backup.xoxb-1-zq9secret)",
     R"(open mm:zq9secret and zq9secret@tcp(db:3306)/mm)",
+    R"(open mm: zq9secret@tcp(db:3306)/mm)",
+    R"(open "mm:  zq9secret and zq9secret@tcp(db:3306)/mm")",
     R"({"dsn":"mm:zq9secret a:b@c zq9secret @unix(/run/db)/mm"})",
     R"(machine h login u password zq9secret)",
     R"(machine h password zq9secret login u)",
