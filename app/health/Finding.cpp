@@ -157,8 +157,8 @@ Severity defaultSeverity(Code code)
 QString subjectOf(const QJsonObject &evidence)
 {
     QStringList parts;
-    for (const QString &key : {u"component"_s, u"instance"_s, u"probe"_s, u"member"_s, u"plugin"_s, u"setting"_s,
-                               u"from"_s, u"to"_s, u"port"_s, u"name"_s}) {
+    for (const QLatin1StringView key : {"component"_L1, "instance"_L1, "probe"_L1, "member"_L1, "plugin"_L1,
+                                        "setting"_L1, "from"_L1, "to"_L1, "port"_L1, "name"_L1}) {
         const QJsonValue value = evidence.value(key);
         if (value.isString() || value.isDouble())
             parts.append(key + u'=' + value.toVariant().toString());

@@ -160,8 +160,9 @@ bool Stabilizer::isTooLong(const ClusterState &state, TimePoint since, Milliseco
 
 bool Stabilizer::isOfAskedNode(const Finding &finding) const
 {
-    return std::any_of(m_asked.begin(), m_asked.end(),
-                       [&](TargetId id) { return isShared(finding) || contains(finding.targets, id); });
+    if (isShared(finding))
+        return !m_asked.empty();
+    return std::ranges::any_of(finding.targets, [this](TargetId id) { return m_asked.contains(id); });
 }
 
 /// Whether an answer is pending that may explain the finding, or add other nodes to it.
@@ -241,11 +242,7 @@ bool Stabilizer::mayEnd(const ClusterState &state, const Track &track) const
     if (std::ranges::any_of(track.finding.targets, [this](TargetId id) { return m_ailing.contains(id); }))
         return false;
     // What went down together often returns together.
-    return !isOutage(track.finding.code) || std::none_of(m_tracks.begin(), m_tracks.end(), [&](const auto &entry) {
-        const Track &other = entry.second;
-        return other.isTold && other.isThere && isOutage(other.finding.code) &&
-               lastRun(state.target(other.finding.targets.front()), &ProbeInfo::isPrimary) < track.otherSince;
-    });
+    return !isOutage(track.finding.code) || m_outagesAskedAt >= track.otherSince;
 }
 
 void Stabilizer::takeFinding(const ClusterState &state, Track &track, const Finding &finding)
@@ -318,8 +315,12 @@ void Stabilizer::noteAbsence(const ClusterState &state, Track &track) const
 void Stabilizer::endTracks(const ClusterState &state)
 {
     bool isAnyEnding = false; // what heals at the same time ends in one step
+    m_outagesAskedAt = TimePoint::max();
     m_ailing.clear();
     for (auto &[key, track] : m_tracks) {
+        if (track.isThere && track.isTold && isOutage(key.code))
+            m_outagesAskedAt =
+                std::min(m_outagesAskedAt, lastRun(state.target(track.finding.targets.front()), &ProbeInfo::isPrimary));
         if (track.isThere && !track.isTold && !track.isEffect && track.finding.severity != Severity::Info &&
             (entryOf(key.code).rank <= Rank::Health || isOutage(key.code)))
             m_ailing.insert(track.finding.targets.begin(), track.finding.targets.end());
@@ -369,11 +370,7 @@ void Stabilizer::follow(const ClusterState &state)
 /// What was told before its cause follows from it now, and has to last on its own once the cause is gone.
 void Stabilizer::absorb(const ClusterState &state)
 {
-    std::vector<Finding> told;
-    for (const auto &[key, track] : m_tracks) {
-        if (track.isTold)
-            told.push_back(track.finding);
-    }
+    const std::vector<Finding> told = toldFindings();
     const Causes causes(told);
     for (auto &[key, track] : m_tracks) {
         if (!track.isTold || !causes.explain(track.finding))
@@ -384,15 +381,24 @@ void Stabilizer::absorb(const ClusterState &state)
     }
 }
 
-/// What people are told of, with what follows from it.
-std::vector<Finding> Stabilizer::toldFindings(const std::vector<int> &nameRanks) const
+std::vector<Finding> Stabilizer::toldFindings() const
 {
     std::vector<Finding> told;
+    told.reserve(m_tracks.size());
     for (const auto &[key, track] : m_tracks) {
         if (track.isTold)
             told.push_back(track.finding);
     }
+    return told;
+}
+
+/// What people are told of, with what follows from it.
+std::vector<Finding> Stabilizer::stableFindings(const std::vector<int> &nameRanks) const
+{
+    std::vector<Finding> told = toldFindings();
     sortFindings(told, nameRanks);
+    if (m_effects.empty())
+        return told;
     const Causes causes(told);
     std::copy_if(m_effects.begin(), m_effects.end(), std::back_inserter(told),
                  [&causes](const Finding &finding) { return causes.explain(finding); });
@@ -403,15 +409,17 @@ std::vector<Finding> Stabilizer::toldFindings(const std::vector<int> &nameRanks)
 std::shared_ptr<ClusterState> Stabilizer::stableState(const ClusterState &state)
 {
     auto stable = std::make_shared<ClusterState>(state);
-    stable->findings = toldFindings(nameRanksOf(*state.file));
+    stable->findings = stableFindings(nameRanksOf(*state.file));
     stable->state = State::Ok;
     std::vector<State> states(state.targets.size(), State::Ok);
     std::vector<bool> isWorkedOn(state.targets.size());
+    std::vector<std::vector<Code>> codes(state.targets.size());
     for (const Finding &finding : stable->findings) {
         stable->state = std::max(stable->state, stateOf(finding.severity));
         for (const TargetId id : finding.targets) {
             states[id.index()] = std::max(states[id.index()], stateOf(finding.severity));
             isWorkedOn[id.index()] = isWorkedOn[id.index()] || finding.isPlanned;
+            codes[id.index()].push_back(finding.code);
         }
     }
     for (std::size_t i = 0; i < states.size(); ++i) {
@@ -431,9 +439,7 @@ std::shared_ptr<ClusterState> Stabilizer::stableState(const ClusterState &state)
         auto told = std::make_shared<TargetState>(*known);
         told->state = states[i];
         std::erase_if(told->findings, [&](const Finding &finding) {
-            return std::none_of(stable->findings.begin(), stable->findings.end(), [&](const Finding &other) {
-                return other.code == finding.code && contains(other.targets, known->id);
-            });
+            return std::ranges::find(codes[i], finding.code) == codes[i].end();
         });
         stable->targets[i] = std::move(told);
     }
@@ -470,7 +476,7 @@ void Stabilizer::settle(const ClusterState &state)
 {
     for (const TargetStatePtr &target : state.targets) {
         TargetStatePtr &settled = m_settled[target->id.index()];
-        if (!settled || (!m_areVersionsOpen && !contains(m_asked, target->id) && !m_ailing.contains(target->id)))
+        if (!settled || (!m_areVersionsOpen && !m_asked.contains(target->id) && !m_ailing.contains(target->id)))
             settled = target;
     }
 }
@@ -484,7 +490,7 @@ void Stabilizer::apply(ClusterState &state, bool areListsOpen)
     m_asked.clear();
     for (const TargetStatePtr &target : state.targets) {
         if (isAskedAgain(*target))
-            m_asked.push_back(target->id);
+            m_asked.insert(m_asked.end(), target->id);
     }
     m_areListsOpen = areListsOpen;
     m_areVersionsOpen = state.isPaused;

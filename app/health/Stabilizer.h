@@ -63,14 +63,16 @@ private:
     bool isInQuestion(const ClusterState &state, const Finding &finding, TimePoint since) const;
     bool isOfAskedNode(const Finding &finding) const;
     bool isTooLong(const ClusterState &state, TimePoint since, Milliseconds hold) const;
-    std::vector<Finding> toldFindings(const std::vector<int> &nameRanks) const;
+    std::vector<Finding> toldFindings() const;
+    std::vector<Finding> stableFindings(const std::vector<int> &nameRanks) const;
     std::shared_ptr<ClusterState> stableState(const ClusterState &state);
     void noticeChange(const ClusterState &state, const ClusterState &stable);
 
     std::map<Key, Track> m_tracks;
     std::vector<Finding> m_effects; ///< of the newest state: explained by others
-    std::vector<TargetId> m_asked;  ///< targets that did not answer and are being asked again
+    std::set<TargetId> m_asked;     ///< targets that did not answer and are being asked again
     std::set<TargetId> m_ailing;    ///< targets that are down or unhealthy, which people have not been told yet
+    TimePoint m_outagesAskedAt;     ///< every target that is still down has been asked since then
     bool m_areListsOpen = false;
     bool m_areVersionsOpen = false;        ///< a change of the versions is waiting
     std::vector<TargetStatePtr> m_settled; ///< from before the open questions: the sentence also keeps the versions

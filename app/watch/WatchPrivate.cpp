@@ -467,9 +467,10 @@ void Watch::Private::makeSnapshot()
     m_snapshots->evaluate(begun, m_clock.utc(), false);
     takeRechecks();
     m_isBuilding = true;
+    m_hasYielded = false;
     m_snapshotBegun = begun;
     m_snapshotCost = m_clock.now() - begun;
-    if (m_snapshotCost >= LongestSlice)
+    if (m_snapshotCost >= LongestSlice / 2)
         m_snapshotTimer->startAt(m_clock.now());
     else
         buildSnapshot();
@@ -480,7 +481,8 @@ void Watch::Private::buildSnapshot()
     const TimePoint begun = m_clock.now();
     const bool isDone = m_snapshots->build([&] { return m_clock.now() - begun >= LongestSlice; });
     m_snapshotCost += m_clock.now() - begun;
-    if (!isDone) {
+    // Publishing cannot be sliced, so it gets an event of its own. Only once, because new answers may never stop.
+    if (!isDone || (m_snapshotCost >= LongestSlice / 2 && !std::exchange(m_hasYielded, true))) {
         m_snapshotTimer->startAt(m_clock.now());
         return;
     }

@@ -138,6 +138,7 @@ private:
     mutable QStringList m_remarks;
     Phase m_phase = Phase::NotStarted;
     bool m_isPaused = false;
+    bool m_hasOwnWork = false; ///< told by expect(): other processes are not asked
     QDateTime m_startedAt;
     TimePoint m_hardEnd;
 
@@ -166,6 +167,7 @@ private:
     std::unique_ptr<Timer> m_endTimer;
     std::unique_ptr<Timer> m_sweepTimer;
     bool m_isBuilding = false;
+    bool m_hasYielded = false; ///< the targets were built, and publishing was left to the next event
     TimePoint m_snapshotBegun;
     TimePoint m_snapshotAt = TimePoint::min(); ///< time of the last one
     Milliseconds m_snapshotGap;                ///< minimum time until the next one; longer if snapshots are expensive
@@ -173,7 +175,6 @@ private:
     ClusterStatePtr m_state;
     qint64 m_pastsTold = -1; ///< number of the last ten-minute slot for which the history got the goroutine histories
     std::optional<TimePoint> m_workReadAt;
-    bool m_hasOwnWork = false; ///< told by expect(): other processes are not asked
 };
 
 } // namespace rollcall
