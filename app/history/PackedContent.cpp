@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/PackedContent.h"
 
+#include <QScopeGuard>
 #include <QSqlQuery>
 #include <QVariant>
 #include <memory>
@@ -95,10 +96,15 @@ std::optional<QByteArray> packedcontent::unpacked(const QByteArray &packed, cons
 
 Result<QByteArray> PackedRows::body(qint64 id)
 {
-    QSqlQuery find(m_connection);
-    find.prepare(m_hasBases ? u"SELECT content, base FROM body WHERE id = ?"_s
-                            : u"SELECT content, NULL FROM body WHERE id = ?"_s);
-    find.addBindValue(id);
+    if (!m_findBody && !m_findBody.emplace(m_connection)
+                            .prepare(m_hasBases ? u"SELECT content, base FROM body WHERE id = ?"_s
+                                                : u"SELECT content, NULL FROM body WHERE id = ?"_s)) {
+        m_findBody.reset();
+        return broken(u"a body is missing"_s);
+    }
+    QSqlQuery &find = *m_findBody;
+    const auto finish = qScopeGuard([&find] { find.finish(); });
+    find.bindValue(0, id);
     if (!find.exec() || !find.next())
         return broken(u"a body is missing"_s);
     return read(find.value(0).toByteArray(), find.value(1), packedcontent::LargestBody);

@@ -6,6 +6,7 @@
 
 #include <QByteArray>
 #include <QSqlDatabase>
+#include <QSqlQuery>
 #include <map>
 #include <optional>
 
@@ -47,6 +48,7 @@ private:
 
     QSqlDatabase m_connection;
     bool m_hasBases;
+    std::optional<QSqlQuery> m_findBody;  ///< prepared once; holds no lock between calls
     std::map<qint64, QByteArray> m_bases; ///< bases read so far
     qint64 m_bytes = 0;                   ///< their total size
 };

@@ -404,8 +404,8 @@ bool RecordingFile::writeState(const ClusterState &state)
         forgetBases();
     }
     const int flags = (state.isFirstSweep ? WasFirstSweep : 0) | (state.isPaused ? WasPaused : 0);
-    if (!run(query, u"INSERT INTO entry(session, utc, kind, at, flags) VALUES (?, ?, 1, ?, ?)"_s,
-             {m_session, utc, nanoseconds(state.at), flags}))
+    if (!runPrepared(u"INSERT INTO entry(session, utc, kind, at, flags) VALUES (?, ?, 1, ?, ?)"_s,
+                     {m_session, utc, nanoseconds(state.at), flags}))
         return false;
     if (state.isFirstSweep)
         return true;

@@ -14,6 +14,7 @@
 #include "watch/RecentAnswers.h"
 #include "watch/SnapshotBuilder.h"
 
+#include <QScopeGuard>
 #include <QSqlError>
 #include <QSqlQuery>
 #include <QVariant>
@@ -115,6 +116,7 @@ struct Replay::Private : Replay::Place
     std::function<bool()> stop;
     std::unique_ptr<Database> database;
     std::unique_ptr<PackedRows> packed;
+    std::optional<QSqlQuery> following; ///< of advance(); preparing it takes longer than reading a moment
     Listener listener;
     QDateTime begin;
     QDateTime end;
@@ -355,10 +357,15 @@ struct Replay::Private : Replay::Place
     /// before returning; an open one would keep the program that is still recording from ever truncating its log.
     Result<bool> advance(qint64 last, const QString &condition = {})
     {
-        QSqlQuery entries = query();
-        entries.setForwardOnly(true);
-        entries.prepare(columns() + u"WHERE id > ? %1 ORDER BY id"_s.arg(condition));
-        entries.addBindValue(taken);
+        const QString statement = columns() + u"WHERE id > ? %1 ORDER BY id"_s.arg(condition);
+        if (!following || following->lastQuery() != statement) {
+            following.emplace(database->connection()).setForwardOnly(true);
+            if (!following->prepare(statement))
+                return damaged(path, std::exchange(following, std::nullopt)->lastError().databaseText());
+        }
+        QSqlQuery &entries = *following;
+        const auto finish = qScopeGuard([&entries] { entries.finish(); });
+        entries.bindValue(0, taken);
         if (!entries.exec())
             return damaged(path, entries.lastError().databaseText());
         while (entries.next()) {
