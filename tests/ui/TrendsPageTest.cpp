@@ -14,6 +14,7 @@
 #include <QLabel>
 #include <QListWidget>
 #include <QMenu>
+#include <QPainter>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QSpinBox>
@@ -121,6 +122,30 @@ TEST_F(TrendsPageTest, EmptyPlacesSayWhy)
     clusters.close(key);
     settle();
     EXPECT_EQ(trends().stage(), TrendsModel::Stage::NoCluster);
+}
+
+TEST_F(TrendsPageTest, AnExportedDashedLineDoesNotCoverWhatIsBelowIt)
+{
+    TimeChart drawn(theme);
+    drawn.resize(600, 300);
+    drawn.show();
+    const auto point = [](qint64 minute, double value) {
+        return SeriesPoint{.at = minute * Minute, .minimum = value, .mean = value, .maximum = value, .count = 1};
+    };
+    ChartContent content;
+    content.to = 10 * Minute;
+    content.lines = {{u"low"_s, Qt::red, false, {point(4, 40), point(6, 40)}},
+                     {u"arch"_s, Qt::blue, true, {point(0, 10), point(5, 100), point(10, 10)}}};
+    drawn.setContent(content);
+    QCoreApplication::processEvents();
+    QImage picture(drawn.size(), QImage::Format_RGB32);
+    QPainter painter(&picture);
+    drawn.render(&painter, picture.rect(), drawn.rect());
+    const int x = qRound(drawn.chart()->plotArea().center().x());
+    int reddest = 0;
+    for (int y = 0; y < picture.height(); ++y)
+        reddest = std::max(reddest, qRed(picture.pixel(x, y)) - qGreen(picture.pixel(x, y)));
+    EXPECT_GT(reddest, 100);
 }
 
 TEST_F(TrendsPageTest, ADragZoomsAllChartsAndADoubleClickComesBack)

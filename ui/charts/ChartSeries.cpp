@@ -9,6 +9,7 @@
 #include <QGraphicsLayout>
 #include <QLineSeries>
 #include <algorithm>
+#include <cmath>
 #include <span>
 
 namespace rollcall {
@@ -36,6 +37,20 @@ void cutTo(QList<QPointF> &run, double from, double to)
     const qsizetype last = run.size() - 1;
     if (run[last].x() > to && run[last - 1].x() < to)
         run[last] = between(run[last - 1], run[last], to);
+}
+
+/// Qt takes about a microsecond for each point and pixel of a wide line, and far less for a hairline (width 0). So a
+/// crowded chart gets hairlines, which also hide less of each other.
+double lineWidthFor(const TimePlot &plot)
+{
+    constexpr double MostInk = 20'000;
+    double ink = 0;
+    for (const ChartLine &line : plot.content().lines) {
+        const std::span<const SeriesPoint> points = plot.pointsInSight(line);
+        for (std::size_t i = 1; i < points.size(); ++i)
+            ink += 1 + std::abs(plot.yOf(points[i].mean) - plot.yOf(points[i - 1].mean));
+    }
+    return ink > MostInk ? 0 : LineWidth;
 }
 
 } // namespace
@@ -69,8 +84,9 @@ void ChartSeries::update(const TimePlot &plot)
     updateAxes(plot);
     m_used = 0;
     const std::vector<ChartLine> &lines = plot.content().lines;
+    const double width = lineWidthFor(plot);
     for (const ChartLine &line : lines)
-        updateLine(plot, line, std::max<std::size_t>(4, MostRuns / lines.size()));
+        updateLine(plot, line, width, std::max<std::size_t>(4, MostRuns / lines.size()));
     for (std::size_t i = m_used; i < m_runs.size(); ++i) {
         if (m_runs[i]->count() > 0)
             m_runs[i]->clear();
@@ -140,7 +156,7 @@ QLineSeries &ChartSeries::nextSeries()
     return *m_runs[m_used++];
 }
 
-void ChartSeries::updateLine(const TimePlot &plot, const ChartLine &line, std::size_t mostRuns)
+void ChartSeries::updateLine(const TimePlot &plot, const ChartLine &line, double width, std::size_t mostRuns)
 {
     const std::span<const SeriesPoint> points = plot.pointsInSight(line);
     const auto begins = [](const SeriesPoint &point) { return point.isAfterGap || point.isAfterRestart; };
@@ -148,12 +164,12 @@ void ChartSeries::updateLine(const TimePlot &plot, const ChartLine &line, std::s
     const bool isDotted = runs > mostRuns;
     const auto from = static_cast<double>(plot.content().from);
     const auto to = static_cast<double>(plot.content().to);
-    QPen pen(line.colour, LineWidth);
+    QPen pen(line.colour, width);
     if (line.isDashed) {
         pen.setDashPattern({5, 3});
         pen.setCapStyle(Qt::FlatCap); // other styles would lengthen the dashes
     }
-    const QPen foreign(line.colour, LineWidth, Qt::DotLine, Qt::FlatCap);
+    const QPen foreign(line.colour, width, Qt::DotLine, Qt::FlatCap);
     bool isForeign = false;
     QList<QPointF> run;
     const auto flush = [&] {

@@ -38,7 +38,7 @@ private:
     };
     void setTicks(QCategoryAxis &axis, Ticks &shown, Ticks wanted);
     void updateAxes(const TimePlot &plot);
-    void updateLine(const TimePlot &plot, const ChartLine &line, std::size_t mostRuns);
+    void updateLine(const TimePlot &plot, const ChartLine &line, double width, std::size_t mostRuns);
     QLineSeries *makeSeries();
     QLineSeries &nextSeries();
 

@@ -66,6 +66,7 @@ void TimeChart::drawBackground(QPainter *painter, const QRectF &rect)
     painter->setPen(QPen(colours.line, 1));
     painter->setBrush(colours.card);
     painter->drawRoundedRect(QRectF(QPointF(), size()).adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
+    painter->setBrush(Qt::NoBrush); // render() passes it on, and Qt Charts would fill dashed lines with it
 }
 
 void TimeChart::layOut()
