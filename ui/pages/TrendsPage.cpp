@@ -195,6 +195,7 @@ void TrendsPage::addNodes()
     const qsizetype end = std::min<qsizetype>(targets.size(), std::ssize(m_nodes) + 64);
     if (end < targets.size() && isVisible())
         QTimer::singleShot(std::chrono::milliseconds(50), this, &TrendsPage::addNodes);
+    m_nodeColumn->setEnabled(false); // or each show() would lay out all buttons again
     for (qsizetype i = std::ssize(m_nodes); i < end; ++i) {
         auto *button = new QToolButton(m_nodeBox);
         const QString name = targets[i];
@@ -216,6 +217,8 @@ void TrendsPage::addNodes()
         button->show();
         m_nodes.push_back(button);
     }
+    m_nodeColumn->setEnabled(true);
+    m_nodeColumn->activate();
     if (!isFirst && end < targets.size())
         return; // these go through all buttons
     restyle();
