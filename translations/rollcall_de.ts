@@ -8991,7 +8991,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>&amp;Edit the cluster…</source>
-        <translation>Cluster &amp;bearbeiten…</translation>
+        <translation>&amp;Cluster bearbeiten…</translation>
     </message>
     <message>
         <source>The cluster file holds the token, the gossip port and the gossip key</source>
@@ -9056,7 +9056,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>&amp;Review…</source>
-        <translation>&amp;Ansehen …</translation>
+        <translation>A&amp;nsehen …</translation>
     </message>
     <message>
         <source>overview, home, dashboard, nodes, what to do, do this now</source>
@@ -9150,8 +9150,8 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
 <context>
     <name>rollcall::BundleForm</name>
     <message>
-        <source>&amp;Time range:</source>
-        <translation>&amp;Zeitraum:</translation>
+        <source>Time &amp;range:</source>
+        <translation>Ze&amp;itraum:</translation>
     </message>
     <message>
         <source>Last hour</source>
@@ -9170,7 +9170,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Letzte 2 Wochen</translation>
     </message>
     <message>
-        <source>&amp;Hide:</source>
+        <source>H&amp;ide:</source>
         <translation>&amp;Verbergen:</translation>
     </message>
     <message>
@@ -9187,7 +9187,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>At &amp;most:</source>
-        <translation>&amp;Höchstens:</translation>
+        <translation>Hö&amp;chstens:</translation>
     </message>
     <message>
         <source>Shared among the nodes. Of longer logs, the latest part is kept.</source>
@@ -9199,7 +9199,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>Files of the hosts, over &amp;ssh</source>
-        <translation>Dateien der Rechner, über &amp;ssh</translation>
+        <translation>Dateien der &amp;Rechner, über ssh</translation>
     </message>
     <message>
         <source>OpenPGP key; empty: not encrypted</source>
@@ -9284,7 +9284,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Bündel öffnen</translation>
     </message>
     <message>
-        <source>Show &amp;Folder</source>
+        <source>Show Fol&amp;der</source>
         <translation>&amp;Ordner zeigen</translation>
     </message>
     <message>
@@ -9296,12 +9296,12 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Verwirft das Gesammelte. Ein gespeichertes Archiv bleibt.</translation>
     </message>
     <message>
-        <source>C&amp;ancel</source>
-        <translation>A&amp;bbrechen</translation>
+        <source>Ca&amp;ncel</source>
+        <translation>Abbreche&amp;n</translation>
     </message>
     <message>
         <source>&amp;Collect</source>
-        <translation>&amp;Sammeln</translation>
+        <translation>Sa&amp;mmeln</translation>
     </message>
     <message>
         <source>Nothing is saved or sent until you have seen it</source>
@@ -9309,7 +9309,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>&amp;Save…</source>
-        <translation>&amp;Speichern …</translation>
+        <translation>S&amp;peichern …</translation>
     </message>
     <message>
         <source>Writes the archive, and searches it for secrets</source>
@@ -9986,8 +9986,8 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Kein Cluster ist geöffnet</translation>
     </message>
     <message>
-        <source>&amp;Try the built-in cluster</source>
-        <translation>Eingebauten Cluster &amp;ausprobieren</translation>
+        <source>Try the &amp;built-in cluster</source>
+        <translation>&amp;Eingebauten Cluster ausprobieren</translation>
     </message>
     <message>
         <source>&amp;Open a cluster file…</source>
@@ -10479,7 +10479,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Zeigen, wen der Gossip jedes Knotens wofür hält</translation>
     </message>
     <message>
-        <source>Copy as &amp;text</source>
+        <source>&amp;Copy as text</source>
         <translation>Als Te&amp;xt kopieren</translation>
     </message>
     <message>
@@ -10650,11 +10650,11 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>&amp;Verfahren:</translation>
     </message>
     <message>
-        <source>To &amp;version:</source>
-        <translation>&amp;Zielversion:</translation>
+        <source>To ve&amp;rsion:</source>
+        <translation>Zielve&amp;rsion:</translation>
     </message>
     <message>
-        <source>&amp;How:</source>
+        <source>H&amp;ow:</source>
         <translation>Ab&amp;lauf:</translation>
     </message>
     <message>
@@ -10842,7 +10842,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Kein Schritt beginnt oder endet, bis Sie das Verfahren fortsetzen</translation>
     </message>
     <message>
-        <source>&amp;Abort…</source>
+        <source>A&amp;bort…</source>
         <translation>B&amp;eenden…</translation>
     </message>
     <message>
@@ -11256,8 +11256,8 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Alle</translation>
     </message>
     <message>
-        <source>&amp;Acknowledge…</source>
-        <translation>Be&amp;stätigen…</translation>
+        <source>A&amp;cknowledge…</source>
+        <translation>Bes&amp;tätigen…</translation>
     </message>
     <message>
         <source>Tell others that you are working on it, and pause reminders (A)</source>
@@ -11361,7 +11361,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>&amp;Bundle Around This Change…</source>
-        <translation>&amp;Bündel zu dieser Änderung …</translation>
+        <translation>Bü&amp;ndel zu dieser Änderung …</translation>
     </message>
     <message>
         <source>&amp;Bundle of This Incident…</source>
@@ -11369,7 +11369,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>&amp;Show That Moment</source>
-        <translation>&amp;Zeitpunkt zeigen</translation>
+        <translation>Ze&amp;itpunkt zeigen</translation>
     </message>
     <message>
         <source>Opens the node or the board as it was then (Enter)</source>
@@ -11850,11 +11850,11 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Was unbekannt ist und warum</translation>
     </message>
     <message>
-        <source>&amp;Answer</source>
-        <translation>&amp;Antwort</translation>
+        <source>A&amp;nswer</source>
+        <translation>A&amp;ntwort</translation>
     </message>
     <message>
-        <source>&amp;Facts</source>
+        <source>Fact&amp;s</source>
         <translation>&amp;Tatsachen</translation>
     </message>
     <message>
@@ -11979,7 +11979,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
 <context>
     <name>rollcall::NotificationSettings</name>
     <message>
-        <source>Send a &amp;Test Notification</source>
+        <source>S&amp;end a Test Notification</source>
         <translation>&amp;Testbenachrichtigung senden</translation>
     </message>
     <message>
@@ -12026,7 +12026,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>Run it when the &amp;state of a cluster changes</source>
-        <translation>Ausführen, wenn sich der &amp;Zustand eines Clusters ändert</translation>
+        <translation>Ausführen, wenn sich der Zustand eines &amp;Clusters ändert</translation>
     </message>
     <message>
         <source>Command:</source>
@@ -13011,7 +13011,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>&amp;Back to the board</source>
-        <translation>&amp;Zurück zur Tafel</translation>
+        <translation>Zurück zur &amp;Tafel</translation>
     </message>
     <message>
         <source>Show %1</source>
@@ -13086,14 +13086,14 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>&amp;Zoom back</source>
-        <translation>&amp;Zurückzoomen</translation>
+        <translation>Z&amp;urückzoomen</translation>
     </message>
     <message>
         <source>Back to the previous range (Backspace, double-click)</source>
         <translation>Zurück zum Zeitraum davor (Rücktaste, Doppelklick)</translation>
     </message>
     <message>
-        <source>&amp;Follow now</source>
+        <source>Follow &amp;now</source>
         <translation>&amp;Mitlaufen</translation>
     </message>
     <message>
@@ -13113,8 +13113,8 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Ab so vielen Goroutinen wird ein Knoten gemeldet. Die Eingabetaste setzt die Schwelle.</translation>
     </message>
     <message>
-        <source>T&amp;hreshold</source>
-        <translation>Sc&amp;hwelle</translation>
+        <source>Th&amp;reshold</source>
+        <translation>S&amp;chwelle</translation>
     </message>
     <message>
         <source>Set</source>
@@ -13122,7 +13122,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>&amp;Charts</source>
-        <translation>&amp;Diagramme</translation>
+        <translation>D&amp;iagramme</translation>
     </message>
     <message>
         <source>Which metrics are shown</source>
@@ -13177,7 +13177,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
         <translation>Gespeichert in %1</translation>
     </message>
     <message>
-        <source>&amp;Follow the moment</source>
+        <source>Follow the &amp;moment</source>
         <translation>&amp;Mitlaufen</translation>
     </message>
     <message>

@@ -9150,7 +9150,7 @@ Sin filas: no es un bloqueo.</translation>
 <context>
     <name>rollcall::BundleForm</name>
     <message>
-        <source>&amp;Time range:</source>
+        <source>Time &amp;range:</source>
         <translation>&amp;Periodo:</translation>
     </message>
     <message>
@@ -9170,7 +9170,7 @@ Sin filas: no es un bloqueo.</translation>
         <translation>Últimas 2 semanas</translation>
     </message>
     <message>
-        <source>&amp;Hide:</source>
+        <source>H&amp;ide:</source>
         <translation>&amp;Ocultar:</translation>
     </message>
     <message>
@@ -9284,7 +9284,7 @@ Sin filas: no es un bloqueo.</translation>
         <translation>Abrir paquete</translation>
     </message>
     <message>
-        <source>Show &amp;Folder</source>
+        <source>Show Fol&amp;der</source>
         <translation>Mostrar carp&amp;eta</translation>
     </message>
     <message>
@@ -9296,7 +9296,7 @@ Sin filas: no es un bloqueo.</translation>
         <translation>Descarta lo recopilado. Si se guardó un paquete, se conserva.</translation>
     </message>
     <message>
-        <source>C&amp;ancel</source>
+        <source>Ca&amp;ncel</source>
         <translation>&amp;Cancelar</translation>
     </message>
     <message>
@@ -9990,7 +9990,7 @@ Sin filas: no es un bloqueo.</translation>
         <translation>Pegue la dirección de cualquier nodo o del sitio. Rollcall reconoce el producto y busca los demás nodos.</translation>
     </message>
     <message>
-        <source>&amp;Try the built-in cluster</source>
+        <source>Try the &amp;built-in cluster</source>
         <translation>&amp;Probar el clúster integrado</translation>
     </message>
     <message>
@@ -10475,7 +10475,7 @@ Sin filas: no es un bloqueo.</translation>
         <translation>Mostrar los miembros que conoce la capa de gossip de cada nodo, con su estado</translation>
     </message>
     <message>
-        <source>Copy as &amp;text</source>
+        <source>&amp;Copy as text</source>
         <translation>Copiar como te&amp;xto</translation>
     </message>
     <message>
@@ -10650,11 +10650,11 @@ Sin filas: no es un bloqueo.</translation>
         <translation>&amp;Procedimiento:</translation>
     </message>
     <message>
-        <source>To &amp;version:</source>
+        <source>To ve&amp;rsion:</source>
         <translation>A &amp;la versión:</translation>
     </message>
     <message>
-        <source>&amp;How:</source>
+        <source>H&amp;ow:</source>
         <translation>&amp;Método:</translation>
     </message>
     <message>
@@ -10846,7 +10846,7 @@ Sin filas: no es un bloqueo.</translation>
         <translation>Ningún paso empieza ni termina hasta que reanude</translation>
     </message>
     <message>
-        <source>&amp;Abort…</source>
+        <source>A&amp;bort…</source>
         <translation>A&amp;bortar…</translation>
     </message>
     <message>
@@ -11280,7 +11280,7 @@ Sin filas: no es un bloqueo.</translation>
         <translation>Todos</translation>
     </message>
     <message>
-        <source>&amp;Acknowledge…</source>
+        <source>A&amp;cknowledge…</source>
         <translation>&amp;Reconocer…</translation>
     </message>
     <message>
@@ -11874,11 +11874,11 @@ Sin filas: no es un bloqueo.</translation>
         <translation>&amp;Qué hacer</translation>
     </message>
     <message>
-        <source>&amp;Answer</source>
+        <source>A&amp;nswer</source>
         <translation>&amp;Respuesta</translation>
     </message>
     <message>
-        <source>&amp;Facts</source>
+        <source>Fact&amp;s</source>
         <translation>&amp;Datos</translation>
     </message>
     <message>
@@ -11987,7 +11987,7 @@ Sin filas: no es un bloqueo.</translation>
         <translation>Escritorio:</translation>
     </message>
     <message>
-        <source>Send a &amp;Test Notification</source>
+        <source>S&amp;end a Test Notification</source>
         <translation>Enviar notificación de &amp;prueba</translation>
     </message>
     <message>
@@ -13149,7 +13149,7 @@ Sin filas: no es un bloqueo.</translation>
         <translation>Volver al periodo anterior (Retroceso, doble clic)</translation>
     </message>
     <message>
-        <source>&amp;Follow the moment</source>
+        <source>Follow the &amp;moment</source>
         <translation>Segu&amp;ir el momento</translation>
     </message>
     <message>
@@ -13157,7 +13157,7 @@ Sin filas: no es un bloqueo.</translation>
         <translation>Ir al momento elegido de la grabación y permanecer en él</translation>
     </message>
     <message>
-        <source>&amp;Follow now</source>
+        <source>Follow &amp;now</source>
         <translation>Segu&amp;ir en vivo</translation>
     </message>
     <message>
@@ -13173,7 +13173,7 @@ Sin filas: no es un bloqueo.</translation>
         <translation>Umbral de goroutines</translation>
     </message>
     <message>
-        <source>T&amp;hreshold</source>
+        <source>Th&amp;reshold</source>
         <translation>&amp;Umbral</translation>
     </message>
     <message>

@@ -9150,7 +9150,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
 <context>
     <name>rollcall::BundleForm</name>
     <message>
-        <source>&amp;Time range:</source>
+        <source>Time &amp;range:</source>
         <translation>Pé&amp;riode :</translation>
     </message>
     <message>
@@ -9170,7 +9170,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
         <translation>2 dernières semaines</translation>
     </message>
     <message>
-        <source>&amp;Hide:</source>
+        <source>H&amp;ide:</source>
         <translation>&amp;Masquer :</translation>
     </message>
     <message>
@@ -9284,7 +9284,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
         <translation>Ouvrir un diagnostic</translation>
     </message>
     <message>
-        <source>Show &amp;Folder</source>
+        <source>Show Fol&amp;der</source>
         <translation>Voir le &amp;dossier</translation>
     </message>
     <message>
@@ -9296,7 +9296,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
         <translation>Abandonne la collecte. Une archive enregistrée est conservée.</translation>
     </message>
     <message>
-        <source>C&amp;ancel</source>
+        <source>Ca&amp;ncel</source>
         <translation>Ann&amp;uler</translation>
     </message>
     <message>
@@ -9990,7 +9990,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
         <translation>Collez l’adresse d’un nœud ou du site. Rollcall reconnaît le produit et cherche les autres nœuds.</translation>
     </message>
     <message>
-        <source>&amp;Try the built-in cluster</source>
+        <source>Try the &amp;built-in cluster</source>
         <translation>Essayer le cluster &amp;intégré</translation>
     </message>
     <message>
@@ -10475,7 +10475,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
         <translation>Afficher les membres connus de la couche gossip de chaque nœud, avec leur état</translation>
     </message>
     <message>
-        <source>Copy as &amp;text</source>
+        <source>&amp;Copy as text</source>
         <translation>Copier en te&amp;xte</translation>
     </message>
     <message>
@@ -10650,11 +10650,11 @@ Aucune ligne : ce n’est pas un verrou.</translation>
         <translation>Pro&amp;cédure :</translation>
     </message>
     <message>
-        <source>To &amp;version:</source>
+        <source>To ve&amp;rsion:</source>
         <translation>&amp;Version cible :</translation>
     </message>
     <message>
-        <source>&amp;How:</source>
+        <source>H&amp;ow:</source>
         <translation>&amp;Méthode :</translation>
     </message>
     <message>
@@ -10846,7 +10846,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
         <translation>Aucune étape ne commence ni ne se termine avant la reprise</translation>
     </message>
     <message>
-        <source>&amp;Abort…</source>
+        <source>A&amp;bort…</source>
         <translation>A&amp;bandonner…</translation>
     </message>
     <message>
@@ -11280,7 +11280,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
         <translation>Tous</translation>
     </message>
     <message>
-        <source>&amp;Acknowledge…</source>
+        <source>A&amp;cknowledge…</source>
         <translation>Ac&amp;quitter…</translation>
     </message>
     <message>
@@ -11874,11 +11874,11 @@ Aucune ligne : ce n’est pas un verrou.</translation>
         <translation>&amp;Que faire</translation>
     </message>
     <message>
-        <source>&amp;Answer</source>
+        <source>A&amp;nswer</source>
         <translation>&amp;Réponse</translation>
     </message>
     <message>
-        <source>&amp;Facts</source>
+        <source>Fact&amp;s</source>
         <translation>D&amp;onnées</translation>
     </message>
     <message>
@@ -11987,7 +11987,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
         <translation>Bureau :</translation>
     </message>
     <message>
-        <source>Send a &amp;Test Notification</source>
+        <source>S&amp;end a Test Notification</source>
         <translation>Envo&amp;yer une notification de test</translation>
     </message>
     <message>
@@ -13149,7 +13149,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
         <translation>Revenir à la période précédente (Retour arrière, double-clic)</translation>
     </message>
     <message>
-        <source>&amp;Follow the moment</source>
+        <source>Follow the &amp;moment</source>
         <translation>Sui&amp;vre l’instant</translation>
     </message>
     <message>
@@ -13157,7 +13157,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
         <translation>Aller à l’instant choisi de l’enregistrement et y rester</translation>
     </message>
     <message>
-        <source>&amp;Follow now</source>
+        <source>Follow &amp;now</source>
         <translation>Sui&amp;vre le direct</translation>
     </message>
     <message>
@@ -13173,7 +13173,7 @@ Aucune ligne : ce n’est pas un verrou.</translation>
         <translation>Seuil de goroutines</translation>
     </message>
     <message>
-        <source>T&amp;hreshold</source>
+        <source>Th&amp;reshold</source>
         <translation>Seu&amp;il</translation>
     </message>
     <message>

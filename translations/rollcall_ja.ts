@@ -8964,8 +8964,8 @@ No rows: it is no lock.</source>
 <context>
     <name>rollcall::BundleForm</name>
     <message>
-        <source>&amp;Time range:</source>
-        <translation>期間(&amp;T):</translation>
+        <source>Time &amp;range:</source>
+        <translation>期間(&amp;R):</translation>
     </message>
     <message>
         <source>Last hour</source>
@@ -8984,8 +8984,8 @@ No rows: it is no lock.</source>
         <translation>過去2週間</translation>
     </message>
     <message>
-        <source>&amp;Hide:</source>
-        <translation>マスク対象(&amp;H):</translation>
+        <source>H&amp;ide:</source>
+        <translation>マスク対象(&amp;I):</translation>
     </message>
     <message>
         <source>Secrets</source>
@@ -9098,8 +9098,8 @@ No rows: it is no lock.</source>
         <translation>バンドルを開く</translation>
     </message>
     <message>
-        <source>Show &amp;Folder</source>
-        <translation>フォルダーを表示(&amp;F)</translation>
+        <source>Show Fol&amp;der</source>
+        <translation>フォルダーを表示(&amp;D)</translation>
     </message>
     <message>
         <source>&amp;New Bundle</source>
@@ -9110,8 +9110,8 @@ No rows: it is no lock.</source>
         <translation>収集した内容を破棄します。保存済みのアーカイブは残ります。</translation>
     </message>
     <message>
-        <source>C&amp;ancel</source>
-        <translation>キャンセル(&amp;A)</translation>
+        <source>Ca&amp;ncel</source>
+        <translation>キャンセル(&amp;N)</translation>
     </message>
     <message>
         <source>&amp;Collect</source>
@@ -9799,8 +9799,8 @@ No rows: it is no lock.</source>
         <translation>いずれかのノードまたはサイトのアドレスを貼り付けてください。Rollcallが製品を判別し、他のノードを探します。</translation>
     </message>
     <message>
-        <source>&amp;Try the built-in cluster</source>
-        <translation>内蔵クラスターを試用(&amp;T)</translation>
+        <source>Try the &amp;built-in cluster</source>
+        <translation>内蔵クラスターを試用(&amp;B)</translation>
     </message>
     <message>
         <source>A cluster inside Rollcall, with faults to try out</source>
@@ -10282,8 +10282,8 @@ No rows: it is no lock.</source>
         <translation>各ノードのゴシップ層が認識しているメンバーと状態を表示します</translation>
     </message>
     <message>
-        <source>Copy as &amp;text</source>
-        <translation>テキストでコピー(&amp;T)</translation>
+        <source>&amp;Copy as text</source>
+        <translation>テキストでコピー(&amp;C)</translation>
     </message>
     <message>
         <source>Copy sentences and matrices (Ctrl+C)</source>
@@ -10455,12 +10455,12 @@ No rows: it is no lock.</source>
         <translation>手順(&amp;P):</translation>
     </message>
     <message>
-        <source>To &amp;version:</source>
-        <translation>目標バージョン(&amp;V):</translation>
+        <source>To ve&amp;rsion:</source>
+        <translation>目標バージョン(&amp;R):</translation>
     </message>
     <message>
-        <source>&amp;How:</source>
-        <translation>方式(&amp;H):</translation>
+        <source>H&amp;ow:</source>
+        <translation>方式(&amp;O):</translation>
     </message>
     <message>
         <source>&amp;Node:</source>
@@ -10649,8 +10649,8 @@ No rows: it is no lock.</source>
         <translation>再開するまで、ステップは開始も完了もしません</translation>
     </message>
     <message>
-        <source>&amp;Abort…</source>
-        <translation>中止(&amp;A)…</translation>
+        <source>A&amp;bort…</source>
+        <translation>中止(&amp;B)…</translation>
     </message>
     <message>
         <source>End the procedure, and see what remains to be undone</source>
@@ -11082,8 +11082,8 @@ No rows: it is no lock.</source>
         <translation>すべて</translation>
     </message>
     <message>
-        <source>&amp;Acknowledge…</source>
-        <translation>障害確認(&amp;A)…</translation>
+        <source>A&amp;cknowledge…</source>
+        <translation>障害確認(&amp;C)…</translation>
     </message>
     <message>
         <source>Tell others that you are working on it, and pause reminders (A)</source>
@@ -11675,12 +11675,12 @@ No rows: it is no lock.</source>
         <translation>対処方法(&amp;D)</translation>
     </message>
     <message>
-        <source>&amp;Answer</source>
-        <translation>応答(&amp;A)</translation>
+        <source>A&amp;nswer</source>
+        <translation>応答(&amp;N)</translation>
     </message>
     <message>
-        <source>&amp;Facts</source>
-        <translation>取得情報(&amp;F)</translation>
+        <source>Fact&amp;s</source>
+        <translation>取得情報(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Unknown</source>
@@ -11788,8 +11788,8 @@ No rows: it is no lock.</source>
         <translation>デスクトップ:</translation>
     </message>
     <message>
-        <source>Send a &amp;Test Notification</source>
-        <translation>テスト通知を送信(&amp;T)</translation>
+        <source>S&amp;end a Test Notification</source>
+        <translation>テスト通知を送信(&amp;E)</translation>
     </message>
     <message>
         <source>Never</source>
@@ -12946,16 +12946,16 @@ No rows: it is no lock.</source>
         <translation>前の範囲に戻ります（Backspace、ダブルクリック）</translation>
     </message>
     <message>
-        <source>&amp;Follow the moment</source>
-        <translation>選択時点に追従(&amp;F)</translation>
+        <source>Follow the &amp;moment</source>
+        <translation>選択時点に追従(&amp;M)</translation>
     </message>
     <message>
         <source>Move to the chosen moment of the recording and stay there</source>
         <translation>記録内の選択した時点に移動して追従します</translation>
     </message>
     <message>
-        <source>&amp;Follow now</source>
-        <translation>現在に追従(&amp;F)</translation>
+        <source>Follow &amp;now</source>
+        <translation>現在に追従(&amp;N)</translation>
     </message>
     <message>
         <source>Move to now and stay there</source>
@@ -12970,8 +12970,8 @@ No rows: it is no lock.</source>
         <translation>goroutineしきい値</translation>
     </message>
     <message>
-        <source>T&amp;hreshold</source>
-        <translation>しきい値(&amp;H)</translation>
+        <source>Th&amp;reshold</source>
+        <translation>しきい値(&amp;R)</translation>
     </message>
     <message>
         <source>Set</source>

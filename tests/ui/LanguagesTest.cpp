@@ -12,11 +12,29 @@
 
 #include <QDialog>
 #include <QMenuBar>
+#include <QTabBar>
 
 namespace rollcall::test {
 namespace {
 
 using namespace Qt::StringLiterals;
+
+/// The labels that can have a mnemonic, shown or not.
+QStringList labelsIn(const Shell &shell)
+{
+    QStringList labels;
+    for (const Page *page : shell.pages()) {
+        for (const QAbstractButton *button : page->findChildren<QAbstractButton *>())
+            labels << button->text();
+        for (const QLabel *label : page->findChildren<QLabel *>())
+            labels << label->text();
+        for (const QTabBar *tabs : page->findChildren<QTabBar *>()) {
+            for (int i = 0; i < tabs->count(); ++i)
+                labels << tabs->tabText(i);
+        }
+    }
+    return labels;
+}
 
 class LanguagesTest : public WindowTest
 {
@@ -64,7 +82,7 @@ TEST_F(LanguagesTest, AClippedLabelIsNoticed)
     EXPECT_EQ(clippedTexts(parent).size(), 1);
 }
 
-TEST_F(LanguagesTest, NoLabelIsClippedInAnyLanguage)
+TEST_F(LanguagesTest, NoLabelIsClippedOrTakesAMenusKeyInAnyLanguage)
 {
     WholeWindow whole(theme, settings, 3);
     whole.makeBundle = [](const BundleOptions &options) { return std::make_unique<ScriptedBundle>(options); };
@@ -90,6 +108,9 @@ TEST_F(LanguagesTest, NoLabelIsClippedInAnyLanguage)
         for (const QAction *menu : shown.menuBar()->actions())
             keys << QKeySequence::mnemonic(menu->text());
         EXPECT_EQ(keys.size(), shown.menuBar()->actions().size()) << "two menus share a key";
+        keys << QKeySequence::mnemonic(QCoreApplication::translate("Application", "F&aults"));
+        for (const QString &label : labelsIn(shown.shell()))
+            EXPECT_FALSE(keys.contains(QKeySequence::mnemonic(label))) << "has a menu's key: " << qUtf8Printable(label);
     }
 }
 

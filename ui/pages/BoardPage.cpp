@@ -327,7 +327,7 @@ EmptyBoard::EmptyBoard(const Theme &theme, QWidget *parent) : QWidget(parent)
         made->setAutoDefault(true);
         return made;
     };
-    m_builtIn = button(tr("&Try the built-in cluster"), u"tryBuiltIn"_s,
+    m_builtIn = button(tr("Try the &built-in cluster"), u"tryBuiltIn"_s,
                        tr("A cluster inside Rollcall, with faults to try out"));
     QPushButton *open = button(tr("&Open a cluster file…"), u"openFile"_s, tr("A JSON file that describes a cluster"));
     QPushButton *create =

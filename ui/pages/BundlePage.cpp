@@ -90,10 +90,10 @@ void BundlePage::makeHeader(QBoxLayout &layout)
                 openArchive(path);
         });
     });
-    m_folder = add(tr("Show &Folder"), u"bundleFolder"_s, {}, &BundlePage::showFolder);
+    m_folder = add(tr("Show Fol&der"), u"bundleFolder"_s, {}, &BundlePage::showFolder);
     m_again = add(tr("&New Bundle"), u"bundleAgain"_s, tr("Discards what was collected. A saved archive is kept."),
                   &BundlePage::startAgain);
-    m_cancel = makeButton(tr("C&ancel"), u"bundleCancel"_s, {});
+    m_cancel = makeButton(tr("Ca&ncel"), u"bundleCancel"_s, {});
     m_head->addAction(m_cancel);
     connect(m_cancel, &QPushButton::clicked, this, [this] {
         if (BundleJob *running = job())

@@ -116,7 +116,7 @@ QWidget *GossipPage::makeTools()
     m_summary->setObjectName(u"gossipSummary"_s);
     line->addWidget(m_viewBox);
     line->addWidget(m_summary);
-    m_copyText = makeButton(tr("Copy as &text"), u"gossipCopyText"_s, tr("Copy sentences and matrices (Ctrl+C)"));
+    m_copyText = makeButton(tr("&Copy as text"), u"gossipCopyText"_s, tr("Copy sentences and matrices (Ctrl+C)"));
     m_copyMarkdown =
         makeButton(tr("Copy as &Markdown"), u"gossipCopyMarkdown"_s, tr("Copy sentences and matrices for a ticket"));
     line->addWidget(m_copyText);

@@ -92,7 +92,7 @@ void GuidePage::makeHeader(QBoxLayout &layout)
     m_export = add(tr("&Export…"), u"guideExport"_s, {}, &GuidePage::exportPlan);
     m_pause =
         add(tr("&Pause"), u"guidePause"_s, tr("No step begins or ends until you resume"), &GuidePage::pauseOrResume);
-    m_abort = add(tr("&Abort…"), u"guideAbort"_s, tr("End the procedure, and see what remains to be undone"),
+    m_abort = add(tr("A&bort…"), u"guideAbort"_s, tr("End the procedure, and see what remains to be undone"),
                   &GuidePage::abort);
     m_start = add(tr("&Start…"), u"guideStart"_s, {}, &GuidePage::start);
     m_close = makeButton(tr("&New procedure"), u"guideClose"_s, tr("Close this report. The journal is kept."));

@@ -121,7 +121,7 @@ QWidget *IncidentsPage::makeHeader()
     m_span->addItem(tr("Last 90 days"), 90 * Day);
     m_span->addItem(tr("All"), qint64{-1});
     m_span->setCurrentIndex(1);
-    m_acknowledge = makeButton(tr("&Acknowledge…"), u"acknowledgeIncident"_s,
+    m_acknowledge = makeButton(tr("A&cknowledge…"), u"acknowledgeIncident"_s,
                                tr("Tell others that you are working on it, and pause reminders (A)"));
     m_acknowledge->setShortcut(QKeySequence(Qt::Key_A));
     m_maintenance =

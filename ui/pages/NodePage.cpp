@@ -151,8 +151,8 @@ QWidget *NodePage::makeLower()
     m_unknowns->setReadOnly(true);
     m_tabs->addTab(m_steps, tr("What to &Do"));
     m_tabs->addTab(m_comparisonView, QString());
-    m_tabs->addTab(m_answerTab, tr("&Answer"));
-    m_tabs->addTab(m_factsView, tr("&Facts"));
+    m_tabs->addTab(m_answerTab, tr("A&nswer"));
+    m_tabs->addTab(m_factsView, tr("Fact&s"));
     m_tabs->addTab(m_unknowns, tr("&Unknown"));
 
     splitter->addWidget(m_probesView);

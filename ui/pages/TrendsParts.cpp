@@ -54,9 +54,9 @@ QWidget *TrendsPage::makeRanges()
     m_back =
         makeButton(tr("&Zoom back"), u"trendsZoomBack"_s, tr("Back to the previous range (Backspace, double-click)"));
     connect(m_back, &QPushButton::clicked, &m_model, &TrendsModel::zoomBack);
-    m_now = m_clusters.isRecorded() ? makeButton(tr("&Follow the moment"), u"trendsNow"_s,
+    m_now = m_clusters.isRecorded() ? makeButton(tr("Follow the &moment"), u"trendsNow"_s,
                                                  tr("Move to the chosen moment of the recording and stay there"))
-                                    : makeButton(tr("&Follow now"), u"trendsNow"_s, tr("Move to now and stay there"));
+                                    : makeButton(tr("Follow &now"), u"trendsNow"_s, tr("Move to now and stay there"));
     connect(m_now, &QPushButton::clicked, this, [this] {
         // Uses the length of the current range, or the last selected time span.
         m_model.setSpan(m_model.span() != 0 ? m_model.span() : m_model.range().span());
@@ -90,7 +90,7 @@ QWidget *TrendsPage::makeTools()
     m_threshold->setSpecialValueText(tr("none"));
     m_threshold->setKeyboardTracking(false);
     m_threshold->setAccessibleName(tr("Threshold of goroutines"));
-    auto *label = new QLabel(tr("T&hreshold"), m_thresholdBox);
+    auto *label = new QLabel(tr("Th&reshold"), m_thresholdBox);
     label->setBuddy(m_threshold);
     auto *set = makeButton(tr("Set"), u"trendsSetThreshold"_s, {});
     connect(set, &QPushButton::clicked, this, [this] { askThreshold(m_threshold->value()); });

@@ -45,13 +45,13 @@ BundleForm::BundleForm(OpenClusters &clusters, const Theme &theme, QWidget *pare
     m_fields->setSpacing(m_theme.unit(2));
     whole->addWidget(fields);
 
-    m_span = addChoice(tr("&Time range:"), "bundleSpan");
+    m_span = addChoice(tr("Time &range:"), "bundleSpan");
     m_span->addItem(tr("Last hour"), Hour);
     m_span->addItem(tr("Last 24 hours"), Day);
     m_span->addItem(tr("Last 7 days"), 7 * Day);
     m_span->addItem(tr("Last 2 weeks"), Usual);
     m_span->setCurrentIndex(3);
-    m_hidden = addChoice(tr("&Hide:"), "bundleHidden");
+    m_hidden = addChoice(tr("H&ide:"), "bundleHidden");
     m_hidden->addItem(tr("Secrets"), static_cast<int>(RedactionMode::Secrets));
     m_hidden->addItem(tr("Secrets, names and addresses"), static_cast<int>(RedactionMode::Identities));
     m_hidden->setToolTip(tr("Names and addresses of people and hosts are replaced by others, the same ones in all "

@@ -54,11 +54,11 @@ GuideForm::GuideForm(GuideDraft &draft, const Theme &theme, QWidget *parent)
     m_layout->setSpacing(theme.unit(2));
     m_procedure = addChoice(tr("&Procedure:"), "guideProcedure");
     setFocusProxy(m_procedure);
-    m_version = addChoice(tr("To &version:"), "guideVersion");
+    m_version = addChoice(tr("To ve&rsion:"), "guideVersion");
     m_version->setEditable(true);
     m_version->lineEdit()->setAccessibleName(m_version->accessibleName());
     m_version->setInsertPolicy(QComboBox::NoInsert);
-    m_strategy = addChoice(tr("&How:"), "guideStrategy");
+    m_strategy = addChoice(tr("H&ow:"), "guideStrategy");
     m_node = addChoice(tr("&Node:"), "guideNode");
     m_keys = new QLineEdit(this);
     m_keys->setPlaceholderText(tr("ServiceSettings.SiteURL, …"));

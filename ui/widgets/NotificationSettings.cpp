@@ -67,7 +67,7 @@ void NotificationSettings::addNotices(QFormLayout *form)
     // Not a buddy, which a screen reader would say in place of the text of the box.
     form->addRow(new QLabel(tr("Desktop:")), m_on);
     m_service = addHint(form, u"service"_s);
-    auto *button = new QPushButton(tr("Send a &Test Notification"), this);
+    auto *button = new QPushButton(tr("S&end a Test Notification"), this);
     button->setObjectName(u"test"_s);
     button->setAutoDefault(false);
     connect(button, &QPushButton::clicked, this, &NotificationSettings::test);
