@@ -57,6 +57,8 @@ private:
         QByteArray body = "{}";
         if (request.startsWith("GET /api/v4/system/ping?get_server_status"))
             body = R"({"database_status":"OK","filestore_status":"OK","status":"OK"})";
+        else if (request.startsWith("GET /api/v4/system/ping"))
+            body = R"({"status":"OK"})";
         else if (request.startsWith("GET /api/v4/license/client"))
             body = R"({"IsLicensed":"false"})";
         else if (request.startsWith("GET /api/v4/config/client"))
