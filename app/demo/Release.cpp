@@ -79,6 +79,7 @@ QByteArray Release::version() const
 Release Release::neighbour() const
 {
     const Minor *const own = minorOf(m_numbers);
+    Q_ASSERT(own); // only known releases are made
     const Minor *const next = own + 1;
     const bool hasNext = next != Minors.end() && (next->major >= 6) == (own->major >= 6);
     const Minor &near = hasNext ? *next : *(own - 1);

@@ -15,6 +15,7 @@ Evaluator::Private::Private(ClusterFile theFile, Options theOptions)
       options(theOptions),
       settings([this] {
           std::vector<TargetSettings> result;
+          result.reserve(std::size_t(file.targetCount()));
           for (int i = 0; i < file.targetCount(); ++i)
               result.push_back(file.settings(TargetId{i}));
           return result;

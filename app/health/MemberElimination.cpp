@@ -20,7 +20,7 @@ bool isSubset(const std::vector<int> &part, const std::vector<int> &whole)
 
 } // namespace
 
-MemberElimination::MemberElimination(std::span<const std::vector<OpenRow>> lists, std::vector<SoughtNode> nodes,
+MemberElimination::MemberElimination(std::span<const std::vector<OpenRow>> lists, const std::vector<SoughtNode> &nodes,
                                      const QSet<QString> &versions)
 {
     std::vector<const OpenRow *> members;

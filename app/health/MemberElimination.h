@@ -39,7 +39,7 @@ class MemberElimination
 public:
     MemberElimination() = default;
     /// `lists` are indexed by TargetId; only those of nodes with a current list count. `versions`: those of all nodes.
-    MemberElimination(std::span<const std::vector<OpenRow>> lists, std::vector<SoughtNode> nodes,
+    MemberElimination(std::span<const std::vector<OpenRow>> lists, const std::vector<SoughtNode> &nodes,
                       const QSet<QString> &versions);
 
     /// The node that this member must be; invalid if that is open, or if it is none.

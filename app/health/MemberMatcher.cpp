@@ -288,7 +288,7 @@ MemberElimination MemberMatcher::eliminate(std::span<const OpenRows> open, const
                           .version = nodes[i].version,
                           .addresses = addressesOf(i)});
     }
-    return {lists, std::move(sought), versions};
+    return {lists, sought, versions};
 }
 
 /// Completes a view with what elimination found.

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 QString Phrases::text(const Text &text, int n) const
 {
-    const QString translated = m_language.translate(text.one, n);
+    QString translated = m_language.translate(text.one, n);
     if (!translated.isNull())
         return translated;
     return QString::fromUtf8(text.many && n != 1 && n >= 0 ? text.many : text.one);

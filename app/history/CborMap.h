@@ -56,7 +56,7 @@ public:
 private:
     QCborValue of(QLatin1StringView key, bool (QCborValue::*isRight)() const)
     {
-        const QCborValue value = m_map.value(key);
+        QCborValue value = m_map.value(key);
         if (!value.isUndefined() && !(value.*isRight)()) {
             m_isGood = false;
             return {};

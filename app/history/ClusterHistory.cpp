@@ -132,8 +132,8 @@ void ClusterHistory::noticeClock(const QDateTime &utc)
     const qint64 back = m_utc.isValid() ? utc.msecsTo(m_utc) : 0;
     m_utc = utc;
     if (back >= Noticed)
-        m_samples->add(HistoryEvent{
-            utc.toMSecsSinceEpoch(), HistoryEvent::Kind::ClockSetBack, {}, {{u"seconds"_s, double(back / 1000)}}});
+        m_samples->add(
+            HistoryEvent{utc.toMSecsSinceEpoch(), HistoryEvent::Kind::ClockSetBack, {}, {{u"seconds"_s, back / 1000}}});
 }
 
 /// If another copy of the program is writing the incidents, takes over once it has ended and continues from its data.

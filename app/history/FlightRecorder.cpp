@@ -105,9 +105,9 @@ private:
 
 FlightRecorder::FlightRecorder(QString path, Options options, QObject *parent)
     : QObject(parent),
-      m_path(path),
+      m_path(std::move(path)),
       m_queue(std::make_shared<Queue>()),
-      m_worker(new Worker(*this, path, options, m_queue))
+      m_worker(new Worker(*this, m_path, options, m_queue))
 {
     m_exports.setMaxThreadCount(1);
     m_exports.setExpiryTimeout(1000);
@@ -321,7 +321,7 @@ void FlightRecorder::readSpan(QObject *context, std::function<void(RecordedSpan 
     askWorker<RecordedSpan>(
         this, m_worker, context,
         [worker = m_worker] {
-            const RecordedSpan span = worker->file().span();
+            RecordedSpan span = worker->file().span();
             worker->say();
             return span;
         },

@@ -33,7 +33,7 @@ QString ownerOf(const QString &folder)
     QFile file(QDir(folder).filePath(noteName()));
     if (!file.open(QIODevice::ReadOnly))
         return {};
-    return QJsonDocument::fromJson(file.read(64 * 1024)).object().value(u"path"_s).toString();
+    return QJsonDocument::fromJson(file.read(qint64(64) * 1024)).object().value(u"path"_s).toString();
 }
 
 /// Notes the owner in the folder. If that fails, the folder is still found by its name.
@@ -73,7 +73,7 @@ QString existingOfFile(const QString &root, const QString &cluster, const QStrin
 
 QString ofFile(const QString &root, const QString &cluster, const QString &path)
 {
-    if (const QString existing = existingOfFile(root, cluster, path); !existing.isEmpty()) {
+    if (QString existing = existingOfFile(root, cluster, path); !existing.isEmpty()) {
         if (ownerOf(existing).isEmpty())
             claim(existing, path);
         return existing;
@@ -81,7 +81,7 @@ QString ofFile(const QString &root, const QString &cluster, const QString &path)
     const QString usual = ofName(root, cluster);
     const QString owner = ownerOf(usual);
     // If the owner's file still exists, the folder belongs to another cluster.
-    const QString folder = owner.isEmpty() || !QFileInfo::exists(owner) ? usual : usual + u'-' + shortHash(path);
+    QString folder = owner.isEmpty() || !QFileInfo::exists(owner) ? usual : usual + u'-' + shortHash(path);
     claim(folder, path);
     return folder;
 }

@@ -23,8 +23,8 @@ const Database::Schema &schema()
 {
     static const Database::Schema the{
         .applicationId = ApplicationId,
-        .steps = {{"CREATE TABLE incident(id INTEGER PRIMARY KEY, opened INTEGER NOT NULL, closed INTEGER, "
-                   "content TEXT NOT NULL)",
+        .steps = {{("CREATE TABLE incident(id INTEGER PRIMARY KEY, opened INTEGER NOT NULL, closed INTEGER, "
+                    "content TEXT NOT NULL)"),
                    "CREATE INDEX incident_opened ON incident(opened)",
                    "CREATE INDEX incident_closed ON incident(closed)",
                    "CREATE TABLE maintenance(id TEXT PRIMARY KEY, content TEXT NOT NULL)",

@@ -61,8 +61,8 @@ void note(std::vector<IncidentChange> &changes, IncidentChange::Kind kind, const
 
 auto IncidentTracker::Key::operator<=>(const Key &other) const
 {
-    if (const auto order = code <=> other.code; order != 0)
-        return order;
+    if (code != other.code)
+        return code <=> other.code;
     if (const int order = QString::compare(about, other.about); order != 0)
         return order <=> 0;
     const QString mine = targets.join(u'\0');

@@ -89,7 +89,7 @@ Result<void> RecordingExport::write(const QString &part, qint64 from, qint64 to,
     if (!run(query, u"PRAGMA main.journal_mode = DELETE"_s) ||
         !run(query, u"ATTACH ? AS rec"_s, {QString::fromLatin1(recording + "?mode=ro")}))
         return unwritable(m_error.text());
-    const Result<void> result = copyEntries(query, from, to, progress);
+    Result<void> result = copyEntries(query, from, to, progress);
     query.exec(u"DETACH rec"_s);
     return result;
 }

@@ -108,8 +108,8 @@ private:
 
     HttpResult m_result;
     Reading m_reading = Reading::StatusLine;
-    qint64 m_headerBytes = 0;
     int m_headerLines = 0;
+    qint64 m_headerBytes = 0;
     qsizetype m_lastBodySize = 0;
     bool m_isHeaderTooLarge = false;
     bool m_isBodyTooLarge = false;

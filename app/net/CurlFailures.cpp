@@ -204,7 +204,7 @@ TlsFault CurlExchange::tlsFault(CURLcode code) const
         return m_peer->setup->fault();
     if (!m_peer->verdict.fault.isNone())
         return m_peer->verdict.fault;
-    const TlsFault fault = m_peer->setup->explain(m_peer->talk, curlText());
+    TlsFault fault = m_peer->setup->explain(m_peer->talk, curlText());
     // TlsSetup accepted the certificate, so it was curl's additional check of the name that failed.
     if (fault.isNone() && code == CURLE_PEER_FAILED_VERIFICATION)
         return {TlsReason::OtherName, m_request->url.host()};

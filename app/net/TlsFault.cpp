@@ -187,7 +187,7 @@ QString sentence(const TlsFault &fault, const QString &where, const PeerCertific
 
 QString describe(const TlsFault &fault, const QString &where, const PeerCertificate *certificate)
 {
-    const QString text = sentence(fault, where, certificate);
+    QString text = sentence(fault, where, certificate);
     if (!certificate || !canBePinned(fault.reason, *certificate, QDateTime::currentDateTimeUtc()))
         return text;
     return u"%1. If this is the expected server, name its CA in tls.caFile or put \"%2\" in tls.pin. SHA-256 "

@@ -32,7 +32,7 @@ QString calledBy(const X509_NAME *name)
         at < 0 ? -1 : ASN1_STRING_to_UTF8(&text, X509_NAME_ENTRY_get_data(X509_NAME_get_entry(name, at)));
     if (length <= 0)
         return nameText(name);
-    const QString called = QString::fromUtf8(reinterpret_cast<const char *>(text), std::min(length, 200));
+    QString called = QString::fromUtf8(reinterpret_cast<const char *>(text), std::min(length, 200));
     OPENSSL_free(text);
     return called;
 }

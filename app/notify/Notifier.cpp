@@ -398,6 +398,7 @@ void Notifier::summarise(ClusterKey key, Cluster &cluster)
         news.title = tr("%1, held back during the quiet hours: %2").arg(who, cluster.verdict);
     if (!over.empty()) {
         std::vector<const Incident *> ended;
+        ended.reserve(over.size());
         for (const Incident &incident : over)
             ended.push_back(&incident);
         if (!news.body.isEmpty())

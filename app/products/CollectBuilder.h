@@ -7,7 +7,7 @@
 /// Turns a product's table of what a bundle asks for into requests. Internal to this folder.
 namespace rollcall::collection {
 
-struct Row
+struct Row // NOLINT(clang-analyzer-optin.performance.Padding): what most rows leave out comes last
 {
     const char *name; ///< see CollectOffer
     const char *file;

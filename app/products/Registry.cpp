@@ -86,6 +86,7 @@ bool Product::wanted(const ProbeSpec &, const ClusterFile &, const std::vector<c
     return false;
 }
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): overrides keep the context
 std::unique_ptr<CanaryMonitor> Product::canary(CanaryContext) const
 {
     return nullptr;

@@ -289,7 +289,7 @@ bool LearntNames::keeps(QByteArrayView name) const
 {
     const QByteArray lowerCase = QByteArray::fromRawData(name.data(), name.size()).toLower();
     QByteArrayView rest = lowerCase;
-    while (m_kept.count(QByteArray::fromRawData(rest.data(), rest.size())) == 0) {
+    while (!m_kept.contains(QByteArray::fromRawData(rest.data(), rest.size()))) {
         const qsizetype dot = rest.indexOf('.');
         if (dot < 0 || endBefore(Letter, rest, dot) == rest.size()) // an address has no domain
             return false;

@@ -61,6 +61,7 @@ std::vector<DifferentSetting::Side> sidesOf(const QString &key, const std::vecto
     if (byValue.size() < 2)
         return {}; // the difference is not visible in the displayed values
     std::vector<DifferentSetting::Side> sides;
+    sides.reserve(byValue.size());
     for (auto &[value, having] : byValue)
         sides.push_back({value, std::move(having)});
     std::stable_sort(sides.begin(), sides.end(),

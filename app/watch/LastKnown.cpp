@@ -45,7 +45,7 @@ QJsonArray answersJson(const std::vector<ShownAnswer> &answers)
 QJsonObject reportOn(const ClusterState &state, const QString &node)
 {
     const QJsonArray nodes = toReport(state).value("nodes"_L1).toArray();
-    for (const QJsonValue &each : nodes) {
+    for (const auto &each : nodes) {
         if (each.toObject().value("name"_L1) == node)
             return each.toObject();
     }

@@ -27,7 +27,7 @@ constexpr int MostUnwritten = 8;
 constexpr std::size_t LargestBatch = 4000;
 /// Additional positions are stored around the current moment, so that small steps back are fast.
 constexpr int NearParts = 8;
-constexpr std::size_t MostNear = 2 * NearParts;
+constexpr std::size_t MostNear = std::size_t{2} * NearParts;
 
 /// The memory for a position grows with the number of targets.
 std::size_t mostPlaces(std::size_t targets)

@@ -102,7 +102,7 @@ ClusterStatePtr compose(const ClusterState &change, const ClusterState &present,
 } // namespace
 
 void read(ClusterHistory &history, const ClusterStatePtr &present, const QDateTime &utc, QObject *context,
-          std::function<void(ClusterStatePtr)> done)
+          const std::function<void(ClusterStatePtr)> &done)
 {
     SeriesSource *series = &history.series();
     history.recorder().readChanges(0, utc.toMSecsSinceEpoch(), 1, context, [=](std::vector<StateChange> &&changes) {
@@ -175,7 +175,7 @@ QStringList unseenTargets(const ClusterState &state)
 }
 
 void readLastContacts(SeriesSource &series, const QStringList &targets, const QDateTime &before, QObject *context,
-                      std::function<void(const LastContacts &)> done)
+                      const std::function<void(const LastContacts &)> &done)
 {
     if (targets.isEmpty())
         return done({});

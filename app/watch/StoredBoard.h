@@ -16,7 +16,7 @@ using LastContacts = std::map<QString, QDateTime>;
 /// States, versions and findings from the last change before `utc`, figures from the samples. `present` provides the
 /// nodes' settings.
 void read(ClusterHistory &history, const ClusterStatePtr &present, const QDateTime &utc, QObject *context,
-          std::function<void(ClusterStatePtr)> done);
+          const std::function<void(ClusterStatePtr)> &done);
 /// The nodes of `present` with nothing known about them.
 ClusterStatePtr unknown(const ClusterState &present, const QDateTime &utc);
 /// Adds to a short replay what it cannot know: the start of older findings, last contacts, trends, and the verdict of
@@ -27,7 +27,7 @@ ClusterStatePtr completed(const ClusterState &replayed, const ClusterStatePtr &s
 QStringList unseenTargets(const ClusterState &state);
 /// Looks for their last answers in the 90 days before that time.
 void readLastContacts(SeriesSource &series, const QStringList &targets, const QDateTime &before, QObject *context,
-                      std::function<void(const LastContacts &)> done);
+                      const std::function<void(const LastContacts &)> &done);
 /// Returns `state` itself if there is nothing to add.
 ClusterStatePtr withLastContacts(const ClusterStatePtr &state, const LastContacts &contacts);
 

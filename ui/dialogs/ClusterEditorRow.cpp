@@ -135,7 +135,7 @@ QJsonValue ClusterEditorRow::value() const
     const QString chosen = m_choice->currentData().toString();
     if (chosen.isEmpty())
         return QJsonValue::Undefined;
-    if (m_field.kind == Kind::Reference)
+    if (m_field.kind == Kind::Reference && m_line)
         return QJsonObject{{chosen, m_line->text().trimmed()}};
     if (m_field.kind == Kind::Switch)
         return chosen == "on"_L1 ? QJsonValue(m_switchedOff) : QJsonValue(false);

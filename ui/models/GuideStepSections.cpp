@@ -137,6 +137,7 @@ private:
     std::vector<GuideRow> gates(const std::vector<Gate> &gates, bool isEntry) const
     {
         std::vector<GuideRow> rows;
+        rows.reserve(gates.size());
         for (const Gate &gate : gates)
             rows.push_back(rowFor(gate, isEntry));
         return rows;

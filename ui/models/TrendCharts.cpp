@@ -240,7 +240,7 @@ namespace {
 /// A short description of an incident's finding; its code if this version does not know it.
 QString reason(const HistoryEvent &event)
 {
-    const QString code = fact(event, "code"_L1);
+    QString code = fact(event, "code"_L1);
     const auto known = codeFromName(code);
     if (!known)
         return code;

@@ -40,8 +40,10 @@ void paintHatch(QPainter &painter, const QRectF &box, const QColor &colour)
     const double step = std::clamp(box.height() / 4, 4.0, 7.0);
     // The hatching continues from cell to cell, so that a row of unknown cells looks like a single area.
     const double first = std::floor((box.left() + box.top()) / step) * step;
-    for (double sum = first; sum < box.right() + box.bottom() + step; sum += step)
+    for (int line = 0; first + line * step < box.right() + box.bottom() + step; ++line) {
+        const double sum = first + line * step;
         painter.drawLine(QPointF(sum - box.bottom(), box.bottom()), QPointF(sum - box.top(), box.top()));
+    }
     painter.restore();
 }
 

@@ -149,7 +149,7 @@ Verdict Tally::verdict(const Texts &texts, Arguments arguments) const
         }
         if (!text.one || names.isEmpty())
             return;
-        const QString nodes = isSame ? withValue(phrases.list(names), first->shown) : phrases.list(names);
+        QString nodes = isSame ? withValue(phrases.list(names), first->shown) : phrases.list(names);
         clauses.append(filled(phrases.text(text, static_cast<int>(names.size())), [&](QStringView name) {
             if (name == u"nodes")
                 return nodes;

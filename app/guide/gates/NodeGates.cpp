@@ -169,11 +169,11 @@ NodeResult restarted(const Judging &judging, const TargetState &node)
                 "{nodes} do not answer yet.",
                 {},
                 last->at};
-    const NodeResult holds{Verdict::Holds,
-                           QT_TRANSLATE_N_NOOP("Wording", "{nodes} was restarted."),
-                           "{nodes} were restarted.",
-                           {},
-                           last->at};
+    NodeResult holds{Verdict::Holds,
+                     QT_TRANSLATE_N_NOOP("Wording", "{nodes} was restarted."),
+                     "{nodes} were restarted.",
+                     {},
+                     last->at};
     if (judging.context.stopped) {
         const auto proven = judging.context.stopped->find(nameOf(node));
         if (proven != judging.context.stopped->end() && last->at > proven->second)

@@ -462,9 +462,9 @@ private:
             if (const auto own = m_request.values.find(key); own != m_request.values.end())
                 return own->isNull() ? u""_s : *own;
         }
-        if (const QString own = ofNode(name, m_settings.value(node)); !own.isNull())
+        if (QString own = ofNode(name, m_settings.value(node)); !own.isNull())
             return own;
-        if (const QString own = ofRequest(name, node); !own.isNull())
+        if (QString own = ofRequest(name, node); !own.isNull())
             return own;
         const auto usual = m_book.values.find(name);
         if (usual == m_book.values.end() || usual->isNull() || depth > DeepestValue)

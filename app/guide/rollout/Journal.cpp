@@ -47,7 +47,7 @@ QByteArray checkedHash(QByteArrayView line, const QByteArray &previous, QJsonObj
     const qsizetype place = line.size() - HashLength - HashKey.size() - 2;
     if (place < 1 || line.sliced(place, HashKey.size()) != HashKey || !line.endsWith("\"}"))
         return {};
-    const QByteArray hash = line.sliced(place + HashKey.size(), HashLength).toByteArray();
+    QByteArray hash = line.sliced(place + HashKey.size(), HashLength).toByteArray();
     if (hashOf(line.first(place)) != hash)
         return {};
     const Result<QJsonValue> parsed = json::parse(line.toByteArray());

@@ -54,7 +54,7 @@ Rollout::Rollout(Journal journal, Clock &clock, const Options &options)
 Rollout::~Rollout() = default;
 
 Result<std::unique_ptr<Rollout>> Rollout::start(ProcedurePlan plan, const ClusterState &state, const QString &path,
-                                                Clock &clock, Options options)
+                                                Clock &clock, const Options &options)
 {
     if (const std::optional<Error> error = missingNode(plan, *state.file))
         return *error;
@@ -69,13 +69,13 @@ Result<std::unique_ptr<Rollout>> Rollout::start(ProcedurePlan plan, const Cluste
     started.soak = options.soak;
     started.before = baselineOf(state);
     started.plan = std::make_shared<const ProcedurePlan>(std::move(plan));
-    if (const Result<void> recorded = rollout->record(std::move(started)); !recorded)
+    if (const Result<void> recorded = rollout->record(started); !recorded)
         return recorded.error();
     return rollout;
 }
 
 Result<std::unique_ptr<Rollout>> Rollout::continueFrom(const QString &path, const ClusterFile &file, Clock &clock,
-                                                       Options options)
+                                                       const Options &options)
 {
     Result<Journal> journal = Journal::open(path);
     if (!journal)
@@ -101,7 +101,7 @@ Result<std::unique_ptr<Rollout>> Rollout::continueFrom(const QString &path, cons
     if (!rollout->m_state.isOver()) {
         RolloutEvent taken = rollout->newEvent(Kind::TakenOver);
         taken.by = rollout->m_options.person;
-        if (const Result<void> recorded = rollout->record(std::move(taken)); !recorded)
+        if (const Result<void> recorded = rollout->record(taken); !recorded)
             return recorded.error();
     }
     return rollout;
@@ -118,7 +118,7 @@ RolloutEvent Rollout::newEvent(Kind kind) const
     return made;
 }
 
-Result<void> Rollout::record(RolloutEvent event)
+Result<void> Rollout::record(const RolloutEvent &event)
 {
     Result<RolloutState> next = m_state.after(event);
     if (!next)
@@ -250,7 +250,7 @@ bool Rollout::judge()
                     if (status.result.at)
                         news.seenAt = news.utc.addMSecs(
                             -std::chrono::duration_cast<Milliseconds>(m_clock.now() - *status.result.at).count());
-                    if (!record(std::move(news)))
+                    if (!record(news))
                         return false;
                 }
             } else if (memory != m_state.gates.end()) {
@@ -294,7 +294,7 @@ bool Rollout::judgeLasting()
             news.verdict = status.result.verdict;
             news.isProven = status.result.isProven;
             news.evidence = status.result.evidence;
-            if (!record(std::move(news)))
+            if (!record(news))
                 return false;
         }
         // On the way an answer may be late. The end is proven, as far as anything can be seen at all.
@@ -363,7 +363,7 @@ bool Rollout::advanceSoak()
         if (!std::exchange(m_wasDisturbed, true)) {
             RolloutEvent disturbed = newEvent(Kind::Disturbed);
             disturbed.evidence = *disturbance;
-            std::ignore = record(std::move(disturbed));
+            std::ignore = record(disturbed);
         }
         return false;
     }
@@ -375,6 +375,6 @@ bool Rollout::advanceSoak()
         return false;
     RolloutEvent done = newEvent(Kind::Done);
     done.calm = calm;
-    return record(std::move(done)).ok();
+    return record(done).ok();
 }
 } // namespace rollcall

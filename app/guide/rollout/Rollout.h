@@ -52,12 +52,12 @@ public:
     /// Writes a new journal at `path`. `state` tells what was before; refused while it does not (`rollout.too_early`),
     /// or lacks a node of the plan (`rollout.other_cluster`). Besides: the errors of Journal::create().
     static Result<std::unique_ptr<Rollout>> start(ProcedurePlan plan, const ClusterState &state, const QString &path,
-                                                  Clock &clock, Options options);
+                                                  Clock &clock, const Options &options);
     /// Goes on with a journal, of this computer or another. A rollout that is over can be looked at, too.
     /// The steps are made anew, from `file` and the journal's request: `journal.foreign_plan` if they are not the same.
     /// `rollout.other_cluster`: `file` lacks a node. Besides: the errors of Journal::open(), `journal.malformed`.
     static Result<std::unique_ptr<Rollout>> continueFrom(const QString &path, const ClusterFile &file, Clock &clock,
-                                                         Options options);
+                                                         const Options &options);
     ~Rollout() override;
 
     /// To be called for each new state of the watch: judges the gates and goes on as far as they let it.
@@ -113,7 +113,7 @@ private:
     Rollout(Journal journal, Clock &clock, const Options &options);
     RolloutEvent newEvent(RolloutEvent::Kind kind) const;
     /// To the journal, then to the state; with an error nothing has changed.
-    Result<void> record(RolloutEvent event);
+    Result<void> record(const RolloutEvent &event);
     /// As record(), for what a person does; then goes on with the cluster as it was seen last.
     Result<void> recordAct(RolloutEvent event);
     /// False: the journal cannot be written.

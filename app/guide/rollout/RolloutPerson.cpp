@@ -62,7 +62,7 @@ GuideText Rollout::withoutSecrets(GuideText text) const
 Result<void> Rollout::recordAct(RolloutEvent event)
 {
     event.by = m_options.person;
-    if (Result<void> recorded = record(std::move(event)); !recorded)
+    if (Result<void> recorded = record(event); !recorded)
         return recorded;
     if (m_cluster && !m_state.isOver())
         observe(m_cluster);
@@ -143,7 +143,7 @@ Result<void> Rollout::recordRun(CommandRun run)
     event.run = std::move(run);
     if (event.run.by.isEmpty())
         event.run.by = m_options.person;
-    return record(std::move(event));
+    return record(event);
 }
 
 std::vector<GateStatus> Rollout::lapsedEntryGates() const

@@ -160,7 +160,7 @@ QString AdviceContext::ofNode(QStringView name) const
 QString AdviceContext::value(QStringView name) const
 {
     const ClusterFile &file = *m_phrases.file();
-    if (const QString own = ofNode(name); !own.isNull())
+    if (QString own = ofNode(name); !own.isNull())
         return own;
     if (name == u"peer")
         return m_peer.name.isEmpty() ? m_phrases.text({QT_TRANSLATE_NOOP("Wording", "this computer")}) : m_peer.name;

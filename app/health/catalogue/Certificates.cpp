@@ -41,7 +41,7 @@ public:
 
     static QString expiresBrief(const FindingText &s)
     {
-        if (const QString reason = tlsReasonBrief(s); !reason.isEmpty())
+        if (QString reason = tlsReasonBrief(s); !reason.isEmpty())
             return reason;
         if (!s.has(u"daysLeft") || s.number(u"daysLeft") < 0)
             return s.say({QT_TR_NOOP("certificate not valid now")});

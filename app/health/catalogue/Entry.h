@@ -111,7 +111,7 @@ private:
 };
 
 /// Everything the catalogue holds about one code.
-struct Entry
+struct Entry // NOLINT(clang-analyzer-optin.performance.Padding): in the order in which the tables read best
 {
     Code code;
     const char *name; ///< as in the contract: `node.unreachable`

@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 QString failureReason(const FindingText &subject)
 {
-    const QString detail = subject.word(u"detail");
+    QString detail = subject.word(u"detail");
     if (detail == "no route to host"_L1)
         return subject.say({QT_TRANSLATE_NOOP("Wording", "no route to host")});
     if (!detail.isEmpty())

@@ -115,6 +115,7 @@ QJsonArray sameViews(const RuleInput &input, const Lists &lists)
     for (const TargetId id : lists.viewers())
         byView[{lists.of(id).nodes, lists.of(id).strangerKeys}].push_back(id);
     std::vector<std::vector<TargetId>> groups;
+    groups.reserve(byView.size());
     for (auto &[view, members] : byView)
         groups.push_back(std::move(members));
     std::sort(groups.begin(), groups.end());
