@@ -111,7 +111,7 @@ bool isDataSourceAddress(QByteArrayView text, qsizetype at)
 qsizetype dataSourcePasswordBefore(QByteArrayView text, qsizetype address)
 {
     qsizetype password = -1;
-    qsizetype afterBlank = -1; // the last resort, because a label looks the same
+    qsizetype afterBlank = -1; // may also be a user after a label, which looks the same
     for (qsizetype at = address - 1; at > 0 && address - at <= LongestField; --at) {
         const char sign = text[at];
         const QByteArrayView before = text.first(at);
@@ -125,10 +125,9 @@ qsizetype dataSourcePasswordBefore(QByteArrayView text, qsizetype address)
         const bool isOfEarlierUrl = password >= 0 && (opening == '/' || opening == '@');
         const bool startsValue = opening == '=' || is(opening, Quote);
         const qsizetype word = endOf(Blank, text, at + 1);
-        // Several words are a sentence, unless they are inside a value.
-        if (word > at + 1 && isLogin(user, text.sliced(word)) &&
-            (startsValue || endBefore(Blank, text.first(address), word) == address))
-            afterBlank = at + 1;
+        const bool isOneWord = word < address && endBefore(Blank, text.first(address), word) == address; // no sentence
+        if (word > at + 1 && isOneWord && (password < 0 || startsValue) && isLogin(user, {}))
+            afterBlank = word;
         if (isOfEarlierUrl || !isLogin(user, text.sliced(at + 1)))
             continue;
         password = at + 1;
@@ -136,7 +135,7 @@ qsizetype dataSourcePasswordBefore(QByteArrayView text, qsizetype address)
         if (startsValue)
             break;
     }
-    return password >= 0 ? password : afterBlank;
+    return afterBlank >= 0 && (password < 0 || afterBlank < password) ? afterBlank : password;
 }
 
 qsizetype netrcPasswordAfter(QByteArrayView text, qsizetype begin, qsizetype end)

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The part of SecretScan that handles the values of names that mean a secret.
+#include "redaction/Logins.h"
 #include "redaction/SecretNames.h"
 #include "redaction/SecretScan.h"
 #include "redaction/SecretTokens.h"
@@ -301,6 +302,12 @@ void SecretScan::takeBare(qsizetype from, bool isKey, Hiding kind)
             hide(from, end, HiddenBy::Name, between(m_name.end, quote + 1));
         m_at = end;
     } else {
+        // The name may be the first half of a password: user:my-secret:1@tcp(host)
+        if (const qsizetype at = value.lastIndexOf('@'); at >= 0 && isDataSourceAddress(m_text, from + at)) {
+            const qsizetype password = dataSourcePasswordBefore(m_text, from + at);
+            if (password >= 0 && endBefore(Blank, m_text.first(from), password) == from)
+                hide(password, from, HiddenBy::Pattern);
+        }
         hideFrom(from, kind, HiddenBy::Name);
     }
 }
