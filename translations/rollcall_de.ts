@@ -11333,11 +11333,11 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>Export &amp;Recording Around This Change…</source>
-        <translation>&amp;Aufzeichnung um diesen Wechsel exportieren…</translation>
+        <translation>Au&amp;fzeichnung um diesen Wechsel exportieren…</translation>
     </message>
     <message>
         <source>Export &amp;Recording of This Incident…</source>
-        <translation>&amp;Aufzeichnung dieses Vorfalls exportieren…</translation>
+        <translation>Au&amp;fzeichnung dieses Vorfalls exportieren…</translation>
     </message>
     <message>
         <source>Around the chosen change</source>
@@ -11365,7 +11365,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>&amp;Bundle of This Incident…</source>
-        <translation>&amp;Bündel zu diesem Vorfall …</translation>
+        <translation>Bü&amp;ndel zu diesem Vorfall …</translation>
     </message>
     <message>
         <source>&amp;Show That Moment</source>
