@@ -63,9 +63,9 @@ class Installed(unittest.TestCase):
         machine.write(f'{CLUSTERS}/open.json', json.dumps(cluster))
         return cluster
 
-    def verdict_of_service(self):
+    def verdict_of_service(self, pattern='(?i)critical|warning'):
         invocation = self.machine.wait_for('^[0-9a-f]{32}$', f'systemctl --user show {UNIT} -P InvocationID')
-        return self.machine.wait_for('(?i)critical|warning', f'journalctl -o cat _SYSTEMD_INVOCATION_ID={invocation}')
+        return self.machine.wait_for(pattern, f'journalctl -o cat _SYSTEMD_INVOCATION_ID={invocation}')
 
     def check_service(self):
         machine = self.machine
@@ -79,10 +79,10 @@ class Installed(unittest.TestCase):
         self.assertIn('node2', self.verdict_of_service())
         machine.close()
         machine.boot()  # nobody logs in, and the cluster is gone
-        self.assertNotIn('node2 is down', self.verdict_of_service())
+        self.verdict_of_service('node1, node2 and node3 are down')
         story = self.follow('See what happened', statuses=(1, 2))
         self.assertRegex(story, r'rollcall\[\d+\]: .*node2 is down')
-        self.assertRegex(re.sub(r'.*\[\d+\]: .*', '', story), 'node2 is down')
+        self.assertRegex(re.sub(r'.*\[\d+\]: .*', '', story), 'node2 is down(?!.*asked again)')
         self.assertNotIn(self.token, story)
         self.follow('Stop')
         self.assertEqual(machine.run(f'systemctl --user show {UNIT} -P ActiveState'), 'inactive')
