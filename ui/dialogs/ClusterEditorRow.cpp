@@ -42,7 +42,7 @@ ClusterEditorRow::ClusterEditorRow(const Theme &theme, FormField field, const Cl
         m_lines->setFixedHeight(fontMetrics().lineSpacing() * 5);
         m_lines->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
         connect(m_lines, &QPlainTextEdit::textChanged, this, changed);
-    } else if (isReference || !m_choice) {
+    } else if (isReference || !control) {
         controls->addWidget(control = m_line = new QLineEdit(this), 3);
         m_line->setPlaceholderText(isReference ? tr("Its name, not the secret") : m_field.hint);
         connect(m_line, &QLineEdit::textChanged, this, changed);
