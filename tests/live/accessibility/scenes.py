@@ -1,8 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Rollcall authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""scenes.py [--long] PROGRAM [TEST...]: the program by keyboard alone, in German and dark.
-
-Prints the keys and what Orca says."""
+"""scenes.py PROGRAM [TEST...]: the program by keyboard alone, in German and dark. Prints the keys and what Orca says."""
 import atexit
 import os
 import re
@@ -12,9 +10,8 @@ import zipfile
 
 from desk import Desk, role, shown, states, wait_for
 
-if IS_LONG := '--long' in sys.argv:
-    sys.argv.remove('--long')
 PROGRAM = os.path.abspath(sys.argv.pop(1))
+IS_LONG = 'ROLLCALL_LONG' in os.environ
 # What only arranges other widgets, or may be empty.
 NAMELESS = {'filler', 'panel', 'frame', 'section', 'split-pane', 'scroll-bar', 'menu-bar', 'status-bar', 'separator', 'label'}
 VALUES = {'slider': 'Value', 'progress-bar': 'Value', 'scroll-bar': 'Value', 'spin-button': 'Text', 'text': 'Text',
