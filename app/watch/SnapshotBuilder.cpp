@@ -98,7 +98,6 @@ void SnapshotBuilder::evaluate(TimePoint now, const QDateTime &utc, bool isSure)
 
 bool SnapshotBuilder::build(const std::function<bool()> &isEnough)
 {
-    // Taken from the back, so that targets added between two slices are simply built as well.
     int built = 0;
     while (!m_changed.empty()) {
         const std::size_t target = m_changed.back();

@@ -15,7 +15,6 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr Milliseconds LongestSlice{3};
 constexpr qsizetype LargeBody = qsizetype(128) * 1024;
 constexpr std::size_t ManyTargets = 100;
 
@@ -81,6 +80,8 @@ void Watch::Private::learnSession(const Answer &answer)
 
 void Watch::Private::drainInbox()
 {
+    if (m_draft)
+        return; // until endSnapshot()
     const TimePoint begun = m_clock.now();
     while (m_inboxBegin < m_inbox.size()) {
         read(std::move(m_inbox[m_inboxBegin++]));
@@ -149,19 +150,24 @@ void Watch::Private::readElsewhere(Answer &&answer)
         QMetaObject::invokeMethod(
             &m_owner,
             [this, generation, shared, observation] {
-                if (generation != m_generation)
-                    return;
-                m_beingRead.erase(std::ranges::find(m_beingRead, shared->spec));
-                if (m_phase != Phase::Asking)
-                    return;
-                take(*observation, std::move(*shared));
-                takeRechecks();
-                askWanted(false);
-                requestSnapshot();
-                maybeFinish();
+                betweenSnapshots([=, this] { takeLarge(*observation, std::move(*shared), generation); });
             },
             Qt::QueuedConnection);
     });
+}
+
+void Watch::Private::takeLarge(const Observation &observation, Answer &&answer, unsigned generation)
+{
+    if (generation != m_generation)
+        return;
+    m_beingRead.erase(std::ranges::find(m_beingRead, answer.spec));
+    if (m_phase != Phase::Asking)
+        return;
+    take(observation, std::move(answer));
+    takeRechecks();
+    askWanted(false);
+    requestSnapshot();
+    maybeFinish();
 }
 
 void Watch::Private::take(const Observation &observation, Answer &&answer)
@@ -365,6 +371,7 @@ void Watch::Private::askWanted(bool isOfAll)
 void Watch::Private::resumeAfterSuspend()
 {
     dropAnswers();
+    completeDraft();
     m_snapshots->evaluator().forgetFailures();
     if (m_phase == Phase::Asking)
         startCanary();
@@ -421,10 +428,12 @@ void Watch::Private::startCanary()
             return;
         Observation observation = seen;
         m_redaction.hideIn(observation);
-        m_snapshots->observe(observation);
-        if (m_options.history)
-            m_options.history->observed(observation, m_clock.utc(), m_file->targetName(observation.spec->target));
-        requestSnapshot();
+        betweenSnapshots([this, observation] {
+            m_snapshots->observe(observation);
+            if (m_options.history)
+                m_options.history->observed(observation, m_clock.utc(), m_file->targetName(observation.spec->target));
+            requestSnapshot();
+        });
     };
     setting.takesPart = [this](TargetId id) { return takesPart(id); };
     setting.isOneRound = m_options.isOneRound;

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/WatchPrivate.h"
 
-#include "guide/rollout/OngoingWork.h"
-#include "health/StateBuilder.h"
 #include "net/SystemProxy.h"
 #include "watch/FormerProbes.h"
 
@@ -16,17 +14,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// No event on the main thread may take more than 8 ms; the rest of that time is for the work between slices.
-constexpr Milliseconds LongestSlice{3};
 // How long to wait for a store that asks the user first (a locked keychain).
 constexpr Milliseconds LongestWaitForSecrets{2000};
 // A check must end within 2 × timeout + retryAfter + 1 s. This reserves time for the start and the report.
 constexpr Milliseconds RoundMargin{800};
-// Snapshots may take at most 1/SnapshotShare of the time.
-constexpr int SnapshotShare = 10;
-// Goroutine histories are sent this long after a ten-minute slot ends. Nodes are probed more often than that, so each
-// has completed its slot by then.
-constexpr qint64 PastDelay = 60'000;
 
 Evaluator::Options evaluatorOptions(const Watch::Options &options)
 {
@@ -49,12 +40,7 @@ Watch::Private::Private(Watch &owner, ClusterFile file, Clock &clock, HttpClient
       m_snapshots(std::make_unique<SnapshotBuilder>(m_file, evaluatorOptions(m_options))),
       m_canary(clock, http, m_sockets),
       m_inboxTimer(clock.makeTimer([this] { drainInbox(); })),
-      m_snapshotTimer(clock.makeTimer([this] {
-          if (m_isBuilding)
-              buildSnapshot();
-          else
-              makeSnapshot();
-      })),
+      m_snapshotTimer(clock.makeTimer([this] { makeSnapshot(); })),
       m_secretTimer(clock.makeTimer([this] {
           m_hasWaited = true;
           beginIfReady();
@@ -64,9 +50,7 @@ Watch::Private::Private(Watch &owner, ClusterFile file, Clock &clock, HttpClient
       m_snapshotGap(m_options.shortestSnapshot)
 {
     makeTargets();
-    m_snapshots->evaluate(m_clock.now(), m_clock.utc(), true);
-    m_snapshots->build([] { return false; });
-    makeState();
+    m_state = stateAtOnce();
 }
 
 Watch::Private::~Private()
@@ -85,7 +69,7 @@ void Watch::Private::start()
         return;
     m_startedAt = m_clock.utc();
     readOngoingWork();
-    publish();
+    publish(m_snapshots->state(moment(), m_options.isOneRound));
     if (m_options.isOneRound) {
         m_hardEnd = m_clock.now() + longestRound();
         m_endTimer->startAt(m_hardEnd);
@@ -259,6 +243,7 @@ std::vector<CollectRequest> Watch::Private::collection()
 
 void Watch::Private::makeProbes()
 {
+    completeDraft();
     std::vector<ProbeSpecPtr> all;
     std::vector<ProbeSpecPtr> renewed;
     for (std::size_t i = 0; i < m_targets.size(); ++i) {
@@ -292,7 +277,10 @@ void Watch::Private::makeProbes()
     m_scheduler->setProbes(std::move(all));
     std::erase_if(renewed, [](const ProbeSpecPtr &spec) { return spec->interval == Milliseconds::zero(); });
     m_scheduler->probeNow(renewed);
-    tellMissingSecrets();
+    betweenSnapshots([this] {
+        if (m_phase == Phase::Asking)
+            tellMissingSecrets();
+    });
     startCanary();
     connectPrometheus();
 }
@@ -362,6 +350,7 @@ void Watch::Private::probeNow(TargetId id)
 
 void Watch::Private::rememberGoroutines(const QString &node, std::span<const GoroutineTracker::Remembered> values)
 {
+    completeDraft();
     for (std::size_t i = 0; i < m_targets.size(); ++i) {
         if (m_targets[i].settings.isProxy || m_targets[i].settings.name != node)
             continue;
@@ -372,6 +361,9 @@ void Watch::Private::rememberGoroutines(const QString &node, std::span<const Gor
 
 void Watch::Private::setFile(ClusterFile file)
 {
+    completeDraft();
+    if (m_draft) // its rules have run, so a replay needs it
+        publish(std::exchange(m_draft, std::nullopt)->state);
     m_canary.stop(); // its results refer to the targets of the old file
     const auto old = std::exchange(m_file, std::make_shared<const ClusterFile>(std::move(file)));
     std::vector<Target> oldTargets = std::move(m_targets);
@@ -398,11 +390,8 @@ void Watch::Private::setFile(ClusterFile file)
         }
     }
     m_snapshots->evaluator().adopt(oldKeeper->evaluator(), origins);
-    m_snapshots->evaluate(m_clock.now(), m_clock.utc(), true);
-    m_snapshots->build([] { return false; });
-    m_isBuilding = false;
     m_snapshotTimer->stop();
-    publish();
+    publish(stateAtOnce());
     if (m_phase == Phase::Asking || m_phase == Phase::ReadingSecrets)
         readSecrets();
     m_snapshots->invalidate();
@@ -448,113 +437,7 @@ std::vector<Milliseconds> Watch::Private::takeLateness()
     return m_scheduler ? m_scheduler->takeLateness() : std::vector<Milliseconds>{};
 }
 
-// --- Snapshots
-
-void Watch::Private::requestSnapshot()
-{
-    if (m_options.isOneRound || m_isBuilding || m_snapshotTimer->isActive() || !m_snapshots->isOutdated())
-        return;
-    TimePoint when = m_clock.now() + std::min(m_options.batch, m_options.shortestSnapshot);
-    if (m_snapshotAt != TimePoint::min())
-        when = std::max(when, m_snapshotAt + m_snapshotGap);
-    m_snapshotTimer->startAt(when);
-}
-
-void Watch::Private::makeSnapshot()
-{
-    const TimePoint begun = m_clock.now();
-    readOngoingWork();
-    m_snapshots->evaluate(begun, m_clock.utc(), false);
-    takeRechecks();
-    m_isBuilding = true;
-    m_hasYielded = false;
-    m_snapshotBegun = begun;
-    m_snapshotCost = m_clock.now() - begun;
-    if (m_snapshotCost >= LongestSlice / 2)
-        m_snapshotTimer->startAt(m_clock.now());
-    else
-        buildSnapshot();
-}
-
-void Watch::Private::buildSnapshot()
-{
-    const TimePoint begun = m_clock.now();
-    const bool isDone = m_snapshots->build([&] { return m_clock.now() - begun >= LongestSlice; });
-    m_snapshotCost += m_clock.now() - begun;
-    // Publishing cannot be sliced, so it gets an event of its own. Only once, because new answers may never stop.
-    if (!isDone || (m_snapshotCost >= LongestSlice / 2 && !std::exchange(m_hasYielded, true))) {
-        m_snapshotTimer->startAt(m_clock.now());
-        return;
-    }
-    m_isBuilding = false;
-    m_snapshotAt = m_snapshotBegun;
-    m_snapshotGap =
-        std::max(m_options.shortestSnapshot, std::chrono::ceil<Milliseconds>(SnapshotShare * m_snapshotCost));
-    publish();
-    requestSnapshot();
-    Q_EMIT m_owner.stateChanged(); // must come last, because a receiver may delete this watch
-}
-
-void Watch::Private::expect(PlannedWork work)
-{
-    m_hasOwnWork = !work.isEmpty();
-    if (m_snapshots->evaluator().plannedWork() == work)
-        return;
-    m_snapshots->evaluator().expect(std::move(work));
-    m_snapshots->invalidate();
-    requestSnapshot();
-}
-
-void Watch::Private::readOngoingWork()
-{
-    constexpr std::chrono::seconds Interval{5};
-    if (m_hasOwnWork || (m_workReadAt && m_clock.now() - *m_workReadAt < Interval))
-        return;
-    m_workReadAt = m_clock.now();
-    const QString &folder = m_options.workFolder;
-    PlannedWork work = OngoingWork::read(*m_file, folder.isEmpty() ? OngoingWork::usualFolder() : folder);
-    if (m_snapshots->evaluator().plannedWork() == work)
-        return;
-    m_snapshots->evaluator().expect(std::move(work));
-    m_snapshots->invalidate();
-}
-
-void Watch::Private::makeState()
-{
-    ClusterMoment moment;
-    moment.file = m_file;
-    moment.isPaused = m_isPaused;
-    moment.isFirstSweep = m_unasked > 0;
-    moment.plannedWork = m_snapshots->evaluator().plannedWork();
-    moment.at = m_clock.now();
-    moment.startedAt = m_startedAt;
-    moment.utc = m_clock.utc();
-    m_state = m_snapshots->state(std::move(moment), m_options.isOneRound);
-}
-
-void Watch::Private::publish()
-{
-    makeState();
-    if (m_options.history)
-        m_options.history->published(m_state);
-    tellPasts();
-}
-
-/// Sends the goroutine histories every ten minutes, and with the next snapshot after stored values were added. So a
-/// replay that starts at any moment soon gets one and continues from what this watch knew.
-void Watch::Private::tellPasts()
-{
-    if (!m_options.history)
-        return;
-    const qint64 number = (m_state->utc.toMSecsSinceEpoch() - PastDelay) / GoroutineTracker::SlotLength;
-    const bool isDue = std::exchange(m_pastsTold, number) != number;
-    for (std::size_t i = 0; i < m_targets.size(); ++i) {
-        const bool isNew = std::exchange(m_targets[i].isPastNew, false);
-        const GoroutineTracker *past = m_snapshots->evaluator().goroutines(TargetId{static_cast<int>(i)});
-        if ((isDue || isNew) && past)
-            m_options.history->remembered(*past, m_state->utc, m_targets[i].settings.name);
-    }
-}
+// --- The end of a single round
 
 void Watch::Private::maybeFinish()
 {
@@ -584,9 +467,7 @@ void Watch::Private::finish()
     if (m_scheduler)
         m_scheduler->pause();
     m_canary.stop();
-    m_snapshots->evaluate(m_clock.now(), m_clock.utc(), true);
-    m_snapshots->build([] { return false; });
-    publish();
+    publish(stateAtOnce());
     const QPointer<Watch> owner(&m_owner);
     Q_EMIT owner->stateChanged();
     if (owner)

@@ -56,7 +56,20 @@ public:
     HttpClient &http() const { return m_http; }
 
 private:
+    /// No event on the main thread may take more than 8 ms; the rest of that time is for the work between slices.
+    static constexpr Milliseconds LongestSlice{3};
+
     enum class Phase { NotStarted, ReadingSecrets, Asking, Finished };
+
+    /// A snapshot that is being made, which may take several events.
+    struct Draft
+    {
+        ClusterMoment moment;
+        TimePoint::duration cost{0};
+        bool hasTargets = false;
+        ClusterStatePtr state = {};
+        std::vector<std::function<void()>> postponed = {};
+    };
 
     struct Target
     {
@@ -114,14 +127,19 @@ private:
     void askWanted(bool isOfAll);
     void resumeAfterSuspend();
     void dropAnswers();
+    void takeLarge(const Observation &observation, Answer &&answer, unsigned generation);
     int placeOf(const Target &target, const ProbeSpecPtr &spec) const;
 
     // Snapshots
     void requestSnapshot();
     void makeSnapshot();
-    void buildSnapshot();
-    void makeState();
-    void publish();
+    void advanceSnapshot();
+    void completeDraft();
+    void endSnapshot();
+    void betweenSnapshots(std::function<void()> change);
+    ClusterMoment moment() const;
+    ClusterStatePtr stateAtOnce();
+    void publish(ClusterStatePtr state);
     void tellPasts();
     void maybeFinish();
     void finish();
@@ -166,12 +184,9 @@ private:
     std::unique_ptr<Timer> m_secretTimer;
     std::unique_ptr<Timer> m_endTimer;
     std::unique_ptr<Timer> m_sweepTimer;
-    bool m_isBuilding = false;
-    bool m_hasYielded = false; ///< the targets were built, and publishing was left to the next event
-    TimePoint m_snapshotBegun;
+    std::optional<Draft> m_draft;
     TimePoint m_snapshotAt = TimePoint::min(); ///< time of the last one
     Milliseconds m_snapshotGap;                ///< minimum time until the next one; longer if snapshots are expensive
-    TimePoint::duration m_snapshotCost{0};
     ClusterStatePtr m_state;
     qint64 m_pastsTold = -1; ///< number of the last ten-minute slot for which the history got the goroutine histories
     std::optional<TimePoint> m_workReadAt;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A watch that is recorded, and the recording played through the rules.
 #include "Program.h"
+#include "support/PrintTo.h"
 #include "support/RecordedText.h"
 
 #include <QDir>
