@@ -32,6 +32,16 @@ QString conditionOf(const PlanNote &note)
     return note.isAsked ? note.note.condition.text : QString();
 }
 
+std::optional<Version> lowestVersion(const ClusterState &state)
+{
+    std::optional<Version> lowest;
+    for (const PlanInput::Node &node : fromCluster(state).nodes) {
+        if (node.version && (!lowest || *node.version < *lowest))
+            lowest = node.version;
+    }
+    return lowest;
+}
+
 } // namespace
 
 GuideDraft::GuideDraft(QObject *parent) : QObject(parent) {}
@@ -45,6 +55,7 @@ void GuideDraft::setState(ClusterKey cluster, const ClusterStatePtr &state)
     const bool isOther = cluster != m_cluster || m_product != state->file->product;
     m_cluster = cluster;
     m_state = state;
+    m_running = lowestVersion(*state);
     if (isOther) {
         m_product = state->file->product;
         m_request = {};
@@ -119,9 +130,8 @@ std::vector<GuideDraft::Choice> GuideDraft::versions() const
     std::vector<Choice> choices;
     if (!m_data)
         return choices;
-    const std::optional<Version> running = Version::parse(runningVersion());
     for (auto release = m_data->releases.rbegin(); release != m_data->releases.rend(); ++release) {
-        if (running && release->latest <= *running)
+        if (m_running && release->latest <= *m_running)
             continue;
         const QString version = release->latest.toString();
         choices.push_back({version, release->isExtended ? tr("%1 (extended support)").arg(version) : version});
@@ -202,17 +212,6 @@ bool GuideDraft::needsNode() const
 bool GuideDraft::needsKeys() const
 {
     return m_request.procedure == "config-change"_L1;
-}
-
-/// The lowest of all nodes; empty: none is known.
-QString GuideDraft::runningVersion() const
-{
-    std::optional<Version> lowest;
-    for (const PlanInput::Node &node : fromCluster(*m_state).nodes) {
-        if (node.version && (!lowest || *node.version < *lowest))
-            lowest = node.version;
-    }
-    return lowest ? lowest->toString() : QString();
 }
 
 void GuideDraft::refresh()
@@ -308,7 +307,7 @@ void GuideDraft::makeTheSteps()
         return;
     }
     ProcedureRequest request = m_request;
-    request.from = runningVersion();
+    request.from = m_running ? m_running->toString() : QString();
     if (!isUpgrade())
         request.to.clear();
     else if (m_plan && !m_plan->path.empty() && m_plan->path.front().isPatchKnown)

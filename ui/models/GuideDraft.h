@@ -99,10 +99,10 @@ private:
     void makeThePlan();
     void makeTheSteps();
     Result<ProcedurePlan> *stepsFor(const ProcedureRequest &request);
-    QString runningVersion() const;
 
     ClusterKey m_cluster;
     ClusterStatePtr m_state;
+    std::optional<Version> m_running;    ///< the lowest version of all nodes in m_state
     std::optional<ProcedureBook> m_book; ///< absent: there are no procedures for this product
     QString m_product;                   ///< of m_book and m_data
     std::optional<UpgradeData> m_data;   ///< absent: there is none

@@ -164,7 +164,7 @@ void GuideForm::refresh()
     const std::vector<GuideDraft::Choice> strategies = m_draft.strategies();
     fill(*m_strategy, strategies, request.strategy);
     std::vector<GuideDraft::Choice> nodes{{{}, tr("Choose…")}};
-    for (const QString &name : m_draft.nodes())
+    for (const QString &name : m_draft.needsNode() ? m_draft.nodes() : QStringList())
         nodes.push_back({name, Wording::plain(name, 64)});
     fill(*m_node, nodes, request.node);
 

@@ -40,6 +40,10 @@ class Paragraph : public QLabel
 public:
     using QLabel::QLabel;
 
+    // The sheet sets the width. QLabel would lay out the text up to five times to propose one.
+    QSize sizeHint() const override { return minimumSizeHint(); }
+    QSize minimumSizeHint() const override { return {fontMetrics().height(), fontMetrics().height()}; }
+
     int heightForWidth(int width) const override
     {
         if (const std::pair now(text(), font()); std::exchange(m_measured, now) != now)
