@@ -144,7 +144,10 @@ Stabilizer::Track &Stabilizer::trackOf(const Finding &finding, TimePoint now)
 {
     Key key{finding.code, isShared(finding) ? std::vector<TargetId>{} : finding.targets, subjectOf(finding)};
     while (true) {
-        Track &track = m_tracks.try_emplace(key, Track{.finding = finding, .since = now}).first->second;
+        auto place = m_tracks.find(key);
+        if (place == m_tracks.end())
+            place = m_tracks.emplace(key, Track{.finding = finding, .since = now}).first;
+        Track &track = place->second;
         if (!std::exchange(track.isThere, true))
             return track;
         key.subject += u'+'; // another one like it, such as a database of another product
@@ -481,7 +484,7 @@ void Stabilizer::settle(const ClusterState &state)
     }
 }
 
-void Stabilizer::apply(ClusterState &state, bool areListsOpen)
+void Stabilizer::observe(const ClusterState &state, bool areListsOpen)
 {
     if (state.isFirstSweep)
         return;
@@ -498,6 +501,12 @@ void Stabilizer::apply(ClusterState &state, bool areListsOpen)
     if (!state.isOffline && !state.isPaused) // otherwise nothing is known to have changed
         follow(state);
     settle(state);
+}
+
+void Stabilizer::apply(ClusterState &state)
+{
+    if (state.isFirstSweep)
+        return;
     if (!state.isOffline) {
         const std::shared_ptr<ClusterState> stable = stableState(state);
         const bool isSame =

@@ -19,8 +19,10 @@ namespace rollcall {
 class Stabilizer
 {
 public:
-    /// Sets `stable` and `changedAt` of the newest state. `areListsOpen`: member lists differ and are being read again.
-    void apply(ClusterState &state, bool areListsOpen);
+    /// Takes in the newest state. `areListsOpen`: member lists differ and are being read again.
+    void observe(const ClusterState &state, bool areListsOpen);
+    /// Sets `stable` and `changedAt` of the state that was observed last.
+    void apply(ClusterState &state);
 
 private:
     /// Identifies a finding across states, whatever its figures.

@@ -112,9 +112,23 @@ bool SnapshotBuilder::build(const std::function<bool()> &isEnough)
 
 ClusterStatePtr SnapshotBuilder::state(ClusterMoment moment, bool isSingle)
 {
+    if (isSingle)
+        return buildClusterState(std::move(moment), m_evaluation, m_states);
+    return finishState(beginState(std::move(moment)));
+}
+
+std::shared_ptr<ClusterState> SnapshotBuilder::beginState(ClusterMoment moment)
+{
     std::shared_ptr<ClusterState> state = buildClusterState(std::move(moment), m_evaluation, m_states);
-    if (m_isStabilized && !isSingle)
-        m_stabilizer.apply(*state, m_evaluation.areListsOpen);
+    if (m_isStabilized)
+        m_stabilizer.observe(*state, m_evaluation.areListsOpen);
+    return state;
+}
+
+ClusterStatePtr SnapshotBuilder::finishState(const std::shared_ptr<ClusterState> &state)
+{
+    if (m_isStabilized)
+        m_stabilizer.apply(*state);
     return state;
 }
 

@@ -44,6 +44,9 @@ public:
     /// The state of the whole cluster, from the targets built so far. `isSingle`: of a single round, which reports
     /// everything at once.
     ClusterStatePtr state(ClusterMoment moment, bool isSingle = false);
+    /// state() in two steps, for callers that must keep their events short.
+    std::shared_ptr<ClusterState> beginState(ClusterMoment moment);
+    ClusterStatePtr finishState(const std::shared_ptr<ClusterState> &state);
 
 private:
     void markChanged(std::size_t target);

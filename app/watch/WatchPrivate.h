@@ -67,6 +67,7 @@ private:
         ClusterMoment moment;
         TimePoint::duration cost{0};
         bool hasTargets = false;
+        std::shared_ptr<ClusterState> unfinished = {};
         ClusterStatePtr state = {};
         std::vector<std::function<void()>> postponed = {};
     };

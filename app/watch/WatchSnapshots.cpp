@@ -51,8 +51,10 @@ void Watch::Private::advanceSnapshot()
         takeRechecks();
     } else if (!m_draft->hasTargets) {
         m_draft->hasTargets = m_snapshots->build([&] { return m_clock.now() - begun >= LongestSlice; });
+    } else if (!m_draft->unfinished) {
+        m_draft->unfinished = m_snapshots->beginState(m_draft->moment);
     } else {
-        m_draft->state = m_snapshots->state(m_draft->moment);
+        m_draft->state = m_snapshots->finishState(m_draft->unfinished);
     }
     m_draft->cost += m_clock.now() - begun;
 }

@@ -243,7 +243,8 @@ public:
     {
         const auto seen = std::make_shared<ClusterState>(*state());
         seen->isFirstSweep = false;
-        stabilizer.apply(*seen, evaluation.areListsOpen);
+        stabilizer.observe(*seen, evaluation.areListsOpen);
+        stabilizer.apply(*seen);
         lastTold = seen;
         return Wording().verdict(*seen);
     }
