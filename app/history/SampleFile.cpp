@@ -204,11 +204,17 @@ bool SampleFile::append(std::span<const Sample> samples, std::span<const History
         return false;
     bool isGood = true;
     std::map<QString, std::vector<TailSample>> batches;
+    qint64 previous = 0;
     for (const Sample &sample : samples) {
-        const auto series = isGood ? seriesOf(sample.key) : std::nullopt;
+        // Series mostly come in the order in which they were created, which saves the search.
+        const auto next = m_series.find(previous + 1);
+        const bool isNext = next != m_series.end() && next->second.key == sample.key;
+        const auto series = isNext ? next->first : seriesOf(sample.key);
         isGood = series.has_value();
-        if (isGood)
-            batches[sample.key.target].push_back({*series, {sample.at, sample.value}});
+        if (!isGood)
+            break;
+        batches[sample.key.target].push_back({*series, {sample.at, sample.value}});
+        previous = std::min(*series, std::numeric_limits<qint64>::max() - 1);
     }
     std::map<QString, qint64> rows;
     for (const auto &[target, batch] : batches)

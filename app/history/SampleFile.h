@@ -12,6 +12,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <unordered_map>
 
 class QSqlQuery;
@@ -83,21 +84,19 @@ private:
     /// The progress of tidying one target.
     struct Job
     {
-        enum class Step { Fold, Roll, Mark, Drop, Forget, ForgetEvents, Over };
+        enum class Step { Fold, Roll, Mark, Forget, ForgetEvents, Over };
         QString target = {};
         qint64 now = 0;
         qint64 until = 0;   ///< everything older is folded
         qint64 lastRow = 0; ///< last row of the tail when the job began
         std::vector<qint64> series = {};
         Step step = Step::Fold;
-        std::size_t next = 0; ///< index into `series`, or into the rows of the tail
+        std::size_t next = 0; ///< index into `series`
         qint64 day = 0;       ///< next day to roll up
         qint64 end = 0;       ///< days before this are complete
         bool hasNewDay = false;
         std::optional<std::vector<qint64>> restarts = {}; ///< restarts within `day`
-        // Changes of the open transaction, applied once it is committed.
-        std::vector<qint64> folded = {};
-        std::vector<qint64> dropped = {}; ///< row ids
+        std::vector<qint64> folded = {}; ///< in the open transaction; they leave the tail once it is committed
     };
 
     SampleFile(std::unique_ptr<Database> database, const Retention &retention, Hook hook);
@@ -111,7 +110,7 @@ private:
     bool advance(Job &job);
     bool foldNext(Job &job);
     bool rollNext(Job &job);
-    bool dropNext(Job &job);
+    Tidied dropFolded(qint64 now);
     bool forgetNext(Job &job);
     void takeHold(Job &job);
     bool writeTail(const QString &target, std::span<const TailSample> samples, qint64 *row);
@@ -144,8 +143,9 @@ private:
     std::map<QString, Target> m_targets;
     std::vector<SeriesKey> m_newKeys; ///< added in the open transaction
     std::optional<Job> m_job;
-    int m_commits = 0;          ///< since the last checkpoint
-    samplecodec::Spans m_spans; ///< a member so that its buffers are reused
+    std::set<qint64> m_foldedRows; ///< rows of the tail that only remain to be deleted
+    int m_commits = 0;             ///< since the last checkpoint
+    samplecodec::Spans m_spans;    ///< a member so that its buffers are reused
 };
 
 } // namespace rollcall

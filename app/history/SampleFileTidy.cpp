@@ -23,15 +23,16 @@ using SteadyClock = std::chrono::steady_clock;
 constexpr int CommitsBetweenCheckpoints = 64;
 constexpr int CommitsOfSlice = 4;
 constexpr std::size_t RowsAtOnce = 64;
+constexpr int TailRowsAtOnce = 128;
 
 constexpr const char *ForgetChunks =
     "DELETE FROM chunk WHERE id IN (SELECT id FROM chunk WHERE series = ? AND tier = ? AND period <= ? LIMIT 64)";
 constexpr const char *ForgetEvents = "DELETE FROM event WHERE id IN (SELECT id FROM event WHERE at < ? LIMIT 64)";
 
-/// A different moment within the hour for each target, so that they are not all folded at once.
+/// A different moment early in the hour for each target, so that they are not all folded at once.
 qint64 staggerOf(const QString &target)
 {
-    return static_cast<qint64>(qHash(target, 0) % 3000) * 1000;
+    return static_cast<qint64>(qHash(target, 0) % 300) * 1000;
 }
 
 bool isEarlier(const RawSample &a, const RawSample &b)
@@ -85,7 +86,7 @@ SampleFile::Tidied SampleFile::tidy(qint64 now, std::chrono::microseconds slice)
     if (!m_job)
         m_job = nextJob(now);
     if (!m_job)
-        return Tidied::All;
+        return dropFolded(now);
     const auto end = SteadyClock::now() + slice;
     bool isGood = begin();
     if (isGood) {
@@ -113,13 +114,6 @@ void SampleFile::takeHold(Job &job)
         tail.erase(tail.begin(), std::lower_bound(tail.begin(), tail.end(), RawSample{job.until, 0}, isEarlier));
     }
     job.folded.clear();
-    if (!job.dropped.empty()) {
-        const auto gone = std::erase_if(
-            target.rows, [&job](const Row &row) { return std::ranges::binary_search(job.dropped, row.id); });
-        if (job.step == Job::Step::Drop)
-            job.next -= gone;
-        job.dropped.clear();
-    }
     // Set before the first raw samples are deleted, so that a chart drawn between two slices finds the
     // data in the coarser tiers.
     const bool isMarked = job.until != 0 && job.step > Job::Step::Mark;
@@ -132,6 +126,11 @@ void SampleFile::takeHold(Job &job)
         target.forgottenAt = job.now;
     if (!isMarked)
         return;
+    // A row that extends into the current hour stays until that hour is over; its older part is then folded again.
+    // Samples that arrived during this job are in later rows.
+    std::erase_if(target.rows, [&](const Row &row) {
+        return row.id <= job.lastRow && row.newest < job.until && m_foldedRows.insert(row.id).second;
+    });
     target.oldest = 0;
     for (const qint64 id : target.series) {
         const auto &tail = m_series[id].tail;
@@ -149,11 +148,9 @@ bool SampleFile::advance(Job &job)
         return rollNext(job);
     case Job::Step::Mark:
         // Written before the tail is deleted: without the tail, a later start would not return to this job.
-        job.step = Job::Step::Drop;
+        job.step = job.hasNewDay ? Job::Step::Forget : Job::Step::Over;
         return !job.hasNewDay ||
                run("INSERT OR REPLACE INTO rolled(target, until) VALUES (?, ?)", {job.target, job.end});
-    case Job::Step::Drop:
-        return dropNext(job);
     case Job::Step::Forget:
         return forgetNext(job);
     case Job::Step::ForgetEvents: {
@@ -213,25 +210,22 @@ bool SampleFile::rollNext(Job &job)
     return rollUp(job.series[job.next++], job.day, *job.restarts);
 }
 
-bool SampleFile::dropNext(Job &job)
+/// The rows of all targets share their pages. Deleting them target by target would write each page many times, so this
+/// waits until all targets are folded.
+SampleFile::Tidied SampleFile::dropFolded(qint64 now)
 {
-    const std::vector<Row> &rows = m_targets[job.target].rows;
-    // A row that extends into the current hour stays until that hour is over; its older part is then folded again.
-    // Samples that arrived during this job are in later rows.
-    for (std::size_t left = RowsAtOnce; left > 0; --left) {
-        if (job.next == rows.size() || rows[job.next].id > job.lastRow) {
-            job.next = 0;
-            job.step = job.hasNewDay ? Job::Step::Forget : Job::Step::Over;
-            return true;
-        }
-        const Row &row = rows[job.next++];
-        if (row.newest >= job.until)
-            continue;
-        if (!run("DELETE FROM tail WHERE id = ?", {row.id}))
-            return false;
-        job.dropped.push_back(row.id);
-    }
-    return true;
+    const auto isWaiting = [hour = beginOf(now, HourMs)](const auto &entry) {
+        return entry.second.oldest != 0 && entry.second.oldest < hour;
+    };
+    if (m_foldedRows.empty() || std::ranges::any_of(m_targets, isWaiting))
+        return Tidied::All;
+    const auto end = std::ranges::next(m_foldedRows.begin(), TailRowsAtOnce, m_foldedRows.end());
+    const auto drop = [this](qint64 row) { return run("DELETE FROM tail WHERE id = ?", {row}); };
+    if (!begin() || !finish(std::all_of(m_foldedRows.begin(), end, drop)))
+        return Tidied::Failed;
+    m_commits += CommitsOfSlice - 1;
+    m_foldedRows.erase(m_foldedRows.begin(), end);
+    return Tidied::Part;
 }
 
 bool SampleFile::forgetSome(const char *statement, const QVariantList &values, bool *isAll)
@@ -270,9 +264,12 @@ bool SampleFile::writeChunk(Tier tier, qint64 series, qint64 period, const QByte
 
 bool SampleFile::mergeHour(qint64 series, qint64 hour, std::span<const RawSample> samples)
 {
+    static constexpr const char *Insert = "INSERT OR IGNORE INTO chunk(tier, series, period, body) VALUES (?, ?, ?, ?)";
+    if (!run(Insert, {static_cast<int>(Tier::Raw), series, hour, samplecodec::encodeRaw(samples)}))
+        return false;
+    if (m_prepared.at(Insert)->numRowsAffected() == 1)
+        return true;
     std::vector<RawSample> all = rawOf(series, hour, hour + HourMs - 1);
-    if (all.empty())
-        return writeChunk(Tier::Raw, series, hour, samplecodec::encodeRaw(samples));
     all.insert(all.end(), samples.begin(), samples.end());
     putInOrder(all);
     return writeChunk(Tier::Raw, series, hour, samplecodec::encodeRaw(all));

@@ -437,6 +437,30 @@ TEST_F(SampleStoreTest, IsReadWhileItIsWritten)
     EXPECT_EQ(before, 30U * 240);
 }
 
+TEST_F(SampleStoreTest, TheTailOfAllTargetsIsDeletedEvenAcrossRestarts)
+{
+    constexpr int Targets = 10;
+    constexpr int Rounds = 30;
+    std::unique_ptr<SampleFile> file = SampleFile::open(path(), {}, {}).value();
+    for (int i = 0; i < Targets * Rounds; ++i) {
+        const Sample one{{u"app%1"_s.arg(i % Targets), Goroutines.metric}, Begin + i * qint64(1000), 7};
+        ASSERT_TRUE(file->append(std::span(&one, 1), {}));
+    }
+    file.reset();
+    for (qint64 now = Begin + HourMs; now <= Begin + HourMs + 5 * MinuteMs; now += MinuteMs) {
+        const auto store = open();
+        settle(*store, now);
+        EXPECT_EQ(std::ssize(points(*store, Begin, now)), Rounds);
+    }
+    int left = -1;
+    const auto count = [&left](const QSqlDatabase &database) {
+        if (QSqlQuery rows(u"SELECT count(*) FROM tail"_s, database); rows.next())
+            left = rows.value(0).toInt();
+    };
+    ASSERT_TRUE(SampleFile::open(path(), {}, count).value()->append({}, {}));
+    EXPECT_EQ(left, 0);
+}
+
 TEST_F(SampleStoreTest, KnowsWhatThereIs)
 {
     auto store = open();
