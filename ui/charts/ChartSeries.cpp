@@ -3,6 +3,7 @@
 #include "ui/charts/ChartSeries.h"
 
 #include "ui/charts/TimePlot.h"
+#include "ui/theme/MixedColour.h"
 
 #include <QCategoryAxis>
 #include <QChart>
@@ -98,8 +99,8 @@ void ChartSeries::updateAxes(const TimePlot &plot)
 {
     const ChartContent &content = plot.content();
     const Colours &colours = m_theme.colours();
-    QColor grid = colours.line;
-    grid.setAlphaF(colours.kind == Colours::Kind::HighContrast ? 0.25F : 0.6F);
+    // Opaque, because Qt wakes its thread pool to blend each translucent vertical line.
+    const QColor grid = mixed(colours.card, colours.line, colours.kind == Colours::Kind::HighContrast ? 0.25 : 0.6);
     for (QCategoryAxis *axis : {m_times, m_values}) {
         axis->setLabelsFont(m_theme.font(Theme::Text::Caption));
         axis->setLabelsColor(colours.secondary);

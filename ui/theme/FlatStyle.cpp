@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/theme/FlatStyle.h"
+#include "ui/theme/MixedColour.h"
 
 #include <QPainter>
 #include <QStyleFactory>
@@ -27,13 +28,6 @@ void paintBox(QPainter *painter, const QRect &rect, const QColor &fill, const QC
     const double inset = width / 2;
     painter->drawRoundedRect(QRectF(rect).adjusted(inset, inset, -inset, -inset), Rounding, Rounding);
     painter->restore();
-}
-
-QColor mixed(const QColor &a, const QColor &b, double share)
-{
-    return QColor::fromRgbF(static_cast<float>(a.redF() * (1 - share) + b.redF() * share),
-                            static_cast<float>(a.greenF() * (1 - share) + b.greenF() * share),
-                            static_cast<float>(a.blueF() * (1 - share) + b.blueF() * share));
 }
 
 } // namespace
