@@ -225,8 +225,10 @@ bool SampleFile::append(std::span<const Sample> samples, std::span<const History
                                {event.at, static_cast<int>(event.kind), event.target.isNull() ? u""_s : event.target,
                                 QString::fromUtf8(facts)});
     }
-    if (!finish(isGood))
+    if (!finish(isGood)) {
+        makeRoom();
         return false;
+    }
     for (const auto &[target, batch] : batches) {
         m_targets[target].rows.push_back({rows[target], newestOf(batch)});
         for (const TailSample &sample : batch)

@@ -48,8 +48,8 @@ public:
         Checkpoint, ///< a checkpoint was made instead, which waits for the disk
         Failed
     };
-    /// Folds tails whose hour is over, rolls up completed days and deletes old data. Targets are staggered over the
-    /// hour. Each call runs one slice of a few milliseconds, so that a sweep never waits for a day's roll-up. If the
+    /// Folds tails whose hour is over, rolls up completed days and deletes old data. Targets are staggered over five
+    /// minutes. Each call runs one slice of a few milliseconds, so that a sweep never waits for a day's roll-up. If the
     /// program is killed between two slices, the work is repeated with the same result.
     /// `slice`: the slice ends with the step that reaches this time; zero: after each step.
     Tidied tidy(qint64 now, std::chrono::microseconds slice = SliceTime);
@@ -110,7 +110,10 @@ private:
     bool advance(Job &job);
     bool foldNext(Job &job);
     bool rollNext(Job &job);
-    Tidied dropFolded(qint64 now);
+    bool isAllFolded(qint64 now) const;
+    bool dropSomeFolded();
+    /// After a failed write: frees what can be freed for the next attempt. Keeps error().
+    void makeRoom();
     bool forgetNext(Job &job);
     void takeHold(Job &job);
     bool writeTail(const QString &target, std::span<const TailSample> samples, qint64 *row);

@@ -160,8 +160,10 @@ SeriesLine SampleFile::lineOf(const SeriesKey &key, const SeriesQuery &query, st
         take(Tier::Minute, minuteFrom, rawFrom);
         if (to >= rawFrom)
             raw = rawOf(series, std::max(from, rawFrom), to);
+        // The tail may still hold samples of a day that is rolled up.
+        const qint64 tailFrom = line.points.empty() ? from : std::max(from, rawFrom);
         for (const RawSample &sample : m_series[series].tail) {
-            if (sample.at >= from && sample.at <= to)
+            if (sample.at >= tailFrom && sample.at <= to)
                 raw.push_back(sample);
         }
     }

@@ -85,8 +85,12 @@ SampleFile::Tidied SampleFile::tidy(qint64 now, std::chrono::microseconds slice)
     }
     if (!m_job)
         m_job = nextJob(now);
-    if (!m_job)
-        return dropFolded(now);
+    if (!m_job) {
+        // The rows of all targets share their pages. Deleting them target by target would write each page many times.
+        if (m_foldedRows.empty() || !isAllFolded(now))
+            return Tidied::All;
+        return dropSomeFolded() ? Tidied::Part : Tidied::Failed;
+    }
     const auto end = SteadyClock::now() + slice;
     bool isGood = begin();
     if (isGood) {
@@ -97,6 +101,7 @@ SampleFile::Tidied SampleFile::tidy(qint64 now, std::chrono::microseconds slice)
     }
     if (!isGood) {
         m_job.reset(); // starts over once there is space again
+        makeRoom();
         return Tidied::Failed;
     }
     m_commits += CommitsOfSlice - 1;
@@ -210,22 +215,31 @@ bool SampleFile::rollNext(Job &job)
     return rollUp(job.series[job.next++], job.day, *job.restarts);
 }
 
-/// The rows of all targets share their pages. Deleting them target by target would write each page many times, so this
-/// waits until all targets are folded.
-SampleFile::Tidied SampleFile::dropFolded(qint64 now)
+bool SampleFile::isAllFolded(qint64 now) const
 {
-    const auto isWaiting = [hour = beginOf(now, HourMs)](const auto &entry) {
-        return entry.second.oldest != 0 && entry.second.oldest < hour;
-    };
-    if (m_foldedRows.empty() || std::ranges::any_of(m_targets, isWaiting))
-        return Tidied::All;
+    return std::ranges::all_of(m_targets, [hour = beginOf(now, HourMs)](const auto &entry) {
+        return entry.second.oldest == 0 || entry.second.oldest >= hour;
+    });
+}
+
+bool SampleFile::dropSomeFolded()
+{
     const auto end = std::ranges::next(m_foldedRows.begin(), TailRowsAtOnce, m_foldedRows.end());
     const auto drop = [this](qint64 row) { return run("DELETE FROM tail WHERE id = ?", {row}); };
     if (!begin() || !finish(std::all_of(m_foldedRows.begin(), end, drop)))
-        return Tidied::Failed;
+        return false;
     m_commits += CommitsOfSlice - 1;
     m_foldedRows.erase(m_foldedRows.begin(), end);
-    return Tidied::Part;
+    return true;
+}
+
+void SampleFile::makeRoom()
+{
+    const QSqlError why = m_error;
+    bool isGood = storeTroubleOf(why) == StoreTrouble::Full;
+    while (isGood && !m_foldedRows.empty())
+        isGood = dropSomeFolded();
+    m_error = why;
 }
 
 bool SampleFile::forgetSome(const char *statement, const QVariantList &values, bool *isAll)

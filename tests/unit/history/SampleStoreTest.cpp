@@ -390,6 +390,55 @@ TEST_F(SampleStoreTest, AFullDiskIsSaidAndLaterMadeGood)
     EXPECT_EQ(points(*store, Begin, Begin + DayMs).size(), 3000U);
 }
 
+/// Ten targets with a sample for each minute of the hour before `end`, tidied at a time when only some are due.
+void foldSome(SampleFile &file, qint64 end)
+{
+    for (qint64 at = end - HourMs; at < end; at += MinuteMs) {
+        std::vector<Sample> samples;
+        for (int i = 0; i < 10; ++i)
+            samples.push_back({{u"app%1"_s.arg(i), Goroutines.metric}, at, 7});
+        ASSERT_TRUE(file.append(samples, {}));
+    }
+    for (auto tidied = SampleFile::Tidied::Part; tidied != SampleFile::Tidied::All;) {
+        tidied = file.tidy(end + 5 * MinuteMs / 2);
+        ASSERT_NE(tidied, SampleFile::Tidied::Failed);
+    }
+}
+
+TEST_F(SampleStoreTest, ADayThatIsRolledUpIsNotReadFromTheTailAgain)
+{
+    foldSome(*SampleFile::open(path(), {}, {}).value(), Begin);
+    const auto file = SampleFile::open(path(), {}, {}, Database::Mode::ReadOnly).value();
+    SeriesQuery query{.keys = {}, .from = Begin - 7 * DayMs, .to = Begin + HourMs, .columns = 1000};
+    for (const SeriesInfo &series : file->catalogue())
+        query.keys.push_back(series.key);
+    std::set<Tier> tiers;
+    for (const SeriesLine &line : file->read(query, {}, {}).lines) {
+        tiers.insert(line.tier);
+        EXPECT_TRUE(std::ranges::is_sorted(line.points, {}, &SeriesPoint::at));
+    }
+    EXPECT_EQ(tiers, (std::set{Tier::Raw, Tier::Minute}));
+}
+
+TEST_F(SampleStoreTest, OnAFullDiskFoldedRowsDoNotWaitForTheOthers)
+{
+    int pages = 1'000'000;
+    int rows = 0;
+    const auto hook = [&](const QSqlDatabase &database) {
+        QSqlQuery query(u"PRAGMA max_page_count = %1"_s.arg(pages), database);
+        ASSERT_TRUE(query.exec(u"SELECT count(*) FROM tail"_s) && query.next());
+        rows = query.value(0).toInt();
+    };
+    const auto file = SampleFile::open(path(), {}, hook).value();
+    foldSome(*file, Begin);
+    ASSERT_EQ(rows, 600);
+    pages = 1;
+    EXPECT_FALSE(file->append(std::vector<Sample>(10'000, {Goroutines, Begin, 1.0 / 3}), {}));
+    EXPECT_EQ(storeTroubleOf(file->error()), StoreTrouble::Full);
+    EXPECT_TRUE(file->append({}, {}));
+    EXPECT_LT(rows, 600);
+}
+
 TEST_F(SampleStoreTest, ADamagedFileStopsNothing)
 {
     auto store = open();
