@@ -428,7 +428,9 @@ void Watch::Private::startCanary()
             return;
         Observation observation = seen;
         m_redaction.hideIn(observation);
-        betweenSnapshots([this, observation] {
+        betweenSnapshots([this, observation, generation = m_generation] {
+            if (generation != m_generation)
+                return;
             m_snapshots->observe(observation);
             if (m_options.history)
                 m_options.history->observed(observation, m_clock.utc(), m_file->targetName(observation.spec->target));
