@@ -6,9 +6,6 @@
 #include <QJsonDocument>
 #include <QLocalSocket>
 #include <QSaveFile>
-#include <fcntl.h>
-#include <sys/file.h>
-#include <unistd.h>
 
 namespace rollcall {
 
@@ -36,10 +33,8 @@ RehearsalServer::~RehearsalServer()
         socket->flush(); // the answer to `quit`
     }
     m_server.close();
-    if (m_lock >= 0) {
+    if (m_lock)
         QFile::remove(m_place.clusterFile());
-        ::close(m_lock);
-    }
 }
 
 Result<void> RehearsalServer::start()
@@ -47,18 +42,12 @@ Result<void> RehearsalServer::start()
     Result<void> prepared = m_place.prepare();
     if (!prepared)
         return prepared;
-    const int lock =
-        ::open(QFile::encodeName(m_place.lockFile()).constData(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
-    if (lock < 0 || ::flock(lock, LOCK_EX | LOCK_NB) != 0) {
-        const bool isRunning = lock >= 0 && errno == EWOULDBLOCK;
-        const QString reason = qt_error_string(errno);
-        if (lock >= 0)
-            ::close(lock);
-        return isRunning ? Error{u"rehearsal.running"_s,
-                                 u"another rehearsal is running; type quit there, or end its process"_s}
-                         : Error{u"rehearsal.no_folder"_s, u"%1: %2"_s.arg(m_place.lockFile(), reason)};
-    }
-    m_lock = lock;
+    auto lock = FileLock::take(m_place.lockFile());
+    if (!lock && lock.error().code == FileLock::Held)
+        return Error{u"rehearsal.running"_s, u"another rehearsal is running; type quit there, or end its process"_s};
+    if (!lock)
+        return Error{u"rehearsal.no_folder"_s, u"%1: %2"_s.arg(m_place.lockFile(), lock.error().message)};
+    m_lock = std::move(lock).value();
     if (const auto nodes = m_cluster.nodeStates(); !nodes.empty())
         m_release = nodes.front().installed;
     QSaveFile file(m_place.clusterFile());

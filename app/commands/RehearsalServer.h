@@ -3,6 +3,7 @@
 #pragma once
 
 #include "base/Clock.h"
+#include "base/FileLock.h"
 #include "commands/DemoConsole.h"
 #include "watch/RehearsalPlace.h"
 
@@ -62,7 +63,7 @@ private:
     QList<QLocalSocket *> m_sockets;
     QJsonObject m_told;
     bool m_isOwned = true;
-    int m_lock = -1;
+    std::unique_ptr<FileLock> m_lock;
 };
 
 } // namespace rollcall

@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/Database.h"
 
+#include "base/FileLock.h"
 #include "history/DatabaseGuard.h"
 
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
-#include <QLockFile>
 #include <QSqlError>
 #include <QSqlQuery>
 #include <QUuid>
@@ -80,27 +80,6 @@ bool makeEmpty(QFile &file)
     return file.open(QIODevice::WriteOnly) && file.setPermissions(OwnerOnly);
 }
 
-/// Takes the lock unless its owner is alive. An empty lock file remains if the machine or the program stopped between
-/// creating and filling it. It names no owner that could be found dead, so it would block forever.
-bool take(QLockFile &lock)
-{
-    if (lock.tryLock(0))
-        return true;
-    const auto isUnsigned = [&lock] {
-        qint64 pid = 0;
-        QString host;
-        QString program;
-        return lock.error() == QLockFile::LockFailedError && !lock.getLockInfo(&pid, &host, &program);
-    };
-    // Another program may be about to fill it in, so wait first.
-    constexpr int Patience = 200; // milliseconds
-    if (!isUnsigned())
-        return false;
-    if (lock.tryLock(Patience))
-        return true;
-    return isUnsigned() && lock.removeStaleLockFile() && lock.tryLock(0);
-}
-
 } // namespace
 
 StoreTrouble storeTroubleOf(const QSqlError &error)
@@ -152,17 +131,17 @@ Result<std::unique_ptr<Database>> Database::open(const QString &path, const Sche
     if (mode == Mode::Write) {
         if (!QFileInfo::exists(folder) && QDir().mkpath(folder))
             QFile::setPermissions(folder, OwnerOnly | QFileDevice::ExeOwner);
-        database->m_lock = std::make_unique<QLockFile>(QString(path + u".lock"_s));
-        database->m_lock->setStaleLockTime(0);
-        if (!take(*database->m_lock)) {
-            const bool isHeld = database->m_lock->error() == QLockFile::LockFailedError;
-            suffer(isHeld ? StoreTrouble::Locked : StoreTrouble::ReadOnly,
-                   isHeld ? u"another copy of the program writes %1: this one only reads it"_s.arg(path)
-                          : u"%1 cannot be written: make it writable, or set XDG_DATA_HOME to a folder that is"_s.arg(
-                                folder));
-            database->m_lock.reset();
+        if (auto lock = FileLock::take(path + u".lock"_s)) {
+            database->m_lock = std::move(lock).value();
+        } else if (lock.error().code == FileLock::Held) {
+            suffer(StoreTrouble::Locked, u"another copy of the program writes %1: this one only reads it"_s.arg(path));
+        } else if (QFileInfo(folder).isWritable()) {
+            suffer(StoreTrouble::ReadOnly,
+                   u"%1.lock cannot be locked (%2): remove it if no copy of the program is running"_s.arg(
+                       path, lock.error().message));
         } else {
-            QFile::setPermissions(database->m_lock->fileName(), OwnerOnly);
+            suffer(StoreTrouble::ReadOnly,
+                   u"%1 cannot be written: make it writable, or set XDG_DATA_HOME to a folder that is"_s.arg(folder));
         }
         if (const QFileInfo file(path); database->m_lock && file.exists() && !file.isWritable()) {
             suffer(StoreTrouble::ReadOnly, u"%1 cannot be written: make it writable"_s.arg(path));

@@ -10,9 +10,9 @@
 #include <memory>
 #include <vector>
 
-class QLockFile;
-
 namespace rollcall {
+
+class FileLock;
 
 /// Why a store cannot write. The watch continues, and existing data stays readable if possible.
 enum class StoreTrouble {
@@ -81,7 +81,7 @@ private:
     QString m_path;
     Stop m_stop; ///< must outlive the connection
     QSqlDatabase m_connection;
-    std::unique_ptr<QLockFile> m_lock;
+    std::unique_ptr<FileLock> m_lock;
     StoreTrouble m_trouble = StoreTrouble::None;
     QString m_detail;
     QString m_note;

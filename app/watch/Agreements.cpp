@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/Agreements.h"
 
+#include "base/FileLock.h"
 #include "base/JsonReading.h"
 #include "watch/TrustPlan.h"
 
-#include <QDeadlineTimer>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -17,7 +17,6 @@
 #include <chrono>
 #include <fcntl.h>
 #include <map>
-#include <poll.h>
 #include <pwd.h>
 #include <sys/file.h>
 #include <sys/stat.h>
@@ -168,36 +167,6 @@ Result<void> writeFile(const QString &path, const QByteArray &bytes)
     return Error{u"agreements.unwritable"_s, u"%1 cannot be written: %2"_s.arg(path, file.errorString())};
 }
 
-/// A lock held by one process at a time. The system releases it however that process ends.
-class WriteLock
-{
-public:
-    explicit WriteLock(const QString &path)
-        : m_file(::open(QFile::encodeName(path).constData(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600))
-    {
-        const QDeadlineTimer deadline(LongestWaitForLock);
-        while (m_file >= 0 && !m_isHeld && !deadline.hasExpired()) {
-            m_isHeld = ::flock(m_file, LOCK_EX | LOCK_NB) == 0;
-            if (!m_isHeld && errno != EWOULDBLOCK && errno != EINTR)
-                break;
-            if (!m_isHeld)
-                ::poll(nullptr, 0, 5);
-        }
-    }
-    ~WriteLock()
-    {
-        if (m_file >= 0)
-            ::close(m_file);
-    }
-    WriteLock(const WriteLock &) = delete;
-    WriteLock &operator=(const WriteLock &) = delete;
-    bool isHeld() const { return m_isHeld; }
-
-private:
-    int m_file;
-    bool m_isHeld = false;
-};
-
 /// The folders of demonstrations that contain one of these secrets.
 std::set<QString> demoFolders(const std::vector<Agreement> &agreements)
 {
@@ -325,9 +294,9 @@ Result<void> Agreements::agree(const std::vector<Agreement> &agreements)
         return {};
     if (!QDir().mkpath(QFileInfo(m_path).path()))
         return Error{u"agreements.unwritable"_s, u"%1 cannot be made"_s.arg(QFileInfo(m_path).path())};
-    const WriteLock lock(m_path + u".lock"_s);
-    if (!lock.isHeld())
-        return Error{u"agreements.locked"_s, u"%1 cannot be written: its lock cannot be had"_s.arg(m_path)};
+    const auto lock = FileLock::take(m_path + u".lock"_s, LongestWaitForLock);
+    if (!lock)
+        return Error{u"agreements.locked"_s, u"%1 cannot be written: %2"_s.arg(m_path, lock.error().message)};
     // Read the file again, so that agreements stored by other processes are kept.
     Content content = readFile(m_path);
     if (content.isNewer)

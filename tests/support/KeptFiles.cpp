@@ -21,6 +21,9 @@ void keep(const char *path)
         return;
     constexpr std::size_t LongestName = 200;
     std::string name(path);
+    // Locks come and go by the thousand, and nothing is ever written to them.
+    if (struct stat about = {}; name.ends_with(".lock") && lstat(path, &about) == 0 && about.st_size == 0)
+        return;
     std::replace(name.begin(), name.end(), '/', '%');
     name.erase(0, name.size() - std::min(name.size(), LongestName));
     // If the name already exists, the next folder is used, so that a database and its log end up in the same one.

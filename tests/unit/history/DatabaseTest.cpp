@@ -3,6 +3,7 @@
 #include "history/Database.h"
 
 #include <QFile>
+#include <QLockFile>
 #include <QSqlQuery>
 #include <QTemporaryDir>
 #include <QVariant>
@@ -59,20 +60,45 @@ TEST(Database, ASecondWriterOnlyReads)
     EXPECT_TRUE(query.exec(u"SELECT x FROM a"_s) && query.next());
 }
 
-TEST(Database, ALockThatNobodySignedHoldsNobodyUp)
+TEST(Database, NothingThatAKilledWriterLeftHoldsUpTheNext)
 {
     const QTemporaryDir folder;
     const QString path = folder.filePath(u"h.sqlite"_s);
-    for (const QByteArray &left : {QByteArray(), QByteArray("\n"), QByteArray("12x\nroll")}) {
-        QFile lock(path + u".lock"_s);
-        ASSERT_TRUE(lock.open(QFile::WriteOnly));
-        lock.write(left);
-        lock.close();
+    // Process 1 is alive, as a dead writer's number is once it has been reused.
+    for (const char *left : {"", "\n", "12x\nroll", "1\n\n\n", "4194305\nrollcall\nformer-host-name\n"}) {
+        for (const QString &suffix : {u".lock"_s, u".lock.rmlock"_s}) {
+            QFile lock(path + suffix);
+            ASSERT_TRUE(lock.open(QFile::WriteOnly));
+            lock.write(left);
+        }
         const auto opened = Database::open(path, schemaOf(1), Database::Mode::Write);
         ASSERT_TRUE(opened.ok());
-        EXPECT_EQ(opened.value()->trouble(), StoreTrouble::None) << left.toStdString();
-        EXPECT_TRUE(opened.value()->canWrite());
+        EXPECT_EQ(opened.value()->trouble(), StoreTrouble::None) << left;
     }
+}
+
+TEST(Database, RespectsTheLockOfAnOlderVersionThatStillRuns)
+{
+    const QTemporaryDir folder;
+    const QString path = folder.filePath(u"h.sqlite"_s);
+    ASSERT_TRUE(Database::open(path, schemaOf(1), Database::Mode::Write).ok());
+    QLockFile older(path + u".lock"_s);
+    ASSERT_TRUE(older.tryLock(0));
+    const auto opened = Database::open(path, schemaOf(1), Database::Mode::Write);
+    ASSERT_TRUE(opened.ok());
+    EXPECT_EQ(opened.value()->trouble(), StoreTrouble::Locked);
+}
+
+TEST(Database, NamesALockFileThatItCannotUse)
+{
+    const QTemporaryDir folder;
+    const QString path = folder.filePath(u"h.sqlite"_s);
+    ASSERT_TRUE(Database::open(path, schemaOf(1), Database::Mode::Write).ok());
+    ASSERT_TRUE(QFile::link(path, path + u".lock"_s));
+    const auto opened = Database::open(path, schemaOf(1), Database::Mode::Write);
+    ASSERT_TRUE(opened.ok());
+    EXPECT_EQ(opened.value()->trouble(), StoreTrouble::ReadOnly);
+    EXPECT_TRUE(opened.value()->detail().contains(u"h.sqlite.lock cannot be locked"_s));
 }
 
 TEST(Database, SetsAFileThatIsNoDatabaseAside)
