@@ -304,7 +304,7 @@ void SecretScan::takeBare(qsizetype from, bool isKey, Hiding kind)
     } else {
         // The name may be the first half of a password: user:my-secret:1@tcp(host)
         if (const qsizetype at = value.lastIndexOf('@'); at >= 0 && isDataSourceAddress(m_text, from + at)) {
-            const qsizetype password = dataSourcePasswordBefore(m_text, from + at);
+            const qsizetype password = dataSourcePasswordBefore(m_text, from);
             if (password >= 0 && endBefore(Blank, m_text.first(from), password) == from)
                 hide(password, from, HiddenBy::Pattern);
         }
