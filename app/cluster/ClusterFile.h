@@ -231,7 +231,7 @@ struct TargetSettings
     std::chrono::milliseconds retryAfter{15000};
     std::chrono::milliseconds startupGrace{0};
     InstallSettings install; ///< all values are set
-    QString ssh;             ///< `user@host:port` where the read-only commands may run; empty: nowhere
+    QString ssh;             ///< `user@host:port` where commands for this target may run; empty: nowhere
 };
 
 /// Where a file was loaded from. Loading makes every path absolute; this keeps the original spelling, so that saving to

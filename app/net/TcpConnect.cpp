@@ -124,6 +124,7 @@ private:
     /// Called when the peer has closed and everything is read.
     void answered()
     {
+        m_result.answer.squeeze(); // it may be the socket's whole buffer
         if (m_result.answer.isEmpty())
             set(NetFailure::Closed, u"%1 closed the connection without an answer"_s.arg(m_where));
         deliver();

@@ -119,6 +119,14 @@ TEST_F(TcpQuestionTest, TheAnswerIsAllThatComesUntilThePeerCloses)
     EXPECT_EQ(faults, 0);
 }
 
+TEST_F(TcpQuestionTest, AShortAnswerDoesNotKeepRoomForTheLongest)
+{
+    answerAndClose("world");
+    ask();
+    ASSERT_EQ(results.size(), 1U);
+    EXPECT_LT(results.front().answer.capacity(), 1000);
+}
+
 TEST_F(TcpQuestionTest, ALongAnswerIsWhole)
 {
     QByteArray answer;
