@@ -8,6 +8,7 @@
 #include "ui/dialogs/ClusterEditorRow.h"
 #include "ui/dialogs/SecretDialog.h"
 #include "ui/help/Help.h"
+#include "ui/widgets/Speech.h"
 #include "ui/widgets/WrapLayout.h"
 #include "ui/widgets/WrappedLabel.h"
 
@@ -359,7 +360,7 @@ void ClusterEditor::summarize(const QStringList &lines, const QColor &ink)
     QPalette colours = m_summary->palette();
     colours.setColor(QPalette::WindowText, ink);
     m_summary->setPalette(colours);
-    m_summary->setSentence(lines.join(u" · "_s));
+    speech::setStatus(*m_summary, lines.join(u" · "_s));
 }
 
 void ClusterEditor::testNode()

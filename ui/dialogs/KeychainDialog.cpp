@@ -6,6 +6,7 @@
 #include "ui/dialogs/SecretDialog.h"
 #include "ui/help/Help.h"
 #include "ui/theme/Theme.h"
+#include "ui/widgets/Speech.h"
 #include "ui/widgets/WrapLayout.h"
 
 #include <QInputDialog>
@@ -59,7 +60,8 @@ KeychainDialog::KeychainDialog(const Theme &theme, Prompts &prompts, ClusterSecr
     row->addStretch();
     add(u"close"_s, tr("Close"), &KeychainDialog::reject);
     load();
-    m_status->setText(
+    speech::setStatus(
+        *m_status,
         m_names.isEmpty()
             ? tr("This cluster uses no keychain entry that you have agreed to. To add one, edit the cluster file.")
             : tr("The cluster file refers to these keychain entries."));
@@ -89,13 +91,14 @@ QString KeychainDialog::selected() const
 
 WritableStore::Done KeychainDialog::awaitKeychain(const QString &success)
 {
-    m_status->setText(tr("Waiting for the keychain…"));
+    speech::setStatus(*m_status, tr("Waiting for the keychain…"));
     for (QWidget *button : std::as_const(m_buttons))
         button->setEnabled(false);
     return [this, alive = QPointer(this), success](const Result<void> &outcome) {
         if (!alive)
             return;
-        m_status->setText(outcome ? success
+        speech::setStatus(*m_status,
+                          outcome ? success
                                   : tr("That did not work: %1").arg(Wording::plain(outcome.error().message, 300)));
         load();
     };
@@ -110,7 +113,7 @@ void KeychainDialog::replace()
                  : QString();
     auto *dialog = new SecretDialog(m_theme, m_secrets.vault(), selected(), warning, this);
     connect(dialog, &QDialog::accepted, this, [this] {
-        m_status->setText(tr("The value was replaced."));
+        speech::setStatus(*m_status, tr("The value was replaced."));
         load();
     });
     dialog->open();

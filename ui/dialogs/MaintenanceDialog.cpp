@@ -6,6 +6,7 @@
 #include "ui/models/IncidentsModel.h"
 #include "ui/models/Words.h"
 #include "ui/widgets/ParagraphDelegate.h"
+#include "ui/widgets/Speech.h"
 
 #include <QComboBox>
 #include <QDateTimeEdit>
@@ -118,7 +119,7 @@ void MaintenanceDialog::check()
         fault = tr("The end is before the beginning.");
     else if (m_reason->text().trimmed().isEmpty())
         fault = tr("Enter a reason.");
-    m_fault->setText(fault);
+    speech::setStatus(*m_fault, fault);
     m_add->setEnabled(fault.isEmpty());
 }
 

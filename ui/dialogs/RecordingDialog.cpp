@@ -7,6 +7,7 @@
 #include "history/FlightRecorder.h"
 #include "ui/help/Help.h"
 #include "ui/models/Words.h"
+#include "ui/widgets/Speech.h"
 
 #include <QComboBox>
 #include <QDateTimeEdit>
@@ -195,7 +196,7 @@ void RecordingDialog::check()
     else if (m_path->text().trimmed().isEmpty())
         fault = tr("Enter a file name.");
     m_kept->setText(kept);
-    m_line->setText(fault);
+    speech::setStatus(*m_line, fault);
     m_export->setEnabled(fault.isEmpty() && m_recorded);
     showState();
 }
@@ -235,7 +236,7 @@ void RecordingDialog::start()
             return;
         m_progress = std::make_shared<ExportProgress>();
         m_bar->setValue(0);
-        m_line->setText(tr("Writing…"));
+        speech::setStatus(*m_line, tr("Writing…"));
         m_export->setEnabled(false);
         m_timer->start();
         showState();
@@ -262,16 +263,17 @@ void RecordingDialog::finish(const QString &path, const Result<void> &result)
     m_export->setEnabled(true);
     showState();
     if (result) {
-        m_line->setText(tr("Saved: %1, %2.").arg(path, QLocale().formattedDataSize(QFileInfo(path).size(), 1)));
+        speech::setStatus(*m_line,
+                          tr("Saved: %1, %2.").arg(path, QLocale().formattedDataSize(QFileInfo(path).size(), 1)));
         Q_EMIT exported(path);
         return;
     }
     const QString &code = result.error().code;
-    m_line->setText(code == u"recording.empty"_s       ? tr("Nothing is recorded in this span.")
-                    : code == u"recording.cancelled"_s ? tr("Cancelled. Nothing was written.")
-                    : code == u"recording.unavailable"_s
-                        ? tr("The recording cannot be read: %1").arg(result.error().message)
-                        : tr("The file cannot be written: %1").arg(result.error().message));
+    speech::setStatus(*m_line, code == u"recording.empty"_s       ? tr("Nothing is recorded in this span.")
+                               : code == u"recording.cancelled"_s ? tr("Cancelled. Nothing was written.")
+                               : code == u"recording.unavailable"_s
+                                   ? tr("The recording cannot be read: %1").arg(result.error().message)
+                                   : tr("The file cannot be written: %1").arg(result.error().message));
 }
 
 void RecordingDialog::reject()

@@ -6,6 +6,7 @@
 #include "secrets/SecretVault.h"
 #include "ui/help/Help.h"
 #include "ui/theme/Theme.h"
+#include "ui/widgets/Speech.h"
 
 #include <QDialogButtonBox>
 #include <QLabel>
@@ -81,7 +82,7 @@ void SecretDialog::refresh()
 void SecretDialog::store()
 {
     m_value->setReadOnly(true);
-    m_status->setText(tr("Waiting for the keychain…"));
+    speech::setStatus(*m_status, tr("Waiting for the keychain…"));
     m_status->show();
     refresh();
     m_vault.write(m_name, typed(), [this, alive = QPointer(this)](const Result<SecretVault::Place> &place) {
@@ -90,7 +91,7 @@ void SecretDialog::store()
         if (place)
             return accept();
         m_value->setReadOnly(false);
-        m_status->setText(tr("Not stored: %1").arg(Wording::plain(place.error().message, 300)));
+        speech::setStatus(*m_status, tr("Not stored: %1").arg(Wording::plain(place.error().message, 300)));
         m_keep->show();
         refresh();
     });

@@ -3,6 +3,7 @@
 #include "ui/help/HelpWindow.h"
 
 #include "ui/help/HelpBrowser.h"
+#include "ui/widgets/Speech.h"
 
 #include <QBoxLayout>
 #include <QFile>
@@ -134,7 +135,7 @@ void HelpWindow::search()
             (*it)->parent()->setHidden(false);
         hasMatch = hasMatch || matches;
     }
-    m_nothing->setVisible(!hasMatch);
+    speech::showStatus(*m_nothing, !hasMatch);
 }
 
 void HelpWindow::openBestMatch()

@@ -9,6 +9,7 @@
 #include "ui/widgets/Mnemonic.h"
 #include "ui/widgets/NotificationSettings.h"
 #include "ui/widgets/PageHead.h"
+#include "ui/widgets/Speech.h"
 #include "ui/widgets/WrapLayout.h"
 
 #include <QAction>
@@ -292,7 +293,7 @@ void SettingsPage::filter()
         section.widget->setVisible(matches);
         isAnyShown = isAnyShown || matches;
     }
-    m_nothing->setVisible(!isAnyShown);
+    speech::showStatus(*m_nothing, !isAnyShown);
 }
 
 void SettingsPage::showCluster(ClusterKey cluster)

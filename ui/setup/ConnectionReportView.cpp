@@ -65,10 +65,12 @@ ConnectionReportView::ConnectionReportView(const Theme &theme, bool offersCaFile
     (new QVBoxLayout(this))->setContentsMargins(0, 0, 0, 0);
 }
 
-void ConnectionReportView::setReport(const ConnectionReport &report)
+bool ConnectionReportView::setReport(const ConnectionReport &report)
 {
-    if (std::exchange(m_report, report) != report)
-        rebuild();
+    if (std::exchange(m_report, report) == report)
+        return false;
+    rebuild();
+    return true;
 }
 
 void ConnectionReportView::rebuild()

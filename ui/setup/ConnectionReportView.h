@@ -21,7 +21,8 @@ class ConnectionReportView final : public QWidget
 
 public:
     ConnectionReportView(const Theme &theme, bool offersCaFile, QWidget *parent = nullptr);
-    void setReport(const ConnectionReport &report);
+    /// Returns whether it differs from the one shown before.
+    bool setReport(const ConnectionReport &report);
 
 Q_SIGNALS:
     void remedyAccepted();

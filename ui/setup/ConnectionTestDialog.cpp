@@ -4,6 +4,7 @@
 
 #include "ui/help/Help.h"
 #include "ui/setup/ConnectionReportView.h"
+#include "ui/widgets/Speech.h"
 #include "ui/widgets/WrappedLabel.h"
 
 #include <QDialogButtonBox>
@@ -54,7 +55,7 @@ void ConnectionTestDialog::start()
 {
     m_test.reset();
     m_view->setReport({});
-    m_status->setSentence(tr("Testing %1…").arg(m_file.targetName(m_target)));
+    speech::setStatus(*m_status, tr("Testing %1…").arg(m_file.targetName(m_target)));
     m_route = std::make_unique<JumpRoute>(m_means, m_file.isProxy(m_target) ? QString() : m_file.jumpHost);
     connect(m_route.get(), &JumpRoute::settled, this, [this] {
         m_test = std::make_unique<ConnectionTest>(m_means, m_file, m_target, *m_route, m_isAgreed);
@@ -70,9 +71,11 @@ void ConnectionTestDialog::refresh()
         report.advice = tr("If that name is yours, put it in the node's URL and this address in connectTo.");
     }
     m_view->setReport(report);
-    if (m_test->isFinished())
-        m_status->setSentence((report.hasFailed() ? tr("The test of %1 stopped") : tr("%1 is reachable"))
-                                  .arg(m_file.targetName(m_target)));
+    if (!m_test->isFinished())
+        return;
+    const QString outcome = report.hasFailed() ? tr("The test of %1 stopped") : tr("%1 is reachable");
+    speech::setStatus(*m_status, outcome.arg(m_file.targetName(m_target)));
+    speech::say(*this, speech::textIn(*m_view));
 }
 
 void ConnectionTestDialog::acceptRemedy()
@@ -81,7 +84,7 @@ void ConnectionTestDialog::acceptRemedy()
     m_isAgreed = report.remedy == Remedy::SendSecret; // another key is another destination
     if (report.remedy == Remedy::AcceptHostKey) {
         if (const Result<void> kept = m_route->acceptHostKey(); !kept)
-            return m_status->setSentence(kept.error().message);
+            return speech::setStatus(*m_status, kept.error().message);
     } else if (report.remedy == Remedy::TrustCertificate) {
         TlsSettings tls = m_file.settings(m_target).tls;
         tls.pin = report.pin;

@@ -3,6 +3,7 @@
 #include "ui/setup/CredentialForm.h"
 
 #include "ui/setup/ConnectionReportView.h"
+#include "ui/widgets/Speech.h"
 #include "ui/widgets/WrapLayout.h"
 #include "ui/widgets/WrappedLabel.h"
 
@@ -65,7 +66,7 @@ CredentialForm::CredentialForm(const Theme &theme, Discovery &discovery)
     connect(m_test, &QPushButton::clicked, this, [this] { m_discovery.tryCredential(typed()); });
     connect(&discovery, &Discovery::changed, this, &CredentialForm::refresh);
     connect(&discovery, &Discovery::lookedUp, this, [this, outcome](const QString &message, bool needsCode) {
-        outcome->setSentence(message);
+        speech::setStatus(*outcome, message);
         outcome->show();
         m_needsCode = needsCode;
         m_code->clear();

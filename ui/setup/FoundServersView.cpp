@@ -5,6 +5,8 @@
 #include "cluster/FieldForms.h"
 #include "ui/setup/ConnectionReportView.h"
 #include "ui/theme/StateShape.h"
+#include "ui/widgets/Mnemonic.h"
+#include "ui/widgets/Speech.h"
 #include "ui/widgets/WrapLayout.h"
 
 #include <QCheckBox>
@@ -88,6 +90,7 @@ QWidget *FoundServersView::makeRoute()
     m_via->lineEdit()->setPlaceholderText(u"user@bastion, http://proxy:3128, socks5h://proxy:1080"_s);
     auto *label = new QLabel(tr("&Jump host or proxy"));
     label->setBuddy(m_via);
+    m_via->lineEdit()->setAccessibleName(withoutMnemonic(label->text()));
     QPushButton *apply = setupParts::button(tr("C&onnect Through It"), "useRoute");
     row->addWidget(label);
     row->addWidget(m_via);
@@ -172,7 +175,9 @@ void FoundServersView::showRow(int index)
 void FoundServersView::showSelected()
 {
     const FoundServer &server = m_discovery.at(selected());
-    m_report->setReport(server.report);
+    // The list has only the last line, so a screen reader would miss what to do about it.
+    if (m_report->setReport(server.report) && server.report.hasFailed())
+        speech::say(*this, speech::textIn(*m_report));
     m_isBalancer->setChecked(server.isBalancer);
     m_isBalancer->setVisible(server.isBalancer || !server.node.product.isEmpty());
     const bool isOffered = server.report.remedy == ConnectionReport::Remedy::OtherRoute;

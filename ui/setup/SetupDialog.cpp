@@ -209,14 +209,12 @@ void SetupDialog::refresh()
 {
     const ClusterFile file = m_discovery.file();
     const QStringList titles{tr("Find the nodes"), tr("Give Rollcall read access (optional)"), tr("Name the cluster")};
-    if (isVisible() && m_title->text() != titles[static_cast<int>(m_step)])
-        speech::say(*this, titles[static_cast<int>(m_step)]);
-    m_title->setSentence(titles[static_cast<int>(m_step)]);
+    speech::setStatus(*m_title, titles[static_cast<int>(m_step)]);
     m_nodesStep->setVisible(m_step == Step::Nodes);
     if (m_access)
         m_access->setVisible(m_step == Step::Access);
     m_saveStep->setVisible(m_step == Step::Save);
-    m_summary->setSentence(summary(file));
+    speech::setStatus(*m_summary, summary(file));
     m_notes->setSentence(saveNotes(file));
     m_servers->setVisible(m_discovery.count() > 0);
     m_servers->setDetailed(m_step != Step::Save);
@@ -225,9 +223,10 @@ void SetupDialog::refresh()
     for (QWidget *part : QWidgetList{m_back, m_servers, m_saveStep})
         part->setEnabled(!m_isSaving);
     m_next->setText(m_step == Step::Save ? tr("&Save and Watch") : tr("&Next"));
+    const bool hasAccess = m_access && !m_access->isIncomplete();
     // Mattermost lists its nodes to a token, so its load balancer is enough to go on.
     const bool isComplete = m_step == Step::Nodes    ? !file.nodes.empty() || file.product == u"mattermost"
-                            : m_step == Step::Access ? !file.nodes.empty() && !m_access->isIncomplete()
+                            : m_step == Step::Access ? !file.nodes.empty() && hasAccess
                                                      : !file.nodes.empty() && !m_name->text().trimmed().isEmpty();
     m_next->setEnabled(isComplete && hasAnswer(m_discovery) && !m_isSaving && !m_discovery.isBusy());
 }

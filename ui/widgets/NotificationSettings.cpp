@@ -3,6 +3,7 @@
 #include "ui/widgets/NotificationSettings.h"
 
 #include "ui/Notifications.h"
+#include "ui/widgets/Speech.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -181,7 +182,8 @@ void NotificationSettings::refresh()
 
 void NotificationSettings::test()
 {
-    m_result->setText(m_notifications.desktop().isAvailable()
+    speech::setStatus(*m_result,
+                      m_notifications.desktop().isAvailable()
                           ? tr("Sent…")
                           : tr("No notification service is running. The notification is shown when one starts."));
     m_result->show();
@@ -192,20 +194,21 @@ void NotificationSettings::onTestFate(DesktopNotices::Fate fate, const QString &
 {
     switch (fate) {
     case DesktopNotices::Fate::Accepted:
-        m_result->setText(tr("The notification service accepted it. If you do not see it, check whether notifications "
+        speech::setStatus(*m_result,
+                          tr("The notification service accepted it. If you do not see it, check whether notifications "
                              "are turned off on this desktop."));
         break;
     case DesktopNotices::Fate::Refused:
-        m_result->setText(tr("The notification service rejected it: %1").arg(detail));
+        speech::setStatus(*m_result, tr("The notification service rejected it: %1").arg(detail));
         break;
     case DesktopNotices::Fate::Clicked:
-        m_result->setText(tr("It was shown and clicked. Everything works."));
+        speech::setStatus(*m_result, tr("It was shown and clicked. Everything works."));
         break;
     case DesktopNotices::Fate::Dismissed:
-        m_result->setText(tr("It was shown and closed."));
+        speech::setStatus(*m_result, tr("It was shown and closed."));
         break;
     case DesktopNotices::Fate::Expired:
-        m_result->setText(tr("It was shown and disappeared by itself."));
+        speech::setStatus(*m_result, tr("It was shown and disappeared by itself."));
         break;
     }
 }

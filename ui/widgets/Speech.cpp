@@ -4,6 +4,7 @@
 
 #include "ui/shell/TabOrder.h"
 #include "ui/widgets/NoticeBar.h"
+#include "ui/widgets/WrappedLabel.h"
 
 #include <QAbstractItemView>
 #include <QAccessibleWidget>
@@ -106,6 +107,28 @@ void say(QWidget &source, const QString &text)
     message->parts.removeIf([&text](const QString &part) { return text.contains(part); });
     message->parts << text;
     message->parts = message->parts.last(std::min(MostParts, message->parts.size()));
+}
+
+void setStatus(QLabel &label, const QString &text)
+{
+    if (!text.isEmpty() && text != label.text() && label.window()->isVisible()) {
+        for (QObject *child : label.window()->children()) {
+            if (auto *message = dynamic_cast<Message *>(child); message && !message->isRead)
+                message->parts.removeAll(label.text()); // no longer true
+        }
+        say(label, text);
+    }
+    if (auto *wrapped = qobject_cast<WrappedLabel *>(&label))
+        wrapped->setSentence(text);
+    else
+        label.setText(text);
+}
+
+void showStatus(QLabel &label, bool isShown)
+{
+    if (isShown && label.isHidden())
+        say(label, label.text());
+    label.setVisible(isShown);
 }
 
 QString sentences(const QStringList &parts)

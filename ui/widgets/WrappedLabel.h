@@ -7,7 +7,7 @@
 namespace rollcall {
 
 /// Plain text with a limited number of lines. Longer texts end with an ellipsis, and are shown in full on hover. Screen
-/// readers treat it as a label, and announce changes of its text.
+/// readers treat it as a label.
 class WrappedLabel : public QLabel
 {
     Q_OBJECT

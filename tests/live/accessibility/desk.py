@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The desk of a blind administrator: X, a window manager, private buses, Orca, and the program in German and dark."""
 import contextlib
+import json
 import os
 import re
 import signal
@@ -103,6 +104,11 @@ class Desk:
         self.app.set_cache_mask(pyatspi.cache.NONE)
         self.window('frame')
 
+    def start_cluster(self, program):
+        """Returns the cluster file of another built-in cluster."""
+        lines = self.start(program, 'demo', stdin=subprocess.PIPE, stdout=subprocess.PIPE).stdout
+        return json.loads(''.join(iter(lines.readline, '}\n')) + '}')
+
     def close(self):
         # Orphans too: the built-in cluster outlives the window, so that a rehearsal can be continued.
         own = f'XDG_RUNTIME_DIR={self.home}'.encode()
@@ -137,6 +143,11 @@ class Desk:
             # closes the menu again, so it is held as a finger would hold it.
             held = ['keydown', 'alt', 'sleep', '0.7', 'key', key[4:], 'keyup', 'alt']
             subprocess.run(['xdotool', *(held if key.startswith('alt+') else ['key', key])], check=True)
+
+    def type(self, text):
+        print('Types:', text, flush=True)
+        self.mark = len(self.speech)
+        subprocess.run(['xdotool', 'type', text], check=True)
 
     def move(self, *keys):
         """Presses keys that must move the focus, and that Orca must answer."""

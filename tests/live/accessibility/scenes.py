@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """scenes.py PROGRAM [TEST...]: the program by keyboard alone, in German and dark. Prints the keys and what Orca says."""
 import atexit
+import json
 import os
 import re
 import sys
@@ -35,7 +36,8 @@ def faults_of(widget):
         if role(widget.parent) != 'split-pane':  # Qt's handle for the mouse
             yield 'no role'
     elif kind == 'filler':
-        if (widget.childCount == 0 and role(widget.parent) != 'text') or ('focusable' in state and name):
+        is_viewport = role(widget.parent) in ('text', 'label')  # Qt calls a text browser a label
+        if (widget.childCount == 0 and not is_viewport) or ('focusable' in state and name):
             yield 'no role'
     elif kind == 'table-cell' and not name:
         table = widget.parent.queryTable()
@@ -209,6 +211,68 @@ class Scenes(unittest.TestCase):
         self.examine()
         self.enter('ctrl+i', 'Vorfälle')
         self.examine()
+        self.say('a', 'Bestätigen dialog')
+        self.examine('dialog')
+        desk.type('bekannt')
+        self.say('Return', 'notification.*Bestätigt')
+
+    def test_7_help(self):
+        self.enter('ctrl+h', 'demonstration')
+        self.say('F1', 'Hilfe dialog')
+        self.examine('dialog')
+        self.say('Down', r'\w+ \w+ \w+')
+        self.say('ctrl+f', 'Hilfe durchsuchen')
+        desk.type('xyzzy')
+        desk.hear('Keine Seite enthält diese Wörter')
+        self.say('Escape', 'frame')
+
+    def test_8_setup_and_secrets(self):
+        """There is no keychain on this desk, so the secret stays in memory."""
+        cluster = desk.start_cluster(PROGRAM)
+        self.say('ctrl+n', 'Neuer Cluster dialog')
+        desk.type('http://127.0.0.1:1')
+        self.say('Return', 'notification.*Nächster Schritt')
+        self.examine('dialog')
+        desk.type(cluster['nodes'][0]['url'])
+        self.say('Return', r'notification.*Mattermost mit \w+ Knoten')
+        self.examine('dialog')
+        self.say('Return', 'Lesezugriff geben')
+        desk.type('wrong')
+        self.examine('dialog')
+        desk.go_to('Weiter')
+        self.say('space', 'Cluster benennen')
+        self.examine('dialog')
+        desk.go_to('Speichern und überwachen')
+        self.say('space', 'frame')
+
+        self.say('ctrl+k', 'Finden dialog')
+        desk.type('Geheimnisse')
+        self.say('Return', 'Geheimnisse dieses Clusters dialog')
+        self.examine('dialog')
+        desk.go_to('Umbenennen')
+        self.say('space', 'Geheimnis umbenennen dialog')
+        self.examine('dialog')
+        self.say('Escape', 'Geheimnisse dieses Clusters')
+        desk.go_to('Neuen Wert eingeben')
+        self.say('space', 'Geheimnis eingeben dialog')
+        self.examine('dialog')
+        desk.type('another')
+        self.say('Return', 'notification.*Der Wert wurde ersetzt')
+        self.say('Escape', 'frame')
+
+    def test_9_consent_and_connection_test(self):
+        path = desk.home / 'stranger.json'
+        path.write_text(json.dumps({'schema': 1, 'name': 'fremd', 'product': 'mattermost', 'token': {'env': 'HOME'},
+                                    'nodes': [{'name': 'app1', 'url': 'http://127.0.0.1:1'}]}))
+        desk.start(PROGRAM, path)
+        desk.hear('Darf „fremd“ das senden. dialog.*Wer diese Server betreibt')
+        self.examine('dialog')
+        self.say('Escape', 'frame')
+        self.say('ctrl+e', 'stranger.json.* dialog')
+        desk.go_to('app1', 'Down')
+        desk.go_to('Verbindung testen')
+        self.say('space', 'notification.*Der Test von app1 .*Nächster Schritt')
+        self.examine('dialog')
 
 
 unittest.main(verbosity=2, warnings='ignore')
