@@ -7,6 +7,7 @@
 #include "support/StrictMessages.h"
 #include "support/SyntheticSeries.h"
 #include "ui/CommandPalette.h"
+#include "ui/Languages.h"
 #include "ui/dialogs/ClusterEditor.h"
 #include "ui/dialogs/KeysDialog.h"
 #include "ui/dialogs/SecretDialog.h"
@@ -18,7 +19,6 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QTabWidget>
-#include <QTranslator>
 #include <array>
 #include <cstdio>
 
@@ -254,12 +254,11 @@ int main(int argc, char **argv)
         return 2;
     }
     QDir().mkpath(arguments[1]);
-    // A third argument is the language; English needs its file, too, for its plural forms.
-    const QLocale locale(arguments.value(3, u"en"_s));
-    QLocale::setDefault(locale);
-    QTranslator texts;
-    if (texts.load(locale, u"rollcall"_s, u"_"_s, u":/i18n"_s))
-        QCoreApplication::installTranslator(&texts);
+    // A third argument is the language.
+    const QTemporaryDir scratch;
+    QSettings settings(scratch.filePath(u"language.ini"_s), QSettings::IniFormat);
+    Languages languages(settings);
+    languages.setChoice(arguments.value(3, u"en"_s));
     const auto make = [&arguments] { return std::make_unique<Stage>(arguments[1], arguments[2]); };
     // A fourth is the one part to be taken.
     const QString wanted = arguments.value(4);
