@@ -729,6 +729,38 @@ Oder nach mmctl auth login:</translation>
         <source> and </source>
         <translation> und </translation>
     </message>
+    <message>
+        <source>%1; expected a cluster file</source>
+        <translation>%1; erwartet: eine Clusterdatei</translation>
+    </message>
+    <message>
+        <source>expected no canary with more than %1 nodes</source>
+        <translation>erwartet: kein Canary bei mehr als %1 Knoten</translation>
+    </message>
+    <message>
+        <source>expected at most %1 paths</source>
+        <translation>erwartet: höchstens %1 Pfade</translation>
+    </message>
+    <message>
+        <source>expected at most %1 headers</source>
+        <translation>erwartet: höchstens %1 Header</translation>
+    </message>
+    <message>
+        <source>longer than 100y</source>
+        <translation>länger als 100y</translation>
+    </message>
+    <message>
+        <source>expected a number with ms, s, m, h, d or y, such as &quot;15s&quot;</source>
+        <translation>erwartet: eine Zahl mit ms, s, m, h, d oder y, etwa &quot;15s&quot;</translation>
+    </message>
+    <message>
+        <source>expected at most %1 items, found %2</source>
+        <translation>erwartet: höchstens %1 Einträge, gefunden: %2</translation>
+    </message>
+    <message>
+        <source>more than a million values; this is no cluster file</source>
+        <translation>mehr als eine Million Werte; das ist keine Clusterdatei</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>

@@ -729,6 +729,38 @@ O bien, después de mmctl auth login:</translation>
         <source>%1; JSON has no comments</source>
         <translation>%1; JSON no admite comentarios</translation>
     </message>
+    <message>
+        <source>%1; expected a cluster file</source>
+        <translation>%1; se esperaba un archivo de clúster</translation>
+    </message>
+    <message>
+        <source>expected no canary with more than %1 nodes</source>
+        <translation>no se admite un canary con más de %1 nodos</translation>
+    </message>
+    <message>
+        <source>expected at most %1 paths</source>
+        <translation>se esperaban como máximo %1 rutas</translation>
+    </message>
+    <message>
+        <source>expected at most %1 headers</source>
+        <translation>se esperaban como máximo %1 cabeceras</translation>
+    </message>
+    <message>
+        <source>longer than 100y</source>
+        <translation>más de 100y</translation>
+    </message>
+    <message>
+        <source>expected a number with ms, s, m, h, d or y, such as &quot;15s&quot;</source>
+        <translation>se esperaba un número con ms, s, m, h, d o y, como &quot;15s&quot;</translation>
+    </message>
+    <message>
+        <source>expected at most %1 items, found %2</source>
+        <translation>se esperaban como máximo %1 elementos, pero hay %2</translation>
+    </message>
+    <message>
+        <source>more than a million values; this is no cluster file</source>
+        <translation>más de un millón de valores; no es un archivo de clúster</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>

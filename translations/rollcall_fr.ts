@@ -729,6 +729,38 @@ Ou, après mmctl auth login :</translation>
         <source>%1; JSON has no comments</source>
         <translation>%1 ; JSON n’admet pas de commentaires</translation>
     </message>
+    <message>
+        <source>%1; expected a cluster file</source>
+        <translation>%1 ; attendu : un fichier de cluster</translation>
+    </message>
+    <message>
+        <source>expected no canary with more than %1 nodes</source>
+        <translation>attendu : pas de canari avec plus de %1 nœuds</translation>
+    </message>
+    <message>
+        <source>expected at most %1 paths</source>
+        <translation>attendu : au plus %1 chemins</translation>
+    </message>
+    <message>
+        <source>expected at most %1 headers</source>
+        <translation>attendu : au plus %1 en-têtes</translation>
+    </message>
+    <message>
+        <source>longer than 100y</source>
+        <translation>plus de 100y</translation>
+    </message>
+    <message>
+        <source>expected a number with ms, s, m, h, d or y, such as &quot;15s&quot;</source>
+        <translation>attendu : un nombre suivi de ms, s, m, h, d ou y, tel que &quot;15s&quot;</translation>
+    </message>
+    <message>
+        <source>expected at most %1 items, found %2</source>
+        <translation>attendu : au plus %1 éléments, trouvé : %2</translation>
+    </message>
+    <message>
+        <source>more than a million values; this is no cluster file</source>
+        <translation>plus d’un million de valeurs ; ce n’est pas un fichier de cluster</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>

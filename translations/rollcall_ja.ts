@@ -729,6 +729,38 @@ Or, after mmctl auth login:</source>
         <source>%1; JSON has no comments</source>
         <translation>%1。JSONにコメントは書けません</translation>
     </message>
+    <message>
+        <source>%1; expected a cluster file</source>
+        <translation>%1。クラスターファイルを指定してください</translation>
+    </message>
+    <message>
+        <source>expected no canary with more than %1 nodes</source>
+        <translation>ノードが%1台を超える場合、カナリアは使えません</translation>
+    </message>
+    <message>
+        <source>expected at most %1 paths</source>
+        <translation>パスは%1個までです</translation>
+    </message>
+    <message>
+        <source>expected at most %1 headers</source>
+        <translation>ヘッダーは%1個までです</translation>
+    </message>
+    <message>
+        <source>longer than 100y</source>
+        <translation>100yを超えています</translation>
+    </message>
+    <message>
+        <source>expected a number with ms, s, m, h, d or y, such as &quot;15s&quot;</source>
+        <translation>&quot;15s&quot;のように、数値にms、s、m、h、d、yのいずれかを付けてください</translation>
+    </message>
+    <message>
+        <source>expected at most %1 items, found %2</source>
+        <translation>項目は%1個までですが、%2個あります</translation>
+    </message>
+    <message>
+        <source>more than a million values; this is no cluster file</source>
+        <translation>値が100万個を超えています。クラスターファイルではありません</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>

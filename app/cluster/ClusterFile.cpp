@@ -97,8 +97,8 @@ Result<ClusterFile> ClusterFile::load(const QString &path, std::vector<FileFault
     const Result<QByteArray> content = NamedFile::readPatiently(path, LargestFile);
     if (!content) {
         const bool isOther = content.error().code == u"file.not_regular" || content.error().code == u"file.too_large";
-        const FileFault fault{
-            0, 0, {}, content.error().message + (isOther ? u"; expected a cluster file"_s : QString())};
+        const QString &reason = content.error().message;
+        const FileFault fault{0, 0, {}, isOther ? FileText::tr("%1; expected a cluster file").arg(reason) : reason};
         if (faults)
             *faults = {fault};
         return Error{content.error().code, faultLines(path, {fault}, 0)};

@@ -407,7 +407,7 @@ void readCluster(FaultList &faults, const JsonAt &root, ClusterFile &file)
     readNodes(object, file);
     // Every node checks for the messages of every other, so the stored data grows with the square.
     if (constexpr std::size_t MostHearers = 500; file.canary && file.nodes.size() > MostHearers)
-        object.fault("canary"_L1, u"expected no canary with more than %1 nodes"_s.arg(MostHearers));
+        object.fault("canary"_L1, FileText::tr("expected no canary with more than %1 nodes").arg(MostHearers));
     if (const JsonAt *at = object.find("probes"_L1))
         file.probes = readProbes(faults, *at, file);
 }

@@ -185,7 +185,7 @@ private:
         if (!items)
             return;
         if (items->size() > MostFallbacks) {
-            m_object.fault("fallback"_L1, u"expected at most %1 paths"_s.arg(MostFallbacks));
+            m_object.fault("fallback"_L1, FileText::tr("expected at most %1 paths").arg(MostFallbacks));
             return;
         }
         for (const JsonAt &item : *items) {
@@ -205,7 +205,7 @@ private:
         if (!members)
             return;
         if (members->size() > MostHeaders) {
-            m_object.fault("headers"_L1, u"expected at most %1 headers"_s.arg(MostHeaders));
+            m_object.fault("headers"_L1, FileText::tr("expected at most %1 headers").arg(MostHeaders));
             return;
         }
         QSet<QString> names;

@@ -186,7 +186,9 @@ std::optional<std::chrono::milliseconds> readDuration(FaultList &faults, const J
     }
     const auto duration = parseDuration(at.value.toString());
     if (!duration) {
-        faults.add(at, duration.error().message);
+        faults.add(at, duration.error().code == u"duration.too_long"
+                           ? FileText::tr("longer than 100y")
+                           : FileText::tr("expected a number with ms, s, m, h, d or y, such as \"15s\""));
         return {};
     }
     if (duration.value() < least || duration.value() > most) {
@@ -236,7 +238,7 @@ std::optional<std::vector<JsonAt>> readArray(FaultList &faults, const JsonAt &at
     }
     const QJsonArray array = at.value.toArray();
     if (array.size() > MostItems) {
-        faults.add(at, u"expected at most %1 items, found %2"_s.arg(MostItems).arg(array.size()));
+        faults.add(at, FileText::tr("expected at most %1 items, found %2").arg(MostItems).arg(array.size()));
         return {};
     }
     std::vector<JsonAt> items;

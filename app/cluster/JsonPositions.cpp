@@ -125,7 +125,7 @@ private:
             return refuse(FileText::tr("expected a value"));
         const int entry = static_cast<int>(m_index.m_entries.size());
         if (m_index.m_entries.size() >= MaximumValues)
-            return refuse(u"more than a million values; this is no cluster file"_s);
+            return refuse(FileText::tr("more than a million values; this is no cluster file"));
         const int parent = m_open.empty() ? -1 : m_open.back().entry;
         m_index.m_entries.push_back({key, keyEnd, m_at, parent, entry + 1});
         const char c = m_text[m_at];

@@ -45,6 +45,25 @@ protected:
     Languages languages{settings};
 };
 
+TEST_F(LanguagesTest, FaultsOfAClusterFileAreTranslated)
+{
+    const auto faultsIn = [this](const QString &language) {
+        languages.setChoice(language);
+        std::vector<FileFault> faults;
+        EXPECT_FALSE(ClusterFile::parse(R"({"schema": 1, "name": "a", "product": "mattermost", "timeout": "5 apples",
+                                            "interval": "101y", "retryAfter": 5, "nodes": [{"name": "a", "url": "a"}]})",
+                                        u"a.json"_s, &faults));
+        return faults;
+    };
+    const std::vector<FileFault> english = faultsIn(u"en"_s);
+    ASSERT_EQ(english.size(), 4U);
+    for (const QString &language : {u"de"_s, u"es"_s, u"fr"_s, u"ja"_s}) {
+        const std::vector<FileFault> faults = faultsIn(language);
+        for (std::size_t i = 0; i < english.size(); ++i)
+            EXPECT_NE(faults.at(i).message, english[i].message);
+    }
+}
+
 TEST_F(LanguagesTest, EachHasItsOwnPluralsNumbersAndDates)
 {
     const std::vector<QStringList> rows{
