@@ -112,6 +112,23 @@ bool isInsideValue(QByteArrayView text, qsizetype sign)
            !text.sliced(end).startsWith("\\u003d");
 }
 
+/// Where a data source's password starts, if the value at `value` is only its second half; otherwise `value`. Colons in
+/// the value and in earlier words can each mislead the search, so it is also made without them.
+qsizetype firstHalfOfPassword(QByteArrayView text, qsizetype value, qsizetype address)
+{
+    constexpr qsizetype LongestWord = 256;
+    qsizetype word = value;
+    while (word > 0 && value - word < LongestWord && !is(text[word - 1], Blank))
+        --word;
+    qsizetype first = value;
+    for (const auto &[begin, end] : {std::pair<qsizetype, qsizetype>{0, address}, {0, value}, {word, value}}) {
+        const qsizetype found = dataSourcePasswordBefore(text.sliced(begin), end - begin);
+        if (found >= 0 && begin + found >= word)
+            first = std::min(first, begin + found);
+    }
+    return first;
+}
+
 } // namespace
 
 // --- What belongs to a name
@@ -304,8 +321,7 @@ void SecretScan::takeBare(qsizetype from, bool isKey, Hiding kind)
     } else {
         // The name may be the first half of a password: user:my-secret:1@tcp(host)
         if (const qsizetype at = value.lastIndexOf('@'); at >= 0 && isDataSourceAddress(m_text, from + at)) {
-            const qsizetype password = dataSourcePasswordBefore(m_text, from);
-            if (password >= 0 && endBefore(Blank, m_text.first(from), password) == from)
+            if (const qsizetype password = firstHalfOfPassword(m_text, from, from + at); password < from)
                 hide(password, from, HiddenBy::Pattern);
         }
         hideFrom(from, kind, HiddenBy::Name);

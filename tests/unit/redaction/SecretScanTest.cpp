@@ -82,6 +82,8 @@ const std::vector<QByteArray> Texts{
     R"(open mm: zq9secret@tcp(db:3306)/mm)",
     R"(open mm:zq9secret-token=x@tcp(db:3306)/mm)",
     R"(open mm:zq9secret-token=a:b@tcp(db:3306)/mm)",
+    R"(host:db open mm:zq9secret-token=x@tcp(db)/mm)",
+    "host:db " + QByteArray(100, 'x') + " mm:zq9secret-token=abcdefghijklmnop@tcp(db)/mm",
     R"(open mm:zq9secret-token:a=b:c@unix(/run/db)/mm)",
     R"(open "mm:  zq9secret:x@tcp(db:3306)/mm" "mm: //zq9secret@tcp(db:3306)/mm")",
     R"({"dsn":"mm:zq9secret a:b@c zq9secret @unix(/run/db)/mm"})",
