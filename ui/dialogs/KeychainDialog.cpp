@@ -113,6 +113,7 @@ void KeychainDialog::replace()
                  : QString();
     auto *dialog = new SecretDialog(m_theme, m_secrets.vault(), selected(), warning, this);
     connect(dialog, &QDialog::accepted, this, [this] {
+        m_status->clear(); // so that it is said each time
         speech::setStatus(*m_status, tr("The value was replaced."));
         load();
     });

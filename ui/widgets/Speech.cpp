@@ -45,7 +45,7 @@ public:
 private:
     void offer()
     {
-        if (isRead)
+        if (isRead || parts.isEmpty())
             return;
         QAccessibleEvent shown(this, QAccessible::ObjectShow);
         QAccessible::updateAccessibility(&shown);
@@ -82,6 +82,15 @@ QAccessibleInterface *interfaceFor(const QString &, QObject *object)
     return message ? new AccessibleMessage(message) : nullptr;
 }
 
+/// Keeps the label's text from being said, if it has not been yet.
+void withdraw(const QLabel &label)
+{
+    for (QObject *child : label.window()->children()) {
+        if (auto *message = dynamic_cast<Message *>(child); message && !message->isRead)
+            message->parts.removeAll(label.text());
+    }
+}
+
 } // namespace
 
 void say(QWidget &source, const QString &text)
@@ -111,11 +120,8 @@ void say(QWidget &source, const QString &text)
 
 void setStatus(QLabel &label, const QString &text)
 {
-    if (!text.isEmpty() && text != label.text() && label.window()->isVisible()) {
-        for (QObject *child : label.window()->children()) {
-            if (auto *message = dynamic_cast<Message *>(child); message && !message->isRead)
-                message->parts.removeAll(label.text()); // no longer true
-        }
+    if (text != label.text() && label.window()->isVisible()) {
+        withdraw(label);
         say(label, text);
     }
     if (auto *wrapped = qobject_cast<WrappedLabel *>(&label))
@@ -128,6 +134,8 @@ void showStatus(QLabel &label, bool isShown)
 {
     if (isShown && label.isHidden())
         say(label, label.text());
+    else if (!isShown)
+        withdraw(label);
     label.setVisible(isShown);
 }
 

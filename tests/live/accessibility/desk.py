@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The desk of a blind administrator: X, a window manager, private buses, Orca, and the program in German and dark."""
 import contextlib
+import itertools
 import json
 import os
 import re
@@ -107,7 +108,7 @@ class Desk:
     def start_cluster(self, program):
         """Returns the cluster file of another built-in cluster."""
         lines = self.start(program, 'demo', stdin=subprocess.PIPE, stdout=subprocess.PIPE).stdout
-        return json.loads(''.join(iter(lines.readline, '}\n')) + '}')
+        return json.loads(''.join(itertools.takewhile('}\n'.__ne__, lines)) + '}')
 
     def close(self):
         # Orphans too: the built-in cluster outlives the window, so that a rehearsal can be continued.
