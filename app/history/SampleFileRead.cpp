@@ -138,6 +138,7 @@ SeriesLine SampleFile::lineOf(const SeriesKey &key, const SeriesQuery &query, st
         qint64 rawFrom = wanted == Tier::Raw ? rawBegin.value_or(rolled) : rolled;
         rawFrom = std::min(rawFrom, rolled == 0 ? rawFrom : rolled);
         const qint64 minuteFrom = wanted == Tier::Hour ? rawFrom : std::min(minuteBegin.value_or(rawFrom), rawFrom);
+        qint64 coveredUntil = from; // the end of the last span that was taken
         const auto take = [&](Tier tier, qint64 begin, qint64 end) {
             begin = std::max(begin, beginOf(from, lengthOf(tier)));
             end = std::min(end, to + 1);
@@ -146,11 +147,16 @@ SeriesLine SampleFile::lineOf(const SeriesKey &key, const SeriesQuery &query, st
             std::vector<SeriesPoint> points;
             if (query.columns > 0 && (end - begin) / lengthOf(tier) > query.columns) {
                 ColumnFold fold(from, to, query.columns);
-                eachChunk(tier, series, begin, end - 1,
-                          [&](const samplecodec::Spans &spans) { fold.add(spans, begin, end); });
+                eachChunk(tier, series, begin, end - 1, [&](const samplecodec::Spans &spans) {
+                    fold.add(spans, begin, end);
+                    if (const auto after = std::ranges::lower_bound(spans.at, end); after != spans.at.begin())
+                        coveredUntil = std::max(coveredUntil, *std::prev(after) + lengthOf(tier));
+                });
                 points = fold.take();
             } else {
                 points = spansOf(tier, series, begin, end - 1);
+                if (!points.empty())
+                    coveredUntil = std::max(coveredUntil, points.back().at + lengthOf(tier));
             }
             if (!points.empty())
                 line.tier = std::max(line.tier, tier);
@@ -158,12 +164,12 @@ SeriesLine SampleFile::lineOf(const SeriesKey &key, const SeriesQuery &query, st
         };
         take(Tier::Hour, std::numeric_limits<qint64>::min(), minuteFrom);
         take(Tier::Minute, minuteFrom, rawFrom);
-        if (to >= rawFrom)
-            raw = rawOf(series, std::max(from, rawFrom), to);
+        // Not from `rawFrom`: after the clock was ahead, that lies in the future and would hide today's samples.
+        if (coveredUntil <= to)
+            raw = rawOf(series, coveredUntil, to);
         // The tail may still hold samples of a day that is rolled up.
-        const qint64 tailFrom = line.points.empty() ? from : std::max(from, rawFrom);
         for (const RawSample &sample : m_series[series].tail) {
-            if (sample.at >= tailFrom && sample.at <= to)
+            if (sample.at >= coveredUntil && sample.at <= to)
                 raw.push_back(sample);
         }
     }

@@ -237,6 +237,25 @@ TEST_F(SampleStoreTest, ALateSampleTakesNothingFromADayWhoseRawSamplesAreGone)
     EXPECT_GE(count, 5760U);
 }
 
+TEST_F(SampleStoreTest, ShowsNewSamplesInEveryTierAfterTheClockWasAhead)
+{
+    auto store = open();
+    const auto ten = [](qint64) { return 10.0; };
+    fill(*store, Begin, Begin + 2 * HourMs, ten);
+    sample(*store, Begin + 5 * DayMs, 10);
+    settle(*store, Begin + 5 * DayMs + HourMs + 10 * MinuteMs);
+    const qint64 now = Begin + 6 * HourMs + 30 * MinuteMs;
+    fill(*store, Begin + 2 * HourMs, now, ten);
+    for (const int days : {0, 7, 365}) {
+        for (const int columns : {0, 50, 1000}) {
+            qint64 count = 0;
+            for (const SeriesPoint &point : points(*store, Begin - days * DayMs, now, columns))
+                count += point.count;
+            EXPECT_EQ(count, (now - Begin) / 15'000) << days << " days in " << columns << " columns";
+        }
+    }
+}
+
 TEST_F(SampleStoreTest, AnEndBetweenTwoSlicesOfTheTidyingChangesNothing)
 {
     const auto open = [this] {
