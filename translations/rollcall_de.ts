@@ -211,7 +211,7 @@ Oder nach mmctl auth login:</translation>
     <name>ClusterFile</name>
     <message>
         <source>larger than 8 MiB; this is no cluster file</source>
-        <translation>größer als 8 MiB; das ist keine Cluster-Datei</translation>
+        <translation>größer als 8 MiB; das ist keine Clusterdatei</translation>
     </message>
     <message>
         <source>an object with caFile, pin, clientCertificate or clientKey</source>
@@ -4572,7 +4572,7 @@ Oder nach mmctl auth login:</translation>
     </message>
     <message>
         <source>the gossip of {nodes} is not asked: the cluster file switches it off</source>
-        <translation>der Gossip von {nodes} wird nicht gefragt: die Cluster-Datei schaltet das ab</translation>
+        <translation>der Gossip von {nodes} wird nicht gefragt: die Clusterdatei schaltet das ab</translation>
     </message>
     <message numerus="yes">
         <source>a gossip key is given, but {nodes} does not encrypt: its answer counts for nothing</source>
@@ -4830,7 +4830,7 @@ Oder nach mmctl auth login:</translation>
     </message>
     <message>
         <source>Put the address that it redirects to into the node&apos;s url in the cluster file: {redirectTo}. Rollcall follows no redirect, so that no secret goes astray.</source>
-        <translation>Tragen Sie die Adresse, zu der umgeleitet wird, in der Cluster-Datei als url des Knotens ein: {redirectTo}. Rollcall folgt keiner Umleitung, damit kein Geheimnis in falsche Hände kommt.</translation>
+        <translation>Tragen Sie die Adresse, zu der umgeleitet wird, in der Clusterdatei als url des Knotens ein: {redirectTo}. Rollcall folgt keiner Umleitung, damit kein Geheimnis in falsche Hände kommt.</translation>
     </message>
     <message>
         <source>Ask the nodes directly instead of through a proxy, or raise RateLimitSettings.PerSec, which needs a restart.</source>
@@ -4950,7 +4950,7 @@ Oder nach mmctl auth login:</translation>
     </message>
     <message>
         <source>Until that is mended, give the node its address in the cluster file: &quot;connectTo&quot;: &quot;ADDRESS:{port}&quot;.</source>
-        <translation>Bis das behoben ist, geben Sie dem Knoten in der Cluster-Datei seine Adresse: &quot;connectTo&quot;: &quot;ADRESSE:{port}&quot;.</translation>
+        <translation>Bis das behoben ist, geben Sie dem Knoten in der Clusterdatei seine Adresse: &quot;connectTo&quot;: &quot;ADRESSE:{port}&quot;.</translation>
     </message>
     <message>
         <source>Wait a minute: it tells its balancer to send nothing, because it is being stopped or restarted.</source>
@@ -5050,7 +5050,7 @@ X-Version-Id: es ist Mattermost, und die Antwort wurde abgeschnitten; HTML oder 
         <source>See what answers.
 Something else: correct the node&apos;s url; a huge page of metrics: set &quot;metrics&quot;: false in the cluster file.</source>
         <translation>Sehen Sie nach, wer antwortet.
-Etwas anderes: die url des Knotens berichtigen; eine riesige Seite mit Metriken: &quot;metrics&quot;: false in die Cluster-Datei schreiben.</translation>
+Etwas anderes: die url des Knotens berichtigen; eine riesige Seite mit Metriken: &quot;metrics&quot;: false in die Clusterdatei schreiben.</translation>
     </message>
     <message>
         <source>See who limits the rate.
@@ -5080,7 +5080,7 @@ Kein Timer: von Hand erneuern. Der Probelauf ändert nichts.</translation>
         <source>See who issued it.
 A public authority, code 21: the server has to send its whole chain (fullchain.pem); your company&apos;s: set tls.caFile in the cluster file; itself, code 18: go on.</source>
         <translation>Sehen Sie nach, wer es ausgestellt hat.
-Eine öffentliche Stelle, Code 21: der Server muss seine ganze Kette senden (fullchain.pem); die Ihrer Firma: tls.caFile in der Cluster-Datei setzen; es selbst, Code 18: weiter.</translation>
+Eine öffentliche Stelle, Code 21: der Server muss seine ganze Kette senden (fullchain.pem); die Ihrer Firma: tls.caFile in der Clusterdatei setzen; es selbst, Code 18: weiter.</translation>
     </message>
     <message>
         <source>See which names it has.
@@ -5188,7 +5188,7 @@ Andere Größen: beim Kopieren ging etwas schief.</translation>
         <source>See what it answers now.
 What the probe expects is there: correct the expectation in the cluster file; a value over its limit: it is real; nothing: it was renamed, or the address is wrong.</source>
         <translation>Sehen Sie nach, was jetzt geantwortet wird.
-Das Erwartete ist da: die Erwartung in der Cluster-Datei berichtigen; ein Wert über seiner Grenze: er stimmt; nichts: umbenannt, oder die Adresse ist falsch.</translation>
+Das Erwartete ist da: die Erwartung in der Clusterdatei berichtigen; ein Wert über seiner Grenze: er stimmt; nichts: umbenannt, oder die Adresse ist falsch.</translation>
     </message>
     <message>
         <source>See whether something listens there.
@@ -5272,7 +5272,7 @@ Es wächst: sein Hub hängt, also neu starten; 0: die Mitgliederlisten auf der G
         <source>Try the port from {peer}.
 0: only this computer is shut out, so allow it, or set &quot;gossip&quot;: false in the cluster file; anything else: the nodes are cut off from each other, which is urgent.</source>
         <translation>Probieren Sie den Port von {peer} aus.
-0: nur dieser Rechner ist ausgesperrt, also zulassen oder &quot;gossip&quot;: false in die Cluster-Datei schreiben; alles andere: die Knoten sind voneinander abgeschnitten, und das ist dringend.</translation>
+0: nur dieser Rechner ist ausgesperrt, also zulassen oder &quot;gossip&quot;: false in die Clusterdatei schreiben; alles andere: die Knoten sind voneinander abgeschnitten, und das ist dringend.</translation>
     </message>
     <message>
         <source>See whether the server listens there.
@@ -5344,7 +5344,7 @@ Over two seconds: it is overloaded; quick: its version may be too far from the o
         <source>See what it is.
 It answers and is yours: add it to the cluster file; it is an old server: stop it, because it runs jobs on your database.</source>
         <translation>Sehen Sie nach, was es ist.
-Es antwortet und gehört Ihnen: in die Cluster-Datei aufnehmen; es ist ein alter Server: anhalten, denn er führt Aufgaben auf Ihrer Datenbank aus.</translation>
+Es antwortet und gehört Ihnen: in die Clusterdatei aufnehmen; es ist ein alter Server: anhalten, denn er führt Aufgaben auf Ihrer Datenbank aus.</translation>
     </message>
     <message>
         <source>Try the gossip port between the sides, from {peer} first, then the other way.
@@ -5380,7 +5380,7 @@ down: nginx: sein Log lesen, siehe unten; alle down: GitLab wurde angehalten ode
         <source>See on which ports the server listens.
 All shifted by the same number: set portOffset in the cluster file; none: it still boots, or ended.</source>
         <translation>Sehen Sie nach, auf welchen Ports der Server lauscht.
-Alle um dieselbe Zahl verschoben: portOffset in der Cluster-Datei setzen; keiner: er fährt noch hoch oder ist beendet.</translation>
+Alle um dieselbe Zahl verschoben: portOffset in der Clusterdatei setzen; keiner: er fährt noch hoch oder ist beendet.</translation>
     </message>
     <message>
         <source>Read how its last start went.
@@ -9628,7 +9628,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>Parts of the cluster file</source>
-        <translation>Teile der Cluster-Datei</translation>
+        <translation>Teile der Clusterdatei</translation>
     </message>
     <message>
         <source>Add &amp;Node</source>
@@ -9664,7 +9664,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>Your changes to the cluster file have not been saved.</source>
-        <translation>Ihre Änderungen an der Cluster-Datei sind nicht gespeichert.</translation>
+        <translation>Ihre Änderungen an der Clusterdatei sind nicht gespeichert.</translation>
     </message>
     <message>
         <source>Discard</source>
@@ -9726,7 +9726,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <name>rollcall::ClusterSecrets</name>
     <message>
         <source>the cluster file has changed; close it and open it again</source>
-        <translation>die Cluster-Datei wurde geändert; schließen Sie sie und öffnen Sie sie erneut</translation>
+        <translation>die Clusterdatei wurde geändert; schließen Sie sie und öffnen Sie sie erneut</translation>
     </message>
     <message>
         <source>another secret is already named %1</source>
@@ -11482,11 +11482,11 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>This cluster uses no keychain entry that you have agreed to. To add one, edit the cluster file.</source>
-        <translation>Dieser Cluster nutzt keinen Schlüsselbund-Eintrag, dem Sie zugestimmt haben. Bearbeiten Sie die Cluster-Datei, um einen hinzuzufügen.</translation>
+        <translation>Dieser Cluster nutzt keinen Schlüsselbund-Eintrag, dem Sie zugestimmt haben. Bearbeiten Sie die Clusterdatei, um einen hinzuzufügen.</translation>
     </message>
     <message>
         <source>The cluster file refers to these keychain entries.</source>
-        <translation>Die Cluster-Datei verweist auf diese Schlüsselbund-Einträge.</translation>
+        <translation>Die Clusterdatei verweist auf diese Schlüsselbund-Einträge.</translation>
     </message>
     <message>
         <source>%1 (in memory until Rollcall quits)</source>
@@ -11510,7 +11510,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>New name, also for the cluster file:</source>
-        <translation>Neuer Name, auch für die Cluster-Datei:</translation>
+        <translation>Neuer Name, auch für die Clusterdatei:</translation>
     </message>
     <message>
         <source>The secret was copied to the new name, because another cluster uses the old one.</source>
@@ -11542,7 +11542,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>The secret was removed. The cluster file still refers to it.</source>
-        <translation>Das Geheimnis wurde entfernt. Die Cluster-Datei verweist weiterhin darauf.</translation>
+        <translation>Das Geheimnis wurde entfernt. Die Clusterdatei verweist weiterhin darauf.</translation>
     </message>
     <message>
         <source>Paste the value for “%1”. Another cluster uses it too, and gets the new value right away.</source>
@@ -12467,7 +12467,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>Rollcall will stop watching %1 and drop it from the recent files. Its cluster file and history stay on disk.</source>
-        <translation>Rollcall überwacht %1 dann nicht mehr und streicht ihn aus den zuletzt geöffneten Dateien. Cluster-Datei und Verlauf bleiben erhalten.</translation>
+        <translation>Rollcall überwacht %1 dann nicht mehr und streicht ihn aus den zuletzt geöffneten Dateien. Clusterdatei und Verlauf bleiben erhalten.</translation>
     </message>
     <message>
         <source>Remove</source>
@@ -13281,7 +13281,7 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     </message>
     <message>
         <source>The cluster file %1 wants to send what is listed here. Whoever runs these servers can then use it. Agree only if you know the file and the servers. If you decline, the cluster is still watched, but some information stays unknown.</source>
-        <translation>Die Cluster-Datei %1 würde senden, was hier steht. Wer diese Server betreibt, kann es dann verwenden. Stimmen Sie nur zu, wenn Sie die Datei und die Server kennen. Ohne Zustimmung wird der Cluster auch beobachtet; was nur damit zu erfahren ist, bleibt unbekannt.</translation>
+        <translation>Die Clusterdatei %1 würde senden, was hier steht. Wer diese Server betreibt, kann es dann verwenden. Stimmen Sie nur zu, wenn Sie die Datei und die Server kennen. Ohne Zustimmung wird der Cluster auch beobachtet; was nur damit zu erfahren ist, bleibt unbekannt.</translation>
     </message>
     <message>
         <source>Your earlier consent cannot be read any more, so you are asked again.</source>
