@@ -746,14 +746,6 @@ Oder nach mmctl auth login:</translation>
         <translation>erwartet: höchstens %1 Header</translation>
     </message>
     <message>
-        <source>longer than 100y</source>
-        <translation>länger als 100y</translation>
-    </message>
-    <message>
-        <source>expected a number with ms, s, m, h, d or y, such as &quot;15s&quot;</source>
-        <translation>erwartet: eine Zahl mit ms, s, m, h, d oder y, etwa &quot;15s&quot;</translation>
-    </message>
-    <message>
         <source>expected at most %1 items, found %2</source>
         <translation>erwartet: höchstens %1 Einträge, gefunden: %2</translation>
     </message>
@@ -1502,6 +1494,17 @@ Oder nach mmctl auth login:</translation>
     <message>
         <source>Cluster files and recordings (*.json *.recording)</source>
         <translation>Clusterdateien und Aufzeichnungen (*.json *.recording)</translation>
+    </message>
+</context>
+<context>
+    <name>Duration</name>
+    <message>
+        <source>expected a number with ms, s, m, h, d or y, such as &quot;15s&quot;</source>
+        <translation>erwartet: eine Zahl mit ms, s, m, h, d oder y, etwa &quot;15s&quot;</translation>
+    </message>
+    <message>
+        <source>longer than 100y</source>
+        <translation>länger als 100y</translation>
     </message>
 </context>
 <context>
@@ -2766,6 +2769,42 @@ Oder nach mmctl auth login:</translation>
     <message>
         <source>Logging out failed. End the session under Profile &gt; Security.</source>
         <translation>Die Abmeldung ist fehlgeschlagen. Beenden Sie die Sitzung unter Profil &gt; Sicherheit.</translation>
+    </message>
+</context>
+<context>
+    <name>NamedFile</name>
+    <message>
+        <source>cannot be read: %1</source>
+        <extracomment>Keep the colon and the space: messages about secret files quote what follows them.</extracomment>
+        <translation>kann nicht gelesen werden: %1</translation>
+    </message>
+    <message>
+        <source>does not exist</source>
+        <translation>existiert nicht</translation>
+    </message>
+    <message>
+        <source>may not be read by you</source>
+        <translation>darf von Ihnen nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>is a symbolic link; name the file itself</source>
+        <translation>ist ein symbolischer Link; geben Sie die Datei selbst an</translation>
+    </message>
+    <message>
+        <source>is not a regular file</source>
+        <translation>ist keine reguläre Datei</translation>
+    </message>
+    <message>
+        <source>is a folder</source>
+        <translation>ist ein Ordner</translation>
+    </message>
+    <message>
+        <source>gives no answer; does it lie on a network drive that is not there any more?</source>
+        <translation>antwortet nicht; liegt die Datei auf einem Netzlaufwerk, das nicht mehr erreichbar ist?</translation>
+    </message>
+    <message>
+        <source>is larger than %1</source>
+        <translation>ist größer als %1</translation>
     </message>
 </context>
 <context>

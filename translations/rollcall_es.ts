@@ -746,14 +746,6 @@ O bien, después de mmctl auth login:</translation>
         <translation>se esperaban como máximo %1 cabeceras</translation>
     </message>
     <message>
-        <source>longer than 100y</source>
-        <translation>más de 100y</translation>
-    </message>
-    <message>
-        <source>expected a number with ms, s, m, h, d or y, such as &quot;15s&quot;</source>
-        <translation>se esperaba un número con ms, s, m, h, d o y, como &quot;15s&quot;</translation>
-    </message>
-    <message>
         <source>expected at most %1 items, found %2</source>
         <translation>se esperaban como máximo %1 elementos, pero hay %2</translation>
     </message>
@@ -1502,6 +1494,17 @@ O bien, después de mmctl auth login:</translation>
     <message>
         <source>Copy</source>
         <translation>Copiar</translation>
+    </message>
+</context>
+<context>
+    <name>Duration</name>
+    <message>
+        <source>expected a number with ms, s, m, h, d or y, such as &quot;15s&quot;</source>
+        <translation>se esperaba un número con ms, s, m, h, d o y, como &quot;15s&quot;</translation>
+    </message>
+    <message>
+        <source>longer than 100y</source>
+        <translation>más de 100y</translation>
     </message>
 </context>
 <context>
@@ -2766,6 +2769,42 @@ O bien, después de mmctl auth login:</translation>
     <message>
         <source>Logging out failed. End the session under Profile &gt; Security.</source>
         <translation>No se pudo cerrar la sesión. Ciérrela en Perfil &gt; Seguridad.</translation>
+    </message>
+</context>
+<context>
+    <name>NamedFile</name>
+    <message>
+        <source>cannot be read: %1</source>
+        <extracomment>Keep the colon and the space: messages about secret files quote what follows them.</extracomment>
+        <translation>no se puede leer: %1</translation>
+    </message>
+    <message>
+        <source>does not exist</source>
+        <translation>no existe</translation>
+    </message>
+    <message>
+        <source>may not be read by you</source>
+        <translation>no tiene permiso para leerlo</translation>
+    </message>
+    <message>
+        <source>is a symbolic link; name the file itself</source>
+        <translation>es un enlace simbólico; indique el archivo real</translation>
+    </message>
+    <message>
+        <source>is not a regular file</source>
+        <translation>no es un archivo normal</translation>
+    </message>
+    <message>
+        <source>is a folder</source>
+        <translation>es una carpeta</translation>
+    </message>
+    <message>
+        <source>gives no answer; does it lie on a network drive that is not there any more?</source>
+        <translation>no responde; ¿está en una unidad de red que ya no está disponible?</translation>
+    </message>
+    <message>
+        <source>is larger than %1</source>
+        <translation>supera %1</translation>
     </message>
 </context>
 <context>

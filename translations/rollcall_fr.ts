@@ -746,14 +746,6 @@ Ou, après mmctl auth login :</translation>
         <translation>attendu : au plus %1 en-têtes</translation>
     </message>
     <message>
-        <source>longer than 100y</source>
-        <translation>plus de 100y</translation>
-    </message>
-    <message>
-        <source>expected a number with ms, s, m, h, d or y, such as &quot;15s&quot;</source>
-        <translation>attendu : un nombre suivi de ms, s, m, h, d ou y, tel que &quot;15s&quot;</translation>
-    </message>
-    <message>
         <source>expected at most %1 items, found %2</source>
         <translation>attendu : au plus %1 éléments, trouvé : %2</translation>
     </message>
@@ -1502,6 +1494,17 @@ Ou, après mmctl auth login :</translation>
     <message>
         <source>Copy</source>
         <translation>Copier</translation>
+    </message>
+</context>
+<context>
+    <name>Duration</name>
+    <message>
+        <source>expected a number with ms, s, m, h, d or y, such as &quot;15s&quot;</source>
+        <translation>attendu : un nombre suivi de ms, s, m, h, d ou y, tel que &quot;15s&quot;</translation>
+    </message>
+    <message>
+        <source>longer than 100y</source>
+        <translation>plus de 100y</translation>
     </message>
 </context>
 <context>
@@ -2766,6 +2769,42 @@ Ou, après mmctl auth login :</translation>
     <message>
         <source>Logging out failed. End the session under Profile &gt; Security.</source>
         <translation>La déconnexion a échoué. Fermez la session sous Profil &gt; Sécurité.</translation>
+    </message>
+</context>
+<context>
+    <name>NamedFile</name>
+    <message>
+        <source>cannot be read: %1</source>
+        <extracomment>Keep the colon and the space: messages about secret files quote what follows them.</extracomment>
+        <translation>est illisible : %1</translation>
+    </message>
+    <message>
+        <source>does not exist</source>
+        <translation>n’existe pas</translation>
+    </message>
+    <message>
+        <source>may not be read by you</source>
+        <translation>ne vous est pas accessible en lecture</translation>
+    </message>
+    <message>
+        <source>is a symbolic link; name the file itself</source>
+        <translation>est un lien symbolique ; indiquez le fichier lui-même</translation>
+    </message>
+    <message>
+        <source>is not a regular file</source>
+        <translation>n’est pas un fichier ordinaire</translation>
+    </message>
+    <message>
+        <source>is a folder</source>
+        <translation>est un dossier</translation>
+    </message>
+    <message>
+        <source>gives no answer; does it lie on a network drive that is not there any more?</source>
+        <translation>ne répond pas ; se trouve-t-il sur un lecteur réseau devenu inaccessible ?</translation>
+    </message>
+    <message>
+        <source>is larger than %1</source>
+        <translation>dépasse %1</translation>
     </message>
 </context>
 <context>

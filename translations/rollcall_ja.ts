@@ -746,14 +746,6 @@ Or, after mmctl auth login:</source>
         <translation>ヘッダーは%1個までです</translation>
     </message>
     <message>
-        <source>longer than 100y</source>
-        <translation>100yを超えています</translation>
-    </message>
-    <message>
-        <source>expected a number with ms, s, m, h, d or y, such as &quot;15s&quot;</source>
-        <translation>&quot;15s&quot;のように、数値にms、s、m、h、d、yのいずれかを付けてください</translation>
-    </message>
-    <message>
         <source>expected at most %1 items, found %2</source>
         <translation>項目は%1個までですが、%2個あります</translation>
     </message>
@@ -1501,6 +1493,17 @@ Or, after mmctl auth login:</source>
     <message>
         <source>Copy</source>
         <translation>コピー</translation>
+    </message>
+</context>
+<context>
+    <name>Duration</name>
+    <message>
+        <source>expected a number with ms, s, m, h, d or y, such as &quot;15s&quot;</source>
+        <translation>&quot;15s&quot;のように、数値にms、s、m、h、d、yのいずれかを付けてください</translation>
+    </message>
+    <message>
+        <source>longer than 100y</source>
+        <translation>100yを超えています</translation>
     </message>
 </context>
 <context>
@@ -2761,6 +2764,42 @@ Or, after mmctl auth login:</source>
     <message>
         <source>Logging out failed. End the session under Profile &gt; Security.</source>
         <translation>ログアウトに失敗しました。「プロフィール &gt; セキュリティ」でセッションを終了してください。</translation>
+    </message>
+</context>
+<context>
+    <name>NamedFile</name>
+    <message>
+        <source>cannot be read: %1</source>
+        <extracomment>Keep the colon and the space: messages about secret files quote what follows them.</extracomment>
+        <translation>読み取れません: %1</translation>
+    </message>
+    <message>
+        <source>does not exist</source>
+        <translation>存在しません</translation>
+    </message>
+    <message>
+        <source>may not be read by you</source>
+        <translation>読み取り権限がありません</translation>
+    </message>
+    <message>
+        <source>is a symbolic link; name the file itself</source>
+        <translation>シンボリックリンクです。実体を指定してください</translation>
+    </message>
+    <message>
+        <source>is not a regular file</source>
+        <translation>通常のファイルではありません</translation>
+    </message>
+    <message>
+        <source>is a folder</source>
+        <translation>フォルダーです</translation>
+    </message>
+    <message>
+        <source>gives no answer; does it lie on a network drive that is not there any more?</source>
+        <translation>応答がありません。切断されたネットワークドライブ上にありませんか？</translation>
+    </message>
+    <message>
+        <source>is larger than %1</source>
+        <translation>%1を超えています</translation>
     </message>
 </context>
 <context>

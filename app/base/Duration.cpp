@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/Duration.h"
 
+#include <QCoreApplication>
 #include <array>
 #include <cmath>
 
@@ -10,6 +11,11 @@ namespace rollcall {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+class DurationText
+{
+    Q_DECLARE_TR_FUNCTIONS(Duration)
+};
 
 struct Unit
 {
@@ -31,7 +37,8 @@ constexpr double Longest = 100.0 * 365 * 24 * 3600 * 1000;
 
 Result<std::chrono::milliseconds> parseDuration(QStringView text)
 {
-    const Error error{u"duration.invalid"_s, u"expected a number with ms, s, m, h, d or y, such as \"15s\""_s};
+    const Error error{u"duration.invalid"_s,
+                      DurationText::tr("expected a number with ms, s, m, h, d or y, such as \"15s\"")};
     qsizetype split = 0;
     while (split < text.size() && (text[split].isDigit() || text[split] == u'.'))
         ++split;
@@ -45,7 +52,7 @@ Result<std::chrono::milliseconds> parseDuration(QStringView text)
             continue;
         const double milliseconds = number * static_cast<double>(unit.milliseconds);
         if (milliseconds > Longest)
-            return Error{u"duration.too_long"_s, u"longer than 100y"_s};
+            return Error{u"duration.too_long"_s, DurationText::tr("longer than 100y")};
         return std::chrono::milliseconds(std::llround(milliseconds));
     }
     return error;

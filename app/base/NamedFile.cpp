@@ -4,6 +4,7 @@
 
 #include "base/BackgroundTask.h"
 
+#include <QCoreApplication>
 #include <QFile>
 #include <cerrno>
 #include <fcntl.h>
@@ -15,9 +16,15 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+class ReasonText
+{
+    Q_DECLARE_TR_FUNCTIONS(NamedFile)
+};
+
 Error unreadable(int reason)
 {
-    return {u"file.unreadable"_s, u"cannot be read: "_s + qt_error_string(reason)};
+    //: Keep the colon and the space: messages about secret files quote what follows them.
+    return {u"file.unreadable"_s, ReasonText::tr("cannot be read: %1").arg(qt_error_string(reason))};
 }
 
 } // namespace
@@ -30,21 +37,21 @@ Result<NamedFile> NamedFile::open(const QString &path, Links links)
     NamedFile file(::open(QFile::encodeName(path).constData(), flags));
     if (file.m_descriptor < 0) {
         if (errno == ENOENT || errno == ENOTDIR)
-            return Error{u"file.missing"_s, u"does not exist"_s};
+            return Error{u"file.missing"_s, ReasonText::tr("does not exist")};
         if (errno == EACCES)
-            return Error{u"file.denied"_s, u"may not be read by you"_s};
+            return Error{u"file.denied"_s, ReasonText::tr("may not be read by you")};
         if (errno == ELOOP)
-            return Error{u"file.link"_s, u"is a symbolic link; name the file itself"_s};
+            return Error{u"file.link"_s, ReasonText::tr("is a symbolic link; name the file itself")};
         if (errno == ENXIO) // a socket, or a device node without a device
-            return Error{u"file.not_regular"_s, u"is not a regular file"_s};
+            return Error{u"file.not_regular"_s, ReasonText::tr("is not a regular file")};
         return unreadable(errno);
     }
     if (::fstat(file.m_descriptor, &file.m_status) != 0)
         return unreadable(errno);
     if (S_ISDIR(file.m_status.st_mode))
-        return Error{u"file.not_regular"_s, u"is a folder"_s};
+        return Error{u"file.not_regular"_s, ReasonText::tr("is a folder")};
     if (!S_ISREG(file.m_status.st_mode))
-        return Error{u"file.not_regular"_s, u"is not a regular file"_s};
+        return Error{u"file.not_regular"_s, ReasonText::tr("is not a regular file")};
     return file;
 }
 
@@ -60,7 +67,8 @@ Result<QByteArray> NamedFile::readPatiently(const QString &path, qint64 largest)
         runWithTimeout<Result<QByteArray>>([path, largest] { return read(path, largest); });
     if (content)
         return *std::move(content);
-    return Error{u"file.silent"_s, u"gives no answer; does it lie on a network drive that is not there any more?"_s};
+    return Error{u"file.silent"_s,
+                 ReasonText::tr("gives no answer; does it lie on a network drive that is not there any more?")};
 }
 
 NamedFile::NamedFile(NamedFile &&other) noexcept
@@ -85,7 +93,7 @@ Result<QByteArray> NamedFile::readAll(qint64 largest)
     const auto tooLarge = [largest] {
         const bool isInMebibytes = largest % (qint64{1024} * 1024) == 0;
         const QString bound = isInMebibytes ? u"%1 MiB"_s.arg(largest / 1024 / 1024) : u"%1 KiB"_s.arg(largest / 1024);
-        return Error{u"file.too_large"_s, u"is larger than "_s + bound};
+        return Error{u"file.too_large"_s, ReasonText::tr("is larger than %1").arg(bound)};
     };
     if (m_status.st_size > largest)
         return tooLarge();

@@ -186,9 +186,7 @@ std::optional<std::chrono::milliseconds> readDuration(FaultList &faults, const J
     }
     const auto duration = parseDuration(at.value.toString());
     if (!duration) {
-        faults.add(at, duration.error().code == u"duration.too_long"
-                           ? FileText::tr("longer than 100y")
-                           : FileText::tr("expected a number with ms, s, m, h, d or y, such as \"15s\""));
+        faults.add(at, duration.error().message);
         return {};
     }
     if (duration.value() < least || duration.value() > most) {

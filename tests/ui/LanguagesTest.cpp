@@ -3,6 +3,8 @@
 #include "ui/Languages.h"
 
 #include "WindowFixture.h"
+#include "base/NamedFile.h"
+#include "base/SavedFile.h"
 #include "places.h"
 #include "support/ClippedText.h"
 #include "support/ScriptedBundle.h"
@@ -13,6 +15,7 @@
 #include <QDialog>
 #include <QMenuBar>
 #include <QTabBar>
+#include <QTemporaryDir>
 
 namespace rollcall::test {
 namespace {
@@ -61,6 +64,23 @@ TEST_F(LanguagesTest, FaultsOfAClusterFileAreTranslated)
         const std::vector<FileFault> faults = faultsIn(language);
         for (std::size_t i = 0; i < english.size(); ++i)
             EXPECT_NE(faults.at(i).message, english[i].message);
+    }
+}
+
+TEST_F(LanguagesTest, ReasonsWhyAFileCannotBeReadAreTranslated)
+{
+    const QTemporaryDir place;
+    const QString large = place.filePath(u"large"_s);
+    const QString link = place.filePath(u"link"_s);
+    ASSERT_TRUE(saveFile(large, QByteArray(2048, 'x')));
+    ASSERT_TRUE(QFile::link(link, link));
+    for (const QString &path : {place.filePath(u"missing"_s), place.path(), u"/dev/null"_s, large, link}) {
+        QSet<QString> reasons;
+        for (const QString &language : Languages::available()) {
+            languages.setChoice(language);
+            reasons << NamedFile::read(path, 1024).error().message;
+        }
+        EXPECT_EQ(reasons.size(), Languages::available().size()) << qPrintable(path);
     }
 }
 
