@@ -118,21 +118,31 @@ const PlannedWork &Evaluator::plannedWork() const
 
 Evaluation Evaluator::evaluate(TimePoint now, const QDateTime &utc)
 {
+    runRules(now, utc);
+    return conclude();
+}
+
+void Evaluator::runRules(TimePoint now, const QDateTime &utc)
+{
     m->resolveLists();
     m->describeRows();
     m->proxyDistribution.setHostnames(m->rows);
     m->proxyDistribution.review(now, m->file.rules);
     m->fillInput(now, utc);
     m->readAgain(now);
+    m->proposals = m->runRules(m->wasOffline);
+}
 
+Evaluation Evaluator::conclude()
+{
     Evaluation evaluation;
-    const std::vector<ProposedFinding> proposed = m->runRules(evaluation.isOffline);
+    evaluation.isOffline = m->wasOffline;
     for (auto &[key, entry] : m->lasting)
         entry.isSeen = false;
-    evaluation.findings.reserve(proposed.size());
-    for (ProposedFinding &said : merged(m->told(proposed))) {
+    evaluation.findings.reserve(m->proposals.size());
+    for (ProposedFinding &said : merged(m->told(std::exchange(m->proposals, {})))) {
         FindingKey key{said.finding.code, said.finding.targets, std::move(said.about)};
-        Lasting &entry = m->lasting.try_emplace(std::move(key), Lasting{utc, false}).first->second;
+        Lasting &entry = m->lasting.try_emplace(std::move(key), Lasting{m->input.utc, false}).first->second;
         entry.isSeen = true;
         said.finding.since = entry.since;
         evaluation.findings.push_back(std::move(said.finding));

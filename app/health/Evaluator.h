@@ -69,6 +69,10 @@ public:
     const PlannedWork &plannedWork() const;
     /// `now` and `utc` are the same moment on both clocks.
     Evaluation evaluate(TimePoint now, const QDateTime &utc);
+    /// evaluate() in two steps, for callers that must keep their events short. Do not change or copy the evaluator
+    /// between them.
+    void runRules(TimePoint now, const QDateTime &utc);
+    Evaluation conclude();
     /// Probes to repeat, collected since the last call: second attempts and member lists to confirm.
     std::vector<Recheck> takeRechecks();
     /// Adds stored goroutine values from before this evaluator started. Values observed since take precedence.

@@ -88,8 +88,10 @@ struct Evaluator::Private
     bool areListsNew = true;
     /// When findings may change by time alone.
     TimePoint reviewAt = TimePoint::max();
+    std::vector<ProposedFinding> proposals; ///< from the rules, until they are concluded
     Evaluation last;
     bool hasLast = false;
+    bool wasOffline = false; ///< when the rules ran
 };
 
 } // namespace rollcall

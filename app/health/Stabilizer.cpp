@@ -505,15 +505,17 @@ void Stabilizer::observe(const ClusterState &state, bool areListsOpen)
 
 void Stabilizer::apply(ClusterState &state)
 {
+    if (state.isFirstSweep || state.isOffline)
+        return;
+    const std::shared_ptr<ClusterState> stable = stableState(state);
+    if (stable->state != state.state || stable->targets != state.targets || stable->findings != state.findings)
+        state.stable = stable;
+}
+
+void Stabilizer::date(ClusterState &state)
+{
     if (state.isFirstSweep)
         return;
-    if (!state.isOffline) {
-        const std::shared_ptr<ClusterState> stable = stableState(state);
-        const bool isSame =
-            stable->state == state.state && stable->targets == state.targets && stable->findings == state.findings;
-        if (!isSame)
-            state.stable = stable;
-    }
     noticeChange(state, stableOf(state));
     state.changedAt = m_changedAt;
 }

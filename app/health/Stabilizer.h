@@ -21,8 +21,10 @@ class Stabilizer
 public:
     /// Takes in the newest state. `areListsOpen`: member lists differ and are being read again.
     void observe(const ClusterState &state, bool areListsOpen);
-    /// Sets `stable` and `changedAt` of the state that was observed last.
+    /// Sets `stable` of the state that was observed last.
     void apply(ClusterState &state);
+    /// Sets its `changedAt`, after apply().
+    void date(ClusterState &state);
 
 private:
     /// Identifies a finding across states, whatever its figures.

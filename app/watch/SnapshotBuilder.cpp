@@ -80,12 +80,25 @@ bool SnapshotBuilder::hasOtherFindings(std::size_t target) const
 
 void SnapshotBuilder::evaluate(TimePoint now, const QDateTime &utc, bool isSure)
 {
+    if (runRules(now, utc, isSure))
+        conclude(isSure);
+}
+
+bool SnapshotBuilder::runRules(TimePoint now, const QDateTime &utc, bool isSure)
+{
     m_isOutdated = false;
     const qint64 period = utc.toMSecsSinceEpoch() / EvaluationPeriod;
     if (!isSure && !m_evaluator.isDirty() && m_evaluatedIn == period)
-        return;
-    m_evaluation = m_evaluator.evaluate(now, utc);
+        return false;
+    m_evaluator.runRules(now, utc);
     m_evaluatedIn = period;
+    return true;
+}
+
+void SnapshotBuilder::conclude(bool isSure)
+{
+    const bool wasOutdated = m_isOutdated; // the targets marked here are built for this snapshot
+    m_evaluation = m_evaluator.conclude();
     const bool buildsAll = isSure || m_states.size() <= FewTargets;
     for (std::size_t i = 0; i < m_states.size(); ++i) {
         if (m_isChanged[i])
@@ -93,7 +106,7 @@ void SnapshotBuilder::evaluate(TimePoint now, const QDateTime &utc, bool isSure)
         if (buildsAll || !m_states[i] || (m_evaluation.hasChanged && hasOtherFindings(i)))
             markChanged(i);
     }
-    m_isOutdated = false;
+    m_isOutdated = wasOutdated;
 }
 
 bool SnapshotBuilder::build(const std::function<bool()> &isEnough)
@@ -114,7 +127,9 @@ ClusterStatePtr SnapshotBuilder::state(ClusterMoment moment, bool isSingle)
 {
     if (isSingle)
         return buildClusterState(std::move(moment), m_evaluation, m_states);
-    return finishState(beginState(std::move(moment)));
+    const std::shared_ptr<ClusterState> state = beginState(std::move(moment));
+    stabilizeState(*state);
+    return finishState(state);
 }
 
 std::shared_ptr<ClusterState> SnapshotBuilder::beginState(ClusterMoment moment)
@@ -125,10 +140,16 @@ std::shared_ptr<ClusterState> SnapshotBuilder::beginState(ClusterMoment moment)
     return state;
 }
 
+void SnapshotBuilder::stabilizeState(ClusterState &state)
+{
+    if (m_isStabilized)
+        m_stabilizer.apply(state);
+}
+
 ClusterStatePtr SnapshotBuilder::finishState(const std::shared_ptr<ClusterState> &state)
 {
     if (m_isStabilized)
-        m_stabilizer.apply(*state);
+        m_stabilizer.date(*state);
     return state;
 }
 

@@ -37,6 +37,10 @@ public:
     /// Runs the rules if their input has changed, or if they have not run for a while (some findings depend on time
     /// alone). `isSure`: run them in any case. Then call build() until it returns true.
     void evaluate(TimePoint now, const QDateTime &utc, bool isSure);
+    /// evaluate() in two steps, for callers that must keep their events short. conclude() must follow if runRules()
+    /// returns true, with no observation in between.
+    bool runRules(TimePoint now, const QDateTime &utc, bool isSure);
+    void conclude(bool isSure);
     /// Builds targets until all are done (returns true) or `isEnough` returns true (returns false).
     bool build(const std::function<bool()> &isEnough);
     const Evaluation &evaluation() const { return m_evaluation; }
@@ -44,8 +48,9 @@ public:
     /// The state of the whole cluster, from the targets built so far. `isSingle`: of a single round, which reports
     /// everything at once.
     ClusterStatePtr state(ClusterMoment moment, bool isSingle = false);
-    /// state() in two steps, for callers that must keep their events short.
+    /// state() in three steps.
     std::shared_ptr<ClusterState> beginState(ClusterMoment moment);
+    void stabilizeState(ClusterState &state);
     ClusterStatePtr finishState(const std::shared_ptr<ClusterState> &state);
 
 private:

@@ -64,9 +64,10 @@ private:
     /// A snapshot that is being made, which may take several events.
     struct Draft
     {
+        enum class Step { Rules, Findings, Targets, Begin, Stabilize, Finish };
         ClusterMoment moment;
         TimePoint::duration cost{0};
-        bool hasTargets = false;
+        Step next = Step::Rules;
         std::shared_ptr<ClusterState> unfinished = {};
         ClusterStatePtr state = {};
         std::vector<std::function<void()>> postponed = {};

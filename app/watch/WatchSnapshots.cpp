@@ -47,14 +47,37 @@ void Watch::Private::advanceSnapshot()
     if (!m_draft) {
         readOngoingWork();
         m_draft = Draft{.moment = moment()};
-        m_snapshots->evaluate(m_draft->moment.at, m_draft->moment.utc, false);
+    }
+    using Step = Draft::Step;
+    switch (m_draft->next) {
+    case Step::Rules:
+        if (m_snapshots->runRules(m_draft->moment.at, m_draft->moment.utc, false)) {
+            m_draft->next = Step::Findings;
+            break;
+        }
         takeRechecks();
-    } else if (!m_draft->hasTargets) {
-        m_draft->hasTargets = m_snapshots->build([&] { return m_clock.now() - begun >= LongestSlice; });
-    } else if (!m_draft->unfinished) {
+        m_draft->next = Step::Targets;
+        break;
+    case Step::Findings:
+        m_snapshots->conclude(false);
+        takeRechecks();
+        m_draft->next = Step::Targets;
+        break;
+    case Step::Targets:
+        if (m_snapshots->build([&] { return m_clock.now() - begun >= LongestSlice; }))
+            m_draft->next = Step::Begin;
+        break;
+    case Step::Begin:
         m_draft->unfinished = m_snapshots->beginState(m_draft->moment);
-    } else {
+        m_draft->next = Step::Stabilize;
+        break;
+    case Step::Stabilize:
+        m_snapshots->stabilizeState(*m_draft->unfinished);
+        m_draft->next = Step::Finish;
+        break;
+    case Step::Finish:
         m_draft->state = m_snapshots->finishState(m_draft->unfinished);
+        break;
     }
     m_draft->cost += m_clock.now() - begun;
 }

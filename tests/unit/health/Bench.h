@@ -245,6 +245,7 @@ public:
         seen->isFirstSweep = false;
         stabilizer.observe(*seen, evaluation.areListsOpen);
         stabilizer.apply(*seen);
+        stabilizer.date(*seen);
         lastTold = seen;
         return Wording().verdict(*seen);
     }
