@@ -25,6 +25,13 @@ bool isOfSecrets(const Finding &finding)
     return finding.code == Code::SecretUnreadable || finding.code == Code::SecretUntrusted;
 }
 
+/// Whether the two would read the same of any node. False for those whose group depends on more than their wording.
+bool isWordedAlike(const Finding &a, const Finding &b)
+{
+    return a.code == b.code && a.targets.empty() == b.targets.empty() && a.evidence == b.evidence &&
+           a.code != Code::NodeGoroutinesOverThreshold;
+}
+
 /// Findings that share one clause.
 struct Group
 {
@@ -119,9 +126,17 @@ std::vector<Group> Verdict::groupsOf(Severity severity) const
     std::vector<Group> groups;
     std::unordered_map<QString, std::size_t> known;
     const Causes causes(m_state.findings);
+    const Finding *last = nullptr;
+    std::size_t lastGroup = 0;
     for (const Finding &finding : m_state.findings) {
         if (finding.severity != severity || causes.explain(finding))
             continue;
+        // Wording a thousand equal findings only to compare them would hold up the window.
+        if (last && isWordedAlike(*last, finding)) {
+            std::ranges::copy(finding.targets, std::back_inserter(groups[lastGroup].targets));
+            continue;
+        }
+        last = &finding;
         // Nodes are asked at different times, so the same fault may have shown on more endpoints of one of them.
         QString likeness;
         if (finding.evidence.contains("endpoints"_L1) && finding.evidence.contains("probes"_L1)) {
@@ -134,6 +149,7 @@ std::vector<Group> Verdict::groupsOf(Severity severity) const
         if (likeness.isEmpty() || (like != known.end() && !keepCommonEndpoints(groups[like->second], finding)))
             likeness = likenessOf(finding);
         const auto [at, isNew] = known.try_emplace(likeness, groups.size());
+        lastGroup = at->second;
         if (isNew) {
             groups.push_back({finding, finding.targets});
             continue;
