@@ -45,7 +45,8 @@ public:
 private:
     void offer()
     {
-        if (isRead || parts.isEmpty())
+        isRead = isRead || parts.isEmpty(); // all was withdrawn
+        if (isRead)
             return;
         QAccessibleEvent shown(this, QAccessible::ObjectShow);
         QAccessible::updateAccessibility(&shown);
@@ -100,7 +101,7 @@ void say(QWidget &source, const QString &text)
     QAccessible::installFactory(interfaceFor); // Qt keeps it only once
     Message *message = nullptr;
     for (QObject *child : source.window()->children()) {
-        if (auto *each = dynamic_cast<Message *>(child); each && each->offers == 0)
+        if (auto *each = dynamic_cast<Message *>(child); each && each->offers == 0 && !each->isRead)
             message = each;
     }
     if (!message) {
