@@ -409,6 +409,7 @@ std::vector<Finding> Stabilizer::stableFindings(const std::vector<int> &nameRank
     return told;
 }
 
+/// Leaves the corrections of targets to apply(), because each needs a copy of the target.
 std::shared_ptr<ClusterState> Stabilizer::stableState(const ClusterState &state)
 {
     auto stable = std::make_shared<ClusterState>(state);
@@ -435,16 +436,9 @@ std::shared_ptr<ClusterState> Stabilizer::stableState(const ClusterState &state)
             states[i] = State::Unknown;
         if (!isWorkedOn[i])
             stable->state = std::max(stable->state, states[i]);
-        if (known->state == states[i]) {
-            stable->targets[i] = known;
-            continue;
-        }
-        auto told = std::make_shared<TargetState>(*known);
-        told->state = states[i];
-        std::erase_if(told->findings, [&](const Finding &finding) {
-            return std::ranges::find(codes[i], finding.code) == codes[i].end();
-        });
-        stable->targets[i] = std::move(told);
+        stable->targets[i] = known;
+        if (known->state != states[i])
+            m_corrections.push_back({i, states[i], std::move(codes[i])});
     }
     return stable;
 }
@@ -503,13 +497,28 @@ void Stabilizer::observe(const ClusterState &state, bool areListsOpen)
     settle(state);
 }
 
-void Stabilizer::apply(ClusterState &state)
+bool Stabilizer::apply(ClusterState &state, const std::function<bool()> &isEnough)
 {
     if (state.isFirstSweep || state.isOffline)
-        return;
-    const std::shared_ptr<ClusterState> stable = stableState(state);
+        return true;
+    if (!m_stable)
+        m_stable = stableState(state);
+    while (!m_corrections.empty()) {
+        const Correction &correction = m_corrections.back();
+        auto told = std::make_shared<TargetState>(*m_stable->targets[correction.target]);
+        told->state = correction.state;
+        std::erase_if(told->findings, [&correction](const Finding &finding) {
+            return std::ranges::find(correction.codes, finding.code) == correction.codes.end();
+        });
+        m_stable->targets[correction.target] = std::move(told);
+        m_corrections.pop_back();
+        if (m_corrections.size() % 16 == 15 && isEnough())
+            return false;
+    }
+    const std::shared_ptr<ClusterState> stable = std::exchange(m_stable, {});
     if (stable->state != state.state || stable->targets != state.targets || stable->findings != state.findings)
         state.stable = stable;
+    return true;
 }
 
 void Stabilizer::date(ClusterState &state)

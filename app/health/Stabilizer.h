@@ -4,6 +4,7 @@
 
 #include "health/ClusterState.h"
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -21,8 +22,9 @@ class Stabilizer
 public:
     /// Takes in the newest state. `areListsOpen`: member lists differ and are being read again.
     void observe(const ClusterState &state, bool areListsOpen);
-    /// Sets `stable` of the state that was observed last.
-    void apply(ClusterState &state);
+    /// Sets `stable` of the state that was observed last. Returns false if it stopped early because `isEnough` said so;
+    /// call it again then.
+    bool apply(ClusterState &state, const std::function<bool()> &isEnough);
     /// Sets its `changedAt`, after apply().
     void date(ClusterState &state);
 
@@ -51,6 +53,13 @@ private:
         bool hasReturned = false;  ///< it was gone for a moment while it was told of
         Milliseconds endsAfter{0}; ///< how long it has to be gone
     };
+    /// A target that people see in another state than it is in.
+    struct Correction
+    {
+        std::size_t target;
+        State state;
+        std::vector<Code> codes; ///< of the findings that it keeps
+    };
 
     Track &trackOf(const Finding &finding, TimePoint now);
     void follow(const ClusterState &state);
@@ -78,8 +87,10 @@ private:
     std::set<TargetId> m_ailing;    ///< targets that are down or unhealthy, which people have not been told yet
     TimePoint m_outagesAskedAt;     ///< every target that is still down has been asked since then
     bool m_areListsOpen = false;
-    bool m_areVersionsOpen = false;        ///< a change of the versions is waiting
-    std::vector<TargetStatePtr> m_settled; ///< from before the open questions: the sentence also keeps the versions
+    bool m_areVersionsOpen = false;         ///< a change of the versions is waiting
+    std::vector<TargetStatePtr> m_settled;  ///< from before the open questions: the sentence also keeps the versions
+    std::shared_ptr<ClusterState> m_stable; ///< while apply() is unfinished
+    std::vector<Correction> m_corrections;  ///< still to be made in it
     std::optional<TimePoint> m_begunAt;
     QDateTime m_changedAt;
     // What the last sentence was made from.

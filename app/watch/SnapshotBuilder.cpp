@@ -128,7 +128,7 @@ ClusterStatePtr SnapshotBuilder::state(ClusterMoment moment, bool isSingle)
     if (isSingle)
         return buildClusterState(std::move(moment), m_evaluation, m_states);
     const std::shared_ptr<ClusterState> state = beginState(std::move(moment));
-    stabilizeState(*state);
+    stabilizeState(*state, [] { return false; });
     return finishState(state);
 }
 
@@ -140,10 +140,9 @@ std::shared_ptr<ClusterState> SnapshotBuilder::beginState(ClusterMoment moment)
     return state;
 }
 
-void SnapshotBuilder::stabilizeState(ClusterState &state)
+bool SnapshotBuilder::stabilizeState(ClusterState &state, const std::function<bool()> &isEnough)
 {
-    if (m_isStabilized)
-        m_stabilizer.apply(state);
+    return !m_isStabilized || m_stabilizer.apply(state, isEnough);
 }
 
 ClusterStatePtr SnapshotBuilder::finishState(const std::shared_ptr<ClusterState> &state)

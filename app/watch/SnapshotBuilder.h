@@ -48,9 +48,9 @@ public:
     /// The state of the whole cluster, from the targets built so far. `isSingle`: of a single round, which reports
     /// everything at once.
     ClusterStatePtr state(ClusterMoment moment, bool isSingle = false);
-    /// state() in three steps.
+    /// state() in three steps. Like build(), the second is called until it returns true.
     std::shared_ptr<ClusterState> beginState(ClusterMoment moment);
-    void stabilizeState(ClusterState &state);
+    bool stabilizeState(ClusterState &state, const std::function<bool()> &isEnough);
     ClusterStatePtr finishState(const std::shared_ptr<ClusterState> &state);
 
 private:

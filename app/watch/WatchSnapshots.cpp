@@ -48,6 +48,7 @@ void Watch::Private::advanceSnapshot()
         readOngoingWork();
         m_draft = Draft{.moment = moment()};
     }
+    const auto isEnough = [&] { return m_clock.now() - begun >= LongestSlice; };
     using Step = Draft::Step;
     switch (m_draft->next) {
     case Step::Rules:
@@ -64,7 +65,7 @@ void Watch::Private::advanceSnapshot()
         m_draft->next = Step::Targets;
         break;
     case Step::Targets:
-        if (m_snapshots->build([&] { return m_clock.now() - begun >= LongestSlice; }))
+        if (m_snapshots->build(isEnough))
             m_draft->next = Step::Begin;
         break;
     case Step::Begin:
@@ -72,8 +73,8 @@ void Watch::Private::advanceSnapshot()
         m_draft->next = Step::Stabilize;
         break;
     case Step::Stabilize:
-        m_snapshots->stabilizeState(*m_draft->unfinished);
-        m_draft->next = Step::Finish;
+        if (m_snapshots->stabilizeState(*m_draft->unfinished, isEnough))
+            m_draft->next = Step::Finish;
         break;
     case Step::Finish:
         m_draft->state = m_snapshots->finishState(m_draft->unfinished);

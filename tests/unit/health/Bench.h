@@ -244,7 +244,8 @@ public:
         const auto seen = std::make_shared<ClusterState>(*state());
         seen->isFirstSweep = false;
         stabilizer.observe(*seen, evaluation.areListsOpen);
-        stabilizer.apply(*seen);
+        while (!stabilizer.apply(*seen, [] { return true; })) {
+        } // in the smallest steps
         stabilizer.date(*seen);
         lastTold = seen;
         return Wording().verdict(*seen);
