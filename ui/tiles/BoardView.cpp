@@ -41,6 +41,7 @@ BoardView::BoardView(BoardModel &model, const Theme &theme, QWidget *parent)
     setMouseTracking(true);
     setTabKeyNavigation(false);
     viewport()->setAttribute(Qt::WA_Hover);
+    viewport()->setAttribute(Qt::WA_OpaquePaintEvent); // paintEvent() fills the background
     m_pointerRests->setSingleShot(true);
     connect(m_pointerRests, &QTimer::timeout, this, [this] { m_model.setOrderHeld(false); });
     m_columns = new QWidget(this);

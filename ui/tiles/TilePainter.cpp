@@ -52,6 +52,16 @@ TilePainter::TilePainter(const Theme &theme, Density density, double scale)
     m_metrics.em = m_body.metrics.averageCharWidth();
 }
 
+int TilePainter::Face::width(const QString &text) const
+{
+    constexpr qsizetype MostTexts = 1000;
+    if (const auto known = widths.constFind(text); known != widths.cend())
+        return *known;
+    if (widths.size() >= MostTexts)
+        widths.clear();
+    return *widths.insert(text, metrics.horizontalAdvance(text));
+}
+
 int TilePainter::headerHeight() const
 {
     const int unit = m_metrics.unit;
@@ -66,7 +76,7 @@ void TilePainter::text(QPainter &painter, const Face &face, const QRect &rect, i
     painter.setFont(face.font);
     painter.setPen(colour);
     painter.drawText(rect, flags | Qt::AlignVCenter | Qt::TextSingleLine,
-                     face.metrics.elidedText(text, elide, rect.width()));
+                     face.width(text) < rect.width() ? text : face.metrics.elidedText(text, elide, rect.width()));
 }
 
 void TilePainter::sparkline(QPainter &painter, const QRect &rect, const TileContent &tile, const QColor &colour) const
@@ -81,11 +91,10 @@ void TilePainter::sparkline(QPainter &painter, const QRect &rect, const TileCont
     const auto place = [&](const TrendPoint &point) {
         return QPointF(box.left() + point.x * box.width(), box.center().y() - (point.y - middle) / span * box.height());
     };
+    painter.fillRect(rect.left(), rect.bottom(), rect.width(), 1, m_colours.line);
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setBrush(Qt::NoBrush);
-    painter.setPen(QPen(m_colours.line, 1));
-    painter.drawLine(QPointF(box.left(), rect.bottom() + 0.5), QPointF(box.right() + 2, rect.bottom() + 0.5));
     QPolygonF line;
     line.reserve(static_cast<qsizetype>(tile.trend.size()));
     QPointF last;
@@ -188,7 +197,7 @@ void TilePainter::paintDetails(QPainter &painter, const QRect &rect, const TileL
     const auto at = [&rect](const QRect &part) { return part.translated(rect.topLeft()); };
     QRect name = at(layout.name);
     if (!isList)
-        name.setRight(at(layout.word).right() - m_body.metrics.horizontalAdvance(tile.word) - m_metrics.unit);
+        name.setRight(at(layout.word).right() - m_body.width(tile.word) - m_metrics.unit);
     text(painter, isList ? m_bodyBold : m_title, name, Qt::AlignLeft, tile.name, ink, Qt::ElideMiddle);
     text(painter, m_body, at(layout.word), isList ? Qt::AlignLeft : Qt::AlignRight, tile.word, ink);
     QString corner = isList && !tile.silence.isEmpty() ? tile.silence : tile.corner;
@@ -202,18 +211,16 @@ void TilePainter::paintDetails(QPainter &painter, const QRect &rect, const TileL
     if (!isList) {
         if (!tile.silence.isEmpty()) {
             text(painter, m_caption, trend, Qt::AlignLeft, tile.silence, m_colours.info);
-            trend.setLeft(trend.left() + m_caption.metrics.horizontalAdvance(tile.silence) + m_metrics.unit);
+            trend.setLeft(trend.left() + m_caption.width(tile.silence) + m_metrics.unit);
         }
         // The corner only takes as much width as its text needs.
-        const int width = corner.isEmpty() ? 0
-                                           : std::min(m_caption.metrics.horizontalAdvance(corner) + 2,
-                                                      cornerRect.right() - product.left());
+        const int width =
+            corner.isEmpty() ? 0 : std::min(m_caption.width(corner) + 2, cornerRect.right() - product.left());
         cornerRect.setLeft(cornerRect.right() + 1 - width);
         product.setRight(width == 0 ? cornerRect.right() : cornerRect.left() - m_metrics.unit);
     }
     const Face &productFace = isList ? m_body : m_caption;
-    const bool isWhole =
-        tile.version.isEmpty() || productFace.metrics.horizontalAdvance(tile.product) <= product.width();
+    const bool isWhole = tile.version.isEmpty() || productFace.width(tile.product) <= product.width();
     text(painter, productFace, product, Qt::AlignLeft, isWhole ? tile.product : tile.version, m_colours.secondary,
          Qt::ElideMiddle);
     text(painter, m_caption, cornerRect, Qt::AlignRight, corner, m_colours.secondary);
@@ -226,7 +233,7 @@ void TilePainter::paintDetails(QPainter &painter, const QRect &rect, const TileL
     QRect reason = at(layout.reason);
     if (tile.moreReasons > 0) {
         const QString more = u'+' + QString::number(tile.moreReasons);
-        const int width = m_caption.metrics.horizontalAdvance(more) + m_metrics.unit / 2;
+        const int width = m_caption.width(more) + m_metrics.unit / 2;
         text(painter, m_caption, QRect(reason.right() + 1 - width, reason.top(), width, reason.height()),
              Qt::AlignRight, more, m_colours.secondary);
         reason.setRight(reason.right() - width - m_metrics.unit / 2);
@@ -237,7 +244,7 @@ void TilePainter::paintDetails(QPainter &painter, const QRect &rect, const TileL
 int TilePainter::chip(QPainter &painter, int x, const QRect &line, const QString &label, const QColor &fill,
                       const QColor &ink) const
 {
-    const int width = m_caption.metrics.horizontalAdvance(label) + m_metrics.unit * 3 / 2;
+    const int width = m_caption.width(label) + m_metrics.unit * 3 / 2;
     const int height = m_metrics.caption + m_metrics.unit / 2;
     const QRect box(x, line.center().y() - height / 2, width, height);
     painter.save();
@@ -264,7 +271,7 @@ void TilePainter::paintHeader(QPainter &painter, const QRect &rect, const Sectio
         if (number == 0)
             return;
         const QString figure = QString::number(number);
-        const int width = m_body.metrics.horizontalAdvance(figure) + 1;
+        const int width = m_body.width(figure) + 1;
         text(painter, m_body, QRect(right - width, line.top(), width, line.height()), Qt::AlignRight, figure,
              m_colours.text);
         right -= width + unit / 2 + shape;
@@ -276,7 +283,7 @@ void TilePainter::paintHeader(QPainter &painter, const QRect &rect, const Sectio
         count(state);
 
     const QString name = m_title.metrics.elidedText(section.name, Qt::ElideMiddle, (right - rect.left()) / 2);
-    const int nameWidth = m_title.metrics.horizontalAdvance(name);
+    const int nameWidth = m_title.width(name);
     text(painter, m_title, QRect(rect.left(), line.top(), nameWidth + 1, line.height()), Qt::AlignLeft, name,
          m_colours.text);
     int x = rect.left() + nameWidth + unit + unit / 2;
@@ -284,7 +291,7 @@ void TilePainter::paintHeader(QPainter &painter, const QRect &rect, const Sectio
             ? chip(painter, x, line, section.environment, m_colours.production, m_colours.productionText)
             : chip(painter, x, line, section.environment, Qt::transparent, m_colours.secondary);
     for (const QString &silence : section.silences) {
-        if (x + m_caption.metrics.horizontalAdvance(silence) + 2 * unit < right)
+        if (x + m_caption.width(silence) + 2 * unit < right)
             x = chip(painter, x, line, silence, Qt::transparent, m_colours.info);
     }
     if (section.isOffline)

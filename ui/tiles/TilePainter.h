@@ -8,6 +8,7 @@
 
 #include <QFont>
 #include <QFontMetrics>
+#include <QHash>
 #include <QPixmap>
 #include <map>
 
@@ -42,8 +43,11 @@ private:
     struct Face
     {
         explicit Face(const QFont &f) : font(f), metrics(f) {}
+        /// Remembered, because measuring a text costs half as much as drawing it, and tiles repeat theirs.
+        int width(const QString &text) const;
         QFont font;
         QFontMetrics metrics;
+        mutable QHash<QString, int> widths;
     };
     void text(QPainter &painter, const Face &face, const QRect &rect, int flags, const QString &text,
               const QColor &colour, Qt::TextElideMode elide = Qt::ElideRight) const;
