@@ -222,6 +222,10 @@ class Scenes(unittest.TestCase):
         self.examine('dialog')
         self.say('Down', r'\w+ \w+ \w+')
         self.say('ctrl+f', 'Hilfe durchsuchen')
+        # A status that is withdrawn before it is spoken must not swallow the next one.
+        desk.press('section', 'BackSpace')
+        desk.move('Tab')
+        self.say('ctrl+f', 'Hilfe durchsuchen')
         desk.type('xyzzy')
         desk.hear('Keine Seite enthält diese Wörter')
         self.say('Escape', 'frame')
