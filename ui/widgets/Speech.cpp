@@ -69,7 +69,7 @@ public:
     /// Orca asks for the name with every event, but for a label only when it speaks.
     QList<QPair<QAccessibleInterface *, QAccessible::Relation>> relations(QAccessible::Relation) const override
     {
-        m_message.isRead = m_message.offers > 0;
+        m_message.isRead = m_message.isRead || m_message.offers > 0;
         return {};
     }
 
