@@ -25,7 +25,7 @@ bool isOfSecrets(const Finding &finding)
     return finding.code == Code::SecretUnreadable || finding.code == Code::SecretUntrusted;
 }
 
-/// Whether the two would read the same of any node. False for those whose group depends on more than their wording.
+/// Whether the two differ only in their nodes. Goroutine findings are excluded: joining their group clears its figures.
 bool isWordedAlike(const Finding &a, const Finding &b)
 {
     return a.code == b.code && a.targets.empty() == b.targets.empty() && a.evidence == b.evidence &&

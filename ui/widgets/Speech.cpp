@@ -45,7 +45,7 @@ public:
 private:
     void offer()
     {
-        isRead = isRead || parts.isEmpty(); // all was withdrawn
+        isRead = isRead || parts.isEmpty(); // everything was withdrawn
         if (isRead)
             return;
         QAccessibleEvent shown(this, QAccessible::ObjectShow);
