@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The rehearsal as a process of its own: found, started, killed, and upgraded while another process checks it.
 #include "Program.h"
+#include "RehearsalFolder.h"
 
 #include "watch/RehearsalClient.h"
 
@@ -17,7 +18,7 @@ namespace {
 struct LiveRehearsal : testing::Test
 {
     SystemClock clock;
-    QTemporaryDir runtime;
+    RehearsalFolder runtime;
     const QByteArray before = qgetenv("XDG_RUNTIME_DIR");
     QStringList failures;
 

@@ -3,7 +3,7 @@
 // A whole rolling upgrade in a terminal, on the built-in cluster in a process of its own: walked to its end, and killed
 // half-way and resumed.
 #include "live/commands/Program.h"
-#include "watch/RehearsalClient.h"
+#include "live/commands/RehearsalFolder.h"
 
 #include <gmock/gmock.h>
 
@@ -17,18 +17,6 @@ namespace {
 class Follow : public testing::Test
 {
 protected:
-    /// The rehearsal would else wait for ten minutes for somebody to come back.
-    ~Follow() override
-    {
-        SystemClock clock;
-        RehearsalClient client(clock, {.place = RehearsalPlace(m_folder.filePath(u"rollcall-rehearsal"_s))});
-        bool isOver = false;
-        QObject::connect(&client, &RehearsalClient::opened, &client, [&client] { client.send(u"quit"_s); });
-        QObject::connect(&client, &RehearsalClient::failed, &client, [&isOver] { isOver = true; });
-        client.join();
-        EXPECT_TRUE(waitUntil([&isOver] { return isOver; }));
-    }
-
     /// Each test has a rehearsal and journals of its own.
     QStringList environment() const
     {
@@ -62,7 +50,7 @@ protected:
     static bool waitLong(const std::function<bool()> &holds) { return waitUntil(holds, 400s); }
 
 private:
-    QTemporaryDir m_folder;
+    RehearsalFolder m_folder;
 };
 
 } // namespace
