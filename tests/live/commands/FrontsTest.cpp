@@ -127,7 +127,8 @@ TEST_P(Fronts, IsATargetOfItsOwn)
     EXPECT_EQ(other["proxy"_L1]["state"_L1].toString().toStdString(), "critical");
 
     // Its nodes are gone from where nginx looks for them: its own 502, while every node is well.
-    const Front lost(snippet, "    server 127.0.0.1:" + QByteArray::number(freePort()) + ";\n", identity);
+    // Not a free port, which nginx itself might get next.
+    const Front lost(snippet, "    server 127.0.0.1:1;\n", identity);
     const QJsonObject broken = check(cluster, lost, pinOf(identity), 2);
     EXPECT_EQ(codes(broken), QStringList{u"proxy.error"_s});
     for (const QJsonValue &node : broken["nodes"_L1].toArray())
