@@ -113,16 +113,17 @@ bool isInsideValue(QByteArrayView text, qsizetype sign)
 }
 
 /// Where a data source's password starts, if the value at `value` is only its second half; otherwise `value`. Colons in
-/// the value and in earlier words can each mislead the search, so it is also made without them.
+/// the value and in earlier words can each mislead the search, so it is repeated without them, within the value's word.
 qsizetype firstHalfOfPassword(QByteArrayView text, qsizetype value, qsizetype address)
 {
     constexpr qsizetype LongestWord = 256;
     qsizetype word = value;
     while (word > 0 && value - word < LongestWord && !is(text[word - 1], Blank))
         --word;
-    qsizetype first = value;
-    for (const auto &[begin, end] : {std::pair<qsizetype, qsizetype>{0, address}, {0, value}, {word, value}}) {
-        const qsizetype found = dataSourcePasswordBefore(text.sliced(begin), end - begin);
+    const qsizetype whole = dataSourcePasswordBefore(text, address); // may contain blanks
+    qsizetype first = whole >= 0 ? std::min(value, whole) : value;
+    for (const qsizetype begin : {qsizetype{0}, word}) {
+        const qsizetype found = dataSourcePasswordBefore(text.sliced(begin), value - begin);
         if (found >= 0 && begin + found >= word)
             first = std::min(first, begin + found);
     }
