@@ -115,6 +115,16 @@ TEST_F(ProxyDistributionTest, ANodeThatGetsNothingIsNamed)
     EXPECT_EQ(bench.findings(), lines());
 }
 
+TEST_F(ProxyDistributionTest, IsNotBlamedForWebSocketsThatTheNodeRefuses)
+{
+    bench.answer(2, u"canary.websocket"_s, {WebsocketFact{true, 400, {}, {}}});
+    inTurn(24, {1, 3}, Over::WebSocket);
+    EXPECT_EQ(bench.findings(), lines("warning node.websocket_refused app2"));
+    inTurn(24, {1, 3});
+    bench.evaluate();
+    EXPECT_EQ(bench.evidence(Code::ProxyNodeNotReached)["over"_L1].toArray(), QJsonArray{u"http"_s});
+}
+
 TEST_F(ProxyDistributionTest, HttpAndWebSocketsAreJudgedApart)
 {
     inTurn(24, {1, 2, 3});
