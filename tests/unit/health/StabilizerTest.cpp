@@ -54,6 +54,24 @@ TEST_F(Told, ASingleFailureChangesNothing)
     EXPECT_EQ(bench.told(), Healthy);
 }
 
+TEST(Stabilizer, CorrectsEveryTargetAlthoughItIsInterrupted)
+{
+    constexpr int Late = 40; // more than are corrected in one step
+    Bench bench(100);
+    bench.pingAll();
+    const QString healthy = bench.told();
+    bench.at(15);
+    Outcome outcome = bench.outcome();
+    outcome.latency = std::chrono::seconds(3);
+    for (int node = 1; node <= Late; ++node)
+        bench.observe(node, u"config.client"_s, outcome);
+    EXPECT_EQ(bench.told(), healthy);
+    for (int node = 1; node <= Late; ++node) {
+        EXPECT_EQ(bench.lastTold->target(bench.id(node)).state, State::Warning) << node;
+        EXPECT_EQ(stableOf(*bench.lastTold).target(bench.id(node)).state, State::Ok) << node;
+    }
+}
+
 TEST_F(Told, ASingleLateAnswerChangesNothing)
 {
     late(1, u"config.client"_s);
