@@ -227,8 +227,11 @@ void TilePainter::paintDetails(QPainter &painter, const QRect &rect, const TileL
 
     sparkline(painter, trend, tile, isGrey || tile.isGone ? m_colours.unknown : m_colours.secondary);
     text(painter, m_body, at(layout.latency), isList ? Qt::AlignRight : Qt::AlignLeft, tile.latency, figures);
+    QRect load = at(layout.load);
+    if (!isList) // it may use the room that the latency leaves
+        load.setLeft(std::min(load.left(), at(layout.latency).left() + m_body.width(tile.latency) + m_metrics.unit));
     if (!tile.load.isEmpty())
-        text(painter, m_body, at(layout.load), Qt::AlignRight, isList ? tile.load : tile.loadWords, figures);
+        text(painter, m_body, load, Qt::AlignRight, isList ? tile.load : tile.loadWords, figures);
 
     QRect reason = at(layout.reason);
     if (tile.moreReasons > 0) {
