@@ -108,6 +108,7 @@ ProxyDistribution::ProxyDistribution(const std::vector<TargetSettings> &settings
     : m_settings(settings),
       m_targets(targets),
       m_servesSince(settings.size()),
+      m_refusedUntil(settings.size(), TimePoint::min()),
       m_isKnown(settings.size(), false),
       m_hostnames(settings.size()),
       m_ownHostnames(settings.size())
@@ -194,6 +195,10 @@ void ProxyDistribution::review(TimePoint now, const Rules &rules)
             continue;
         const bool isNew = !m_isKnown[i];
         m_isKnown[i] = true;
+        if (const WebsocketFact *own = current(m_targets[i].facts.websocket); own && own->isRefused)
+            m_refusedUntil[i] = TimePoint::max();
+        else
+            m_refusedUntil[i] = std::min(m_refusedUntil[i], now);
         if (!serves(i, rules)) {
             m_servesSince[i].reset();
             continue;
@@ -213,6 +218,7 @@ void ProxyDistribution::adopt(const ProxyDistribution &old, std::span<const Targ
         if (origin >= successors.size())
             continue;
         m_servesSince[i] = old.m_servesSince[origin];
+        m_refusedUntil[i] = old.m_refusedUntil[origin];
         m_isKnown[i] = old.m_isKnown[origin];
         m_hostnames[i] = old.m_hostnames[origin];
         if (!m_settings[i].isProxy)
@@ -243,7 +249,9 @@ std::vector<ProxyDistribution::Result> ProxyDistribution::results(ProxyConnectio
 
 ProxyMisses ProxyDistribution::missesOf(TargetId node, ProxyConnectionFact::Over over) const
 {
-    const TimePoint since = *m_servesSince[node.index()];
+    TimePoint since = *m_servesSince[node.index()];
+    if (over == ProxyConnectionFact::Over::WebSocket)
+        since = std::max(since, m_refusedUntil[node.index()]);
     ProxyMisses misses;
     for (const Entry &entry : m_windows[placeIn(over)]) {
         if (entry.at <= since || !entry.isOfNode())

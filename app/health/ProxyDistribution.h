@@ -123,6 +123,8 @@ private:
     QString m_product; ///< product of the nodes behind the proxy
     std::array<Window, 2> m_windows;
     std::vector<std::optional<TimePoint>> m_servesSince;
+    /// Until when each node refused WebSockets. A refusal through the proxy does not show which node it came from.
+    std::vector<TimePoint> m_refusedUntil;
     std::vector<bool> m_isKnown;         ///< whether the node has ever been reviewed after it answered or failed
     std::vector<QString> m_hostnames;    ///< in the member lists
     std::vector<QString> m_ownHostnames; ///< as the nodes report them themselves

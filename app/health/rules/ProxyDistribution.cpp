@@ -82,10 +82,6 @@ static void ruleNodeNotReached(const RuleInput &input, Findings &findings)
     std::map<TargetId, std::vector<Miss>> missesOf;
     for (const Over over : {Over::Http, Over::WebSocket}) {
         for (const TargetId node : serving) {
-            // A refused upgrade does not show which node refused, so the proxy may well have chosen this one.
-            const WebsocketFact *own = current(input.target(node).facts->websocket);
-            if (over == Over::WebSocket && own && own->isRefused)
-                continue;
             ProxyMisses tally = input.proxyDistribution->missesOf(node, over);
             // The proxy may also use nodes that no longer count as serving.
             std::size_t nodes = serving.size();

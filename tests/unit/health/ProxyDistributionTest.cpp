@@ -123,6 +123,12 @@ TEST_F(ProxyDistributionTest, IsNotBlamedForWebSocketsThatTheNodeRefuses)
     inTurn(24, {1, 3});
     bench.evaluate();
     EXPECT_EQ(bench.evidence(Code::ProxyNodeNotReached)["over"_L1].toArray(), QJsonArray{u"http"_s});
+
+    inTurn(1, {2});
+    bench.answer(2, u"canary.websocket"_s, {WebsocketFact{}});
+    EXPECT_EQ(bench.findings(), lines()) << "the earlier ones still prove nothing";
+    inTurn(24, {1, 3}, Over::WebSocket);
+    EXPECT_EQ(bench.findings(), lines("warning proxy.node_not_reached app2,proxy"));
 }
 
 TEST_F(ProxyDistributionTest, HttpAndWebSocketsAreJudgedApart)
