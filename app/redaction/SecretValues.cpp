@@ -114,6 +114,7 @@ bool isInsideValue(QByteArrayView text, qsizetype sign)
 
 /// Where a data source's password starts, if the value at `value` is only its second half; otherwise `value`. Colons in
 /// the value and in earlier words can each mislead the search, so it is repeated without them, within the value's word.
+/// `user:a token=b:c@tcp(` cannot be told from a label before a named data source, so `a` stays readable there.
 qsizetype firstHalfOfPassword(QByteArrayView text, qsizetype value, qsizetype address)
 {
     constexpr qsizetype LongestWord = 256;

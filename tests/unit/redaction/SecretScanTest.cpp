@@ -159,6 +159,7 @@ TEST(SecretScan, KeepsWhatStandsAroundThem)
              {R"({"a":"token=abcd\nnext line"})", R"({"a":"token=#\nnext line"})"},
              {"http://a:b@c:80/x mm:d e@tcp(db)", "http://#@c:80/x mm:#@tcp(db)"},
              {"level:info DB_SECRET=mm:abcd@tcp(db)", "level:info DB_SECRET=#)"},
+             {"level:info with secret: mm:abcd@tcp(db)", "level:##)"}, // may all be one password
              {"token=, err=x", "token=, err=x"},
              {"token=abcd: refused", "token=#: refused"},
              {R"("auth": "token", "password": { "env": "DB" })", R"("auth": "token", "password": { "env": "DB" })"},
