@@ -158,7 +158,8 @@ public:
         environment.insert(QString::fromLatin1(CommittedVariable), QString::number(m_committed));
         environment.insert(QString::fromLatin1(DaysVariable), isAll ? u"13"_s : u"2"_s);
         environment.remove(u"GTEST_OUTPUT"_s); // this program's own
-        m_said = "\n"; // so that a mark is found in its first line too
+        // So that a mark is found in the first line too.
+        m_said = "\n";
         m_delay.reset();
         m_isKilled = false;
         m_process = std::make_unique<QProcess>();
