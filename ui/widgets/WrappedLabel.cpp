@@ -4,6 +4,7 @@
 
 #include <QEvent>
 #include <QPainter>
+#include <QRegularExpression>
 #include <QTextLayout>
 
 namespace rollcall {
@@ -27,8 +28,11 @@ void WrappedLabel::setSentence(const QString &sentence)
 
 QStringList WrappedLabel::lines(int width) const
 {
+    // An abbreviated unit after a space, in any language.
+    static const QRegularExpression BeforeUnit(QStringLiteral(R"(\b\d+\K (?=%|\p{L}{1,3}\b))"),
+                                               QRegularExpression::UseUnicodePropertiesOption);
     QStringList result;
-    const QString whole = text().replace(u'\n', QChar::LineSeparator);
+    const QString whole = text().replace(u'\n', QChar::LineSeparator).replace(BeforeUnit, QChar(QChar::Nbsp));
     QTextLayout layout(whole, font());
     QTextOption option;
     option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);

@@ -15,6 +15,8 @@ class WrappedLabel : public QLabel
 public:
     explicit WrappedLabel(int mostLines, QWidget *parent = nullptr);
     void setSentence(const QString &text);
+    /// Wraps the text to this width, but not at the space in "15 s". The last line contains the remainder.
+    QStringList lines(int width) const;
     bool hasHeightForWidth() const override { return true; }
     int heightForWidth(int width) const override;
     QSize sizeHint() const override;
@@ -26,9 +28,6 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    /// Wraps the text to this width. The last line contains the remainder.
-    QStringList lines(int width) const;
-
     int m_mostLines;
 };
 
