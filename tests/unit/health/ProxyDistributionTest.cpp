@@ -421,6 +421,20 @@ TEST_F(ProxyDistributionTest, AnotherFileOfTheSameClusterKeepsWhatIsKnown)
     evaluator.evaluate(bench.now(), bench.utc());
 }
 
+TEST_F(ProxyDistributionTest, AnotherFileOfTheSameClusterRemembersThatANodeRefusedWebSockets)
+{
+    bench.answer(2, u"canary.websocket"_s, {WebsocketFact{true, 400, {}, {}}});
+    inTurn(24, {1, 3}, Over::WebSocket);
+    bench.evaluate();
+    bench.answer(2, u"canary.websocket"_s, {WebsocketFact{}});
+    bench.evaluate();
+    Evaluator evaluator(bench.file);
+    evaluator.adopt(bench.evaluator(), {bench.id(1), bench.id(2), bench.id(3), bench.id(0)});
+    evaluator.evaluate(bench.now(), bench.utc());
+    EXPECT_EQ(evaluator.proxyDistribution().missesOf(bench.id(2), Over::WebSocket).known, 0);
+    EXPECT_EQ(evaluator.proxyDistribution().share(Over::WebSocket)->connections, 24);
+}
+
 TEST_F(ProxyDistributionTest, OtherProductsBehindOtherUrlsDoNotCount)
 {
     Bench mixed(3, true);
