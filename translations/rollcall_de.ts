@@ -3078,6 +3078,13 @@ Oder nach mmctl auth login:</translation>
             <numerusform>%1, erreicht %n Knoten</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Reaches %n node(s)</source>
+        <translation>
+            <numerusform>Erreicht %n Knoten</numerusform>
+            <numerusform>Erreicht %n Knoten</numerusform>
+        </translation>
+    </message>
     <message>
         <source>Not asked yet</source>
         <translation>Noch nicht gefragt</translation>

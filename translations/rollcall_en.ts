@@ -99,6 +99,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>Reaches %n node(s)</source>
+        <translation>
+            <numerusform>Reaches %n node</numerusform>
+            <numerusform>Reaches %n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n restart(s) in the last 30 minutes</source>
         <translation>
             <numerusform>%n restart in the last 30 minutes</numerusform>

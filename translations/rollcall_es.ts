@@ -3089,6 +3089,13 @@ O bien, después de mmctl auth login:</translation>
             <numerusform>%1, llega a %n nodos</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Reaches %n node(s)</source>
+        <translation>
+            <numerusform>Llega a %n nodo</numerusform>
+            <numerusform>Llega a %n nodos</numerusform>
+        </translation>
+    </message>
     <message>
         <source>%1, cannot tell which nodes it reaches</source>
         <translation>%1, no se sabe a qué nodos llega</translation>

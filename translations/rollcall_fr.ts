@@ -3089,6 +3089,13 @@ Ou, après mmctl auth login :</translation>
             <numerusform>%1, dessert %n nœuds</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Reaches %n node(s)</source>
+        <translation>
+            <numerusform>Dessert %n nœud</numerusform>
+            <numerusform>Dessert %n nœuds</numerusform>
+        </translation>
+    </message>
     <message>
         <source>%1, cannot tell which nodes it reaches</source>
         <translation>%1, nœuds desservis indéterminés</translation>

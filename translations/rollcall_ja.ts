@@ -3077,6 +3077,12 @@ Or, after mmctl auth login:</source>
             <numerusform>%1、%nノードに到達</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Reaches %n node(s)</source>
+        <translation>
+            <numerusform>%nノードに到達</numerusform>
+        </translation>
+    </message>
     <message>
         <source>%1, cannot tell which nodes it reaches</source>
         <translation>%1、到達先ノードは判別不能</translation>

@@ -204,6 +204,19 @@ TEST_F(BoardModelTest, AGoneNodeKeepsWhatWasKnownAndSaysWhenItWasSeen)
                 testing::StartsWith("app2, Critical, Connection refused, Mattermost 10.11.2, "));
 }
 
+TEST_F(BoardModelTest, NarrowTilesKeepTheVersionAndWhatTheProxyReaches)
+{
+    const ClusterStatePtr state = ClusterFixture(u"production"_s, 3, clock).state();
+    const auto shortText = [&](const TargetState &target) {
+        return TileContent::make(*state, target, false, clock.now(), {}, {}).shortProduct.toStdString();
+    };
+    EXPECT_EQ(shortText(*state->targets.front()), "10.11.2");
+    TargetState proxy = *state->targets.back();
+    EXPECT_THAT(shortText(proxy), testing::StartsWith("Reaches 3 node"));
+    proxy.reaches.reset();
+    EXPECT_EQ(shortText(proxy), "chat.example.com");
+}
+
 TEST_F(BoardModelTest, DrawsGapsInTheTrendAsGaps)
 {
     ClusterFixture fixture = three();

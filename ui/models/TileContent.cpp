@@ -128,16 +128,20 @@ TileContent TileContent::make(const ClusterState &cluster, const TargetState &ta
 
     tile.product = words::product(target.settings.product);
     if (tile.isProxy) {
-        tile.product = Wording::plain(target.settings.url.host(), 80);
-        if (target.reaches)
-            tile.product =
-                Tile::tr("%1, reaches %n node(s)", nullptr, static_cast<int>(target.reaches->size())).arg(tile.product);
-        else if (target.httpShare || target.websocketShare)
-            tile.product = Tile::tr("%1, cannot tell which nodes it reaches").arg(tile.product);
+        const QString host = Wording::plain(target.settings.url.host(), 80);
+        tile.product = host;
+        if (target.reaches) {
+            const int count = static_cast<int>(target.reaches->size());
+            tile.product = Tile::tr("%1, reaches %n node(s)", nullptr, count).arg(host);
+            tile.shortProduct = Tile::tr("Reaches %n node(s)", nullptr, count);
+        } else if (target.httpShare || target.websocketShare) {
+            tile.product = Tile::tr("%1, cannot tell which nodes it reaches").arg(host);
+            tile.shortProduct = host;
+        }
     } else {
         if (target.version) {
-            tile.version = Wording::plain(*target.version, 40);
-            tile.product += u' ' + tile.version;
+            tile.shortProduct = Wording::plain(*target.version, 40);
+            tile.product += u' ' + tile.shortProduct;
         }
         if (!target.settings.role.isEmpty())
             tile.product += QStringLiteral(" · ") + words::role(target.settings.role);

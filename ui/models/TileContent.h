@@ -44,13 +44,13 @@ struct TileContent
     bool isPaused = false;
     bool isGone = false; ///< answered before, but no longer
     QString name;
-    QString word;      ///< the state, or "Not asked yet"
-    QString product;   ///< with version, and role if the product has any
-    QString version;   ///< stands for the product where that does not fit
-    QString latency;   ///< empty if unknown
-    QString load;      ///< number of goroutines or threads
-    QString loadWords; ///< the same with its unit
-    QString reason;    ///< the first finding
+    QString word;         ///< the state, or "Not asked yet"
+    QString product;      ///< with version, and role if the product has any
+    QString shortProduct; ///< where that does not fit: the version, or a proxy's reach or host
+    QString latency;      ///< empty if unknown
+    QString load;         ///< number of goroutines or threads
+    QString loadWords;    ///< the same with its unit
+    QString reason;       ///< the first finding
     int moreReasons = 0;
     QString silence; ///< why its problems notify nobody; empty if they do
     QString corner;  ///< age, or time of the last contact; empty if neither matters

@@ -220,8 +220,8 @@ void TilePainter::paintDetails(QPainter &painter, const QRect &rect, const TileL
         product.setRight(width == 0 ? cornerRect.right() : cornerRect.left() - m_metrics.unit);
     }
     const Face &productFace = isList ? m_body : m_caption;
-    const bool isWhole = tile.version.isEmpty() || productFace.width(tile.product) <= product.width();
-    text(painter, productFace, product, Qt::AlignLeft, isWhole ? tile.product : tile.version, m_colours.secondary,
+    const bool isWhole = tile.shortProduct.isEmpty() || productFace.width(tile.product) <= product.width();
+    text(painter, productFace, product, Qt::AlignLeft, isWhole ? tile.product : tile.shortProduct, m_colours.secondary,
          Qt::ElideMiddle);
     text(painter, m_caption, cornerRect, Qt::AlignRight, corner, m_colours.secondary);
 
