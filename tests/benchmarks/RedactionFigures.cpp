@@ -22,17 +22,17 @@ namespace {
 constexpr qsizetype Size = 8'000'000;
 constexpr qsizetype HostileSize = 1'000'000;
 constexpr qsizetype Chunk = 65'536;
-constexpr std::size_t Runs = 9;
+constexpr std::size_t Runs = 300; ///< most of a minute
 constexpr std::size_t HostileRuns = 2;
 
-/// A text and its cost in the best of its runs: on a busy machine the others say more about the machine.
+/// A text and its cost in each run. The best run counts: on a busy machine the others say more about the machine.
 struct Text
 {
     QByteArray bytes;
-    double plain = 1e9;
-    double withIdentities = 1e9;
+    std::vector<double> plain = {};
+    std::vector<double> withIdentities = {};
 
-    double higher() const { return std::max(plain, withIdentities); }
+    double higher() const { return std::max(std::ranges::min(plain), std::ranges::min(withIdentities)); }
 };
 
 /// Processor time in ms for each MB.
@@ -49,6 +49,14 @@ double costOf(const Redaction &redaction, Pseudonyms *pseudonyms, const QByteArr
 QString speed(double cost)
 {
     return u"%1 MB/s"_s.arg(1000 / cost, 0, 'f', 0);
+}
+
+Figure figureOfLogs(const QString &name, std::vector<double> costs)
+{
+    std::ranges::sort(costs);
+    return {name, costs.front(), u"ms"_s, 10,
+            u"best of %1: %2; median %3, slowest %4"_s.arg(costs.size())
+                .arg(speed(costs.front()), speed(costs[costs.size() / 2]), speed(costs.back()))};
 }
 
 QByteArray logs()
@@ -76,8 +84,8 @@ std::vector<Figure> redactionFigures()
         return {};
     Pseudonyms pseudonyms;
     const auto measure = [&](Text &text) {
-        text.plain = std::min(text.plain, costOf(redaction, nullptr, text.bytes));
-        text.withIdentities = std::min(text.withIdentities, costOf(redaction, &pseudonyms, text.bytes));
+        text.plain.push_back(costOf(redaction, nullptr, text.bytes));
+        text.withIdentities.push_back(costOf(redaction, &pseudonyms, text.bytes));
     };
     std::vector<Text> hostile;
     for (const QByteArray &bytes : test::hostileTexts(HostileSize))
@@ -91,9 +99,8 @@ std::vector<Figure> redactionFigures()
     }
     const Text &worst = *std::ranges::max_element(hostile, {}, &Text::higher);
     return {
-        {u"redacting logs, processor time for a MB"_s, usual.plain, u"ms"_s, 10, speed(usual.plain)},
-        {u"redacting logs and identities, processor time for a MB"_s, usual.withIdentities, u"ms"_s, 10,
-         speed(usual.withIdentities)},
+        figureOfLogs(u"redacting logs, processor time for a MB"_s, usual.plain),
+        figureOfLogs(u"redacting logs and identities, processor time for a MB"_s, usual.withIdentities),
         {u"redacting the most expensive text, processor time for a MB"_s, worst.higher(), u"ms"_s, 100,
          u"%1: %2"_s.arg(speed(worst.higher()), QString::fromUtf8(worst.bytes.left(20)).simplified())},
     };
