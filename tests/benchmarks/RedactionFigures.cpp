@@ -22,41 +22,25 @@ namespace {
 constexpr qsizetype Size = 8'000'000;
 constexpr qsizetype HostileSize = 1'000'000;
 constexpr qsizetype Chunk = 65'536;
-constexpr std::size_t Runs = 300; ///< most of a minute
-constexpr std::size_t HostileRuns = 2;
 
-/// A text and its cost in each run. The best run counts: on a busy machine the others say more about the machine.
-struct Text
+/// Processor time in ms for each MB. The best of some runs: on a busy machine the others say more about it.
+double costOf(const Redaction &redaction, Pseudonyms *pseudonyms, const QByteArray &text, int runs)
 {
-    QByteArray bytes;
-    std::vector<double> plain = {};
-    std::vector<double> withIdentities = {};
-
-    double higher() const { return std::max(std::ranges::min(plain), std::ranges::min(withIdentities)); }
-};
-
-/// Processor time in ms for each MB.
-double costOf(const Redaction &redaction, Pseudonyms *pseudonyms, const QByteArray &text)
-{
-    const auto before = processorTime();
-    RedactionStream stream(redaction, pseudonyms);
-    for (qsizetype at = 0; at < text.size(); at += Chunk)
-        stream.take(QByteArrayView(text).sliced(at, std::min(Chunk, text.size() - at)));
-    stream.finish();
-    return double((processorTime() - before).count()) / double(text.size());
+    double best = 1e9;
+    for (int run = 0; run < runs; ++run) {
+        const auto before = processorTime();
+        RedactionStream stream(redaction, pseudonyms);
+        for (qsizetype at = 0; at < text.size(); at += Chunk)
+            stream.take(QByteArrayView(text).sliced(at, std::min(Chunk, text.size() - at)));
+        stream.finish();
+        best = std::min(best, double((processorTime() - before).count()) / double(text.size()));
+    }
+    return best;
 }
 
 QString speed(double cost)
 {
     return u"%1 MB/s"_s.arg(1000 / cost, 0, 'f', 0);
-}
-
-Figure figureOfLogs(const QString &name, std::vector<double> costs)
-{
-    std::ranges::sort(costs);
-    return {name, costs.front(), u"ms"_s, 10,
-            u"best of %1: %2; median %3, slowest %4"_s.arg(costs.size())
-                .arg(speed(costs.front()), speed(costs[costs.size() / 2]), speed(costs.back()))};
 }
 
 QByteArray logs()
@@ -79,30 +63,28 @@ std::vector<Figure> redactionFigures()
     for (const char *secret :
          {"7pd3wofqcjnw3qaohhoae7jg4a", "correct horse battery", "p&ss%20w\"rd=/\\+<x>'42", "admin"})
         redaction.learn(Secret(secret));
-    Text usual{logs()};
-    if (usual.bytes.isEmpty())
+    const QByteArray text = logs();
+    if (text.isEmpty())
         return {};
+    constexpr int Runs = 9;
+    const double usual = costOf(redaction, nullptr, text, Runs);
     Pseudonyms pseudonyms;
-    const auto measure = [&](Text &text) {
-        text.plain.push_back(costOf(redaction, nullptr, text.bytes));
-        text.withIdentities.push_back(costOf(redaction, &pseudonyms, text.bytes));
-    };
-    std::vector<Text> hostile;
-    for (const QByteArray &bytes : test::hostileTexts(HostileSize))
-        hostile.push_back({bytes});
-    // The runs of a text lie far apart: a shared processor is slower for seconds at a time, even in processor time.
-    const std::size_t turns = HostileRuns * hostile.size();
-    for (std::size_t run = 0, turn = 0; run < Runs; ++run) {
-        measure(usual);
-        for (; turn < turns * (run + 1) / Runs; ++turn)
-            measure(hostile[turn % hostile.size()]);
+    const double identities = costOf(redaction, &pseudonyms, text, Runs);
+    double worst = 0;
+    QByteArray worstText;
+    for (const QByteArray &hostile : test::hostileTexts(HostileSize)) {
+        const double cost =
+            std::max(costOf(redaction, nullptr, hostile, 2), costOf(redaction, &pseudonyms, hostile, 2));
+        if (cost > worst) {
+            worst = cost;
+            worstText = hostile.left(20);
+        }
     }
-    const Text &worst = *std::ranges::max_element(hostile, {}, &Text::higher);
     return {
-        figureOfLogs(u"redacting logs, processor time for a MB"_s, usual.plain),
-        figureOfLogs(u"redacting logs and identities, processor time for a MB"_s, usual.withIdentities),
-        {u"redacting the most expensive text, processor time for a MB"_s, worst.higher(), u"ms"_s, 100,
-         u"%1: %2"_s.arg(speed(worst.higher()), QString::fromUtf8(worst.bytes.left(20)).simplified())},
+        {u"redacting logs, processor time for a MB"_s, usual, u"ms"_s, 10, speed(usual)},
+        {u"redacting logs and identities, processor time for a MB"_s, identities, u"ms"_s, 10, speed(identities)},
+        {u"redacting the most expensive text, processor time for a MB"_s, worst, u"ms"_s, 100,
+         u"%1: %2"_s.arg(speed(worst), QString::fromUtf8(worstText).simplified())},
     };
 }
 
