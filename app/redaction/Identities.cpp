@@ -3,10 +3,12 @@
 #include "redaction/Identities.h"
 
 #include "redaction/IdentityFilter.h"
+#include "redaction/LastLetters.h"
 #include "redaction/TextKinds.h"
 #include "redaction/WordComparison.h"
 #include "redaction/WordSet.h"
 
+#include <QVarLengthArray>
 #include <algorithm>
 
 namespace rollcall {
@@ -56,10 +58,9 @@ bool isHex(char c)
     return is(c, Digit) || (lower(c) >= 'a' && lower(c) <= 'f');
 }
 
-inline std::size_t startOf(QByteArrayView text, qsizetype at)
+std::string_view viewOf(QByteArrayView text)
 {
-    constexpr std::size_t CaseBits = 0x2020;
-    return std::size_t{uchar(text[at])} << 8 | uchar(charIn(text, at + 1)) | CaseBits;
+    return {text.data(), static_cast<std::size_t>(text.size())};
 }
 
 /// A word without the dots and dashes that end a sentence.
@@ -248,21 +249,6 @@ bool isHostName(QByteArrayView name, IdentityPlace place)
     return std::any_of(name.begin(), name.end(), [](char c) { return is(c, Letter); });
 }
 
-/// Rarely needed. Not inlined, so that the check before it stays cheap.
-template <class Names>
-Q_NEVER_INLINE LearntNames::Found longestName(QByteArrayView text, std::size_t start, const Names &learnt,
-                                              const std::set<QByteArray> &kept)
-{
-    LearntNames::Found found;
-    for (const auto &[name, kind] : learnt.at(start)) {
-        const qsizetype size = name.size();
-        if (size > found.size && size <= text.size() && !isOfLabel(charIn(text, size)) &&
-            text.first(size).compare(name, Qt::CaseInsensitive) == 0 && kept.count(name) == 0)
-            found = {size, kind};
-    }
-    return found;
-}
-
 } // namespace
 
 // --- Learnt names
@@ -279,17 +265,26 @@ void LearntNames::learn(Kind kind, const QByteArray &name)
     m_starts.set(startOf(name, 0));
 }
 
-LearntNames::Found LearntNames::at(QByteArrayView text, qsizetype at) const
+/// Rarely needed. Not inlined, so that the check before it stays cheap.
+Q_NEVER_INLINE LearntNames::Found LearntNames::longestAt(QByteArrayView text, qsizetype at) const
 {
-    const std::size_t start = startOf(text, at);
-    return m_starts[start] ? longestName(text.sliced(at), start, m_learnt, m_kept) : Found();
+    text = text.sliced(at);
+    Found found;
+    for (const auto &[name, kind] : m_learnt.at(startOf(text, 0))) {
+        const qsizetype size = name.size();
+        if (size > found.size && size <= text.size() && !isOfLabel(charIn(text, size)) &&
+            text.first(size).compare(name, Qt::CaseInsensitive) == 0 && !m_kept.contains(viewOf(name)))
+            found = {size, kind};
+    }
+    return found;
 }
 
 bool LearntNames::keeps(QByteArrayView name) const
 {
-    const QByteArray lowerCase = QByteArray::fromRawData(name.data(), name.size()).toLower();
-    QByteArrayView rest = lowerCase;
-    while (!m_kept.contains(QByteArray::fromRawData(rest.data(), rest.size()))) {
+    QVarLengthArray<char, LongestHost> lowerCase(name.size());
+    std::transform(name.begin(), name.end(), lowerCase.begin(), [](char c) { return char(lower(c)); });
+    QByteArrayView rest(lowerCase.data(), lowerCase.size());
+    while (!m_kept.contains(viewOf(rest))) {
         const qsizetype dot = rest.indexOf('.');
         if (dot < 0 || endBefore(Letter, rest, dot) == rest.size()) // an address has no domain
             return false;
@@ -343,13 +338,18 @@ bool isTopLevelDomain(QByteArrayView label)
     return {};
 }
 
+const LastLetters &endingsOfIdentities()
+{
+    static constexpr LastLetters Endings{"host", "name", "fqdn", "node", "server", "user", "login", "loginid"};
+    return Endings;
+}
+
+// A new name needs its ending in endingsOfIdentities().
 std::optional<Kind> identityNamed(QByteArrayView name)
 {
     constexpr qsizetype Longest = 16;
-    // Most names are told from those below by their last two letters.
-    static constexpr WordSet Ends{"st", "me", "dn", "de", "er", "in", "id"};
-    const char end[]{char(lower(charIn(name, name.size() - 2))), char(lower(charIn(name, name.size() - 1)))};
-    if (!Ends.contains(QByteArrayView(end, 2)))
+    if (name.size() < 2 || !is(name.back(), Letter) || !is(name[name.size() - 2], Letter) ||
+        !endingsOfIdentities().mayEnd(name))
         return {};
     if (name.size() > Longest)
         name = name.last(Longest);

@@ -5,13 +5,17 @@
 #include "redaction/Pseudonyms.h"
 #include "redaction/Unescape.h"
 
+#include <QtEndian>
 #include <bitset>
 #include <map>
 #include <optional>
 #include <set>
+#include <string>
 #include <vector>
 
 namespace rollcall {
+
+class LastLetters;
 
 /// Names that Pseudonyms was told of, in a form that is quick to search for.
 class LearntNames
@@ -20,7 +24,7 @@ public:
     LearntNames();
 
     void learn(Pseudonyms::Kind kind, const QByteArray &name);
-    void keep(const QByteArray &name) { m_kept.insert(name.toLower()); }
+    void keep(const QByteArray &name) { m_kept.insert(name.toLower().toStdString()); }
 
     struct Found
     {
@@ -28,14 +32,25 @@ public:
         Pseudonyms::Kind kind = Pseudonyms::Kind::Host;
     };
     /// The longest name that stands there as a word of its own.
-    Found at(QByteArrayView text, qsizetype at) const;
+    Found at(QByteArrayView text, qsizetype at) const
+    {
+        return at < text.size() - 1 && m_starts[startOf(text, at)] ? longestAt(text, at) : Found();
+    }
     /// Whether a name, address or domain stays readable.
     bool keeps(QByteArrayView name) const;
 
 private:
+    /// The two bytes there, whatever their case. Both must exist.
+    static std::size_t startOf(QByteArrayView text, qsizetype at)
+    {
+        constexpr std::size_t CaseBits = 0x2020;
+        return qFromUnaligned<quint16>(text.data() + at) | CaseBits;
+    }
+    Found longestAt(QByteArrayView text, qsizetype at) const;
+
     std::map<std::size_t, std::vector<std::pair<QByteArray, Pseudonyms::Kind>>> m_learnt; ///< by the first two letters
     std::bitset<0x10000> m_starts; ///< the keys of that map; most texts need no further look
-    std::set<QByteArray> m_kept;
+    std::set<std::string, std::less<>> m_kept;
 };
 
 /// A text that identifies a person or a computer.
@@ -58,5 +73,7 @@ std::optional<Identity> identityIn(QByteArrayView text, qsizetype begin, qsizety
 
 /// What the value of that name is: of `username` and `host`, for example.
 std::optional<Pseudonyms::Kind> identityNamed(QByteArrayView name);
+/// A name needs one of these endings for identityNamed().
+const LastLetters &endingsOfIdentities();
 
 } // namespace rollcall

@@ -3,9 +3,11 @@
 #include "redaction/KnownSecrets.h"
 
 #include <QStringConverter>
+#include <QtEndian>
 #include <algorithm>
 #include <array>
 #include <bit>
+#include <cstring>
 #include <string_view>
 
 namespace rollcall {
@@ -84,56 +86,97 @@ bool isCutAt(QByteArrayView text, qsizetype at)
            rest.startsWith("…");
 }
 
-/// The search skips this many bytes at a time, unless the last four letters could continue to a head within them.
-constexpr qsizetype Stride = 4;
+constexpr qsizetype Group = sizeof(quint32); ///< letters in a sample
+/// With samples at this distance, every head contains a whole one.
+constexpr qsizetype Stride = KnownSecrets::FewestLetters - Group + 1;
 constexpr std::size_t WordsPerHead = Stride + 1; ///< of the filter, one for each bit that is set
-static_assert(qsizetype(sizeof(quint32)) + Stride <= KnownSecrets::FewestLetters);
+/// The search skips this many bytes at a time, unless a head may end in them.
+constexpr qsizetype Stretch = 512;
 
-/// Adds a head, and each group of four letters that ends up to a stride before its end.
+/// Adds a head, and each of its groups.
 void addToFilter(quint64 head, std::vector<quint64> &filter, int shift)
 {
-    for (qsizetype missing = 0; missing <= Stride; ++missing) {
-        const quint64 bit = hashOf(missing == 0 ? head : static_cast<quint32>(head >> 8 * missing)) >> shift;
+    const auto add = [&filter, shift](quint64 value) {
+        const quint64 bit = hashOf(value) >> shift;
         filter[bit / 64] |= quint64(1) << bit % 64;
-    }
+    };
+    add(head);
+    for (qsizetype missing = 0; missing < Stride; ++missing)
+        add(qToBigEndian(static_cast<quint32>(head >> 8 * missing)));
 }
 
-/// The next position at which the last letters pass the filter. Not inlined, so that its state stays in registers.
-Q_NEVER_INLINE qsizetype nextCandidate(QByteArrayView text, qsizetype at, quint64 &letters, const quint64 *filter,
-                                       int shift)
+bool passesFilter(quint64 value, const quint64 *filter, int shift)
 {
-    // Without a branch for ignored bytes, which no processor could predict.
-    struct Tables
+    const quint64 bit = hashOf(value) >> shift;
+    return (filter[bit / 64] >> bit % 64 & 1) != 0;
+}
+
+/// What remains of any two bytes, read as one number.
+struct Pairs
+{
+    std::array<std::array<uchar, 2>, 0x10000> letters{};
+    std::array<uchar, 0x10000> counts{};
+
+    Pairs()
     {
-        std::array<quint64, 256> wideLetters{};
-        std::array<uchar, 256> widths{};
-    };
-    static constexpr Tables ByByte = [] {
-        Tables tables;
-        for (std::size_t i = 0; i < Letters.size(); ++i) {
-            tables.wideLetters[i] = Letters[i];
-            tables.widths[i] = Letters[i] != 0 ? 8 : 0;
+        for (std::size_t i = 0; i < counts.size(); ++i) {
+            for (const uchar letter : {Letters[i % 256], Letters[i / 256]}) {
+                if (letter != 0)
+                    letters[i][counts[i]++] = letter;
+            }
         }
-        return tables;
-    }();
-    quint64 last = letters;
-    const auto append = [&last](uchar byte) { last = last << ByByte.widths[byte] | ByByte.wideLetters[byte]; };
-    const auto passes = [filter, shift](quint64 value) {
-        const quint64 bit = hashOf(value) >> shift;
-        return (filter[bit / 64] >> bit % 64 & 1) != 0;
-    };
-    for (; at < text.size(); ++at) {
-        for (const qsizetype end = text.size() - Stride; at < end && !passes(static_cast<quint32>(last));
-             at += Stride) {
-#pragma GCC unroll 4
-            for (qsizetype i = 0; i < Stride; ++i)
-                append(static_cast<uchar>(text[at + i]));
-        }
-        append(static_cast<uchar>(text[at]));
-        if (passes(last))
-            break;
     }
-    letters = last;
+};
+
+/// The next sampled position at which a group passes the filter. Not inlined, so that its state stays in registers.
+Q_NEVER_INLINE qsizetype nextGroup(QByteArrayView letters, qsizetype at, const quint64 *filter, int shift)
+{
+    const auto passes = [=](qsizetype group) {
+        return passesFilter(qFromUnaligned<quint32>(letters.data() + group), filter, shift);
+    };
+    while (at <= letters.size() - Group - 3 * Stride && !passes(at) && !passes(at + Stride) &&
+           !passes(at + 2 * Stride) && !passes(at + 3 * Stride))
+        at += 4 * Stride;
+    while (at <= letters.size() - Group && !passes(at))
+        at += Stride;
+    return at;
+}
+
+/// Whether certainly no head ends in these `Stretch` bytes. If so, `last` becomes the last letters up to their end.
+bool skipsStretch(const char *bytes, quint64 &last, const quint64 *filter, int shift)
+{
+    static const Pairs pairs;
+    constexpr qsizetype Head = KnownSecrets::FewestLetters;
+    std::array<char, Head + Stretch> buffer;
+    qToBigEndian(last, buffer.data());
+    char *end = buffer.data() + Head;
+#pragma GCC unroll 16
+    for (qsizetype i = 0; i < Stretch; i += 2) { // without a branch for ignored bytes, which no processor could predict
+        const std::size_t pair = qFromLittleEndian<quint16>(bytes + i);
+        std::memcpy(end, pairs.letters[pair].data(), 2);
+        end += pairs.counts[pair];
+    }
+    const QByteArrayView letters(buffer.data(), end);
+    for (qsizetype group = nextGroup(letters, Stride, filter, shift); group <= letters.size() - Group;
+         group = nextGroup(letters, group + Stride, filter, shift)) {
+        for (qsizetype head = group - (Stride - 1); head <= std::min(group, letters.size() - Head); ++head) {
+            if (passesFilter(qFromBigEndian<quint64>(letters.data() + head), filter, shift))
+                return false;
+        }
+    }
+    last = qFromBigEndian<quint64>(end - Head);
+    return true;
+}
+
+/// The start of the head whose letters end before `at`.
+qsizetype beginOfHead(QByteArrayView text, qsizetype at)
+{
+    for (qsizetype left = KnownSecrets::FewestLetters; left > 0; --at) {
+        if (letterOf(text[at - 1]) != 0)
+            --left;
+    }
+    while (at > 0 && text[at - 1] == '\\') // an escape before the first character: `\/`
+        --at;
     return at;
 }
 
@@ -297,23 +340,21 @@ std::vector<TextRange> KnownSecrets::find(QByteArrayView text) const
 void KnownSecrets::scan(QByteArrayView text, std::vector<TextRange> &found) const
 {
     quint64 last = 0; // the preceding letters
-    for (qsizetype at = 0; at < text.size(); ++at) {
-        at = nextCandidate(text, at, last, m_filter.data(), m_shift);
-        if (at == text.size() || letterOf(text[at]) == 0)
-            continue;
-        const qsizetype end = endOfMatch(text, at + 1, last);
-        if (end < 0)
-            continue;
-        qsizetype begin = at;
-        for (qsizetype left = FewestLetters - 1; left > 0; --begin) {
-            if (letterOf(text[begin - 1]) != 0)
-                --left;
+    for (qsizetype at = 0; at < text.size();) {
+        while (text.size() - at >= Stretch && skipsStretch(text.data() + at, last, m_filter.data(), m_shift))
+            at += Stretch;
+        for (const qsizetype limit = std::min(at + Stretch, text.size()); at < limit;) {
+            const uchar letter = letterOf(text[at++]);
+            if (letter == 0)
+                continue;
+            last = last << 8 | letter;
+            const qsizetype end = passesFilter(last, m_filter.data(), m_shift) ? endOfMatch(text, at, last) : -1;
+            if (end < 0)
+                continue;
+            found.push_back({beginOfHead(text, at), end});
+            at = end;
+            last = 0;
         }
-        while (begin > 0 && text[begin - 1] == '\\') // an escape before the first character: `\/`
-            --begin;
-        found.push_back({begin, end});
-        at = end - 1;
-        last = 0;
     }
     if (!m_hasShortOnes)
         return;

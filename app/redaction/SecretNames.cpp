@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redaction/SecretNames.h"
 
+#include "redaction/LastLetters.h"
 #include "redaction/TextKinds.h"
 #include "redaction/WordComparison.h"
 #include "redaction/WordSet.h"
@@ -107,22 +108,18 @@ constexpr std::size_t LongestEnding =
     std::max_element(Endings.begin(), Endings.end(), [](auto &a, auto &b) { return a.word.size() < b.word.size(); })
         -> word.size();
 
-/// Whether any of them ends with these two letters. Most names need no further look.
-constexpr std::size_t LettersCount = 26;
-constexpr std::array<bool, LettersCount *LettersCount> Lasts = [] {
-    std::array<bool, LettersCount * LettersCount> lasts{};
-    const auto add = [&lasts](std::string_view word) {
-        lasts[static_cast<std::size_t>(word[word.size() - 2] - 'a') * LettersCount +
-              static_cast<std::size_t>(word.back() - 'a')] = true;
-    };
+constexpr LastLetters Lasts = [] {
+    LastLetters lasts;
     for (const Ending &ending : Endings)
-        add(ending.word);
+        lasts.add(ending.word);
     for (const std::string_view word : Words)
-        add(word);
+        lasts.add(word);
     for (const std::string_view word : Qualifiers)
-        add(word);
+        lasts.add(word);
     return lasts;
 }();
+
+constexpr std::size_t LettersCount = 26;
 
 /// One bit for each ending with that last letter.
 constexpr std::array<quint64, LettersCount> ByLastLetter = [] {
@@ -164,19 +161,9 @@ inline QByteArrayView upToLastLetter(QByteArrayView name)
     return name;
 }
 
-/// A quick check that rules out most names. The name must end in a letter.
-inline bool hasKnownLastLetters(QByteArrayView name)
-{
-    if (name.size() < 2)
-        return false;
-    const char beforeLast = name[name.size() - 2];
-    return !is(beforeLast, Letter) || Lasts[static_cast<std::size_t>(lower(beforeLast) - 'a') * LettersCount +
-                                            static_cast<std::size_t>(lower(name.back()) - 'a')];
-}
-
 bool endsInSecret(QByteArrayView name, NamePlace place)
 {
-    if (!hasKnownLastLetters(name))
+    if (!Lasts.mayEnd(name))
         return false;
     std::array<char, LongestEnding> letters{};
     std::size_t first = letters.size(); // filled from the back, because only the end matters
@@ -225,10 +212,15 @@ bool isSecretVariable(QByteArrayView name)
 
 } // namespace
 
+const LastLetters &endingsOfSecrets()
+{
+    return Lasts;
+}
+
 bool namesSecret(QByteArrayView name, NamePlace place)
 {
     name = upToLastLetter(name);
-    if (hasKnownLastLetters(name) && (endsInSecret(name, place) || endsInQualifiedSecret(name)))
+    if (Lasts.mayEnd(name) && (endsInSecret(name, place) || endsInQualifiedSecret(name)))
         return true;
     return !name.isEmpty() && isUpper(name.back()) && isSecretVariable(name);
 }

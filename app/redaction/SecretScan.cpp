@@ -3,6 +3,7 @@
 #include "redaction/SecretScan.h"
 
 #include "redaction/IdentityFilter.h"
+#include "redaction/LastLetters.h"
 #include "redaction/Logins.h"
 #include "redaction/SecretNames.h"
 #include "redaction/SecretTokens.h"
@@ -52,6 +53,14 @@ bool isDataSourceScheme(QByteArrayView scheme)
 {
     return isAnyOf(scheme, {"postgres", "postgresql", "mysql", "mariadb", "mongodb", "srv", "redis", "rediss", "amqp",
                             "amqps", "sqlserver", "clickhouse", "ldap", "ldaps", "smtp", "smtps"});
+}
+
+/// A quick check that rules out most names. It must accept everything that takeNamed() acts on.
+Q_ALWAYS_INLINE bool mayMatter(QByteArrayView name)
+{
+    static const LastLetters endings =
+        endingsOfSecrets() | endingsOfIdentities() | LastLetters{"key", "name", "value", "authorization", "cookie"};
+    return name.isEmpty() || name.back() < 'a' || name.back() > 'z' || endings.mayEnd(name);
 }
 
 /// The word behind an option in the rest of a command line; empty if there is none.
@@ -117,10 +126,9 @@ void SecretScan::run(QByteArrayView text, qsizetype limit, bool isLast, std::vec
         }
         const qsizetype begin = m_at;
         if (text[begin] == '"') { // the most frequent sign by far
-            takeQuote();
+            takeQuote(text);
         } else if (is(text[begin], Word)) {
-            m_at = quickEndOf<Word>(text, begin + 1);
-            takeWord(begin);
+            takeWord(text, begin);
         } else {
             takeSign();
         }
@@ -140,16 +148,23 @@ void SecretScan::move(qsizetype size)
 
 // --- Words
 
-Q_ALWAYS_INLINE void SecretScan::takeWord(qsizetype begin)
+Q_ALWAYS_INLINE void SecretScan::takeWord(QByteArrayView text, qsizetype begin)
 {
-    const char before = charAt(begin - 1);
+    const qsizetype labelEnd = quickEndOf<Letter | Digit>(text, begin);
+    qsizetype end = labelEnd;
+    char next = charIn(text, end);
+    if (is(next, Word)) { // most words are one label
+        end = quickEndOf<Word>(text, end + 1);
+        next = charIn(text, end);
+    }
+    m_at = end;
+    const char before = charIn(text, begin - 1);
     if ((before == '\\' || before == '%') && takeEscape(begin))
         return;
-    m_name = {begin, m_at};
+    m_name = {begin, end};
     m_isNamed = true;
     m_hasEscapes = false;
-    const QByteArrayView word = between(begin, m_at);
-    const char next = charAt(m_at);
+    const QByteArrayView word = text.sliced(begin, end - begin);
     const qsizetype token = word.size() >= ShortestToken ? tokenIn(word) : -1;
     if (token > 0) // the word may still be a name or contain an identity
         hide(begin + token, m_at, HiddenBy::Pattern);
@@ -159,7 +174,8 @@ Q_ALWAYS_INLINE void SecretScan::takeWord(qsizetype begin)
                netrc >= 0) {
         m_isNamed = false;
         takeValue(netrc, false, Hiding::ToBlank);
-    } else if (m_names != nullptr && takeIdentities(begin)) {
+    } else if (m_names != nullptr && (m_isInHost || mayContainIdentity(text, {begin, end}, labelEnd, *m_names)) &&
+               takeIdentities(begin)) {
         return;
     } else if (next == ' ') {
         if (word.back() == 'N' && word.endsWith("-----BEGIN"))
@@ -182,10 +198,8 @@ Q_ALWAYS_INLINE void SecretScan::takeWord(qsizetype begin)
 }
 
 /// Returns whether an identity reaches beyond the word.
-Q_ALWAYS_INLINE bool SecretScan::takeIdentities(qsizetype begin)
+bool SecretScan::takeIdentities(qsizetype begin)
 {
-    if (!m_isInHost && !mayContainIdentity(m_text, begin, m_at, *m_names))
-        return false;
     IdentityPlace place = m_login >= 0 ? IdentityPlace::Login : IdentityPlace::Text;
     if (m_isInHost && (begin == m_login || charAt(begin - 1) == '@'))
         place = IdentityPlace::Host;
@@ -437,13 +451,18 @@ inline bool SecretScan::isInWord(qsizetype begin, qsizetype end) const
     return isQuoteInWord(m_text, begin, end);
 }
 
-Q_ALWAYS_INLINE void SecretScan::takeQuote()
+Q_ALWAYS_INLINE void SecretScan::takeQuote(QByteArrayView text)
 {
-    const qsizetype backslashes = charAt(m_at - 1) == '\\' ? backslashesBefore(m_at) : 0;
-    const uint bit = 1U << std::min(std::countr_one(static_cast<quint64>(backslashes)), 31);
-    const bool isOpen = (m_open & bit) != 0;
-    m_open = (m_open & (bit - 1)) | (isOpen ? 0 : bit);
-    if ((m_login >= 0 || m_password >= 0) && !isInWord(m_at - backslashes, m_at + 1))
+    const char before = charIn(text, m_at - 1);
+    qsizetype backslashes = 0;
+    uint bit = 1;
+    if (Q_UNLIKELY(before == '\\')) {
+        backslashes = backslashesBefore(m_at);
+        bit <<= std::min(std::countr_one(static_cast<quint64>(backslashes)), 31);
+    }
+    m_open = (m_open ^ bit) & (bit | (bit - 1)); // inner strings end with this one
+    // After a colon, the most frequent case, a quote is never in a word.
+    if ((m_login >= 0 || m_password >= 0) && (before == ':' || !isInWord(m_at - backslashes, m_at + 1)))
         endRun();
     ++m_at;
 }
@@ -481,7 +500,8 @@ Q_ALWAYS_INLINE void SecretScan::takeSeparator(char sign)
         }
     }
     // Only a colon in a login or before a port is no separator. A URL need not have a path that ends its host.
-    if (m_isNamed && (!m_isInHost || sign == '=' || m_login < 0))
+    if (m_isNamed && (!m_isInHost || sign == '=' || m_login < 0) &&
+        (m_hasEscapes || mayMatter(between(m_name.begin, m_name.end))))
         takeNamed(sign);
     m_isNamed = false;
     if (sign == ':' && m_password < 0)

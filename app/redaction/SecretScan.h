@@ -62,7 +62,7 @@ private:
     QByteArrayView between(qsizetype begin, qsizetype end) const { return m_text.sliced(begin, end - begin); }
 
     // Words
-    void takeWord(qsizetype begin);
+    void takeWord(QByteArrayView text, qsizetype begin);
     bool takeIdentities(qsizetype begin);
     void takeCommandLine(QByteArrayView word);
     bool takeEscape(qsizetype begin);
@@ -71,7 +71,7 @@ private:
     // Signs
     void takeSign();
     bool takeMark();
-    void takeQuote();
+    void takeQuote(QByteArrayView text);
     void takeEntity();
     void takeSeparator(char sign);
     void takeTag();

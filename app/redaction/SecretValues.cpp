@@ -135,6 +135,7 @@ qsizetype firstHalfOfPassword(QByteArrayView text, qsizetype value, qsizetype ad
 
 // --- What belongs to a name
 
+// A new rule or header must also pass mayMatter().
 void SecretScan::takeNamed(char sign)
 {
     const bool isKey = is(charAt(m_name.end), Quote);

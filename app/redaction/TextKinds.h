@@ -63,7 +63,7 @@ inline qsizetype endBefore(int kinds, QByteArrayView text, qsizetype at)
 
 inline char charIn(QByteArrayView text, qsizetype at)
 {
-    return at >= 0 && at < text.size() ? text[at] : '\0';
+    return std::size_t(at) < std::size_t(text.size()) ? text[at] : '\0'; // a negative one is larger
 }
 
 inline qsizetype endOfBackslashes(QByteArrayView text, qsizetype at)

@@ -26,8 +26,8 @@ qsizetype nextEscape(QByteArrayView text, qsizetype at)
 {
     if (is(charIn(text, at), Escaping))
         return at;
-    const auto isEscaping = [](ByteVector bytes) { return (bytes == '\\') | (bytes == '%') | (bytes == '&'); };
-    return skipUntil(text, at, isEscaping) ? at : endBefore(Escaping, text, at);
+    const auto isEscaping = [](ByteVector bytes) { return (bytes == '\\') | areBetween(bytes, '%', '&'); };
+    return skipWhile<false>(text, at, isEscaping) ? at : endBefore(Escaping, text, at);
 }
 
 Escape byteOf(int value, qsizetype length)

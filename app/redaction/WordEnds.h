@@ -16,22 +16,24 @@ namespace rollcall {
 
 using ByteVector [[gnu::vector_size(16)]] = uchar;
 
-/// Advances `at` to the first byte that matches, sixteen bytes at a time. Returns false when fewer are left.
-template <class Matches>
-Q_ALWAYS_INLINE bool skipUntil(QByteArrayView text, qsizetype &at, Matches matches)
+/// Advances `at` beyond the bytes for which `matches` gives `Skipped`, sixteen bytes at a time. Returns true at
+/// the first other byte, and false when fewer than sixteen are left.
+template <bool Skipped, class Matches>
+Q_ALWAYS_INLINE bool skipWhile(QByteArrayView text, qsizetype &at, Matches matches)
 {
     constexpr qsizetype Step = sizeof(ByteVector);
-    for (; at <= text.size() - Step; at += Step) {
+    for (const qsizetype last = text.size() - Step; at <= last; at += Step) {
         ByteVector bytes;
         std::memcpy(&bytes, text.data() + at, Step);
         const auto found = matches(bytes);
 #ifdef __SSE2__
-        if (const auto bits = static_cast<uint>(_mm_movemask_epi8(std::bit_cast<__m128i>(found))); bits != 0) {
-            at += std::countr_zero(bits);
+        const auto matching = static_cast<uint>(_mm_movemask_epi8(std::bit_cast<__m128i>(found)));
+        if (const uint bits = Skipped ? matching ^ 0xffffU : matching; bits != 0) {
+            at += static_cast<uint>(std::countr_zero(bits));
             return true;
         }
 #else
-        const auto [low, high] = std::bit_cast<std::array<quint64, 2>>(found);
+        const auto [low, high] = std::bit_cast<std::array<quint64, 2>>(Skipped ? ~found : found);
         if ((low | high) != 0) {
             at += (low != 0 ? 0 : Step / 2) + std::countr_zero(qFromLittleEndian(low != 0 ? low : high)) / 8;
             return true;
@@ -41,18 +43,25 @@ Q_ALWAYS_INLINE bool skipUntil(QByteArrayView text, qsizetype &at, Matches match
     return false;
 }
 
+/// Which bytes lie in a range. Compares with sign, which takes one instruction.
+Q_ALWAYS_INLINE auto areBetween(ByteVector bytes, char first, char last)
+{
+    using Signed [[gnu::vector_size(16)]] = signed char;
+    return std::bit_cast<Signed>(bytes + uchar(127 - last)) > static_cast<signed char>(126 - (last - first));
+}
+
 /// The same as endOf() for words and labels, but most of them need no loop.
 template <int Kinds>
 Q_ALWAYS_INLINE qsizetype quickEndOf(QByteArrayView text, qsizetype at)
 {
     static_assert(Kinds == Word || Kinds == (Letter | Digit));
-    const auto isOther = [](ByteVector bytes) {
-        auto matches = ((bytes | 0x20) - 'a' < 26) | (bytes - '0' < 10);
+    const auto isOfKinds = [](ByteVector bytes) {
+        auto matches = areBetween(bytes | 0x20, 'a', 'z') | areBetween(bytes, '0', '9');
         if constexpr (Kinds == Word)
-            matches |= (bytes == '_') | (bytes == '.') | (bytes == '-');
-        return ~matches;
+            matches |= (bytes == '_') | areBetween(bytes, '-', '.');
+        return matches;
     };
-    return skipUntil(text, at, isOther) ? at : endOf(Kinds, text, at);
+    return skipWhile<true>(text, at, isOfKinds) ? at : endOf(Kinds, text, at);
 }
 
 } // namespace rollcall

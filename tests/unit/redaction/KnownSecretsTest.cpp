@@ -56,6 +56,21 @@ TEST(KnownSecrets, AreFoundInEveryFormAndNothingAroundThem)
     }
 }
 
+// The search skips stretches of some hundred bytes, and samples the letters in them.
+TEST(KnownSecrets, AreFoundAtEveryPositionOfALongText)
+{
+    const KnownSecrets known = knowing({"Ab-_cd12"});
+    const QByteArray plain = QByteArray("some words\tand\\ a line\n").repeated(50);
+    for (const QByteArray &written : {QByteArray("ab+/CD12"), QByteArray("A b-\n_\\cd1 2"), QByteArray("Ab%2D_cd1%32"),
+                                      QByteArray("Ab-_" + QByteArray(1100, ' ') + "cd12")}) {
+        for (qsizetype at = 0; at < plain.size(); ++at) {
+            const QByteArray before = plain.first(at) + ';';
+            ASSERT_EQ(without(known, before + written + plain), QByteArray(before + '#' + plain))
+                << written.simplified().toStdString() << " at " << at;
+        }
+    }
+}
+
 TEST(KnownSecrets, AreFoundBelowSeveralLayersOfEscapes)
 {
     const KnownSecrets known = knowing(Secrets);
