@@ -63,6 +63,7 @@ if(ROLLCALL_SANITIZE)
   target_link_options(rollcall_flags INTERFACE -fsanitize=address,undefined)
 endif()
 if(ROLLCALL_FUZZ)
+  target_compile_options(rollcall_flags INTERFACE -g1) # a finding needs only line numbers
   target_compile_options(rollcall_flags INTERFACE -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all -fno-sanitize=function,vptr)
   target_link_options(rollcall_flags INTERFACE -fsanitize=address,undefined)
 endif()
