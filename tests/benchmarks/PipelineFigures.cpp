@@ -51,7 +51,8 @@ double bareCostOf(const Nginx &nginx)
     std::vector<std::string> urls;
     for (int i = 0; i < Few; ++i)
         urls.push_back(QString(nginx.urlOf(i) + u"/api/v4/system/ping"_s).toStdString());
-    const BareRun run = runBareCurlLoop(urls, 30, 256);
+    // As many requests as the pipeline makes: a shorter run would see only one moment of a machine whose speed varies.
+    const BareRun run = runBareCurlLoop(urls, int(MeasuredTime / FewInterval), 256);
     return run.failures == 0 ? run.cpuMicrosPerRequest() : 0;
 }
 
@@ -64,8 +65,8 @@ std::vector<Figure> pipelineFigures()
         return {};
     const double bare = bareCostOf(nginx);
     const Cost few = costOf(nginx, Few, FewInterval);
-    const Cost many = costOf(nginx, Many, ManyInterval);
     const double bareAfter = bareCostOf(nginx);
+    const Cost many = costOf(nginx, Many, ManyInterval);
     const double yardstick = (bare + bareAfter) / 2;
     return {
         {u"CPU per probe, whole pipeline / bare libcurl, 1,000 nodes"_s, few.micros / yardstick, u"times"_s, 1.5,
