@@ -27,7 +27,7 @@ QByteArray redacted(const Redaction &redaction, Pseudonyms *pseudonyms, const QB
 
 } // namespace
 
-/// The first byte says how often the rest is repeated, so that there are several blocks, and how it is divided.
+/// The first byte says how the rest is divided. A few inputs are repeated, so that there are several blocks.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size)
 {
     static const Redaction redaction = [] {
@@ -40,7 +40,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size
         return 0;
     const QByteArray part(reinterpret_cast<const char *>(data + 1), static_cast<qsizetype>(size - 1));
     constexpr qsizetype SeveralBlocks = 600'000;
-    const bool isLong = data[0] % 16 == 0 && !part.isEmpty();
+    // Mutations inherit the first byte. Without the checksum, long inputs would take all the time.
+    const bool isLong = data[0] % 16 == 0 && qChecksum(part) % 64 == 0 && !part.isEmpty();
     const QByteArray text = isLong ? part.repeated(SeveralBlocks / part.size() + 1) : part;
     Pseudonyms pseudonyms;
     const QByteArray whole = redacted(redaction, &pseudonyms, text, text.size() + 1);
