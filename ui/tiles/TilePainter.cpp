@@ -204,6 +204,7 @@ void TilePainter::paintDetails(QPainter &painter, const QRect &rect, const TileL
     QRect product = at(layout.product);
     QRect cornerRect = at(layout.corner);
     QRect trend = at(layout.sparkline);
+    QRect reason = at(layout.reason);
     if (tile.isLeader && isList && corner.isEmpty())
         corner = Tile::tr("presumed leader");
     else if (tile.isLeader && !isList && tile.reason.isEmpty())
@@ -218,6 +219,12 @@ void TilePainter::paintDetails(QPainter &painter, const QRect &rect, const TileL
             corner.isEmpty() ? 0 : std::min(m_caption.width(corner) + 2, cornerRect.right() - product.left());
         cornerRect.setLeft(cornerRect.right() + 1 - width);
         product.setRight(width == 0 ? cornerRect.right() : cornerRect.left() - m_metrics.unit);
+    } else if (cornerRect.width() > 0) {
+        // A note takes the width that it needs, up to half of what it shares with the reason.
+        const int most = std::max(cornerRect.width(), (cornerRect.right() - reason.left()) / 2);
+        cornerRect.setLeft(cornerRect.right() + 1 -
+                           (corner.isEmpty() ? 0 : std::min(m_caption.width(corner) + 2, most)));
+        reason.setRight(cornerRect.left() - 1 - (corner.isEmpty() ? 0 : m_metrics.unit));
     }
     const Face &productFace = isList ? m_body : m_caption;
     const bool isWhole = tile.shortProduct.isEmpty() || productFace.width(tile.product) <= product.width();
@@ -233,7 +240,6 @@ void TilePainter::paintDetails(QPainter &painter, const QRect &rect, const TileL
     if (!tile.load.isEmpty())
         text(painter, m_body, load, Qt::AlignRight, isList ? tile.load : tile.loadWords, figures);
 
-    QRect reason = at(layout.reason);
     if (tile.moreReasons > 0) {
         const QString more = u'+' + QString::number(tile.moreReasons);
         const int width = m_caption.width(more) + m_metrics.unit / 2;
