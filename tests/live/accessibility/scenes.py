@@ -113,6 +113,8 @@ class Scenes(unittest.TestCase):
         self.enter('ctrl+comma', 'Einstellungen')
         self.examine()
         self.say('Tab', 'Farbschema.*Dunkel')
+        desk.go_to('Testbenachrichtigung')
+        self.say('space', 'notification.*wartet auf einen Benachrichtigungsdienst')
 
     def test_3_dialogs(self):
         for key, title in [('ctrl+m', 'Wartungsfenster'), ('question', 'Tasten'), ('ctrl+shift+e', 'Aufzeichnung'),
@@ -122,6 +124,13 @@ class Scenes(unittest.TestCase):
             if key == 'ctrl+m':
                 desk.go_to('Von')
                 desk.hear(r'Von.*\d\d:\d\d')
+                desk.move('alt+g')
+                desk.type('x')
+                self.say('BackSpace', 'notification.*Ein Grund ist nötig')
+            if key == 'ctrl+shift+e':
+                desk.move('alt+t')
+                desk.press('ctrl+a')
+                self.say('BackSpace', 'notification.*Ein Dateiname wird gebraucht')
             if key == 'ctrl+n':
                 desk.go_to('Editor verwenden')
                 self.say('space', 'dialog')
