@@ -81,6 +81,7 @@ void SshServer::start()
     if (::geteuid() == 0 && ::mkdir(PrivilegeFolder, 0755) == 0)
         m_hasMadeFolder = true;
     m_process.start(m_sshd, {u"-D"_s, u"-e"_s, u"-f"_s, path(u"sshd.conf"_s)});
+    m_process.waitForStarted(); // or it may answer while its state is still Starting
     EXPECT_TRUE(waitFor([&] { return answers(m_port) || m_process.state() == QProcess::NotRunning; }));
     EXPECT_EQ(m_process.state(), QProcess::Running)
         << "sshd did not start: " << m_process.readAllStandardError().toStdString();

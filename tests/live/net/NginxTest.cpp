@@ -82,6 +82,7 @@ http {
         m_nginx.setProcessChannelMode(QProcess::ForwardedErrorChannel);
         m_nginx.start(program,
                       {u"-p"_s, m_folder.path(), u"-c"_s, m_folder.filePath(u"nginx.conf"_s), u"-e"_s, u"stderr"_s});
+        m_nginx.waitForStarted(); // or it may answer while its state is still Starting
         ASSERT_TRUE(waitFor([&] { return answers(m_plainPort) || m_nginx.state() == QProcess::NotRunning; }));
         ASSERT_EQ(m_nginx.state(), QProcess::Running) << "nginx did not start";
         m_client = HttpClient::make(m_clock);
