@@ -153,11 +153,11 @@ void DemoNode::upgrade(const std::shared_ptr<HttpServer::Exchange> &exchange, bo
     if (has(Trouble::Hang))
         return;
     const QByteArray path = exchange->question().path();
-    if (path != "/api/v4/websocket" && path != "/api/v4/websocket/") {
+    if (isLimiting() || (path != "/api/v4/websocket" && path != "/api/v4/websocket/")) {
         ask(exchange->question(), [exchange](const HttpAnswer &answer) { exchange->answer(answer); });
         return;
     }
-    if (has(Trouble::WebsocketRefused) || has(Trouble::RateLimited)) {
+    if (has(Trouble::WebsocketRefused)) {
         HttpAnswer refusal = apiError("400 Bad Request", "api.web_socket.connect.upgrade.app_error",
                                       "Failed to upgrade websocket connection.");
         stampNow(refusal);

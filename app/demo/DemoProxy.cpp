@@ -90,21 +90,23 @@ QByteArray DemoProxy::url() const
     return "http://127.0.0.1:" + QByteArray::number(m_server.port());
 }
 
-/// The next node that is up. As nginx does it with the two headers of the upgrade passed on; there is no second try
-/// once a node has the connection.
+/// The next node that is up and does not limit. As nginx does it with the two headers of the upgrade passed on; there
+/// is no second try once a node has the connection.
 void DemoProxy::passOn(const std::shared_ptr<Attempt> &attempt)
 {
     if (has(u"proxy-astray"_s)) { // the other server does not know the token
         refuse(attempt, "401 Unauthorized");
         return;
     }
-    for (auto index = attempt->order.rbegin(); !isBroken() && index != attempt->order.rend(); ++index) {
-        if (m_backends[*index]->isUp()) {
-            m_backends[*index]->upgrade(attempt->exchange);
-            return;
-        }
+    Backend *chosen = nullptr;
+    for (auto index = attempt->order.rbegin(); index != attempt->order.rend(); ++index) {
+        if (m_backends[*index]->isUp() && (!chosen || chosen->isLimiting()))
+            chosen = m_backends[*index];
     }
-    refuse(attempt, "502 Bad Gateway");
+    if (chosen && !isBroken())
+        chosen->upgrade(attempt->exchange);
+    else
+        refuse(attempt, "502 Bad Gateway");
 }
 
 void DemoProxy::tryNext(const std::shared_ptr<Attempt> &attempt)

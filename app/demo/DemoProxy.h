@@ -24,6 +24,8 @@ public:
     virtual bool isUp() const = 0;
     /// Whether the balancer's configuration has it.
     virtual bool isInRotation() const { return true; }
+    /// Whether it would answer a WebSocket's upgrade with 429.
+    virtual bool isLimiting() const { return false; }
     /// `host:port`, as nginx knows it; empty: it is not told.
     virtual QByteArray place() const { return {}; }
     /// Its answer, now or later, or never.

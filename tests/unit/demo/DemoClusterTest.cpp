@@ -353,6 +353,8 @@ TEST_F(DemoClusterTest, ALimitedNodeSaysSoOutsideTheApi)
     EXPECT_EQ(answer.header("Content-Type"), "text/plain; charset=utf-8");
     EXPECT_EQ(answer.header("X-Version-Id"), "");
     EXPECT_EQ(answer.header("Retry-After"), "1");
+    const QByteArray upgrade = "Connection: Upgrade\r\nUpgrade: websocket\r\n";
+    EXPECT_EQ(ask(1, "/api/v4/websocket", upgrade).statusLine(), answer.statusLine());
 }
 
 TEST_F(DemoClusterTest, TokensAreRefusedInTheTwoRecordedWays)
