@@ -77,6 +77,12 @@ bool isSame(const IdentityFact &a, const IdentityFact &b)
     return a.version == b.version && a.build == b.build && a.clientConfigHash == b.clientConfigHash;
 }
 
+/// Unlike a 5xx, which is the proxy's failure, a refusal may have come from any node.
+bool isRefusal(const ProxyConnectionFact &fact)
+{
+    return fact.end == ProxyConnectionFact::End::Error && fact.status < 500;
+}
+
 std::size_t placeIn(ProxyConnectionFact::Over over)
 {
     return over == ProxyConnectionFact::Over::Http ? 0 : 1;
@@ -254,7 +260,7 @@ ProxyMisses ProxyDistribution::missesOf(TargetId node, ProxyConnectionFact::Over
         since = std::max(since, m_refusedUntil[node.index()]);
     ProxyMisses misses;
     for (const Entry &entry : m_windows[placeIn(over)]) {
-        if (entry.at <= since || !entry.isOfNode())
+        if (entry.at <= since || !(entry.isOfNode() || isRefusal(entry.fact)))
             continue;
         if (entry.node == node) {
             misses = ProxyMisses{.counts = {}, .wasReached = true};
@@ -279,6 +285,9 @@ bool ProxyDistribution::isDoubtful() const
         if (!m_servesSince[i])
             continue;
         const ProxyMisses misses = missesOf(TargetId{static_cast<int>(i)}, ProxyConnectionFact::Over::Http);
+        // More connections prove nothing once over a tenth of the needed ones may have reached this node.
+        if (misses.unknown * 10 > enough)
+            continue;
         if (misses.wasReached && misses.known >= connectionsFor(nodes, ChanceToAsk * static_cast<double>(nodes)) &&
             misses.known < enough)
             return true;
@@ -290,8 +299,11 @@ std::vector<ProxyDistribution::Exchange> ProxyDistribution::exchanges(std::size_
 {
     const Window &window = m_windows[placeIn(ProxyConnectionFact::Over::Http)];
     std::vector<Exchange> result;
-    for (std::size_t i = window.size() - std::min(most, window.size()); i < window.size(); ++i)
-        result.push_back({window[i].at, window[i].fact.end, window[i].fact.status, window[i].probe});
+    for (auto entry = window.rbegin(); entry != window.rend() && result.size() < most; ++entry) {
+        if (!isRefusal(entry->fact))
+            result.push_back({entry->at, entry->fact.end, entry->fact.status, entry->probe});
+    }
+    std::ranges::reverse(result);
     return result;
 }
 

@@ -205,8 +205,10 @@ bool Stabilizer::mayBegin(const ClusterState &state, const Track &track, const F
 {
     if (finding.certainty == Finding::Certainty::Tentative)
         return false;
-    // At first everything that is known counts, because there is no sentence yet that could stand.
-    if (finding.isPlanned || state.at - *m_begunAt < state.file->timeout)
+    // At first everything that is known counts, because there is no sentence yet that could stand. But that the proxy
+    // is wrong to avoid a node is only known once that node has answered again.
+    const bool isEarly = state.at - *m_begunAt < state.file->timeout && finding.code != Code::ProxyNodeNotReached;
+    if (finding.isPlanned || isEarly)
         return true;
     const bool isDoubtful = (isHang(finding) || finding.code == Code::ProxyError) &&
                             std::ranges::any_of(m_tracks, [&finding](const auto &entry) {

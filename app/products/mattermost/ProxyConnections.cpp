@@ -76,6 +76,12 @@ void addCookie(QStringList &hints, const QByteArray &cookie)
         hints.append(value);
 }
 
+/// A connection that was turned away, perhaps by the very node that seems to get none.
+ProxyConnectionFact refusal(ProxyConnectionFact::Over over, int status)
+{
+    return {.over = over, .hints = {}, .identity = {}, .end = ProxyConnectionFact::End::Error, .status = status};
+}
+
 } // namespace
 
 std::vector<ProbeSpecPtr> makeDistributionProbes(const ClusterFile &file, const probes::Target &at)
@@ -155,8 +161,11 @@ Observation readSpread(const Answer &answer)
 {
     Observation observation = common::begin(answer);
     if (const HttpResult *http = answer.http()) {
-        if (http->answered() && common::readRateLimitOrRedirect(*http, observation.outcome))
+        if (http->answered() && common::readRateLimitOrRedirect(*http, observation.outcome)) {
+            if (observation.outcome.kind == Outcome::Kind::RateLimited)
+                observation.facts.emplace_back(refusal(ProxyConnectionFact::Over::Http, http->status));
             return observation;
+        }
         if (auto fact = spreadOf(*http)) {
             observation.outcome.isFromNode = fact->end == ProxyConnectionFact::End::Node;
             observation.facts.emplace_back(std::move(*fact));
@@ -168,20 +177,24 @@ Observation readSpread(const Answer &answer)
         return observation;
     Outcome &outcome = observation.outcome;
     const canary::Event event = canary::readEvent(socket->message);
-    if (socket->status == 429) {
-        outcome.kind = Outcome::Kind::RateLimited;
-    } else if (event.kind == canary::Event::Kind::Hello) {
+    if (event.kind == canary::Event::Kind::Hello) {
         ProxyConnectionFact fact;
         fact.over = ProxyConnectionFact::Over::WebSocket;
         if (!event.hostname.isEmpty())
             fact.hints.append(event.hostname);
         fact.identity = parseVersionId(event.version.toLatin1());
         observation.facts.emplace_back(std::move(fact));
+        return observation;
+    }
+    if (socket->status == 429) {
+        outcome.kind = Outcome::Kind::RateLimited;
     } else if (socket->hasOpened()) {
         // The token was refused, which the nodes' own probes report.
         outcome.kind = Outcome::Kind::Answered;
         outcome.detail = u"no hello came"_s;
     }
+    if (socket->hasOpened() || (socket->status >= 400 && socket->status < 500))
+        observation.facts.emplace_back(refusal(ProxyConnectionFact::Over::WebSocket, socket->status));
     return observation;
 }
 

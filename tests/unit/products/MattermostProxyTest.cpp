@@ -220,10 +220,14 @@ TEST(MattermostProxy, WhatTheHelloSays)
     WebSocketResult silent = upgraded();
     silent.failure = NetFailure::Timeout;
     for (const WebSocketResult &result : {silent, refused(400), upgraded("\xff{nonsense"), upgraded("[]")}) {
-        const Observation none = readSocket(probe, result, TargetId{3});
-        EXPECT_EQ(factOf<ProxyConnectionFact>(none), nullptr);
-        EXPECT_EQ(none.outcome.kind, Outcome::Kind::Answered);
+        const Observation refusal = readSocket(probe, result, TargetId{3});
+        ASSERT_NE(factOf<ProxyConnectionFact>(refusal), nullptr);
+        EXPECT_EQ(factOf<ProxyConnectionFact>(refusal)->end, ProxyConnectionFact::End::Error);
+        EXPECT_EQ(refusal.outcome.kind, Outcome::Kind::Answered);
     }
+    // No node made these.
+    for (const WebSocketResult &result : {refused(502), refused(301), refused(0, NetFailure::Timeout)})
+        EXPECT_EQ(factOf<ProxyConnectionFact>(readSocket(probe, result, TargetId{3})), nullptr);
 }
 
 TEST(MattermostProxy, AnErrorThatNoNodeMadeAndSilenceCountAsWhatTheyAre)

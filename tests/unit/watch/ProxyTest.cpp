@@ -7,6 +7,7 @@
 
 #include <QJsonArray>
 #include <QJsonObject>
+#include <map>
 
 namespace rollcall::test {
 
@@ -35,7 +36,7 @@ protected:
                 const int node = m_backends[m_next++ % m_backends.size()];
                 wish.hostname = u"app%1"_s.arg(node + 1);
                 wish.after = m_latency;
-                wish.refusal = m_proxyRefuses;
+                wish.refusal = m_refusals.contains(node) ? m_refusals.at(node) : m_proxyRefuses;
             }
             return wish;
         };
@@ -62,6 +63,8 @@ protected:
         if (request.url.host() != ProxyHost)
             return;
         const int node = m_backends[m_next++ % m_backends.size()];
+        if (node == m_limitsProxy)
+            answer = FakeHttp::answer(429, "limit exceeded\n");
         answer.result.head += "X-Upstream: " + hostOf(node).toLatin1() + ":8065\r\n";
         answer.after = m_latency;
     }
@@ -70,6 +73,8 @@ protected:
     std::size_t m_next = 0;
     Milliseconds m_latency{3};
     int m_proxyRefuses = 0;
+    std::map<int, int> m_refusals; ///< by node: the status of its WebSockets through the proxy
+    int m_limitsProxy = -1;        ///< the node that answers the proxy with 429
 };
 
 TEST_F(WatchProxyTest, ACheckSeesAllNodesAndInWhatShare)
@@ -96,6 +101,62 @@ TEST_F(WatchProxyTest, ACheckNamesTheNodeThatGetsNothing)
     const Finding &finding = m_watch->state()->findings[0];
     EXPECT_EQ(finding.targets, (std::vector{TargetId{1}, TargetId{3}}));
     EXPECT_EQ(finding.evidence["over"_L1].toArray(), (QJsonArray{u"http"_s, u"websocket"_s}));
+}
+
+// The node's own probes show nothing here: they come later, or from an address that it does not limit.
+TEST_F(WatchProxyTest, ANodeThatRefusesWebSocketsFromTheProxyIsNotLeftOut)
+{
+    m_refusals = {{1, 400}};
+    make(proxied()).start();
+    for (int minute = 0; minute < 12; ++minute) {
+        m_clock.advance(1min);
+        ASSERT_FALSE(has(Code::ProxyNodeNotReached)) << minute;
+    }
+    m_refusals = {{1, 502}}; // the proxy does not get through
+    m_clock.advance(12min);
+    EXPECT_TRUE(has(Code::ProxyNodeNotReached));
+}
+
+TEST_F(WatchProxyTest, ANodeThatLimitsTheProxyIsNotLeftOut)
+{
+    m_limitsProxy = 1;
+    make(proxied(3, false)).start();
+    for (int minute = 0; minute < 12; ++minute) {
+        m_clock.advance(1min);
+        ASSERT_FALSE(has(Code::ProxyNodeNotReached)) << minute;
+        ASSERT_FALSE(has(Code::ProxyError)) << minute;
+    }
+}
+
+TEST_F(WatchProxyTest, TheProxyIsNotBlamedForAvoidingANodeThatFailedRightAfterTheStart)
+{
+    const ClusterFile file = proxied();
+    m_backends = {0, 2};
+    for (const FakeHttp::Reply &failure : {FakeHttp::answer(429, ""), FakeHttp::failure(NetFailure::Refused)}) {
+        m_replies.clear();
+        bool isBlamed = false;
+        m_onState = [&] {
+            const ClusterState &told = stableOf(*m_watch->state());
+            if (has(Code::ProxyNodeNotReached))
+                m_replies[hostOf(1)] = failure;
+            if (told.isFirstSweep) // there is no verdict yet
+                return;
+            isBlamed = isBlamed || std::ranges::any_of(told.findings, [](const Finding &finding) {
+                           return finding.code == Code::ProxyNodeNotReached;
+                       });
+        };
+        make(file).start();
+        m_clock.advance(1min);
+        m_onState = {};
+        EXPECT_FALSE(m_replies.empty()) << "it never looked like the proxy's fault";
+        EXPECT_FALSE(isBlamed);
+    }
+
+    m_replies.clear();
+    make(file).start();
+    m_clock.advance(file.interval + file.timeout + file.retryAfter);
+    ASSERT_EQ(stableOf(*m_watch->state()).findings.size(), 1U) << "the node stays well";
+    EXPECT_EQ(stableOf(*m_watch->state()).findings[0].code, Code::ProxyNodeNotReached);
 }
 
 TEST_F(WatchProxyTest, ASlowProxyIsUsedAsFarAsItGotAndTheCheckEndsInTime)
