@@ -98,8 +98,8 @@ public:
     QByteArray statusRow() const;
     /// The API's answer, now or later, or never. For the proxy, which is not on the node's own connections.
     void ask(const HttpQuestion &question, const Done &done) override;
-    /// A WebSocket through the proxy.
     bool isLimiting() const override { return has(Trouble::RateLimited); }
+    /// A WebSocket through the proxy.
     void upgrade(const std::shared_ptr<HttpServer::Exchange> &exchange) override { upgrade(exchange, true); }
     /// Whether the token that a question carries opens what needs one.
     bool isAuthorised(const HttpQuestion &question) const;

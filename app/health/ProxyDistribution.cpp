@@ -133,7 +133,7 @@ bool ProxyDistribution::add(const ProxyConnectionFact &fact, const QString &prob
 {
     Window &window = m_windows[placeIn(fact.over)];
     Entry entry{at, fact, probe, {}, true, false};
-    if (entry.isOfNode()) {
+    if (entry.isOfNode() || isRefusal(fact)) {
         resolve(entry);
         compare(entry);
     }
@@ -177,7 +177,9 @@ bool ProxyDistribution::serves(std::size_t target, const Rules &rules) const
         if (health && (health->healthy == false || health->phase != HealthFact::Phase::Serving))
             return false;
     }
-    return isUrlWell(facts);
+    // After a 429 on any probe, the primary one may not run for minutes.
+    const auto isLimited = [](const auto &last) { return last.second.kind == Outcome::Kind::RateLimited; };
+    return isUrlWell(facts) && std::none_of(facts.outcomes.begin(), facts.outcomes.end(), isLimited);
 }
 
 void ProxyDistribution::review(TimePoint now, const Rules &rules)
@@ -285,8 +287,8 @@ bool ProxyDistribution::isDoubtful() const
         if (!m_servesSince[i])
             continue;
         const ProxyMisses misses = missesOf(TargetId{static_cast<int>(i)}, ProxyConnectionFact::Over::Http);
-        // More connections prove nothing once over a tenth of the needed ones may have reached this node.
-        if (misses.unknown * 10 > enough)
+        // So many are unidentified that even a full window of connections would prove nothing.
+        if (misses.unknown * 10 > static_cast<int>(Longest) - misses.unknown)
             continue;
         if (misses.wasReached && misses.known >= connectionsFor(nodes, ChanceToAsk * static_cast<double>(nodes)) &&
             misses.known < enough)

@@ -205,8 +205,8 @@ bool Stabilizer::mayBegin(const ClusterState &state, const Track &track, const F
 {
     if (finding.certainty == Finding::Certainty::Tentative)
         return false;
-    // At first everything that is known counts, because there is no sentence yet that could stand. But that the proxy
-    // is wrong to avoid a node is only known once that node has answered again.
+    // At first everything that is known counts, because there is no sentence yet that could stand. But the proxy may
+    // avoid a node that has failed since its first answer, so that finding waits as usual.
     const bool isEarly = state.at - *m_begunAt < state.file->timeout && finding.code != Code::ProxyNodeNotReached;
     if (finding.isPlanned || isEarly)
         return true;

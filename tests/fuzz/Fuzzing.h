@@ -81,7 +81,8 @@ inline Observation readAs(const ProbeSpecPtr &spec, const HttpResult &result)
             else if (exchange->end == ProxyConnectionFact::End::Node)
                 require(exchange->identity.has_value());
             else
-                require(!exchange->identity && result.status >= 500 && exchange->status == result.status);
+                require(!exchange->identity && (result.status >= 500 || result.status == 429) &&
+                        exchange->status == result.status);
         }
     }
     return observation;

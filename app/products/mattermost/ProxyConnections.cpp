@@ -76,10 +76,22 @@ void addCookie(QStringList &hints, const QByteArray &cookie)
         hints.append(value);
 }
 
-/// A connection that was turned away, perhaps by the very node that seems to get none.
-ProxyConnectionFact refusal(ProxyConnectionFact::Over over, int status)
+QStringList hintsOf(const HttpResult &http)
 {
-    return {.over = over, .hints = {}, .identity = {}, .end = ProxyConnectionFact::End::Error, .status = status};
+    QStringList hints;
+    for (const QByteArrayView name : UpstreamHeaders)
+        addHints(hints, http.header(name));
+    for (const HttpHeader &header : http.headers()) {
+        if (header.name.compare("Set-Cookie", Qt::CaseInsensitive) == 0)
+            addCookie(hints, header.value);
+    }
+    return hints;
+}
+
+/// A connection that was turned away, perhaps by the very node that seems to get none.
+ProxyConnectionFact refusal(ProxyConnectionFact::Over over, int status, const QStringList &hints = {})
+{
+    return {.over = over, .hints = hints, .identity = {}, .end = ProxyConnectionFact::End::Error, .status = status};
 }
 
 } // namespace
@@ -140,6 +152,8 @@ std::optional<ProxyConnectionFact> spreadOf(const HttpResult &http)
     }
     const std::optional<IdentityFact> identity = parseVersionId(http.header(VersionHeader));
     if (!identity) {
+        if (http.status == 429)
+            return refusal(ProxyConnectionFact::Over::Http, http.status, hintsOf(http));
         // From the proxy or another server, unless the proxy removes the header of an unhealthy node's ping.
         const bool isError = http.status >= 500 && readPing(http.body, http.status).kind != Outcome::Kind::Answered;
         return isError ? std::optional(
@@ -148,12 +162,7 @@ std::optional<ProxyConnectionFact> spreadOf(const HttpResult &http)
     }
     ProxyConnectionFact fact;
     fact.identity = identity;
-    for (const QByteArrayView name : UpstreamHeaders)
-        addHints(fact.hints, http.header(name));
-    for (const HttpHeader &header : http.headers()) {
-        if (header.name.compare("Set-Cookie", Qt::CaseInsensitive) == 0)
-            addCookie(fact.hints, header.value);
-    }
+    fact.hints = hintsOf(http);
     return fact;
 }
 
@@ -161,11 +170,9 @@ Observation readSpread(const Answer &answer)
 {
     Observation observation = common::begin(answer);
     if (const HttpResult *http = answer.http()) {
-        if (http->answered() && common::readRateLimitOrRedirect(*http, observation.outcome)) {
-            if (observation.outcome.kind == Outcome::Kind::RateLimited)
-                observation.facts.emplace_back(refusal(ProxyConnectionFact::Over::Http, http->status));
+        if (http->answered() && common::readRateLimitOrRedirect(*http, observation.outcome) &&
+            observation.outcome.kind != Outcome::Kind::RateLimited)
             return observation;
-        }
         if (auto fact = spreadOf(*http)) {
             observation.outcome.isFromNode = fact->end == ProxyConnectionFact::End::Node;
             observation.facts.emplace_back(std::move(*fact));

@@ -418,6 +418,11 @@ TEST_F(DemoClusterTest, TheProxyGoesOnWithoutANodeThatHangs)
 TEST_F(DemoClusterTest, TheProxyPassesNoLimitOn)
 {
     make(3, {u"rate-limited:node1"_s});
+    const QByteArray upgrade = "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
+                               "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n";
+    for (int i = 0; i < 3; ++i)
+        EXPECT_EQ(Client(proxyUrl()).get("/api/v4/websocket", upgrade).statusLine(),
+                  "HTTP/1.1 101 Switching Protocols");
     for (int i = 0; i < 3; ++i)
         EXPECT_EQ(Client(proxyUrl()).get("/api/v4/system/ping").statusLine(), "HTTP/1.1 200 OK");
 }

@@ -198,6 +198,25 @@ TEST_F(ProxyDistributionTest, NodesThatAreNotWellAreNotMissed)
     EXPECT_EQ(bench.find(Code::ProxyNodeNotReached), nullptr);
 }
 
+TEST_F(ProxyDistributionTest, ANodeThatLimitsAnyProbeIsNotMissed)
+{
+    inTurn(24, {1, 3});
+    bench.observe(2, u"cluster.status"_s, bench.outcome(Outcome::Kind::RateLimited, 429));
+    EXPECT_EQ(bench.findings(), lines("warning answer.rate_limited app2"));
+}
+
+TEST_F(ProxyDistributionTest, MoreConnectionsAreWantedOnlyWhileTheyCanProveSomething)
+{
+    inTurn(3, {1, 2, 3});
+    inTurn(12, {1, 3});
+    inTurn(5, {0});
+    bench.evaluate();
+    EXPECT_TRUE(bench.evaluator().facts(bench.id(0)).isShareDoubtful) << "50 more would outweigh five";
+    inTurn(1, {0});
+    bench.evaluate();
+    EXPECT_FALSE(bench.evaluator().facts(bench.id(0)).isShareDoubtful);
+}
+
 TEST_F(ProxyDistributionTest, OnlyWhatCameSinceANodeIsBackCounts)
 {
     inTurn(3, {1, 2, 3});

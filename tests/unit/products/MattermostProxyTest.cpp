@@ -242,6 +242,7 @@ TEST(MattermostProxy, AnErrorThatNoNodeMadeAndSilenceCountAsWhatTheyAre)
     for (const QString &probe : {u"ping"_s, u"proxy.spread"_s}) {
         EXPECT_EQ(endOf(probe, FakeHttp::answer(502, "<html>Bad Gateway</html>").result), std::pair(End::Error, 502));
         EXPECT_EQ(endOf(probe, FakeHttp::answer(503, "").result), std::pair(End::Error, 503));
+        EXPECT_EQ(endOf(probe, FakeHttp::answer(429, "").result), std::pair(End::Error, 429));
         EXPECT_EQ(endOf(probe, FakeHttp::answer(500, unhealthy, "X-Version-Id: " + Version + "\r\n").result),
                   std::pair(End::Node, 0));
         EXPECT_EQ(endOf(probe, FakeHttp::answer(500, unhealthy).result), std::nullopt) << "a proxy that hides headers";

@@ -65,7 +65,8 @@ protected:
         const int node = m_backends[m_next++ % m_backends.size()];
         if (node == m_limitsProxy)
             answer = FakeHttp::answer(429, "limit exceeded\n");
-        answer.result.head += "X-Upstream: " + hostOf(node).toLatin1() + ":8065\r\n";
+        if (node != m_limitsProxy || m_namesRefusals)
+            answer.result.head += "X-Upstream: " + hostOf(node).toLatin1() + ":8065\r\n";
         answer.after = m_latency;
     }
 
@@ -75,6 +76,7 @@ protected:
     int m_proxyRefuses = 0;
     std::map<int, int> m_refusals; ///< by node: the status of its WebSockets through the proxy
     int m_limitsProxy = -1;        ///< the node that answers the proxy with 429
+    bool m_namesRefusals = false;  ///< as nginx does with `add_header … always`
 };
 
 TEST_F(WatchProxyTest, ACheckSeesAllNodesAndInWhatShare)
@@ -126,6 +128,20 @@ TEST_F(WatchProxyTest, ANodeThatLimitsTheProxyIsNotLeftOut)
         ASSERT_FALSE(has(Code::ProxyNodeNotReached)) << minute;
         ASSERT_FALSE(has(Code::ProxyError)) << minute;
     }
+}
+
+TEST_F(WatchProxyTest, ARefusalThatNamesItsNodeHidesNoOther)
+{
+    const ClusterFile file = proxied(3, false);
+    m_backends = {0, 1};
+    m_limitsProxy = 1;
+    m_namesRefusals = true;
+    make(file).start();
+    m_clock.advance(5min);
+    const auto &findings = m_watch->state()->findings;
+    const auto missed = std::ranges::find(findings, Code::ProxyNodeNotReached, &Finding::code);
+    ASSERT_NE(missed, findings.end());
+    EXPECT_EQ(missed->targets, (std::vector{TargetId{2}, TargetId{3}}));
 }
 
 TEST_F(WatchProxyTest, TheProxyIsNotBlamedForAvoidingANodeThatFailedRightAfterTheStart)
