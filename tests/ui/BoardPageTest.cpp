@@ -8,7 +8,7 @@
 #include "ui/widgets/CountButton.h"
 #include "ui/widgets/ProductionFrame.h"
 
-#include <QAccessible>
+#include <QDialog>
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollBar>
@@ -134,6 +134,22 @@ TEST_F(BoardPageTest, TilesDoNotJumpUnderThePointer)
     EXPECT_EQ(model().tile(3)->state, State::Critical);
     QEvent leave(QEvent::Leave);
     QApplication::sendEvent(view().viewport(), &leave);
+    EXPECT_EQ(model().index(1).data().toString(), u"app3"_s);
+}
+
+TEST_F(BoardPageTest, TilesKeepTheirPlacesBehindADialog)
+{
+    const ClusterKey key = clusters.add(nodes(3));
+    window();
+    QDialog dialog(&window());
+    dialog.open();
+    QEvent leave(QEvent::Leave);
+    QApplication::sendEvent(view().viewport(), &leave);
+    clusters.fixture(key).breakDown(2);
+    clusters.publish(key);
+    EXPECT_EQ(model().index(3).data().toString(), u"app3"_s);
+    EXPECT_EQ(model().tile(3)->state, State::Critical);
+    dialog.close();
     EXPECT_EQ(model().index(1).data().toString(), u"app3"_s);
 }
 

@@ -5,6 +5,7 @@
 #include "ui/widgets/Speech.h"
 
 #include <QAccessible>
+#include <QApplication>
 #include <QHelpEvent>
 #include <QMouseEvent>
 #include <QPaintEvent>
@@ -17,8 +18,8 @@ namespace rollcall {
 
 namespace {
 
-/// If the mouse rests on the board (on a wall display or an unattended desk), the tiles are reordered after this time
-/// anyway, so that the worst ones become visible.
+/// If the mouse rests on the board or a dialog stays open (on a wall display or an unattended desk), the tiles are
+/// reordered after this time anyway, so that the worst ones become visible.
 constexpr std::chrono::seconds PointerRests{60};
 
 } // namespace
@@ -235,10 +236,20 @@ void BoardView::paintEvent(QPaintEvent *event)
 bool BoardView::viewportEvent(QEvent *event)
 {
     switch (event->type()) {
+    case QEvent::WindowBlocked:
+        // Sorting discards the accessible tiles. If the one that had the focus goes while Orca introduces a dialog,
+        // the dialog's title and question are never said.
+        m_model.setOrderHeld(true);
+        m_pointerRests->start(PointerRests);
+        break;
     case QEvent::Leave:
     case QEvent::HoverLeave:
-        m_pointerRests->stop();
         setHovered(-1);
+        if (QApplication::activeModalWidget())
+            break;
+        [[fallthrough]];
+    case QEvent::WindowUnblocked:
+        m_pointerRests->stop();
         m_model.setOrderHeld(false);
         break;
     case QEvent::ToolTip: {
