@@ -267,7 +267,7 @@ struct ProxyConnectionFact
     enum class Over { Http, WebSocket };
     enum class End {
         Node,   ///< a node answered
-        Error,  ///< an error with a 5xx status that no node made
+        Error,  ///< status 5xx: an error that no node made; below: a refusal that does not show who made it
         Silence ///< no complete answer
     };
     Over over = Over::Http;

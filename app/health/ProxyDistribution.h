@@ -27,7 +27,7 @@ int connectionsToMiss(std::size_t nodes);
 struct ProxyMisses
 {
     int known = 0;
-    int unknown = 0;                ///< connections whose node could not be identified
+    int unknown = 0;                ///< connections whose node could not be identified, refused ones included
     std::map<TargetId, int> counts; ///< the other nodes that were reached
     bool wasReached = false;        ///< the node was reached before
 };
@@ -81,7 +81,7 @@ public:
 
     /// Oldest first.
     std::vector<Result> results(ProxyConnectionFact::Over over) const;
-    /// The last HTTP exchanges, at most `most`, oldest first.
+    /// The last HTTP exchanges except refusals, at most `most`, oldest first.
     std::vector<Exchange> exchanges(std::size_t most) const;
     /// Whether some connection looks like one to a stranger, and the nodes have yet to say again who they are.
     bool isStrangerSuspected() const;
