@@ -267,7 +267,7 @@ struct ProxyConnectionFact
     enum class Over { Http, WebSocket };
     enum class End {
         Node,   ///< a node answered
-        Error,  ///< status 5xx: an error that no node made; below: a refusal that does not show who made it
+        Error,  ///< status 5xx: an error that no node made; below: a refusal, whose node only `hints` can tell
         Silence ///< no complete answer
     };
     Over over = Over::Http;

@@ -191,7 +191,7 @@ void ProxyDistribution::review(TimePoint now, const Rules &rules)
             window.pop_front();
         for (Entry &entry : window) {
             entry.isIdentityOpen = entry.isIdentityOpen && now - entry.at < LongestOpen;
-            if (entry.node.isValid() || !entry.isOfNode())
+            if (entry.node.isValid() || !(entry.isOfNode() || isRefusal(entry.fact)))
                 continue;
             resolve(entry);
             compare(entry);
@@ -291,7 +291,7 @@ bool ProxyDistribution::isDoubtful() const
         if (misses.unknown * 10 > static_cast<int>(Longest) - misses.unknown)
             continue;
         if (misses.wasReached && misses.known >= connectionsFor(nodes, ChanceToAsk * static_cast<double>(nodes)) &&
-            misses.known < enough)
+            misses.known < std::max(enough, misses.unknown * 10))
             return true;
     }
     return false;

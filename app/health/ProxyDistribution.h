@@ -27,7 +27,7 @@ int connectionsToMiss(std::size_t nodes);
 struct ProxyMisses
 {
     int known = 0;
-    int unknown = 0;                ///< connections whose node could not be identified, refused ones included
+    int unknown = 0;                ///< connections whose node could not be identified, answered or refused
     std::map<TargetId, int> counts; ///< the other nodes that were reached
     bool wasReached = false;        ///< the node was reached before
 };

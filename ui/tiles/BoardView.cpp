@@ -18,9 +18,11 @@ namespace rollcall {
 
 namespace {
 
-/// If the mouse rests on the board or a dialog stays open (on a wall display or an unattended desk), the tiles are
-/// reordered after this time anyway, so that the worst ones become visible.
+/// If the mouse rests on the board (on a wall display or an unattended desk), the tiles are reordered after this time
+/// anyway, so that the worst ones become visible.
 constexpr std::chrono::seconds PointerRests{60};
+/// By then a screen reader has fetched what it says about a new dialog.
+constexpr std::chrono::seconds DialogIsRead{10};
 
 } // namespace
 
@@ -240,7 +242,7 @@ bool BoardView::viewportEvent(QEvent *event)
         // Sorting discards the accessible tiles. If the one that had the focus goes while Orca introduces a dialog,
         // the dialog's title and question are never said.
         m_model.setOrderHeld(true);
-        m_pointerRests->start(PointerRests);
+        m_pointerRests->start(DialogIsRead);
         break;
     case QEvent::Leave:
     case QEvent::HoverLeave:

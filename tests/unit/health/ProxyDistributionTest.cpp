@@ -208,10 +208,10 @@ TEST_F(ProxyDistributionTest, ANodeThatLimitsAnyProbeIsNotMissed)
 TEST_F(ProxyDistributionTest, MoreConnectionsAreWantedOnlyWhileTheyCanProveSomething)
 {
     inTurn(3, {1, 2, 3});
-    inTurn(12, {1, 3});
+    inTurn(40, {1, 3});
     inTurn(5, {0});
     bench.evaluate();
-    EXPECT_TRUE(bench.evaluator().facts(bench.id(0)).isShareDoubtful) << "50 more would outweigh five";
+    EXPECT_TRUE(bench.evaluator().facts(bench.id(0)).isShareDoubtful) << "it takes 50 to outweigh five";
     inTurn(1, {0});
     bench.evaluate();
     EXPECT_FALSE(bench.evaluator().facts(bench.id(0)).isShareDoubtful);
