@@ -6,6 +6,7 @@
 #include "redaction/TextKinds.h"
 
 #include <QCryptographicHash>
+#include <QJsonDocument>
 #include <QList>
 #include <QRandomGenerator>
 #include <QStringConverter>
@@ -73,6 +74,26 @@ QByteArrayView quoteOfNumber(QByteArrayView text, HiddenRange &range)
         --quote;
     range.begin = begin;
     return text.sliced(quote, colon - 1 - quote);
+}
+
+/// Qt reads JSON with raw line breaks in its strings, but for the scan a string ends with its line, so it would hide
+/// the closing quote. Returns such JSON with those line breaks escaped, and anything else as it is.
+QByteArray withEscapedLineBreaks(const QByteArray &bytes)
+{
+    QByteArray escaped;
+    qsizetype copied = 0;
+    bool isInString = false;
+    bool isEscaped = false;
+    for (qsizetype at = 0; at < bytes.size(); ++at) {
+        const char c = bytes[at];
+        if (isInString && c == '\n') {
+            escaped.append(bytes.constData() + copied, at - copied).append(isEscaped ? "n" : "\\n");
+            copied = at + 1;
+        }
+        isInString = isInString != (c == '"' && !isEscaped);
+        isEscaped = c == '\\' && !isEscaped;
+    }
+    return copied == 0 || QJsonDocument::fromJson(bytes).isNull() ? bytes : escaped.append(bytes.sliced(copied));
 }
 
 } // namespace
@@ -215,8 +236,9 @@ std::vector<HiddenRange> Redaction::all(QByteArrayView text) const
 
 QByteArray Redaction::body(const QByteArray &bytes) const
 {
-    const Ranges ranges = all(bytes);
-    return ranges.empty() ? bytes : replaced(bytes, ranges);
+    const QByteArray text = withEscapedLineBreaks(bytes);
+    const Ranges ranges = all(text);
+    return ranges.empty() ? bytes : replaced(text, ranges);
 }
 
 QString Redaction::text(const QString &text) const

@@ -95,6 +95,19 @@ qsizetype startOfDetached(QByteArrayView text, qsizetype from)
     return !isName && isCredential(text.sliced(begin, end - begin)) ? begin : from;
 }
 
+/// Skips white space, including the line breaks and tabs that the `open` strings have escaped.
+qsizetype endOfEscapedBlanks(QByteArrayView text, qsizetype at, quint64 open)
+{
+    while (true) {
+        at = endOf(Blank, text, at);
+        const qsizetype letter = endOfBackslashes(text, at);
+        const bool isEscape = letter > at && std::bit_width(static_cast<quint64>(letter - at)) <= std::bit_width(open);
+        if (!isEscape || !QByteArrayView("nrt").contains(charIn(text, letter)))
+            return at;
+        at = letter + 1;
+    }
+}
+
 /// Whether these are the fields of a submitted form: `…&name=…`.
 bool isForm(QByteArrayView text, qsizetype value)
 {
@@ -392,6 +405,7 @@ void SecretScan::takeElement()
 {
     constexpr QByteArrayView Data = "<![CDATA[";
     constexpr qsizetype Most = 4096;
+    m_at = endOfEscapedBlanks(m_text, m_at, m_open);
     if (m_text.sliced(m_at).startsWith(Data)) {
         const qsizetype begin = m_at + Data.size();
         const QByteArrayView data = m_text.sliced(begin).first(std::min(Most, m_text.size() - begin));
@@ -400,8 +414,7 @@ void SecretScan::takeElement()
         hide(begin, m_at, HiddenBy::Name);
         return;
     }
-    const qsizetype begin = endOf(Blank, m_text, m_at);
-    m_at = begin;
+    const qsizetype begin = m_at;
     m_hiding = Hiding::Element;
     constexpr qsizetype LongestDescription = 512;
     const QByteArrayView whole =

@@ -44,6 +44,10 @@ const std::vector<QByteArray> Texts{
     R"(<property name="password" value="zq9secret"/>)",
     R"(<password encrypted="true">zq9secret</password>)",
     R"(<password><![CDATA[<zq9secret]]></password>)",
+    "<password>\n  zq9secret\n</password>",
+    "<password>\r\n\tzq9secret\r\n</password>",
+    "<password>\n  <![CDATA[zq9secret]]>\n</password>",
+    "<name>password</name>\n<value>\n  zq9secret\n</value>",
     R"(\u003cpassword\u003ezq9secret\u003c/password\u003e)",
     R"(&lt;password&gt;zq9secret&lt;/password&gt;)",
     R"({&quot;password&quot;:&quot;x zq9secret&quot;})",
@@ -132,6 +136,18 @@ TEST(SecretScan, FindsSecretsInEveryNotationBelowAnyLayersOfJson)
             EXPECT_EQ(json.value("ok"_L1), u"fine"_s) << layer << ": " << left.toStdString();
         }
     }
+}
+
+// Not JSON by the standard, but Qt reads it, so it has to read the recorded body too.
+TEST(SecretScan, ABodyWithALineBreakInAStringStaysJson)
+{
+    const Redaction redaction;
+    for (const char *value : {"a\n password=zq9secret", "a\n <secret> zq9secret\\\"}", "a\\\n token: zq9secret"}) {
+        const QByteArray body = redaction.body("{\n\"log\": \"" + QByteArray(value) + "\",\"ok\":\"fine\"}");
+        EXPECT_FALSE(body.contains("zq9secret")) << body.toStdString();
+        EXPECT_EQ(QJsonDocument::fromJson(body)[u"ok"].toString(), u"fine"_s) << body.toStdString();
+    }
+    EXPECT_TRUE(redaction.body("a \" b\npassword=zq9secret\nc").endsWith("\nc")) << "other text keeps its lines";
 }
 
 TEST(SecretScan, EndsWordsAtTheSameByteWithAndWithoutVectors)
