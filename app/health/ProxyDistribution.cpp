@@ -83,6 +83,11 @@ bool isRefusal(const ProxyConnectionFact &fact)
     return fact.end == ProxyConnectionFact::End::Error && fact.status < 500;
 }
 
+bool mayBeOfNode(const ProxyConnectionFact &fact)
+{
+    return fact.end == ProxyConnectionFact::End::Node || isRefusal(fact);
+}
+
 std::size_t placeIn(ProxyConnectionFact::Over over)
 {
     return over == ProxyConnectionFact::Over::Http ? 0 : 1;
@@ -133,7 +138,7 @@ bool ProxyDistribution::add(const ProxyConnectionFact &fact, const QString &prob
 {
     Window &window = m_windows[placeIn(fact.over)];
     Entry entry{at, fact, probe, {}, true, false};
-    if (entry.isOfNode() || isRefusal(fact)) {
+    if (mayBeOfNode(fact)) {
         resolve(entry);
         compare(entry);
     }
@@ -191,7 +196,7 @@ void ProxyDistribution::review(TimePoint now, const Rules &rules)
             window.pop_front();
         for (Entry &entry : window) {
             entry.isIdentityOpen = entry.isIdentityOpen && now - entry.at < LongestOpen;
-            if (entry.node.isValid() || !(entry.isOfNode() || isRefusal(entry.fact)))
+            if (entry.node.isValid() || !mayBeOfNode(entry.fact))
                 continue;
             resolve(entry);
             compare(entry);
@@ -262,7 +267,7 @@ ProxyMisses ProxyDistribution::missesOf(TargetId node, ProxyConnectionFact::Over
         since = std::max(since, m_refusedUntil[node.index()]);
     ProxyMisses misses;
     for (const Entry &entry : m_windows[placeIn(over)]) {
-        if (entry.at <= since || !(entry.isOfNode() || isRefusal(entry.fact)))
+        if (entry.at <= since || !mayBeOfNode(entry.fact))
             continue;
         if (entry.node == node) {
             misses = ProxyMisses{.counts = {}, .wasReached = true};
