@@ -175,6 +175,11 @@ qsizetype beginOfHead(QByteArrayView text, qsizetype at)
         if (letterOf(text[at - 1]) != 0)
             --left;
     }
+    // The first letters may be digits of `\u00e4`, whose start alone would be no JSON.
+    constexpr qsizetype LongestStart = 5;
+    const qsizetype first = std::max<qsizetype>(0, at - LongestStart);
+    if (const qsizetype escape = text.sliced(first, at - first).lastIndexOf("\\u"); escape >= 0)
+        at = first + escape;
     while (at > 0 && text[at - 1] == '\\') // an escape before the first character: `\/`
         --at;
     return at;

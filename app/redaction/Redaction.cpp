@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redaction/Redaction.h"
 
+#include "redaction/JsonLayers.h"
 #include "redaction/SecretNames.h"
 #include "redaction/TextKinds.h"
 
 #include <QCryptographicHash>
-#include <QJsonDocument>
 #include <QList>
 #include <QRandomGenerator>
 #include <QStringConverter>
@@ -74,26 +74,6 @@ QByteArrayView quoteOfNumber(QByteArrayView text, HiddenRange &range)
         --quote;
     range.begin = begin;
     return text.sliced(quote, colon - 1 - quote);
-}
-
-/// Qt reads JSON with raw line breaks in its strings, but for the scan a string ends with its line, so it would hide
-/// the closing quote. Returns such JSON with those line breaks escaped, and anything else as it is.
-QByteArray withEscapedLineBreaks(const QByteArray &bytes)
-{
-    QByteArray escaped;
-    qsizetype copied = 0;
-    bool isInString = false;
-    bool isEscaped = false;
-    for (qsizetype at = 0; at < bytes.size(); ++at) {
-        const char c = bytes[at];
-        if (isInString && c == '\n') {
-            escaped.append(bytes.constData() + copied, at - copied).append(isEscaped ? "n" : "\\n");
-            copied = at + 1;
-        }
-        isInString = isInString != (c == '"' && !isEscaped);
-        isEscaped = c == '\\' && !isEscaped;
-    }
-    return copied == 0 || QJsonDocument::fromJson(bytes).isNull() ? bytes : escaped.append(bytes.sliced(copied));
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 
 #include "redaction/BinaryFormat.h"
 #include "redaction/Identities.h"
+#include "redaction/JsonLayers.h"
 #include "redaction/Redaction.h"
 
 #include <QHashFunctions>
@@ -172,8 +173,12 @@ QByteArray RedactionStream::take(QByteArrayView chunk)
 QByteArray RedactionStream::finish()
 {
     QByteArray out;
+    const QByteArray original = d->block;
+    const bool isWhole = d->done == 0; // only then is it known whether the text is JSON
+    if (isWhole)
+        d->block = withEscapedLineBreaks(original);
     d->redactBlock(true, out);
-    return out;
+    return isWhole && d->counts.total() == 0 ? original : out;
 }
 
 const RedactionCounts &RedactionStream::counts() const

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redaction/SecretScan.h"
 
+#include "redaction/AngleBrackets.h"
 #include "redaction/IdentityFilter.h"
 #include "redaction/LastLetters.h"
 #include "redaction/Logins.h"
@@ -528,8 +529,9 @@ void SecretScan::takeTag()
         end = endOf(Word, m_text, end + 1);
     m_isSecretTag = end > m_at && namesSecret(between(m_at, end));
     // <name>password</name><value>…</value>
-    if (charAt(end) == '>' && isAnyOf(between(m_at, end), {"name", "key"}))
-        m_isPair = namesSecret(between(end + 1, endOf(Word, m_text, end + 1)));
+    const qsizetype name = isAnyOf(between(m_at, end), {"name", "key"}) ? endOfClosingBracket(m_text, end) : -1;
+    if (name >= 0)
+        m_isPair = namesSecret(between(name, endOf(Word, m_text, name)));
     else if (m_isPair && isAnyOf(between(m_at, end), {"value"}))
         m_isSecretTag = true;
 }
@@ -537,12 +539,15 @@ void SecretScan::takeTag()
 void SecretScan::takeTagEnd()
 {
     // <password>…</password>, <property name="password">…</property>
-    const char before = charAt(m_at - 2);
+    const AngleBrackets *brackets = bracketsClosedAt(m_text, m_at);
+    const qsizetype bracket = m_at - (brackets != nullptr ? brackets->closing.size() : 1);
+    const char before = charAt(bracket - backslashesBefore(bracket) - 1);
     const bool isSecret = (m_isSecretTag || (m_isPair && is(before, Quote))) && before != '/';
     m_isNamed = m_isSecretTag = false;
     if (isSecret) {
-        m_isPair = false;
+        const std::size_t found = m_found->size();
         takeElement();
+        m_isPair = m_isPair && m_found->size() == found; // <property name="password"><value>…
     }
 }
 

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The part of SecretScan that handles the values of names that mean a secret.
+#include "redaction/AngleBrackets.h"
+#include "redaction/JsonLayers.h"
 #include "redaction/Logins.h"
 #include "redaction/SecretNames.h"
 #include "redaction/SecretScan.h"
@@ -8,26 +10,14 @@
 #include "redaction/TextKinds.h"
 
 #include <algorithm>
-#include <bit>
 
 namespace rollcall {
 
 namespace {
 
+constexpr quint64 AnyLayer = ~quint64{0};
 constexpr qsizetype ShortestValue = 3;
 constexpr qsizetype ShortestNumber = 6; ///< shorter ones are counts
-
-/// In JSON, each layer of escapes doubles the backslashes before a quote and adds one; any others before these belong
-/// to the text.
-int layerOf(qsizetype backslashes)
-{
-    return std::min(std::countr_one(static_cast<quint64>(backslashes)), 31);
-}
-
-qsizetype sizeOfEscape(int layer)
-{
-    return (qsizetype{1} << layer) - 1;
-}
 
 bool isHeader(QByteArrayView name)
 {
@@ -79,12 +69,10 @@ bool saysKindOfKey(QByteArrayView before)
 /// Where a value begins that stands apart from its name: behind `= `, or indented in the next line. Otherwise `from`.
 qsizetype startOfDetached(QByteArrayView text, qsizetype from)
 {
-    qsizetype at = from + (charIn(text, from) == '>' || charIn(text, from) == '|' ? 1 : 0);
+    qsizetype at = from;
     const qsizetype letter = endOfBackslashes(text, at);
     if (letter > at && (charIn(text, letter) == 'n' || charIn(text, letter) == 't'))
         at = letter + 1;
-    else if (at > from)
-        return from; // a block of YAML
     else if (charIn(text, at) == '\n')
         ++at;
     const qsizetype begin = endOfSpaces(text, at);
@@ -95,17 +83,30 @@ qsizetype startOfDetached(QByteArrayView text, qsizetype from)
     return !isName && isCredential(text.sliced(begin, end - begin)) ? begin : from;
 }
 
-/// Skips white space, including the line breaks and tabs that the `open` strings have escaped.
-qsizetype endOfEscapedBlanks(QByteArrayView text, qsizetype at, quint64 open)
+/// Where the value of a quoted key begins. It may be in the next line, unless another key is there, as in YAML.
+qsizetype startOfValue(QByteArrayView text, qsizetype from, quint64 open)
 {
-    while (true) {
-        at = endOf(Blank, text, at);
-        const qsizetype letter = endOfBackslashes(text, at);
-        const bool isEscape = letter > at && std::bit_width(static_cast<quint64>(letter - at)) <= std::bit_width(open);
-        if (!isEscape || !QByteArrayView("nrt").contains(charIn(text, letter)))
-            return at;
-        at = letter + 1;
-    }
+    const qsizetype begin = endOfEscapedBlanks(text, from, open);
+    const qsizetype sameLine = endOfSpaces(text, from);
+    if (begin == sameLine)
+        return begin;
+    const qsizetype word = endOf(Word, text, endOf(Quote, text, begin));
+    const qsizetype colon = endOf(Quote, text, word);
+    const bool isQuoted = is(charIn(text, begin), Quote);
+    const bool isKey = charIn(text, colon) == ':' && (isQuoted ? colon > word : charIn(text, colon + 1) == ' ');
+    return isKey ? sameLine : begin;
+}
+
+/// The indentation of the first line of a block in YAML, if `|` or `>` at `at` announces one; otherwise empty.
+TextRange indentOfBlock(QByteArrayView text, qsizetype at)
+{
+    at = charIn(text, at) == '|' ? at + 1 : endOfClosingBracket(text, at);
+    if (at < 0)
+        return {};
+    while (is(charIn(text, at), Digit) || QByteArrayView("+- ").contains(charIn(text, at)))
+        ++at;
+    const qsizetype line = endOfLineBreak(text, at, AnyLayer); // a shell or Python escapes it, too
+    return line > at ? TextRange{line, endOfSpaces(text, line)} : TextRange();
 }
 
 /// Whether these are the fields of a submitted form: `…&name=…`.
@@ -113,16 +114,6 @@ bool isForm(QByteArrayView text, qsizetype value)
 {
     const qsizetype next = endBefore(EndsValue, text, value);
     return charIn(text, next) == '&' && charIn(text, endOf(Word, text, next + 1)) == '=';
-}
-
-/// Whether a sign that usually ends a value is part of it, as in `p&ss(w0rd`: no other field or tag begins there.
-bool isInsideValue(QByteArrayView text, qsizetype sign)
-{
-    const qsizetype end = endOf(Word, text, sign + 1);
-    const bool isEntity =
-        text[sign] == '&' && isAnyOf(text.sliced(sign + 1, end - sign - 1), {"amp", "quot", "lt", "gt", "apos"});
-    return end > sign + 1 && !isEntity && !QByteArrayView("=:[>%").contains(charIn(text, end)) &&
-           !text.sliced(end).startsWith("\\u003d");
 }
 
 /// Where a data source's password starts, if the value at `value` is only its second half; otherwise `value`. Colons in
@@ -181,10 +172,12 @@ void SecretScan::takeNamed(char sign)
     }
     const bool hasBlank = sign == ':' || charAt(m_at - 2) == ' ';
     qsizetype from = m_at;
-    if ((sign == '=' && charAt(from) == '>') || charAt(from) == '=') // =>, :=, ==
+    if (charAt(from) == '=') // :=, ==
         ++from;
+    else if (sign == '=') // =>
+        from = std::max(from, endOfClosingBracket(m_text, from));
     if (isKey)
-        from = endOf(Blank, m_text, from);
+        from = startOfValue(m_text, from, m_open);
     else if (hasBlank)
         from = endOfSpaces(m_text, from);
     if (!isKey)
@@ -204,7 +197,7 @@ bool SecretScan::takePair(QByteArrayView name, char sign)
     constexpr QByteArrayView Value = "value";
     if (name.size() == Value.size() && isAnyOf(name, {"value"})) {
         const bool isKey = is(charAt(m_name.end), Quote);
-        const qsizetype from = endOfSpaces(m_text, m_at);
+        const qsizetype from = isKey ? startOfValue(m_text, m_at, m_open) : endOfSpaces(m_text, m_at);
         if (std::exchange(m_isPair, false)) {
             takeValue(from, isKey, isAtLineStart(m_name.begin) ? Hiding::Line : Hiding::Bare);
             return true;
@@ -216,11 +209,11 @@ bool SecretScan::takePair(QByteArrayView name, char sign)
     if (!isKeyWord && !isAnyOf(name, {"name"}))
         return false;
     constexpr qsizetype LongestName = 256;
-    const qsizetype begin = endOf(Quote | Blank, m_text, m_at);
+    const qsizetype begin = endOf(Quote | Blank, m_text, endOfEscapedBlanks(m_text, m_at, m_open));
     const qsizetype end = endBefore(Quote | EndsRun, m_text.first(std::min(begin + LongestName, m_text.size())), begin);
     if (isKeyWord && sign == ':') { // otherwise the key may be a secret itself
         qsizetype next = endOf(Quote | Blank, m_text, end);
-        next = endOf(Quote | Blank, m_text, charAt(next) == ',' ? next + 1 : next);
+        next = endOf(Quote | Blank, m_text, endOfEscapedBlanks(m_text, charAt(next) == ',' ? next + 1 : next, m_open));
         if (!isAnyOf(m_text.sliced(next).first(std::min(Value.size(), m_text.size() - next)), {"value"}))
             return false;
     }
@@ -304,18 +297,12 @@ void SecretScan::takeBare(qsizetype from, bool isKey, Hiding kind)
         if (charAt(end) == ' ' && isAnyOf(between(from, end), {"bearer", "basic", "digest", "token"}))
             from = endOfSpaces(m_text, end); // the scheme stays readable
     }
-    if (kind == Hiding::Line) {
-        // password: |
-        if (charAt(from) == '|' || charAt(from) == '>') {
-            qsizetype line = from + 1;
-            while (is(charAt(line), Digit) || charAt(line) == '-' || charAt(line) == '+' || charAt(line) == '\r')
-                ++line;
-            m_indent = endOfSpaces(m_text, line + 1) - line - 1;
-            if (charAt(line) == '\n' && m_indent > 0) {
-                hideFrom(line + 1 + m_indent, Hiding::Block, HiddenBy::Name);
-                return;
-            }
-        }
+    if (const TextRange indent = indentOfBlock(m_text, from); indent.end > indent.begin) {
+        m_indent = indent.end - indent.begin;
+        if (m_text[indent.begin - 1] == '\n') // see takeSign()
+            m_open = 0;
+        hideFrom(indent.end, Hiding::Block, HiddenBy::Name);
+        return;
     }
     m_at = from;
     // Decided before the end is looked for: that may be far, and what is not hidden is looked at again.
@@ -331,8 +318,9 @@ void SecretScan::takeBare(qsizetype from, bool isKey, Hiding kind)
         return;
     } else if (isKey && isNumber(value)) {
         const qsizetype quote = endOfBackslashes(m_text, m_name.end);
+        const bool isQuoted = is(charAt(quote), Quote); // not in `token\u003d123456`
         if (value.size() >= ShortestNumber)
-            hide(from, end, HiddenBy::Name, between(m_name.end, quote + 1));
+            hide(from, end, HiddenBy::Name, isQuoted ? between(m_name.end, quote + 1) : QByteArrayView());
         m_at = end;
     } else {
         // The name may be the first half of a password: user:my-secret:1@tcp(host)
@@ -398,202 +386,6 @@ void SecretScan::takeIdentity(Pseudonyms::Kind kind)
         return;
     m_found->push_back({range.begin, range.end, HiddenBy::Identity});
     m_found->back().kind = kind;
-}
-
-/// Handles the text of an element in XML.
-void SecretScan::takeElement()
-{
-    constexpr QByteArrayView Data = "<![CDATA[";
-    constexpr qsizetype Most = 4096;
-    m_at = endOfEscapedBlanks(m_text, m_at, m_open);
-    if (m_text.sliced(m_at).startsWith(Data)) {
-        const qsizetype begin = m_at + Data.size();
-        const QByteArrayView data = m_text.sliced(begin).first(std::min(Most, m_text.size() - begin));
-        const qsizetype size = data.indexOf("]]>");
-        m_at = begin + (size >= 0 ? size : data.size());
-        hide(begin, m_at, HiddenBy::Name);
-        return;
-    }
-    const qsizetype begin = m_at;
-    m_hiding = Hiding::Element;
-    constexpr qsizetype LongestDescription = 512;
-    const QByteArrayView whole =
-        std::exchange(m_text, m_text.first(std::min(begin + LongestDescription, m_text.size())));
-    const qsizetype end = endOfHidden();
-    const bool isLonger = end == m_text.size();
-    m_text = whole;
-    m_hiding = Hiding::Nothing;
-    // `--token <token> --port`: a description, and no element
-    const bool isClosed = isLonger || stands("</", end) || stands("\\", end) || stands("&lt;", end);
-    if (isClosed || endBefore(Blank, between(begin, end), 0) == end - begin)
-        hideFrom(begin, Hiding::Element, HiddenBy::Name);
-}
-
-// --- Private keys
-
-/// The end of the title of a PEM block, such as ` RSA PRIVATE KEY-----`; -1: none.
-qsizetype SecretScan::endOfTitle(qsizetype at) const
-{
-    while (at < m_text.size() && (m_text[at] == ' ' || (m_text[at] >= 'A' && m_text[at] <= 'Z')))
-        ++at;
-    return stands("-----", at) ? at + 5 : -1;
-}
-
-void SecretScan::takeKey(qsizetype begin)
-{
-    const qsizetype title = endOfTitle(m_at);
-    if (title >= 0 && between(m_at, title).contains("PRIVATE KEY"))
-        hideFrom(begin, Hiding::Key, HiddenBy::Pattern);
-}
-
-// --- Hiding
-
-void SecretScan::hide(qsizetype begin, qsizetype end, HiddenBy by, QByteArrayView quote)
-{
-    while (end > begin && m_text[end - 1] == '\\') // belongs to the text that follows
-        --end;
-    if (begin < end)
-        m_found->push_back({begin, end, by, quote, m_isRest});
-}
-
-/// Hides everything from there to the end of that kind of text, even if it lies in another block.
-void SecretScan::hideFrom(qsizetype begin, Hiding kind, HiddenBy by)
-{
-    m_at = begin;
-    m_hiding = kind;
-    m_by = by;
-    continueHiding();
-}
-
-void SecretScan::continueHiding()
-{
-    const qsizetype begin = m_at;
-    m_at = endOfHidden();
-    if (m_at == m_text.size() && !m_isLast) {
-        // Backslashes may belong to a quote that is still to come.
-        const qsizetype backslashes = backslashesBefore(m_at);
-        m_at -= backslashes < m_at - begin ? backslashes : 0;
-        hide(begin, m_at, m_by);
-        m_isRest = m_isRest || m_at > begin;
-        return;
-    }
-    hide(begin, m_at, m_by);
-    if (m_hiding == Hiding::Quoted) {
-        const qsizetype quote = endOfBackslashes(m_text, m_at);
-        if (charAt(quote) == m_quote && layerOf(quote - m_at) == m_layer)
-            m_at = quote + 1;
-    }
-    m_hiding = Hiding::Nothing;
-    m_quote = 0;
-    m_isRest = false;
-}
-
-qsizetype SecretScan::endOfHidden() const
-{
-    switch (m_hiding) {
-    case Hiding::Nothing:
-        break;
-    case Hiding::Quoted:
-        return endOfString(m_at, m_quote, m_layer);
-    case Hiding::Token:
-        return endOf(Word | Base64, m_text, m_at);
-    case Hiding::Bare:
-    case Hiding::ToBlank:
-    case Hiding::Line:
-    case Hiding::Element:
-        return endOfText();
-    case Hiding::Block:
-        return endOfBlock();
-    case Hiding::Key: {
-        qsizetype at = stands("-----BEGIN", m_at) ? endOfTitle(m_at + 10) : m_at;
-        while (at < m_text.size() && !(m_text[at] == '-' && stands("-----", at)) &&
-               (is(m_text[at], Word | Base64 | Blank) || QByteArrayView("\\:,").contains(m_text[at])))
-            ++at;
-        return stands("-----END", at) ? std::max(at, endOfTitle(at + 8)) : at;
-    }
-    }
-    return m_at;
-}
-
-/// The end of a string that starts at `begin`, before the closing quote and its backslashes.
-qsizetype SecretScan::endOfString(qsizetype begin, char quote, int layer) const
-{
-    for (qsizetype at = begin; at < m_text.size(); ++at) {
-        const char c = m_text[at];
-        if (c != '"' && c != quote && c != '\n')
-            continue;
-        if (c == '\n')
-            return at;
-        const int its = layerOf(std::min(backslashesBefore(at), at - begin));
-        const bool isEnd = c == quote && its == layer;
-        if (isEnd && c == '\'' && at > begin && charAt(at + 1) == '\'') { // doubled in SQL and YAML
-            ++at;
-            continue;
-        }
-        if (isEnd || (c == '"' && (quote == '"' ? its < layer : closesOpenString(at))))
-            return at - sizeOfEscape(its);
-    }
-    return m_text.size();
-}
-
-/// Whether this quote ends a string that was open before.
-bool SecretScan::closesOpenString(qsizetype quote) const
-{
-    return m_open != 0 && layerOf(backslashesBefore(quote)) < static_cast<int>(std::bit_width(m_open));
-}
-
-/// Whether backslashes that end there, followed by a letter, are a line break in one of the open strings.
-bool SecretScan::isLineBreak(qsizetype backslashes, qsizetype end) const
-{
-    const char letter = charAt(end);
-    return (letter == 'n' || letter == 'r') && std::has_single_bit(static_cast<quint64>(backslashes)) &&
-           std::bit_width(static_cast<quint64>(backslashes)) <= std::bit_width(m_open);
-}
-
-/// The end of a value without quotes around it.
-qsizetype SecretScan::endOfText() const
-{
-    const bool isBare = m_hiding == Hiding::Bare;
-    const bool isElement = m_hiding == Hiding::Element;
-    const int ends = Quote | Blank | (isBare || isElement ? EndsValue : 0);
-    for (qsizetype at = m_at; at < m_text.size(); ++at) {
-        const char c = m_text[at];
-        if (!is(c, ends))
-            continue;
-        if (c == '\\') {
-            const qsizetype end = endOfBackslashes(m_text, at);
-            if (isLineBreak(end - at, end) || (isBare && stands("u0026", end)) || (isElement && stands("u003c", end)))
-                return at;
-            at = end - 1;
-        } else if (is(c, Quote)) {
-            if (isBare || c == m_quote || (c == '"' && closesOpenString(at)))
-                return at;
-        } else if (is(c, Blank)) {
-            if (isBare || m_hiding == Hiding::ToBlank)
-                return at > m_at && m_text[at - 1] == ':' ? at - 1 : at; // `token=x: refused`
-            if (c == '\n' || c == '\r')
-                return at;
-        } else if (isBare && at > m_at && isInsideValue(m_text, at)) {
-            continue;
-        } else if (isBare || c == '<' ||
-                   (c == '&' && (stands("&lt;", at) || stands("&quot;", at) || stands("&#3", at)))) {
-            return at;
-        }
-    }
-    return m_text.size();
-}
-
-/// The end of a block in YAML: the last line that is indented as far as its first one.
-qsizetype SecretScan::endOfBlock() const
-{
-    qsizetype at = m_text.indexOf('\n', m_at);
-    while (at >= 0) {
-        const qsizetype line = endOfSpaces(m_text, at + 1);
-        if (line < m_text.size() && line - at - 1 < m_indent && m_text[line] != '\n' && m_text[line] != '\r')
-            return at;
-        at = m_text.indexOf('\n', line);
-    }
-    return m_text.size();
 }
 
 } // namespace rollcall

@@ -102,6 +102,17 @@ TEST(RedactionStream, ASecretMayBeLongerThanAnyBlock)
                     MatchesRegex(expected));
 }
 
+TEST(RedactionStream, ABlockOfYamlGoesOnWhereverALineBreakIsDivided)
+{
+    const Redaction redaction;
+    for (const QByteArray lines : {"\r\n\r\n zq9secret", R"(\n\n zq9secret)"}) {
+        for (qsizetype shift = 0; shift < lines.size(); ++shift) {
+            const QByteArray text = QByteArray(shift, ' ') + "\"token: |" + lines.repeated(20'000).sliced(2);
+            EXPECT_FALSE(redacted(redaction, text).contains("zq9secret")) << shift;
+        }
+    }
+}
+
 TEST(RedactionStream, FindsKnownSecretsInEveryFormAndFile)
 {
     Redaction redaction;

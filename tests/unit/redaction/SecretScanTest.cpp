@@ -4,6 +4,7 @@
 
 #include "places.h"
 #include "redaction/Redaction.h"
+#include "redaction/RedactionStream.h"
 #include "redaction/WordEnds.h"
 
 #include <QDirIterator>
@@ -48,6 +49,23 @@ const std::vector<QByteArray> Texts{
     "<password>\r\n\tzq9secret\r\n</password>",
     "<password>\n  <![CDATA[zq9secret]]>\n</password>",
     "<name>password</name>\n<value>\n  zq9secret\n</value>",
+    "<password>\n  correct zq9secret \n  zq9secret\n</password>",
+    "<password>\n\n<![CDATA[a\nzq9secret",
+    R"(<password>a&lt;zq9secret&quot;zq9secret&#39;zq9secret<\/password>)",
+    R"(&lt;password&gt;&lt;![CDATA[zq9secret]]&gt;&lt;/password&gt;)",
+    "password: |\n  a\n  zq9secret\n\n  \"a\" zq9secret\nnext: line",
+    "a: 1\r\ntoken: >- \r\n  a\r\n  zq9secret",
+    "{\"password\":\n  \"zq9secret\"}",
+    "{\"name\":\n\"DB_PASSWORD\",\n\"value\":\n\"zq9secret\"}",
+    "{\n  \"key\": \"DB_PASSWORD\",\n  \"value\": \"zq9secret\"\n}",
+    R"(<property name="password"><value>zq9secret</value></property>)",
+    "\"credentials\":\n  \"password\": \"zq9secret\"",
+    "\"credentials\":\n  password: zq9secret",
+    "{\"password\":\n  \"a:zq9secret\"}",
+    "key: -----BEGIN RSA PRIVATE KEY-----MIIE...\npassword: \"zq9secret\"",
+    "private_key: -----BEGIN RSA PRIVATE KEY-----MIIE...\npassword: p@zq9secret",
+    R"(data='password: |\n  zq9secret')",
+    R"(msg="<secret><![CDATA[{"user":"a","k":"zq9secret"}]]></secret>")",
     R"(\u003cpassword\u003ezq9secret\u003c/password\u003e)",
     R"(&lt;password&gt;zq9secret&lt;/password&gt;)",
     R"({&quot;password&quot;:&quot;x zq9secret&quot;})",
@@ -123,19 +141,51 @@ const std::vector<QByteArray> Texts{
     "-----BEGIN OPENSSH PRIVATE KEY-----\nzq9secret\n-----END OPENSSH PRIVATE KEY-----",
 };
 
+/// Go, and so Mattermost, escapes the signs of HTML.
+QByteArray jsonOfGo(const QByteArray &text)
+{
+    return jsonOf(text).replace('<', "\\u003c").replace('>', "\\u003e");
+}
+
+void expectHidden(const QByteArray &text, bool isJson)
+{
+    static const Redaction redaction;
+    RedactionStream stream(redaction);
+    const QByteArray first = stream.take(text);
+    for (const QByteArray &left : {redaction.body(text), QByteArray(first + stream.finish())}) {
+        EXPECT_FALSE(left.contains("zq9secret")) << left.toStdString();
+        EXPECT_TRUE(!isJson || QJsonDocument::fromJson(left)[u"ok"] == u"fine"_s) << left.toStdString();
+    }
+}
+
+void expectHiddenBelowAnyLayers(const QByteArray &text)
+{
+    expectHidden(text, false);
+    for (const auto wrap : {jsonOf, jsonOfGo}) {
+        QByteArray json = text;
+        for (int layer = 1; layer < 4; ++layer)
+            expectHidden(json = wrap(json), true);
+    }
+    if (!text.contains('\\')) // not JSON by the standard, but Qt reads raw line breaks in a string
+        expectHidden(jsonOf("a\n" + text).replace("\\n", "\n"), true);
+}
+
 TEST(SecretScan, FindsSecretsInEveryNotationBelowAnyLayersOfJson)
 {
-    const Redaction redaction;
-    for (QByteArray text : Texts) {
-        for (int layer = 0; layer < 4; ++layer, text = jsonOf(text)) {
-            const QByteArray left = redaction.body(text);
-            EXPECT_FALSE(left.contains("zq9secret")) << layer << ": " << left.toStdString();
-            if (layer == 0)
-                continue;
-            const QJsonObject json = QJsonDocument::fromJson(left).object();
-            EXPECT_EQ(json.value("ok"_L1), u"fine"_s) << layer << ": " << left.toStdString();
-        }
-    }
+    for (const QByteArray &text : Texts)
+        expectHiddenBelowAnyLayers(text);
+}
+
+// A rule that hides the key's title as a value must not keep the scan from seeing the key.
+TEST(SecretScan, HidesAPrivateKeyInThePlaceOfAnySecret)
+{
+    const QByteArray key = "-----BEGIN RSA PRIVATE KEY-----\nzq9secret\nzq9secret\n-----END RSA PRIVATE KEY-----";
+    for (const char *place :
+         {"<privateKey>%1</privateKey>", "<privateKey>\n%1\n</privateKey>", "<secret>\n%1", "<secret>%1",
+          "<secret><![CDATA[%1]]></secret>", "private_key=%1", "with private_key=%1", "secret: %1", "secret: a %1",
+          "secret:\n  %1", "secret: |\n  %1", "secret=\"%1\"", "secret='a %1'", "secret=\"\"\"%1\"\"\"",
+          "{\"secrets\":[\"%1\"]}", "--password %1", "Bearer %1", "requirepass %1"})
+        expectHiddenBelowAnyLayers(QByteArray(place).replace("%1", key));
 }
 
 // Not JSON by the standard, but Qt reads it, so it has to read the recorded body too.
@@ -148,6 +198,24 @@ TEST(SecretScan, ABodyWithALineBreakInAStringStaysJson)
         EXPECT_EQ(QJsonDocument::fromJson(body)[u"ok"].toString(), u"fine"_s) << body.toStdString();
     }
     EXPECT_TRUE(redaction.body("a \" b\npassword=zq9secret\nc").endsWith("\nc")) << "other text keeps its lines";
+}
+
+// Qt reads a backslash before any character of ASCII, but not before the mark.
+TEST(SecretScan, ASecretBehindAStrayBackslashLeavesJsonReadable)
+{
+    for (const char *secret : {"-----BEGIN PRIVATE KEY-----zq9secret", "glpat-zq9secretzq9secret"})
+        expectHidden(R"({"log":"\)" + QByteArray(secret) + R"(","ok":"fine"})", true);
+}
+
+TEST(SecretScan, AKnownSecretThatStartsInAnEscapeLeavesJsonReadable)
+{
+    for (qsizetype digits = 0; digits <= 4; ++digits) {
+        Redaction redaction;
+        redaction.learn(Secret(QByteArray("abcd").last(digits) + "zq9secretzq9"));
+        const QByteArray body = redaction.body(R"({"log":"\uabcdzq9secretzq9","ok":"fine"})");
+        EXPECT_FALSE(body.contains("zq9secret")) << body.toStdString();
+        EXPECT_EQ(QJsonDocument::fromJson(body)[u"ok"].toString(), u"fine"_s) << body.toStdString();
+    }
 }
 
 TEST(SecretScan, EndsWordsAtTheSameByteWithAndWithoutVectors)
@@ -171,6 +239,7 @@ TEST(SecretScan, KeepsWhatStandsAroundThem)
               R"({"log":"{\"token\":\"#\",\"next\":\"b\"}"})"},
              {R"({"password":12345678,"tokens":12})", R"({"password":"#","tokens":12})"},
              {R"({"log":"{\"password\":12345678,\"tokens\":12}"})", R"({"log":"{\"password\":\"#\",\"tokens\":12}"})"},
+             {R"({"a":"token\u003d12345678"})", R"({"a":"token\u003d#"})"},
              {R"({"a":"password=","b":"x"})", R"({"a":"password=","b":"x"})"},
              {R"({"a":"token=abcd\nnext line"})", R"({"a":"token=#\nnext line"})"},
              {"http://a:b@c:80/x mm:d e@tcp(db)", "http://#@c:80/x mm:#@tcp(db)"},
@@ -180,6 +249,9 @@ TEST(SecretScan, KeepsWhatStandsAroundThem)
              {"token=abcd: refused", "token=#: refused"},
              {R"("auth": "token", "password": { "env": "DB" })", R"("auth": "token", "password": { "env": "DB" })"},
              {"password: |\n  ab\n  cd\nnext: line", "password: |\n  #\nnext: line"},
+             {R"({"a":"token: |\n  ab\n  cd\nnext: line"})", R"({"a":"token: |\n  #\nnext: line"})"},
+             {"<secret>\n  a b\n  c\n</secret><next>d</next>", "<secret>\n  #\n</secret><next>d</next>"},
+             {R"({"a":"<secret>\n a\n b\n</secret>"})", R"({"a":"<secret>\n #\n</secret>"})"},
              {"user=x password='a b' host=y", "user=x password='#' host=y"},
              {R"({"tokens":["a","b"],"next":"b"})", R"({"tokens":["#","#"],"next":"b"})"},
          }) {
