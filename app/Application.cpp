@@ -70,6 +70,19 @@ void onMessageWhileStarting(QtMsgType type, const QMessageLogContext &, const QS
     _exit(ExitUnknown);
 }
 
+/// Qt calls exit() when the display goes away, which would destroy static objects under the threads that still use
+/// them. The thread-local objects of the calling thread are destroyed before those, so one can end the process in time.
+struct ExitGuard
+{
+    bool isArmed = false;
+
+    ~ExitGuard()
+    {
+        if (isArmed)
+            _exit(ExitUnknown);
+    }
+};
+
 bool hasDisplay()
 {
     return !qEnvironmentVariableIsEmpty("DISPLAY") || !qEnvironmentVariableIsEmpty("WAYLAND_DISPLAY") ||
@@ -547,6 +560,8 @@ int Application::run(int argc, char **argv, const Invocation &invocation)
     qInstallMessageHandler(before);
     QLoggingCategory::setFilterRules(logRules(invocation.logLevel));
     makeSettingsPrivate();
+    thread_local ExitGuard guard;
+    guard.isArmed = true;
 
     // Closes the window properly, so that the built-in cluster takes its token file with it.
     Interrupt interrupt;
@@ -562,6 +577,7 @@ int Application::run(int argc, char **argv, const Invocation &invocation)
     instance.start(invocation);
     const int status = QApplication::exec();
     window.reset(); // before the next start may take over its files
+    guard.isArmed = false;
     return status;
 }
 
