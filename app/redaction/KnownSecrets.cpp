@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redaction/KnownSecrets.h"
 
+#include "redaction/TextKinds.h"
+
 #include <QStringConverter>
 #include <QtEndian>
 #include <algorithm>
@@ -178,7 +180,8 @@ qsizetype beginOfHead(QByteArrayView text, qsizetype at)
     // The first letters may be digits of `\u00e4`, whose start alone would be no JSON.
     constexpr qsizetype LongestStart = 5;
     const qsizetype first = std::max<qsizetype>(0, at - LongestStart);
-    if (const qsizetype escape = text.sliced(first, at - first).lastIndexOf("\\u"); escape >= 0)
+    const qsizetype escape = text.sliced(first, at - first).lastIndexOf("\\u");
+    if (escape >= 0 && endOf(Letter | Digit, text.first(at), first + escape + 1) == at)
         at = first + escape;
     while (at > 0 && text[at - 1] == '\\') // an escape before the first character: `\/`
         --at;

@@ -91,9 +91,15 @@ void RedactionStream::Private::redactBlock(bool isLast, QByteArray &out)
         scan.skipTo(limit);
     else
         scan.run(text, limit, isLast, ranges);
-    qsizetype end = isLast ? text.size() : scan.at();
-    for (const HiddenRange &range : ranges)
-        end = std::max(end, range.end);
+    const auto endOfFound = [this] {
+        qsizetype last = scan.at();
+        for (const HiddenRange &range : ranges)
+            last = std::max(last, range.end);
+        return last;
+    };
+    if (const qsizetype hidden = endOfFound(); hidden > scan.at()) // it may contain the name of the next secret
+        scan.run(text, hidden, isLast, ranges);
+    qsizetype end = isLast ? text.size() : endOfFound();
     for (HiddenRange known : redaction.findKnown(text.sliced(done))) {
         known.begin += done;
         known.end += done;

@@ -83,7 +83,7 @@ void SecretScan::continueHiding()
     const qsizetype key = m_hiding == Hiding::Key ? -1 : between(begin, m_at).lastIndexOf(KeyBegin);
     if (m_hiding == Hiding::Key && !between(begin, m_at).contains("-----END")) {
         // A key that was cut short may have taken the name of the next secret with it, so its text is scanned too.
-        m_at = stands(KeyBegin.data(), begin) ? begin + KeyBegin.size() : begin;
+        m_at = m_isRest ? begin : begin + KeyBegin.size();
     } else if (m_hiding == Hiding::Quoted) {
         const qsizetype quote = endOfBackslashes(m_text, m_at);
         if (charAt(quote) == m_quote && layerOf(quote - m_at) == m_layer)
@@ -116,7 +116,7 @@ qsizetype SecretScan::endOfHidden() const
     case Hiding::Block:
         return endOfBlock();
     case Hiding::Key: {
-        qsizetype at = stands(KeyBegin.data(), m_at) ? endOfTitle(m_at + KeyBegin.size()) : m_at;
+        qsizetype at = m_isRest ? m_at : endOfTitle(m_at + KeyBegin.size()); // takeKey() has checked the title
         while (at < m_text.size() && !(m_text[at] == '-' && stands("-----", at)) &&
                (is(m_text[at], Word | Base64 | Blank) || QByteArrayView("\\:,").contains(m_text[at])))
             ++at;

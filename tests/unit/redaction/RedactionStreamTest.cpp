@@ -113,6 +113,21 @@ TEST(RedactionStream, ABlockOfYamlGoesOnWhereverALineBreakIsDivided)
     }
 }
 
+TEST(RedactionStream, AKeyThatIsCutShortExposesNothingAtTheEndOfABlock)
+{
+    const Redaction redaction;
+    const QByteArray title = "-----BEGIN PRIVATE KEY-----\n";
+    constexpr qsizetype Block = qsizetype{256} * 1024;
+    const QByteArray lines = QByteArray("AAA\n").repeated(Block / 4);
+    for (const QByteArray next : {"password: \"zq9secret\"", "-----BEGIN X509 CRL-----\ntoken=zq9secret",
+                                  "-----BEGIN PRIVATE KEY-----\nzq9secret"}) {
+        for (const qsizetype size : {Block - 1000, Block}) {
+            const QByteArray text = QByteArray(title + lines).first(size) + next + "\n!" + lines;
+            EXPECT_FALSE(redacted(redaction, text).contains("zq9secret")) << size << next.toStdString();
+        }
+    }
+}
+
 TEST(RedactionStream, FindsKnownSecretsInEveryFormAndFile)
 {
     Redaction redaction;

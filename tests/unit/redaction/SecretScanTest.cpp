@@ -212,7 +212,8 @@ TEST(SecretScan, AKnownSecretThatStartsInAnEscapeLeavesJsonReadable)
     for (qsizetype digits = 0; digits <= 4; ++digits) {
         Redaction redaction;
         redaction.learn(Secret(QByteArray("abcd").last(digits) + "zq9secretzq9"));
-        const QByteArray body = redaction.body(R"({"log":"\uabcdzq9secretzq9","ok":"fine"})");
+        const QByteArray body = redaction.body(R"({"log":"\uabcdzq9secretzq9","C:\\u":")" +
+                                               QByteArray("abcd").last(digits) + R"(zq9secretzq9","ok":"fine"})");
         EXPECT_FALSE(body.contains("zq9secret")) << body.toStdString();
         EXPECT_EQ(QJsonDocument::fromJson(body)[u"ok"].toString(), u"fine"_s) << body.toStdString();
     }
