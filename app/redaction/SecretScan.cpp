@@ -4,6 +4,7 @@
 
 #include "redaction/AngleBrackets.h"
 #include "redaction/IdentityFilter.h"
+#include "redaction/JsonLayers.h"
 #include "redaction/LastLetters.h"
 #include "redaction/Logins.h"
 #include "redaction/SecretNames.h"
@@ -13,7 +14,6 @@
 #include "redaction/WordEnds.h"
 
 #include <algorithm>
-#include <bit>
 
 namespace rollcall {
 
@@ -459,7 +459,7 @@ Q_ALWAYS_INLINE void SecretScan::takeQuote(QByteArrayView text)
     uint bit = 1;
     if (Q_UNLIKELY(before == '\\')) {
         backslashes = backslashesBefore(m_at);
-        bit <<= std::min(std::countr_one(static_cast<quint64>(backslashes)), 31);
+        bit <<= layerOf(backslashes);
     }
     m_open = (m_open ^ bit) & (bit | (bit - 1)); // inner strings end with this one
     // After a colon, the most frequent case, a quote is never in a word.

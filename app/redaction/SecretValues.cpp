@@ -100,11 +100,19 @@ qsizetype startOfValue(QByteArrayView text, qsizetype from, quint64 open)
 /// The indentation of the first line of a block in YAML, if `|` or `>` at `at` announces one; otherwise empty.
 TextRange indentOfBlock(QByteArrayView text, qsizetype at)
 {
+    constexpr qsizetype LongestHeader = 256;
+    const qsizetype limit = std::min(at + LongestHeader, text.size());
+    while (at < limit && (text[at] == '!' || text[at] == '&')) // a tag or an anchor: `!!binary |`
+        at = endOfSpaces(text, endOf(Word, text, at + 1));
     at = charIn(text, at) == '|' ? at + 1 : endOfClosingBracket(text, at);
     if (at < 0)
         return {};
     while (is(charIn(text, at), Digit) || QByteArrayView("+- ").contains(charIn(text, at)))
         ++at;
+    if (charIn(text, at) == '#') {
+        while (at < limit && text[at] != '"' && endOfLineBreak(text, at, AnyLayer) == at)
+            at = std::max(at + 1, endOfBackslashes(text, at));
+    }
     const qsizetype line = endOfLineBreak(text, at, AnyLayer); // a shell or Python escapes it, too
     return line > at ? TextRange{line, endOfSpaces(text, line)} : TextRange();
 }
