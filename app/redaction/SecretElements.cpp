@@ -3,6 +3,7 @@
 // The part of SecretScan that handles the text of secret elements in XML.
 #include "redaction/AngleBrackets.h"
 #include "redaction/JsonLayers.h"
+#include "redaction/SecretNames.h"
 #include "redaction/SecretScan.h"
 #include "redaction/TextKinds.h"
 
@@ -14,6 +15,9 @@ namespace {
 
 constexpr qsizetype LongestElement = qsizetype{16} * 1024; ///< enough for any private key
 constexpr qsizetype LongestDescription = 512;
+constexpr qsizetype LongestTag = 512;
+constexpr int DeepestChild = 6;
+constexpr QByteArrayView DataBegin = "![CDATA[";
 
 /// The first position from `at` that `isEnd` accepts, or the end of the text. Backslashes are tried once for each run.
 qsizetype firstEnd(QByteArrayView text, qsizetype at, const auto &isEnd)
@@ -32,38 +36,160 @@ qsizetype endWithoutBlanks(QByteArrayView text, TextRange range, quint64 open)
     return std::min(end, range.end);
 }
 
+QByteArrayView nameAt(QByteArrayView text, qsizetype at)
+{
+    qsizetype end = endOf(Word, text, at);
+    if (end > at && charIn(text, end) == ':') // behind a namespace
+        end = endOf(Word, text, end + 1);
+    return text.sliced(at, end - at);
+}
+
+/// What ends the comment or CDATA that this text after a `<` starts; empty if it starts neither.
+QByteArrayView endOfSection(QByteArrayView text)
+{
+    if (text.startsWith("!--"))
+        return "--";
+    return text.startsWith(DataBegin) ? "]]" : QByteArrayView();
+}
+
+/// As in `property name="password"`.
+bool mentionsSecret(QByteArrayView tag)
+{
+    for (qsizetype at = 0; at < tag.size();) {
+        const qsizetype end = endOf(Word, tag, at);
+        if (end > at && namesSecret(tag.sliced(at, end - at)))
+            return true;
+        at = end + 1;
+    }
+    return false;
+}
+
+/// Reads tags in one notation of brackets. Other notations are text: in `<password>a&lt;b`, all is secret.
+class Markup
+{
+public:
+    Markup(QByteArrayView text, const AngleBrackets &brackets) : m_text(text), m_brackets(brackets) {}
+
+    /// The tag that ends at `end`, without its brackets; empty: none does.
+    QByteArrayView tagBefore(qsizetype end) const
+    {
+        const qsizetype bracket = end - m_brackets.closing.size();
+        for (qsizetype at = bracket; at > std::max<qsizetype>(bracket - LongestTag, 0); --at) {
+            if (m_text.first(at).endsWith(m_brackets.closing))
+                break;
+            if (m_text.first(at).endsWith(m_brackets.opening))
+                return m_text.sliced(at, bracket - at);
+        }
+        return {};
+    }
+
+    /// The data of a CDATA section that starts at `at`; empty if there is none.
+    TextRange dataAt(qsizetype at, auto isCut) const
+    {
+        const qsizetype tag = opens(at);
+        if (tag < 0 || !m_text.sliced(tag).startsWith(DataBegin))
+            return {};
+        const auto isEnd = [&](qsizetype end) {
+            return (m_text.sliced(end).startsWith("]]") && closes(end + 2)) || isCut(end);
+        };
+        return {tag + DataBegin.size(), firstEnd(m_text, tag + DataBegin.size(), isEnd)};
+    }
+
+    /// The start of the tag that closes the element with that name; -1: none, or its children are nested too deeply.
+    /// Opening tags count even in comments and CDATA, so only a few searches pass one place and the time stays linear.
+    qsizetype closingTagOf(QByteArrayView name, qsizetype from, auto isCut) const
+    {
+        int depth = 0;
+        int namesakes = 0; // open children with the same name
+        bool isInTag = false;
+        QByteArrayView awaited;   // the end of the comment or CDATA
+        qsizetype inComment = -1; // counts if that never ends
+        for (qsizetype at = from; !name.isEmpty() && depth >= 0 && depth <= DeepestChild;) {
+            at = nextBracket(at, isCut);
+            const qsizetype closing = nameOfClosingTag(at);
+            const bool isNamesake = closing >= 0 && nameAt(m_text, closing) == name;
+            const bool wasInTag = std::exchange(isInTag, false);
+            if (closing >= 0 && !awaited.isEmpty()) {
+                inComment = isNamesake && inComment < 0 ? at : inComment;
+            } else if (closing >= 0) {
+                if (isNamesake && namesakes-- == 0)
+                    return at;
+                --depth;
+            } else if (const qsizetype tag = opens(at); tag >= 0) {
+                const QByteArrayView child = nameAt(m_text, tag);
+                depth += child.isEmpty() ? 0 : 1;
+                isInTag = awaited.isEmpty() && !child.isEmpty();
+                namesakes += isInTag && child == name ? 1 : 0;
+                awaited = awaited.isEmpty() ? endOfSection(m_text.sliced(tag)) : awaited;
+            } else if (!closes(at)) {
+                break;
+            } else if (wasInTag && m_text[at - 1] == '/') {
+                namesakes = std::min(namesakes, --depth);
+            } else if (m_text.first(at).endsWith(awaited)) {
+                awaited = {};
+            }
+            at = std::max(at + 1, endOfBackslashes(m_text, at));
+        }
+        return inComment;
+    }
+
+    /// The start of any closing tag if that is the next bracket; otherwise -1.
+    qsizetype nextClosingTag(qsizetype from, auto isCut) const
+    {
+        const qsizetype at = nextBracket(from, isCut);
+        return nameOfClosingTag(at) >= 0 ? at : -1;
+    }
+
+private:
+    qsizetype opens(qsizetype at) const { return endOfBracket(m_text, at, m_brackets.opening); }
+    bool closes(qsizetype at) const { return endOfBracket(m_text, at, m_brackets.closing) >= 0; }
+
+    qsizetype nextBracket(qsizetype from, auto &isCut) const
+    {
+        return firstEnd(m_text, from, [&](qsizetype at) { return opens(at) >= 0 || closes(at) || isCut(at); });
+    }
+
+    /// Where the name starts if a closing tag starts at `at`; otherwise -1.
+    qsizetype nameOfClosingTag(qsizetype at) const
+    {
+        const qsizetype tag = opens(at);
+        const qsizetype slash = tag >= 0 ? endOfBackslashes(m_text, tag) : -1;
+        return slash >= 0 && charIn(m_text, slash) == '/' ? slash + 1 : -1;
+    }
+
+    QByteArrayView m_text;
+    AngleBrackets m_brackets;
+};
+
 } // namespace
 
-/// Hides the text up to the closing tag if that is the next bracket, or else its first line unless that is a
-/// description. Only brackets in the notation of the opening tag count: in `<password>a&lt;b`, all is secret.
+/// Hides the first that can be found: all up to the element's own closing tag, its CDATA, its text before any closing
+/// tag, or its first line unless that is a description.
 void SecretScan::takeElement()
 {
-    const AngleBrackets *brackets = bracketsClosedAt(m_text, m_at);
+    const qsizetype endOfTag = m_at;
     const qsizetype begin = m_at = endOfEscapedBlanks(m_text, m_at, m_open);
-    if (brackets != nullptr) {
-        const QByteArrayView text = m_text.first(std::min(begin + LongestElement, m_text.size()));
-        const auto opens = [&](qsizetype at) { return endOfBracket(text, at, brackets->opening); };
-        const auto closes = [&](qsizetype at) { return endOfBracket(text, at, brackets->closing) >= 0; };
-        uint layers = m_open; // in JSON, the first quote of an open layer ends its string; if not, this is no JSON
-        const auto isCut = [&](qsizetype at) {
-            if (text[at] != '"')
+    if (const AngleBrackets *brackets = bracketsClosedAt(m_text, endOfTag)) {
+        const Markup markup(m_text.first(std::min(begin + LongestElement, m_text.size())), *brackets);
+        // In JSON, the first quote of an open layer ends its string; if not, this is no JSON. Each search takes a copy.
+        const auto isCut = [this, layers = m_open](qsizetype at) mutable {
+            if (m_text[at] != '"')
                 return false;
             const uint layer = 1U << layerOf(backslashesBefore(at));
             layers &= endsString(at) ? layers : ~layer;
             return (layers & layer) != 0;
         };
-        // Ending at either bracket keeps the time linear: the next element cannot start before one.
-        const qsizetype end = firstEnd(text, begin, [&](auto at) { return opens(at) >= 0 || closes(at) || isCut(at); });
-        const qsizetype tag = opens(end);
-        constexpr QByteArrayView Data = "![CDATA[";
-        if (tag >= 0 && end == begin && text.sliced(tag).startsWith(Data)) {
-            const qsizetype data = tag + Data.size();
-            m_at = firstEnd(text, data, [&](auto at) { return (stands("]]", at) && closes(at + 2)) || isCut(at); });
-            hide(data, m_at, HiddenBy::Name);
+        const QByteArrayView tag = markup.tagBefore(endOfTag);
+        // A tag that merely follows the name of a secret keeps its children, and leaves the name to a later `value`.
+        qsizetype end = m_isSecretTag || mentionsSecret(tag) ? markup.closingTagOf(nameAt(tag, 0), begin, isCut) : -1;
+        if (const TextRange data = markup.dataAt(begin, isCut); data.end > std::max<qsizetype>(end, 0)) {
+            m_at = data.end;
+            hide(data.begin, data.end, HiddenBy::Name);
             return;
         }
-        if (tag >= 0 && charAt(endOfBackslashes(text, tag)) == '/') {
-            m_at = endWithoutBlanks(text, {begin, end}, m_open);
+        end = end >= 0 ? end : markup.nextClosingTag(begin, isCut);
+        if (end >= 0) {
+            m_at = endWithoutBlanks(m_text, {begin, end}, m_open);
             hide(begin, m_at, HiddenBy::Name);
             return;
         }

@@ -543,12 +543,14 @@ void SecretScan::takeTagEnd()
     const qsizetype bracket = m_at - (brackets != nullptr ? brackets->closing.size() : 1);
     const char before = charAt(bracket - backslashesBefore(bracket) - 1);
     const bool isSecret = (m_isSecretTag || (m_isPair && is(before, Quote))) && before != '/';
-    m_isNamed = m_isSecretTag = false;
+    const bool isKey = std::exchange(m_isNamed, false) && isAnyOf(between(m_name.begin, m_name.end), {"key"});
     if (isSecret) {
         const std::size_t found = m_found->size();
         takeElement();
-        m_isPair = m_isPair && m_found->size() == found; // <property name="password"><value>…
+        // The value is still to come in <property name="password"><value>… and <key>password</key><value>…
+        m_isPair = m_isPair && (isKey || m_found->size() == found);
     }
+    m_isSecretTag = false;
 }
 
 /// Handles an `@` after `scheme://user:password`, or in `user:password@tcp(host)`.
