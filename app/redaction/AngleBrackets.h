@@ -21,6 +21,8 @@ inline qsizetype endOfBracket(QByteArrayView text, qsizetype at, QByteArrayView 
 {
     if (charIn(text, at) != bracket.front())
         return -1;
+    if (bracket.size() == 1)
+        return at + 1;
     if (bracket.front() == '\\')
         at = endOfBackslashes(text, at) - 1;
     return text.sliced(at).startsWith(bracket) ? at + bracket.size() : -1;

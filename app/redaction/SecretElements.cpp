@@ -16,7 +16,7 @@ namespace {
 constexpr qsizetype LongestElement = qsizetype{16} * 1024; ///< enough for any private key
 constexpr qsizetype LongestDescription = 512;
 constexpr qsizetype LongestTag = 512;
-constexpr int DeepestChild = 6;
+constexpr int DeepestChild = 4;
 constexpr QByteArrayView DataBegin = "![CDATA[";
 
 /// The first position from `at` that `isEnd` accepts, or the end of the text. Backslashes are tried once for each run.
@@ -47,6 +47,8 @@ QByteArrayView nameAt(QByteArrayView text, qsizetype at)
 /// What ends the comment or CDATA that this text after a `<` starts; empty if it starts neither.
 QByteArrayView endOfSection(QByteArrayView text)
 {
+    if (charIn(text, 0) != '!')
+        return {};
     if (text.startsWith("!--"))
         return "--";
     return text.startsWith(DataBegin) ? "]]" : QByteArrayView();
@@ -75,9 +77,9 @@ public:
     {
         const qsizetype bracket = end - m_brackets.closing.size();
         for (qsizetype at = bracket; at > std::max<qsizetype>(bracket - LongestTag, 0); --at) {
-            if (m_text.first(at).endsWith(m_brackets.closing))
+            if (standsBefore(m_brackets.closing, at))
                 break;
-            if (m_text.first(at).endsWith(m_brackets.opening))
+            if (standsBefore(m_brackets.opening, at))
                 return m_text.sliced(at, bracket - at);
         }
         return {};
@@ -87,7 +89,7 @@ public:
     TextRange dataAt(qsizetype at, auto isCut) const
     {
         const qsizetype tag = opens(at);
-        if (tag < 0 || !m_text.sliced(tag).startsWith(DataBegin))
+        if (charIn(m_text, tag) != '!' || !m_text.sliced(tag).startsWith(DataBegin))
             return {};
         const auto isEnd = [&](qsizetype end) {
             return (m_text.sliced(end).startsWith("]]") && closes(end + 2)) || isCut(end);
@@ -125,7 +127,7 @@ public:
                 break;
             } else if (wasInTag && m_text[at - 1] == '/') {
                 namesakes = std::min(namesakes, --depth);
-            } else if (m_text.first(at).endsWith(awaited)) {
+            } else if (!awaited.isEmpty() && standsBefore(awaited, at)) {
                 awaited = {};
             }
             at = std::max(at + 1, endOfBackslashes(m_text, at));
@@ -144,9 +146,19 @@ private:
     qsizetype opens(qsizetype at) const { return endOfBracket(m_text, at, m_brackets.opening); }
     bool closes(qsizetype at) const { return endOfBracket(m_text, at, m_brackets.closing) >= 0; }
 
-    qsizetype nextBracket(qsizetype from, auto &isCut) const
+    bool standsBefore(QByteArrayView sign, qsizetype end) const
     {
-        return firstEnd(m_text, from, [&](qsizetype at) { return opens(at) >= 0 || closes(at) || isCut(at); });
+        return charIn(m_text, end - 1) == sign.back() && (sign.size() == 1 || m_text.first(end).endsWith(sign));
+    }
+
+    qsizetype nextBracket(qsizetype at, auto &isCut) const
+    {
+        while (true) {
+            at = endBefore(EndsValue | Quote, m_text, at); // every notation starts with one of these
+            if (at == m_text.size() || opens(at) >= 0 || closes(at) || isCut(at))
+                return at;
+            at = std::max(at + 1, endOfBackslashes(m_text, at));
+        }
     }
 
     /// Where the name starts if a closing tag starts at `at`; otherwise -1.
