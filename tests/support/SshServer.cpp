@@ -21,18 +21,18 @@ namespace {
 
 constexpr const char *PrivilegeFolder = "/run/sshd";
 
-/// Kills all descendants of our sshd; it has one child per connection.
-void endChildren(int parent)
+/// Each comes before its own children.
+QList<int> descendantsOf(int parent)
 {
+    QList<int> found;
     QFile file(u"/proc/%1/task/%1/children"_s.arg(parent));
     if (!file.open(QFile::ReadOnly))
-        return;
+        return found;
     for (const QByteArray &child : file.readAll().split(' ')) {
-        if (const int pid = child.trimmed().toInt(); pid > 1) {
-            endChildren(pid);
-            ::kill(pid, SIGKILL);
-        }
+        if (const int pid = child.trimmed().toInt(); pid > 1)
+            found << pid << descendantsOf(pid);
     }
+    return found;
 }
 
 quint16 freePort()
@@ -97,7 +97,9 @@ void SshServer::stop()
 
 void SshServer::endSessions() const
 {
-    endChildren(int(m_process.processId()));
+    // Parents first: while the connection is up, a shell would report that its command was killed.
+    for (const int pid : descendantsOf(int(m_process.processId())))
+        ::kill(pid, SIGKILL);
 }
 
 void SshServer::configure(const QString &identity, const QString &knownHosts, const QByteArray &more)
