@@ -54,18 +54,6 @@ QByteArrayView endOfSection(QByteArrayView text)
     return text.startsWith(DataBegin) ? "]]" : QByteArrayView();
 }
 
-/// As in `property name="password"`.
-bool mentionsSecret(QByteArrayView tag)
-{
-    for (qsizetype at = 0; at < tag.size();) {
-        const qsizetype end = endOf(Word, tag, at);
-        if (end > at && namesSecret(tag.sliced(at, end - at)))
-            return true;
-        at = end + 1;
-    }
-    return false;
-}
-
 /// Reads tags in one notation of brackets. Other notations are text: in `<password>a&lt;b`, all is secret.
 class Markup
 {
@@ -192,7 +180,7 @@ void SecretScan::takeElement()
             return (layers & layer) != 0;
         };
         const QByteArrayView tag = markup.tagBefore(endOfTag);
-        // A tag that merely follows the name of a secret keeps its children, and leaves the name to a later `value`.
+        // A tag that merely follows the name of a secret keeps its children: the `value` may be still to come.
         qsizetype end = m_isSecretTag || mentionsSecret(tag) ? markup.closingTagOf(nameAt(tag, 0), begin, isCut) : -1;
         if (const TextRange data = markup.dataAt(begin, isCut); data.end > std::max<qsizetype>(end, 0)) {
             m_at = data.end;

@@ -225,4 +225,15 @@ bool namesSecret(QByteArrayView name, NamePlace place)
     return !name.isEmpty() && isUpper(name.back()) && isSecretVariable(name);
 }
 
+bool mentionsSecret(QByteArrayView text)
+{
+    for (qsizetype at = 0; at < text.size();) {
+        const qsizetype end = endOf(Word, text, at);
+        if (end > at && namesSecret(text.sliced(at, end - at)))
+            return true;
+        at = end + 1;
+    }
+    return false;
+}
+
 } // namespace rollcall

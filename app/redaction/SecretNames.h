@@ -15,6 +15,9 @@ enum class NamePlace { Key, Text };
 /// `api_key`, `Set-Cookie`, `TOKEN2`.
 bool namesSecret(QByteArrayView name, NamePlace place = NamePlace::Key);
 
+/// Whether any word in the text is such a name, as in `property name="password"`.
+bool mentionsSecret(QByteArrayView text);
+
 /// A name that ends in a lower-case letter needs one of these endings for namesSecret().
 const LastLetters &endingsOfSecrets();
 

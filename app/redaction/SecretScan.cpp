@@ -532,7 +532,7 @@ void SecretScan::takeTag()
     const qsizetype name = isAnyOf(between(m_at, end), {"name", "key"}) ? endOfClosingBracket(m_text, end) : -1;
     if (name >= 0)
         m_isPair = namesSecret(between(name, endOf(Word, m_text, name)));
-    else if (m_isPair && isAnyOf(between(m_at, end), {"value"}))
+    else if (m_isPair && isAnyOf(between(m_at, end), {"value", "string"}))
         m_isSecretTag = true;
 }
 
@@ -546,9 +546,10 @@ void SecretScan::takeTagEnd()
     const bool isKey = std::exchange(m_isNamed, false) && isAnyOf(between(m_name.begin, m_name.end), {"key"});
     if (isSecret) {
         const std::size_t found = m_found->size();
+        const qsizetype content = m_at;
         takeElement();
         // The value is still to come in <property name="password"><value>… and <key>password</key><value>…
-        m_isPair = m_isPair && (isKey || m_found->size() == found);
+        m_isPair = (m_isPair && m_found->size() == found) || (isKey && mentionsSecret(between(content, m_at)));
     }
     m_isSecretTag = false;
 }
