@@ -38,6 +38,15 @@ inline qsizetype endOfClosingBracket(QByteArrayView text, qsizetype at)
     return -1;
 }
 
+/// The name of a tag, with its namespace, that starts at `at`; empty if there is none.
+inline QByteArrayView tagNameAt(QByteArrayView text, qsizetype at)
+{
+    qsizetype end = endOf(Word, text, at);
+    if (end > at && charIn(text, end) == ':')
+        end = endOf(Word, text, end + 1);
+    return text.sliced(at, end - at);
+}
+
 /// The notation of the `>` that ends at `end`; null: none of these.
 inline const AngleBrackets *bracketsClosedAt(QByteArrayView text, qsizetype end)
 {

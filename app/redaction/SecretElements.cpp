@@ -36,14 +36,6 @@ qsizetype endWithoutBlanks(QByteArrayView text, TextRange range, quint64 open)
     return std::min(end, range.end);
 }
 
-QByteArrayView nameAt(QByteArrayView text, qsizetype at)
-{
-    qsizetype end = endOf(Word, text, at);
-    if (end > at && charIn(text, end) == ':') // behind a namespace
-        end = endOf(Word, text, end + 1);
-    return text.sliced(at, end - at);
-}
-
 /// What ends the comment or CDATA that this text after a `<` starts; empty if it starts neither.
 QByteArrayView endOfSection(QByteArrayView text)
 {
@@ -97,7 +89,7 @@ public:
         for (qsizetype at = from; !name.isEmpty() && depth >= 0 && depth <= DeepestChild;) {
             at = nextBracket(at, isCut);
             const qsizetype closing = nameOfClosingTag(at);
-            const bool isNamesake = closing >= 0 && nameAt(m_text, closing) == name;
+            const bool isNamesake = closing >= 0 && tagNameAt(m_text, closing) == name;
             const bool wasInTag = std::exchange(isInTag, false);
             if (closing >= 0 && !awaited.isEmpty()) {
                 inComment = isNamesake && inComment < 0 ? at : inComment;
@@ -106,7 +98,7 @@ public:
                     return at;
                 --depth;
             } else if (const qsizetype tag = opens(at); tag >= 0) {
-                const QByteArrayView child = nameAt(m_text, tag);
+                const QByteArrayView child = tagNameAt(m_text, tag);
                 depth += child.isEmpty() ? 0 : 1;
                 isInTag = awaited.isEmpty() && !child.isEmpty();
                 namesakes += isInTag && child == name ? 1 : 0;
@@ -181,8 +173,12 @@ void SecretScan::takeElement()
         };
         const QByteArrayView tag = markup.tagBefore(endOfTag);
         // A tag that merely follows the name of a secret keeps its children: the `value` may be still to come.
-        qsizetype end = m_isSecretTag || mentionsSecret(tag) ? markup.closingTagOf(nameAt(tag, 0), begin, isCut) : -1;
-        if (const TextRange data = markup.dataAt(begin, isCut); data.end > std::max<qsizetype>(end, 0)) {
+        qsizetype end =
+            m_isSecretTag || mentionsSecret(tag) ? markup.closingTagOf(tagNameAt(tag, 0), begin, isCut) : -1;
+        const TextRange data = markup.dataAt(begin, isCut);
+        // If CDATA is all there is, its brackets stay: the secret gets the same mark as elsewhere.
+        const qsizetype rest = endOfClosingBracket(m_text, data.end + 2);
+        if (data.end > 0 && (data.end > end || (rest >= 0 && endOfEscapedBlanks(m_text, rest, m_open) == end))) {
             m_at = data.end;
             hide(data.begin, data.end, HiddenBy::Name);
             return;

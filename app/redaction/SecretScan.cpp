@@ -111,6 +111,16 @@ int hexNumber(QByteArrayView text, qsizetype at, qsizetype digits)
     return number;
 }
 
+/// Whether a tag's name ends at `end` and the text after it names a secret, as in `<name>password`.
+bool isBeforeSecretName(QByteArrayView text, qsizetype end, uint open)
+{
+    const qsizetype content = endOfClosingBracket(text, end);
+    if (content < 0)
+        return false;
+    const qsizetype name = endOfEscapedBlanks(text, content, open);
+    return namesSecret(text.sliced(name, endOf(Word, text, name) - name));
+}
+
 } // namespace
 
 void SecretScan::run(QByteArrayView text, qsizetype limit, bool isLast, std::vector<HiddenRange> &found)
@@ -524,15 +534,13 @@ inline qsizetype SecretScan::behindSlashes(qsizetype at) const
 void SecretScan::takeTag()
 {
     m_isNamed = false;
-    qsizetype end = endOf(Word, m_text, m_at);
-    if (end > m_at && charAt(end) == ':') // behind a namespace
-        end = endOf(Word, m_text, end + 1);
-    m_isSecretTag = end > m_at && namesSecret(between(m_at, end));
+    const QByteArrayView tag = tagNameAt(m_text, m_at);
+    const qsizetype end = m_at + tag.size();
+    m_isSecretTag = !tag.isEmpty() && namesSecret(tag);
     // <name>password</name><value>…</value>
-    const qsizetype name = isAnyOf(between(m_at, end), {"name", "key"}) ? endOfClosingBracket(m_text, end) : -1;
-    if (name >= 0)
-        m_isPair = namesSecret(between(name, endOf(Word, m_text, name)));
-    else if (m_isPair && isAnyOf(between(m_at, end), {"value", "string"}))
+    if (isAnyOf(tag, {"name", "key", "param-name", "env-entry-name"}) && endOfClosingBracket(m_text, end) >= 0)
+        m_isPair = isBeforeSecretName(m_text, end, m_open);
+    else if (m_isPair && isAnyOf(tag, {"value", "string", "param-value", "env-entry-value"}))
         m_isSecretTag = true;
 }
 
@@ -550,6 +558,8 @@ void SecretScan::takeTagEnd()
         takeElement();
         // The value is still to come in <property name="password"><value>… and <key>password</key><value>…
         m_isPair = (m_isPair && m_found->size() == found) || (isKey && mentionsSecret(between(content, m_at)));
+        for (qsizetype at = content; at < m_at && !m_isPair; ++at) // a `<name>` among the hidden children
+            m_isPair = stands("name", at) && isBeforeSecretName(m_text, at + 4, m_open);
     }
     m_isSecretTag = false;
 }
