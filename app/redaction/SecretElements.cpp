@@ -72,7 +72,7 @@ public:
         if (charIn(m_text, tag) != '!' || !m_text.sliced(tag).startsWith(DataBegin))
             return {};
         const auto isEnd = [&](qsizetype end) {
-            return (m_text.sliced(end).startsWith("]]") && closes(end + 2)) || isCut(end);
+            return (m_text[end] == ']' && charIn(m_text, end + 1) == ']' && closes(end + 2)) || isCut(end);
         };
         return {tag + DataBegin.size(), firstEnd(m_text, tag + DataBegin.size(), isEnd)};
     }
