@@ -175,13 +175,14 @@ void SecretScan::takeElement()
         // A tag that merely follows the name of a secret keeps its children: the `value` may be still to come.
         qsizetype end =
             m_isSecretTag || mentionsSecret(tag) ? markup.closingTagOf(tagNameAt(tag, 0), begin, isCut) : -1;
-        const TextRange data = markup.dataAt(begin, isCut);
-        // If CDATA is all there is, its brackets stay: the secret gets the same mark as elsewhere.
-        const qsizetype rest = endOfClosingBracket(m_text, data.end + 2);
-        if (data.end > 0 && (data.end > end || (rest >= 0 && endOfEscapedBlanks(m_text, rest, m_open) == end))) {
-            m_at = data.end;
-            hide(data.begin, data.end, HiddenBy::Name);
-            return;
+        if (const TextRange data = markup.dataAt(begin, isCut); data.end > 0) {
+            // If CDATA is all there is, its brackets stay: the secret gets the same mark as elsewhere.
+            const qsizetype rest = endOfClosingBracket(m_text, data.end + 2);
+            if (data.end > end || (rest >= 0 && endOfEscapedBlanks(m_text, rest, m_open) == end)) {
+                m_at = data.end;
+                hide(data.begin, data.end, HiddenBy::Name);
+                return;
+            }
         }
         end = end >= 0 ? end : markup.nextClosingTag(begin, isCut);
         if (end >= 0) {

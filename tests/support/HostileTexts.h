@@ -165,6 +165,9 @@ inline std::vector<QByteArray> hostileTexts(qsizetype size)
     texts.push_back(filled(size, " ", "hunter2", "hunter"));
     texts.push_back(filled(size, "a", "", "://b@c"));
     texts.push_back(filled(size, "\"", "{\"a"));
+    // A long run that no later element may read again.
+    for (const char *run : {"\\", " ", "a"})
+        texts.push_back(filled(size / 2, "<pwd>a</pwd>", filled(size / 2, run, {}, " ")));
     return texts;
 }
 
