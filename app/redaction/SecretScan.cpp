@@ -111,6 +111,14 @@ int hexNumber(QByteArrayView text, qsizetype at, qsizetype digits)
     return number;
 }
 
+/// Whether a word of a tag's name starts at `at`: `name` does in `<name>` and `<param-name>`, but not in `<username>`.
+bool startsWordOfTag(QByteArrayView text, qsizetype at)
+{
+    const auto opensTag = [&](const AngleBrackets &brackets) { return text.first(at).endsWith(brackets.opening); };
+    const char before = charIn(text, at - 1);
+    return before == '-' || before == ':' || std::ranges::any_of(BracketNotations, opensTag);
+}
+
 /// Whether a tag's name ends at `end` and the text after it names a secret, as in `<name>password`.
 bool isBeforeSecretName(QByteArrayView text, qsizetype end, uint open)
 {
@@ -559,7 +567,7 @@ void SecretScan::takeTagEnd()
         // The value is still to come in <property name="password"><value>… and <key>password</key><value>…
         m_isPair = (m_isPair && m_found->size() == found) || (isKey && mentionsSecret(between(content, m_at)));
         for (qsizetype at = content; at < m_at && !m_isPair; ++at) // a `<name>` among the hidden children
-            m_isPair = stands("name", at) && isBeforeSecretName(m_text, at + 4, m_open);
+            m_isPair = stands("name", at) && startsWordOfTag(m_text, at) && isBeforeSecretName(m_text, at + 4, m_open);
     }
     m_isSecretTag = false;
 }

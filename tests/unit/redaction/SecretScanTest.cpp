@@ -285,6 +285,7 @@ TEST(SecretScan, KeepsWhatStandsAroundThem)
              {"<key>token</key><string>a</string><value>b</value>", "<key>#</key><string>#</string><value>b</value>"},
              {"<secret>\n <![CDATA[a]]>\n</secret>", "<secret>\n <![CDATA[#]]>\n</secret>"},
              {"<secret><name>a</name></secret><value>b</value>", "<secret>#</secret><value>b</value>"},
+             {"<secret><username>ci-token</username></secret><a b='c'>d</a>", "<secret>#</secret><a b='c'>d</a>"},
              {"<secret><a>b</a><c/></secret><next>d</next>", "<secret>#</secret><next>d</next>"},
              {R"({"a":"<secret><b>","c":"</b></secret>"})", R"({"a":"<secret><b>","c":"</b></secret>"})"},
              {R"({"a":"<secret>\n a\n b\n</secret>"})", R"({"a":"<secret>\n #\n</secret>"})"},
