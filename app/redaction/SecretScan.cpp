@@ -115,8 +115,7 @@ int hexNumber(QByteArrayView text, qsizetype at, qsizetype digits)
 bool startsWordOfTag(QByteArrayView text, qsizetype at)
 {
     const auto opensTag = [&](const AngleBrackets &brackets) { return text.first(at).endsWith(brackets.opening); };
-    const char before = charIn(text, at - 1);
-    return before == '-' || before == ':' || std::ranges::any_of(BracketNotations, opensTag);
+    return QByteArrayView("-_.:").contains(charIn(text, at - 1)) || std::ranges::any_of(BracketNotations, opensTag);
 }
 
 /// Whether a tag's name ends at `end` and the text after it names a secret, as in `<name>password`.

@@ -54,6 +54,8 @@ const std::vector<QByteArray> Texts{
     "<password><value>zq9secret</value></password>",
     "<key>password</key><value>zq9secret</value>",
     "<secret><name>password</name></secret><value>zq9secret</value>",
+    "<secret><param_name>password</param_name></secret><value>zq9secret</value>",
+    "<secret><param.name>password</param.name></secret><value>zq9secret</value>",
     "<name>\n  password\n</name>\n<value>zq9secret</value>",
     "<param-name>dbPassword</param-name><param-value>zq9secret</param-value>",
     "<env-entry-name>token</env-entry-name><env-entry-value>zq9secret</env-entry-value>",
