@@ -545,9 +545,10 @@ void SecretScan::takeTag()
     const qsizetype end = m_at + tag.size();
     m_isSecretTag = !tag.isEmpty() && namesSecret(tag);
     // <name>password</name><value>…</value>
-    if (isAnyOf(tag, {"name", "key", "param-name", "env-entry-name"}) && endOfClosingBracket(m_text, end) >= 0)
+    const QByteArrayView localName = tag.sliced(tag.indexOf(':') + 1);
+    if (isAnyOf(localName, {"name", "key", "param-name", "env-entry-name"}) && endOfClosingBracket(m_text, end) >= 0)
         m_isPair = isBeforeSecretName(m_text, end, m_open);
-    else if (m_isPair && isAnyOf(tag, {"value", "string", "param-value", "env-entry-value"}))
+    else if (m_isPair && isAnyOf(localName, {"value", "string", "param-value", "env-entry-value"}))
         m_isSecretTag = true;
 }
 
@@ -566,7 +567,8 @@ void SecretScan::takeTagEnd()
         // The value is still to come in <property name="password"><value>… and <key>password</key><value>…
         m_isPair = (m_isPair && m_found->size() == found) || (isKey && mentionsSecret(between(content, m_at)));
         for (qsizetype at = content; at < m_at && !m_isPair; ++at) // a `<name>` among the hidden children
-            m_isPair = stands("name", at) && startsWordOfTag(m_text, at) && isBeforeSecretName(m_text, at + 4, m_open);
+            m_isPair = (stands("name", at) || stands("Name", at)) && startsWordOfTag(m_text, at) &&
+                       isBeforeSecretName(m_text, at + 4, m_open);
     }
     m_isSecretTag = false;
 }
