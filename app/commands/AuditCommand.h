@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "audit/Audit.h"
+#include "audit/HostFetch.h"
 #include "commands/Command.h"
 #include "commands/CommandWatch.h"
 #include "commands/TrustQuestion.h"
-#include "guide/audit/Audit.h"
-#include "guide/audit/HostFetch.h"
 #include "host/SshAccess.h"
 
 #include <QTimer>

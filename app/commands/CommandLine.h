@@ -5,7 +5,7 @@
 #include "base/Clock.h"
 #include "base/Result.h"
 #include "commands/BundleLine.h"
-#include "guide/PlanInput.h"
+#include "guide/plan/PlanInput.h"
 
 #include <QString>
 #include <QStringList>

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/GuideCommand.h"
 
-#include "guide/PlanJson.h"
-#include "guide/PlanWording.h"
-#include "guide/audit/Audit.h"
+#include "audit/Audit.h"
+#include "guide/plan/PlanJson.h"
+#include "guide/plan/PlanWording.h"
 #include "guide/procedure/Rehearsal.h"
 #include "guide/rollout/JournalFolder.h"
 

@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "audit/Check.h"
 #include "commands/Command.h"
 #include "commands/CommandWatch.h"
 #include "commands/GuideFollow.h"
 #include "commands/TrustQuestion.h"
-#include "guide/Check.h"
-#include "guide/Plan.h"
+#include "guide/plan/Plan.h"
 #include "watch/RehearsalClient.h"
 
 #include <QTimer>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "guide/Plan.h"
-#include "guide/audit/Audit.h"
+#include "audit/Audit.h"
+#include "guide/plan/Plan.h"
 #include "guide/procedure/Procedure.h"
 #include "health/ClusterState.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/GuideWords.h"
 
-#include "guide/PlanWording.h"
+#include "guide/plan/PlanWording.h"
 #include "health/Phrases.h"
 #include "ui/models/CopyText.h"
 #include "ui/models/GuideDraft.h"

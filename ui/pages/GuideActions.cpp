@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the user does on the guide page.
 #include "base/SavedFile.h"
-#include "guide/PlanWording.h"
+#include "guide/plan/PlanWording.h"
 #include "guide/rollout/RolloutReport.h"
 #include "ui/models/GuideSections.h"
 #include "ui/models/GuideWords.h"

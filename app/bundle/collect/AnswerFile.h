@@ -4,8 +4,8 @@
 
 #include "bundle/Staging.h"
 #include "bundle/collect/BundleSource.h"
-#include "bundle/collect/LogAnswer.h"
-#include "bundle/collect/LogWindow.h"
+#include "logs/LogAnswer.h"
+#include "logs/LogWindow.h"
 
 #include <memory>
 #include <optional>

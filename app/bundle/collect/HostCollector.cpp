@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/HostCollector.h"
 
-#include "bundle/collect/LogWindow.h"
+#include "logs/LogWindow.h"
 
 namespace rollcall {
 

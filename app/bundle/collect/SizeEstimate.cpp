@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/SizeEstimate.h"
 
-#include "bundle/findings/LogLine.h"
+#include "logs/LogLine.h"
 
 namespace rollcall {
 

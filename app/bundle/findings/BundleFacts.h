@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "audit/HostAnswers.h"
 #include "bundle/BundleFile.h"
 #include "bundle/findings/Goroutines.h"
-#include "bundle/findings/LogScanner.h"
 #include "cluster/ClusterFile.h"
-#include "guide/audit/HostAnswers.h"
 #include "health/Finding.h"
+#include "logs/LogScanner.h"
 
 #include <QJsonArray>
 #include <QJsonObject>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "audit/Check.h"
 #include "bundle/findings/BundleFacts.h"
-#include "guide/Check.h"
 
 #include <QStringList>
 #include <vector>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "audit/Audit.h"
 #include "bundle/findings/Judged.h"
-#include "guide/audit/Audit.h"
 
 #include <algorithm>
 #include <array>

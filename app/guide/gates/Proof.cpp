@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/gates/Proof.h"
 
+#include "audit/Version.h"
 #include "base/Clock.h"
 #include "base/TypedText.h"
-#include "guide/Version.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

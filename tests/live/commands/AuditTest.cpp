@@ -3,7 +3,7 @@
 // `audit` as a script sees it, and real nginx beside the reader of its configuration.
 #include "Program.h"
 
-#include "guide/audit/NginxSite.h"
+#include "audit/NginxSite.h"
 
 #include <QStandardPaths>
 #include <gmock/gmock.h>

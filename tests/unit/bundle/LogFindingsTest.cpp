@@ -3,7 +3,7 @@
 #include "MemoryContent.h"
 #include "bundle/Staging.h"
 #include "bundle/findings/Judging.h"
-#include "bundle/findings/LogScanner.h"
+#include "logs/LogScanner.h"
 
 #include <QTemporaryDir>
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "bundle/findings/LogLine.h"
-#include "bundle/findings/TextMatcher.h"
+#include "logs/LogLine.h"
+#include "logs/TextMatcher.h"
 
 #include <QDateTime>
 #include <gtest/gtest.h>

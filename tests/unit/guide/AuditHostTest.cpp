@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What hosts print, and the command that makes them print it.
 #include "AuditScenario.h"
-#include "guide/audit/KernelValues.h"
+#include "audit/KernelValues.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "guide/audit/Audit.h"
+#include "audit/Audit.h"
 #include "unit/health/Bench.h"
 
 #include <algorithm>

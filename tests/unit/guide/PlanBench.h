@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "guide/Plan.h"
+#include "guide/plan/Plan.h"
 #include "support/PrintTo.h"
 
 #include <gmock/gmock.h>

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "guide/PlanWording.h"
+#include "guide/plan/PlanWording.h"
 
 #include "PlanBench.h"
-#include "guide/PlanJson.h"
+#include "guide/plan/PlanJson.h"
 
 #include <QJsonArray>
 #include <array>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "guide/UpgradeNotes.h"
+#include "guide/plan/UpgradeNotes.h"
 
 #include "PlanBench.h"
 

@@ -3,7 +3,7 @@
 // Outages in which every node answers and calls itself healthy, from the questions to the verdict and the audit.
 #include "Cluster.h"
 
-#include "guide/audit/Audit.h"
+#include "audit/Audit.h"
 #include "health/Report.h"
 #include "history/FlightRecorder.h"
 #include "watch/Replay.h"

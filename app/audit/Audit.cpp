@@ -1,0 +1,139 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "audit/Audit.h"
+
+#include "audit/AuditInput.h"
+
+#include <QJsonArray>
+#include <algorithm>
+#include <array>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr auto ProxyName = "proxy"_L1;
+
+std::vector<Check> judge(const ClusterState &state, const HostAnswers &answers, const Wording &wording,
+                         unsigned matters, unsigned blocks)
+{
+    const AuditInput input(state, answers, wording);
+    const bool isMattermost = input.file().product == "mattermost"_L1;
+    std::vector<Check> checks;
+    for (const auto rows :
+         {nodeChecks(), clusterChecks(), samenessChecks(), dataChecks(), proxyChecks(), nginxChecks(), hostChecks()}) {
+        for (const AuditRow &row : rows) {
+            if ((row.isOfMattermost && !isMattermost) || (matters != 0 && (row.matters & matters) == 0))
+                continue;
+            Verdict verdict = row.judge(input);
+            Check check;
+            check.id = QString::fromLatin1(row.id);
+            check.result = verdict.result;
+            check.message = std::move(verdict.message);
+            check.evidence = std::move(verdict.evidence);
+            // The sources are Mattermost's documents and mean nothing for other products.
+            if (isMattermost)
+                check.source =
+                    u"%1: %2"_s.arg(QString::fromUtf8(row.source.page), QString::fromUtf8(row.source.heading));
+            check.isBlocking = (row.blocks & blocks) != 0;
+            checks.push_back(std::move(check));
+        }
+    }
+    return checks;
+}
+
+} // namespace
+
+std::vector<Check> auditCluster(const ClusterState &state, const HostAnswers &answers, const Wording &wording)
+{
+    return judge(state, answers, wording, 0, Upgrade);
+}
+
+std::vector<Check> preflightOf(const QString &procedure, const ClusterState &state, const HostAnswers &answers,
+                               const Wording &wording)
+{
+    static constexpr std::array<std::pair<QLatin1StringView, Procedure>, 7> Procedures{{
+        {"upgrade"_L1, Upgrade},
+        {"upgrade-with-downtime"_L1, UpgradeWithDowntime},
+        {"config-change"_L1, ConfigChange},
+        {"add-node"_L1, AddNode},
+        {"remove-node"_L1, RemoveNode},
+        {"restart"_L1, Restart},
+        {"capture"_L1, Capture},
+    }};
+    for (const auto &[name, flag] : Procedures) {
+        if (procedure == name)
+            return judge(state, answers, wording, flag, flag);
+    }
+    return auditCluster(state, answers, wording);
+}
+
+std::vector<OpenQuestion> openQuestions(const ClusterState &state, const std::vector<Check> &checks,
+                                        std::size_t mostNodes)
+{
+    QStringList hosts;
+    bool isProxyOpen = false;
+    for (const Check &check : checks) {
+        const QString needs = check.evidence.value("needs"_L1).toString();
+        isProxyOpen = isProxyOpen || needs == "proxy"_L1;
+        if (needs != "host"_L1)
+            continue;
+        const QJsonArray nodes = check.evidence.value("unknown"_L1).toArray();
+        if (nodes.isEmpty()) { // the check needs all hosts
+            for (const TargetStatePtr &target : state.targets)
+                hosts.append(Wording::plain(target->settings.name, 64));
+        }
+        for (const auto &node : nodes)
+            hosts.append(node.toString());
+    }
+    std::vector<OpenQuestion> questions;
+    for (const TargetStatePtr &target : state.targets) {
+        if (questions.size() < mostNodes && !target->settings.isProxy &&
+            hosts.contains(Wording::plain(target->settings.name, 64)))
+            questions.push_back({target->settings.name, hostCommand(*target)});
+    }
+    if (isProxyOpen)
+        questions.push_back({ProxyName, proxyCommand()});
+    return questions;
+}
+
+QString checkResultName(Check::Result result)
+{
+    switch (result) {
+    case Check::Result::Pass:
+        return u"pass"_s;
+    case Check::Result::Unknown:
+        return u"unknown"_s;
+    case Check::Result::Warn:
+        return u"warn"_s;
+    case Check::Result::Fail:
+        return u"fail"_s;
+    }
+    return u"unknown"_s;
+}
+
+QJsonObject auditReport(const ClusterState &state, const std::vector<Check> &checks)
+{
+    QJsonArray rows;
+    QJsonObject summary;
+    for (const Check::Result result :
+         {Check::Result::Pass, Check::Result::Warn, Check::Result::Fail, Check::Result::Unknown})
+        summary.insert(checkResultName(result),
+                       static_cast<int>(std::count_if(checks.begin(), checks.end(), [result](const Check &check) {
+                           return check.result == result;
+                       })));
+    for (const Check &check : checks)
+        rows.append(QJsonObject{{u"id"_s, check.id},
+                                {u"result"_s, checkResultName(check.result)},
+                                {u"message"_s, check.message},
+                                {u"evidence"_s, check.evidence},
+                                {u"source"_s, check.source}});
+    QJsonArray questions;
+    for (const OpenQuestion &question : openQuestions(state, checks))
+        questions.append(QJsonObject{{u"host"_s, question.host}, {u"command"_s, question.command}});
+    return {{u"cluster"_s, state.file->name}, {u"checks"_s, rows}, {u"summary"_s, summary}, {u"commands"_s, questions}};
+}
+
+} // namespace rollcall

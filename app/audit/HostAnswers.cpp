@@ -1,0 +1,111 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "audit/HostAnswers.h"
+
+#include "base/TypedText.h"
+#include "health/Wording.h"
+
+#include <QRegularExpression>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qsizetype LongestText = qsizetype{4} * 1024 * 1024;
+constexpr qsizetype LongestLine = 4096;
+constexpr std::size_t MostHosts = 4096;
+constexpr qsizetype MostOthers = 16; // to be named in a message
+constexpr auto NginxHeading = "# configuration file /"_L1;
+
+/// Removes terminal colours and what copying adds.
+QString bare(const QString &text)
+{
+    static const QRegularExpression escape(u"\\x1b\\[[0-9;?]{0,16}[A-Za-z]"_s);
+    return typedText(QStringView(text).left(LongestText)).remove(escape);
+}
+
+} // namespace
+
+QString HostAnswers::printedName(const QString &node)
+{
+    QString name = typedText(Wording::plain(node, 400)); // mirrors shellWord() and bare()
+    if (name.startsWith(u'-'))
+        name.prepend(u"./"_s);
+    return name;
+}
+
+HostAnswers::Taken HostAnswers::add(const QString &node, const QString &text)
+{
+    const QString whole = bare(text);
+    Taken taken;
+    const qsizetype nginx = whole.startsWith(NginxHeading) ? 0 : whole.indexOf(QString(u'\n' + NginxHeading));
+    if (nginx >= 0)
+        taken = addProxy(whole);
+
+    static const QRegularExpression marker(u"^== rollcall (host|end) (.{1,500})$"_s);
+    const QString own = printedName(node);
+    QString name = own;
+    std::optional<HostReader> reader;
+    const auto begin = [&](bool isAnew) {
+        reader.reset();
+        if (!own.isEmpty() && name != own) {
+            if (!taken.others.contains(name) && taken.others.size() < MostOthers)
+                taken.others.append(name);
+            return;
+        }
+        if (name.isEmpty() || (!m_hosts.contains(name) && m_hosts.size() >= MostHosts))
+            return;
+        HostFacts &facts = m_hosts[name];
+        if (isAnew)
+            facts = {};
+        reader.emplace(facts);
+    };
+    begin(false);
+    const QStringView hostText = QStringView(whole).first(nginx < 0 ? whole.size() : nginx);
+    for (const QStringView each : hostText.tokenize(u'\n')) {
+        const QString line = each.left(LongestLine).trimmed().toString();
+        if (const QRegularExpressionMatch match = marker.match(line); match.hasMatch()) {
+            const bool isBegin = match.capturedView(1) == u"host";
+            name = isBegin ? match.captured(2) : own;
+            begin(isBegin);
+            continue;
+        }
+        HostFacts nobodys;
+        const bool isKnown = reader ? reader->take(line) : HostReader(nobodys).take(line);
+        if (!isKnown)
+            continue;
+        if (!reader) {
+            taken.isWithout = taken.isWithout || own.isEmpty();
+            continue;
+        }
+        ++taken.lines;
+        if (!taken.hosts.contains(name))
+            taken.hosts.append(name);
+    }
+    // Text without any recognised line adds no host.
+    std::erase_if(m_hosts, [](const auto &entry) { return entry.second == HostFacts{}; });
+    return taken;
+}
+
+HostAnswers::Taken HostAnswers::addProxy(const QString &text)
+{
+    Taken taken;
+    Result<NginxSite> site = NginxSite::read(bare(text));
+    if (site.ok()) {
+        m_proxy = std::move(site).value();
+        taken.hasProxy = true;
+    } else {
+        taken.proxyFault = site.error().message;
+    }
+    return taken;
+}
+
+const HostFacts *HostAnswers::host(const QString &node) const
+{
+    const auto found = m_hosts.find(printedName(node));
+    return found == m_hosts.end() ? nullptr : &found->second;
+}
+
+} // namespace rollcall

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "audit/HostAnswers.h"
+#include "base/ShellQuoting.h"
+
+#include <QDir>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+QString dataPathOf(const TargetState &node)
+{
+    QString path = u"data"_s;
+    const auto &config = node.facts.config;
+    if (config && config->value.values.contains(u"FileSettings.Directory"_s))
+        path = config->value.values.value(u"FileSettings.Directory"_s);
+    if (!path.startsWith(u'/'))
+        path = node.settings.install.path + u'/' + path;
+    return QDir::cleanPath(path);
+}
+
+HostMachine machineOf(const TargetState &node, const QString &jumpHost)
+{
+    HostMachine machine = machineOf(node.settings, jumpHost);
+    machine.dataFolder = dataPathOf(node);
+    return machine;
+}
+
+QString hostCommand(const TargetState &node)
+{
+    const QString name = shellWord(node.settings.name);
+    QStringList lines{hostPreamble(), u"echo \"== rollcall host\" "_s + name};
+    for (const HostCommand &command : hostCommands(machineOf(node, {}))) {
+        if (command.isForAudit)
+            lines.append(command.shell);
+    }
+    lines.append(u"echo \"== rollcall end\" "_s + name);
+    // In single quotes it works from any login shell.
+    return u"bash -c '"_s + lines.join(u"; "_s).replace(u'\'', u"'\\''"_s) + u'\'';
+}
+
+QString proxyCommand()
+{
+    // Removes logins, the values of headers and variables that are named like secrets, and comparisons with them.
+    return uR"(sudo sh -c 'nginx -v; nginx -T' 2>&1 | sed -E 's#://[^ /]*@#://#g; )"
+           uR"(s#(Basic|Bearer) [[:alnum:]+/=._~-]+#\1 hidden#g; )"
+           uR"(s/((_header|_param|\bset)\s+\S*(auth|token|key|secret|pass|cookie)\S*|_secret|_md5|_passwd)\s+)"
+           uR"(("[^"]*"|[^;"])*;/\1 hidden;/Ig; )"
+           uR"-(s/(\$\w*(auth|token|key|secret)\w*\s+!?[=~]\*?\s+)("[^"]*"|[^ )]+)/\1hidden/Ig')-"_s;
+}
+
+} // namespace rollcall

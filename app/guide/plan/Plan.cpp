@@ -1,0 +1,43 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/plan/Plan.h"
+
+#include "guide/plan/PlanBuilder.h"
+
+#include <algorithm>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+Plan makePlan(const PlanInput &input, const UpgradeData &data)
+{
+    return PlanBuilder(input, data).build();
+}
+
+Plan::Decision decisionWith(const Plan &plan, const std::vector<Check> &preflight)
+{
+    Plan::Decision decision = plan.decision;
+    for (const Check &check : preflight) {
+        if (check.result == Check::Result::Fail && check.isBlocking)
+            return Plan::Decision::Refuse;
+        if (check.result != Check::Result::Pass)
+            decision = std::max(decision, Plan::Decision::Warn);
+    }
+    return decision;
+}
+
+QString decisionName(Plan::Decision decision)
+{
+    switch (decision) {
+    case Plan::Decision::Go:
+        return u"go"_s;
+    case Plan::Decision::Warn:
+        return u"warn"_s;
+    case Plan::Decision::Refuse:
+        return u"refuse"_s;
+    }
+    Q_UNREACHABLE();
+}
+
+} // namespace rollcall

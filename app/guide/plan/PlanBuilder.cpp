@@ -1,0 +1,276 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/plan/PlanBuilder.h"
+
+#include "guide/plan/UpgradeRules.h"
+
+#include <algorithm>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr auto GossipSource = "important-upgrade-notes.rst, v5.26"_L1;
+constexpr auto DowngradeSource = "downgrading-mattermost-server.rst"_L1;
+
+QString dateText(const QDate &date)
+{
+    return date.toString(Qt::ISODate);
+}
+
+} // namespace
+
+PlanBuilder::PlanBuilder(const PlanInput &input, const UpgradeData &data)
+    : m_input(input), m_data(data), m_isMixed(input.way == PlanInput::Way::Rolling && input.nodes.size() > 1)
+{
+    for (const PlanInput::Node &node : input.nodes) {
+        if (node.version)
+            m_running.push_back(*node.version);
+    }
+    std::sort(m_running.begin(), m_running.end());
+    m_running.erase(std::unique(m_running.begin(), m_running.end()), m_running.end());
+
+    m_plan.cluster = input.cluster;
+    m_plan.product = input.product;
+    m_plan.way = input.way;
+    m_plan.strategy = input.strategy;
+    m_plan.to = input.to;
+    m_plan.asOf = data.asOf;
+    m_plan.source = data.source;
+    if (!m_running.empty())
+        m_plan.from = m_running.front();
+}
+
+Plan PlanBuilder::build()
+{
+    if (judgeVersions()) {
+        judgeTarget();
+        judgeGossip();
+        if (m_data.stops.empty()) {
+            planByTable();
+            addNotes();
+        } else {
+            planByStops();
+            addNotesOfSteps();
+        }
+        judgeDisagreements();
+        judgeMinimums();
+        judgeRolling();
+    }
+    const auto isWeightier = [](const PlanReason &a, const PlanReason &b) { return a.weight > b.weight; };
+    std::stable_sort(m_plan.reasons.begin(), m_plan.reasons.end(), isWeightier);
+    if (!m_plan.reasons.empty())
+        m_plan.decision =
+            m_plan.reasons.front().weight == Weight::Refusal ? Plan::Decision::Refuse : Plan::Decision::Warn;
+    return std::move(m_plan);
+}
+
+void PlanBuilder::add(PlanReason reason)
+{
+    (reason.weight == Weight::Remark ? m_plan.remarks : m_plan.reasons).push_back(std::move(reason));
+}
+
+void PlanBuilder::add(Kind kind, Weight weight, QMap<QString, QString> values, const QString &source)
+{
+    add(PlanReason{kind, weight, std::move(values), {}, source});
+}
+
+bool PlanBuilder::judgeVersions()
+{
+    QStringList unknown;
+    for (const PlanInput::Node &node : m_input.nodes) {
+        if (!node.version)
+            unknown.append(node.name);
+    }
+    if (!unknown.isEmpty() || m_running.empty())
+        add(Kind::VersionUnknown, Weight::Warning, {{u"nodes"_s, unknown.join(u", "_s)}});
+    if (m_running.empty())
+        return false;
+
+    const QString to = m_input.to.toString();
+    if (m_input.to < m_running.back()) {
+        add(Kind::Downgrade, Weight::Refusal, {{u"from"_s, m_running.back().toString()}, {u"to"_s, to}},
+            m_data.stops.empty() ? QString(DowngradeSource) : QString());
+        return false;
+    }
+    if (m_running.front() == m_input.to) {
+        if (unknown.isEmpty())
+            add(Kind::NothingToDo, Weight::Refusal, {{u"to"_s, to}});
+        else
+            m_plan.path = {{m_input.to}}; // of the nodes that are not known
+        return false;
+    }
+    if (m_running.size() > 1) {
+        QStringList versions;
+        for (const PlanInput::Node &node : m_input.nodes) {
+            if (node.version)
+                versions.append(node.name + u' ' + node.version->toString());
+        }
+        add(Kind::VersionsDiffer, Weight::Warning,
+            {{u"versions"_s, versions.join(u", "_s)}, {u"from"_s, m_running.front().toString()}});
+    }
+    return true;
+}
+
+void PlanBuilder::judgeGossip()
+{
+    QStringList changed;
+    for (const QString &setting : m_input.changedSettings) {
+        if (setting.startsWith("ClusterSettings."_L1) && setting.endsWith("GossipEncryption"_L1))
+            changed.append(setting);
+    }
+    if (m_isMixed && !changed.isEmpty())
+        add(Kind::GossipEncryption, Weight::Refusal, {{u"settings"_s, changed.join(u", "_s)}}, GossipSource);
+}
+
+void PlanBuilder::judgeTarget()
+{
+    const Version &to = m_input.to;
+    if (m_data.notesCompleteFrom && m_running.front() < *m_data.notesCompleteFrom)
+        add(Kind::NotesMissing, Weight::Warning, {{u"release"_s, m_data.notesCompleteFrom->release()}});
+    const QMap<QString, QString> values{{u"to"_s, to.toString()}, {u"date"_s, dateText(m_data.asOf)}};
+    if (!m_data.stops.empty()) {
+        // Stops that were not announced yet cannot be planned for.
+        const bool isBeyond = !m_data.lastMinors.empty() && to.major > m_data.lastMinors.back().major;
+        const bool isNone = std::any_of(m_data.lastMinors.begin(), m_data.lastMinors.end(), [&to](const Version &last) {
+            return last.major == to.major && last.minor < to.minor;
+        });
+        if (isBeyond || isNone)
+            add(Kind::ReleaseUnknown, Weight::Warning, values);
+        return;
+    }
+    const Release *release = m_data.release(to);
+    if (!release && m_data.notesCompleteFrom && to < *m_data.notesCompleteFrom)
+        return; // the table begins later, and the missing notes are said already
+    if (!release || release->latest < to) {
+        add(Kind::ReleaseUnknown, Weight::Warning, values);
+        return;
+    }
+    if (to < release->latest)
+        add(Kind::NewerPatch, Weight::Remark,
+            {{u"latest"_s, release->latest.toString()}, {u"release"_s, to.release()}});
+    if (m_input.today.isValid() && release->supportEnds.isValid() && release->supportEnds < m_input.today)
+        add(Kind::SupportEnded, Weight::Remark,
+            {{u"release"_s, to.release()}, {u"date"_s, dateText(release->supportEnds)}});
+}
+
+void PlanBuilder::planByTable()
+{
+    const Version &to = m_input.to;
+    const bool isCancelled = std::any_of(m_data.cancelled.begin(), m_data.cancelled.end(),
+                                         [&to](const Version &minor) { return minor.isSameRelease(to); });
+    if (isCancelled) {
+        add(Kind::NeverReleased, Weight::Refusal, {{u"release"_s, to.release()}});
+        planNextExtended();
+        return;
+    }
+    QStringList seen; // the same from several versions is said once
+    for (const Version &from : m_running) {
+        if (from == to)
+            continue;
+        const UpgradeStep step{from, to, m_isMixed};
+        for (const Obstacle &obstacle : obstaclesOf(m_data, step, m_input.facts)) {
+            PlanReason reason = reasonOf(m_data, step, obstacle);
+            if (seen.contains(reason.code()))
+                continue;
+            seen.append(reason.code());
+            add(std::move(reason));
+        }
+    }
+    for (const Version &stage : pathTo(m_data, m_running, to, m_isMixed, m_input.facts))
+        m_plan.path.push_back({stage});
+    if (m_plan.path.empty())
+        planNextExtended();
+}
+
+void PlanBuilder::planNextExtended()
+{
+    for (const Release &release : m_data.releases) {
+        if (!release.isExtended || release.minor < m_running.back() || release.minor.isSameRelease(m_running.back()))
+            continue;
+        const std::vector<Version> path = pathTo(m_data, m_running, release.latest, m_isMixed, m_input.facts);
+        if (path.empty())
+            continue;
+        for (const Version &stage : path)
+            m_plan.path.push_back({stage});
+        add(Kind::OtherTarget, Weight::Warning,
+            {{u"to"_s, m_input.to.toString()}, {u"end"_s, release.latest.toString()}});
+        return;
+    }
+    add(Kind::NoPath, Weight::Warning,
+        {{u"from"_s, m_running.front().toString()},
+         {u"to"_s, m_input.to.toString()},
+         {u"date"_s, dateText(m_data.asOf)}});
+}
+
+Version PlanBuilder::endOfPath() const
+{
+    return m_plan.path.empty() ? m_input.to : m_plan.path.back().version;
+}
+
+void PlanBuilder::judgeDisagreements()
+{
+    for (const Disagreement &disagreement : m_data.disagreements) {
+        if ((disagreement.isRollingOnly && !m_isMixed) || !contains(disagreement.from, m_running.front()) ||
+            !contains(disagreement.to, m_input.to))
+            continue;
+        QStringList pages;
+        QStringList says;
+        for (const Disagreement::Saying &saying : disagreement.says) {
+            pages.append(saying.page);
+            says.append(saying.page + u": "_s + saying.text);
+        }
+        PlanReason reason{Kind::Disagreement, Weight::Warning};
+        reason.id = disagreement.id;
+        reason.source = pages.join(u"; "_s);
+        reason.values = {
+            {u"about"_s, disagreement.about}, {u"says"_s, says.join(u"; "_s)}, {u"used"_s, disagreement.used}};
+        add(std::move(reason));
+    }
+}
+
+void PlanBuilder::judgeMinimums()
+{
+    struct Need
+    {
+        QString version;
+        QString source;
+    };
+    // What runs already has what its own release needs.
+    QMap<QString, QString> had;
+    QMap<QString, Need> needed;
+    for (const Minimum &minimum : m_data.minimums) {
+        for (auto it = minimum.needs.begin(); it != minimum.needs.end(); ++it) {
+            if (minimum.minor <= m_running.front())
+                had.insert(it.key(), it.value());
+            if (minimum.minor <= endOfPath())
+                needed.insert(it.key(), {it.value(), minimum.source});
+        }
+    }
+    const QString driver = m_input.facts.value(u"SqlSettings.DriverName"_s);
+    for (auto it = needed.begin(); it != needed.end(); ++it) {
+        const bool isOtherDatabase = it.key() == "PostgreSQL"_L1 && driver == "mysql"_L1;
+        if (had.value(it.key()) != it->version && !isOtherDatabase)
+            add(Kind::Minimum, Weight::Warning,
+                {{u"release"_s, endOfPath().release()}, {u"software"_s, it.key()}, {u"version"_s, it->version}},
+                it->source);
+    }
+}
+
+void PlanBuilder::judgeRolling()
+{
+    for (const PlanNote &row : m_plan.notes) {
+        if (!m_isMixed || row.part == PlanNote::Part::NotConcerned || row.note.isRollingSafe != false)
+            continue;
+        PlanReason reason{Kind::RollingFault, Weight::Warning};
+        reason.id = row.note.id;
+        reason.values = {{u"summary"_s, row.note.summary}, {u"before"_s, row.note.before}};
+        if (row.isAsked)
+            reason.values.insert(u"condition"_s, row.note.condition.text);
+        add(std::move(reason));
+    }
+}
+
+} // namespace rollcall

@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/plan/PlanJson.h"
+
+#include "guide/plan/PlanWording.h"
+
+#include <QJsonArray>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QJsonValue textOrNull(const QString &text)
+{
+    return text.isEmpty() ? QJsonValue() : QJsonValue(text);
+}
+
+QJsonArray toJson(const std::vector<PlanReason> &reasons)
+{
+    const PlanWording wording;
+    QJsonArray rows;
+    for (const PlanReason &reason : reasons)
+        rows.append(QJsonObject{{u"code"_s, reason.code()},
+                                {u"refuses"_s, reason.weight == PlanReason::Weight::Refusal},
+                                {u"message"_s, wording.reason(reason)},
+                                {u"source"_s, textOrNull(reason.source)}});
+    return rows;
+}
+
+QString partName(PlanNote::Part part)
+{
+    switch (part) {
+    case PlanNote::Part::Before:
+        return u"before"_s;
+    case PlanNote::Part::Irreversible:
+        return u"irreversible"_s;
+    case PlanNote::Part::Other:
+        return u"other"_s;
+    case PlanNote::Part::NotConcerned:
+        return u"not_concerned"_s;
+    }
+    Q_UNREACHABLE();
+}
+
+QJsonArray toJson(const std::vector<PlanNote> &notes)
+{
+    QJsonArray rows;
+    for (const PlanNote &row : notes) {
+        const UpgradeNote &note = row.note;
+        rows.append(QJsonObject{
+            {u"id"_s, note.id},
+            {u"part"_s, partName(row.part)},
+            {u"stage"_s, row.stage.toString()},
+            {u"since"_s, note.since == Version() ? QJsonValue() : QJsonValue(note.since.toString())},
+            {u"kind"_s, note.kind},
+            {u"summary"_s, note.summary},
+            {u"concerns"_s, textOrNull(note.condition.text)},
+            {u"asked"_s, row.isAsked},
+            {u"irreversible"_s, note.isIrreversible},
+            {u"before"_s, textOrNull(note.before)},
+            {u"after"_s, textOrNull(note.after)},
+        });
+    }
+    return rows;
+}
+
+} // namespace
+
+QJsonObject toJson(const Plan &plan)
+{
+    QJsonArray path;
+    for (const PlanStage &stage : plan.path)
+        path.append(stage.toString());
+    const bool isRolling = plan.way == PlanInput::Way::Rolling;
+    const bool isOneByOne = plan.strategy == PlanInput::Strategy::OneAtATime;
+    return {
+        {u"from"_s, plan.from ? QJsonValue(plan.from->toString()) : QJsonValue()},
+        {u"to"_s, plan.to.toString()},
+        {u"decision"_s, decisionName(plan.decision)},
+        {u"reasons"_s, toJson(plan.reasons)},
+        {u"path"_s, path},
+        {u"way"_s, isRolling ? u"rolling"_s : u"interruption"_s},
+        {u"strategy"_s, !isRolling ? QJsonValue() : QJsonValue(isOneByOne ? u"one-at-a-time"_s : u"all-but-one"_s)},
+        {u"remarks"_s, toJson(plan.remarks)},
+        {u"notes"_s, toJson(plan.notes)},
+        {u"changelog"_s, toJson(plan.changelog)},
+        {u"asOf"_s, plan.asOf.toString(Qt::ISODate)},
+    };
+}
+
+} // namespace rollcall

@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/plan/PlanReason.h"
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+QString PlanReason::code() const
+{
+    switch (kind) {
+    case Kind::NothingToDo:
+        return u"plan.nothing_to_do"_s;
+    case Kind::Downgrade:
+        return u"plan.downgrade"_s;
+    case Kind::NeverReleased:
+        return u"plan.never_released"_s;
+    case Kind::VersionUnknown:
+        return u"plan.version_unknown"_s;
+    case Kind::VersionsDiffer:
+        return u"plan.versions_differ"_s;
+    case Kind::ReleaseUnknown:
+        return u"plan.release_unknown"_s;
+    case Kind::NotesMissing:
+        return u"plan.notes_missing"_s;
+    case Kind::RollingDistance:
+        return u"plan.rolling_distance"_s;
+    case Kind::AcrossMajors:
+        return u"plan.across_majors"_s;
+    case Kind::ExtendedTogether:
+        return u"plan.extended_together"_s;
+    case Kind::PassesExtended:
+        return u"plan.passes_extended_release"_s;
+    case Kind::GossipEncryption:
+        return u"plan.gossip_encryption"_s;
+    case Kind::Rule:
+        return u"plan."_s + id;
+    case Kind::Disagreement:
+        return u"plan.documents_disagree"_s;
+    case Kind::Minimum:
+        return u"plan.minimum"_s;
+    case Kind::RollingFault:
+        return u"plan.rolling_fault"_s;
+    case Kind::RequiredStop:
+        return u"plan.required_stop"_s;
+    case Kind::PossibleStop:
+        return u"plan.possible_stop"_s;
+    case Kind::OtherTarget:
+        return u"plan.other_target"_s;
+    case Kind::NoPath:
+        return u"plan.no_path"_s;
+    case Kind::NewerPatch:
+        return u"plan.newer_patch"_s;
+    case Kind::SupportEnded:
+        return u"plan.support_ended"_s;
+    }
+    Q_UNREACHABLE();
+}
+
+} // namespace rollcall

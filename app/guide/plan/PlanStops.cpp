@@ -1,0 +1,88 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/plan/PlanBuilder.h"
+
+#include <algorithm>
+
+// The way of a product that has to stop at certain releases (GitLab).
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr auto RollingSource = "doc/update/zero_downtime.md"_L1;
+constexpr auto StopSource = "doc/update/upgrade_paths.md"_L1;
+
+Version lineOf(const Version &version)
+{
+    return {version.major, version.minor, 0};
+}
+
+Version releaseAfter(const std::vector<Version> &lastMinors, const Version &minor)
+{
+    const bool hasNext = std::any_of(lastMinors.begin(), lastMinors.end(), [&minor](const Version &last) {
+        return last.major == minor.major && minor.minor < last.minor;
+    });
+    return hasNext ? Version{minor.major, minor.minor + 1, 0} : Version{minor.major + 1, 0, 0};
+}
+
+} // namespace
+
+PlanStage PlanBuilder::stageAt(const Version &minor) const
+{
+    const auto stop = std::find_if(m_data.stops.begin(), m_data.stops.end(),
+                                   [&minor](const RequiredStop &each) { return each.minor == minor; });
+    const bool isKnown = stop != m_data.stops.end() && stop->atLeast;
+    return {isKnown ? *stop->atLeast : minor, isKnown};
+}
+
+void PlanBuilder::planByStops()
+{
+    const Version from = m_running.back();
+    if (!m_running.front().isSameRelease(from))
+        m_plan.path.push_back({from}); // first all nodes to the newest version that runs
+    if (m_isMixed)
+        planEveryMinor(lineOf(from));
+    else
+        planRequiredStops(lineOf(from));
+    if (m_plan.path.empty() || m_plan.path.back().version != m_input.to)
+        m_plan.path.push_back({m_input.to});
+}
+
+void PlanBuilder::planEveryMinor(const Version &from)
+{
+    // A version can be any number that a server makes up: this bounds the way from there.
+    constexpr std::size_t MostStages = 500;
+    const Version to = lineOf(m_input.to);
+    const std::size_t first = m_plan.path.size();
+    Version next = releaseAfter(m_data.lastMinors, from);
+    for (; next < to && m_plan.path.size() < MostStages; next = releaseAfter(m_data.lastMinors, next))
+        m_plan.path.push_back(stageAt(next));
+    if (m_plan.path.size() > first)
+        add(Kind::RollingDistance, Weight::Refusal,
+            {{u"from"_s, m_running.front().toString()}, {u"to"_s, m_input.to.toString()}}, RollingSource);
+}
+
+void PlanBuilder::planRequiredStops(const Version &from)
+{
+    QStringList required;
+    for (const RequiredStop &stop : m_data.stops) {
+        const Relevance relevance = relevanceOf(stop.condition, m_input.facts);
+        if (stop.minor <= from || lineOf(m_input.to) <= stop.minor || relevance == Relevance::None)
+            continue;
+        const PlanStage stage = stageAt(stop.minor);
+        m_plan.path.push_back(stage);
+        if (relevance == Relevance::Applies)
+            required.append(stage.toString());
+        else
+            add(Kind::PossibleStop, Weight::Warning,
+                {{u"stop"_s, stage.toString()}, {u"condition"_s, stop.condition.text}}, stop.source);
+    }
+    if (!required.isEmpty())
+        add(Kind::RequiredStop, Weight::Refusal,
+            {{u"stops"_s, required.join(u", "_s)}, {u"to"_s, m_input.to.toString()}}, StopSource);
+}
+
+} // namespace rollcall

@@ -1,0 +1,145 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/plan/PlanWording.h"
+
+#include "health/Phrases.h"
+
+#include <QCoreApplication>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Long enough for any rule; a newer data file could hold anything.
+constexpr qsizetype LongestValue = 2000;
+
+const char *sentenceOf(const PlanReason &reason)
+{
+    using Kind = PlanReason::Kind;
+    switch (reason.kind) {
+    case Kind::NothingToDo:
+        return QT_TRANSLATE_NOOP("Wording", "Every node already runs {to}.");
+    case Kind::Downgrade:
+        return QT_TRANSLATE_NOOP("Wording", "{from} is running, and {to} is older. Going back is a procedure of its "
+                                            "own: it stops every node and undoes migrations.");
+    case Kind::NeverReleased:
+        return QT_TRANSLATE_NOOP("Wording", "{release} was never released.");
+    case Kind::VersionUnknown:
+        return reason.values.value(u"nodes"_s).isEmpty()
+                   ? QT_TRANSLATE_NOOP("Wording", "No node says which version it runs.")
+                   : QT_TRANSLATE_NOOP("Wording", "Which version runs on {nodes} is not known, so the plan may not "
+                                                  "hold there.");
+    case Kind::VersionsDiffer:
+        return QT_TRANSLATE_NOOP("Wording", "The nodes run different versions ({versions}). The plan begins at the "
+                                            "lowest, {from}.");
+    case Kind::ReleaseUnknown:
+        return QT_TRANSLATE_NOOP("Wording", "{to} was not known on {date}, when the upgrade rules were written. Check "
+                                            "that it exists, and read its upgrade notes.");
+    case Kind::NotesMissing:
+        return QT_TRANSLATE_NOOP("Wording", "Upgrade notes of versions before {release} are not included here. Read "
+                                            "them in the vendor's documents.");
+    case Kind::RollingDistance:
+        return QT_TRANSLATE_NOOP("Wording", "Nodes running {from} and {to} must not be mixed: a rolling upgrade goes "
+                                            "one minor release at a time. Go in stages, or upgrade with downtime.");
+    case Kind::AcrossMajors:
+        return QT_TRANSLATE_NOOP("Wording", "{from} and {to} belong to different major versions. The documents allow "
+                                            "nodes one minor release apart, and do not say whether this counts as "
+                                            "one.");
+    case Kind::ExtendedTogether:
+        return QT_TRANSLATE_NOOP("Wording", "The documents disagree on whether {from} and {to} may run together. High "
+                                            "availability: at most one minor release apart. Upgrade notes: one "
+                                            "extended release can be rolled out over the previous one.");
+    case Kind::PassesExtended:
+        return QT_TRANSLATE_NOOP("Wording", "Do not skip {extended}: a new schema stays usable for old nodes back to "
+                                            "the previous extended release only.");
+    case Kind::GossipEncryption:
+        return QT_TRANSLATE_NOOP("Wording", "Gossip encryption is being changed ({settings}). Nodes with and without "
+                                            "it cannot talk to each other, so stop every node before you change it.");
+    case Kind::Rule:
+        return reason.values.contains(u"condition"_s)
+                   ? QT_TRANSLATE_NOOP("Wording", "Check whether this applies ({condition}). {why} {remedy}")
+                   : QT_TRANSLATE_NOOP("Wording", "{why} {remedy}");
+    case Kind::Disagreement:
+        return QT_TRANSLATE_NOOP("Wording", "The documents disagree on {about}. {says}. This plan goes by: {used}.");
+    case Kind::Minimum:
+        return QT_TRANSLATE_NOOP("Wording", "{release} needs {software} {version} or later. Check which version you "
+                                            "run: it cannot be seen from outside.");
+    case Kind::RollingFault:
+        return reason.values.contains(u"condition"_s)
+                   ? QT_TRANSLATE_NOOP("Wording", "Check whether this applies ({condition}). While old and new nodes "
+                                                  "run together: {summary} {before}")
+                   : QT_TRANSLATE_NOOP("Wording", "While old and new nodes run together: {summary} {before}");
+    case Kind::RequiredStop:
+        return QT_TRANSLATE_NOOP("Wording", "{to} cannot be reached in one step. Stop at {stops}, and wait at each "
+                                            "until all background migrations are finished.");
+    case Kind::PossibleStop:
+        return QT_TRANSLATE_NOOP("Wording", "The stop at {stop} is only needed in one case ({condition}). It does no "
+                                            "harm otherwise.");
+    case Kind::OtherTarget:
+        return QT_TRANSLATE_NOOP("Wording", "No supported way leads to {to}. This plan leads to {end} instead, the "
+                                            "next extended release within reach.");
+    case Kind::NoPath:
+        return QT_TRANSLATE_NOOP("Wording", "No supported way from {from} to {to} was known on {date}.");
+    case Kind::NewerPatch:
+        return QT_TRANSLATE_NOOP("Wording", "{latest} is the newest patch of {release}.");
+    case Kind::SupportEnded:
+        return QT_TRANSLATE_NOOP("Wording", "Support for {release} ended on {date}.");
+    }
+    Q_UNREACHABLE();
+}
+
+} // namespace
+
+QString PlanWording::reason(const PlanReason &reason) const
+{
+    const QString text = Phrases(m_language, nullptr).text({sentenceOf(reason)});
+    const QString sentence = filled(text, [&reason](QStringView name) {
+        const QString value = reason.values.value(name.toString());
+        // A null text would leave the name of the argument in the sentence.
+        return value.isEmpty() ? u""_s : Wording::plain(value, LongestValue);
+    });
+    return sentence.trimmed();
+}
+
+QString PlanWording::title(const Plan &plan) const
+{
+    const Phrases phrases(m_language, nullptr);
+    const QString cluster = Wording::plain(plan.cluster, 64);
+    if (!plan.from)
+        return phrases.say({QT_TRANSLATE_NOOP("Wording", "Upgrade of {cluster} to {to}")},
+                           {{"cluster", cluster}, {"to", plan.to.toString()}});
+    return phrases.say({QT_TRANSLATE_NOOP("Wording", "Upgrade of {cluster} from {from} to {to}")},
+                       {{"cluster", cluster}, {"from", plan.from->toString()}, {"to", plan.to.toString()}});
+}
+
+QString PlanWording::decision(Plan::Decision decision) const
+{
+    const Phrases phrases(m_language, nullptr);
+    switch (decision) {
+    case Plan::Decision::Go:
+        return phrases.text({QT_TRANSLATE_NOOP("Wording", "Go")});
+    case Plan::Decision::Warn:
+        return phrases.text({QT_TRANSLATE_NOOP("Wording", "Go, with warnings")});
+    case Plan::Decision::Refuse:
+        return phrases.text({QT_TRANSLATE_NOOP("Wording", "Refused")});
+    }
+    Q_UNREACHABLE();
+}
+
+QString PlanWording::way(const Plan &plan) const
+{
+    const Phrases phrases(m_language, nullptr);
+    if (plan.way == PlanInput::Way::Interruption)
+        return phrases.text({QT_TRANSLATE_NOOP("Wording", "With downtime: every node stops")});
+    switch (plan.strategy) {
+    case PlanInput::Strategy::OneAtATime:
+        return phrases.text({QT_TRANSLATE_NOOP("Wording", "Rolling, one node at a time")});
+    case PlanInput::Strategy::AllButOne:
+        return phrases.text({QT_TRANSLATE_NOOP("Wording", "Rolling, all but one node together")});
+    }
+    Q_UNREACHABLE();
+}
+
+} // namespace rollcall

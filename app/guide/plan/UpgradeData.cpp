@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/plan/UpgradeData.h"
+
+#include "base/NamedFile.h"
+#include "cluster/TypedJson.h"
+
+#include <QFile>
+#include <QStandardPaths>
+#include <algorithm>
+
+// Outside every namespace, because the macro declares a function: a static library's resources are not registered by
+// themselves.
+static void registerUpgradeData()
+{
+    Q_INIT_RESOURCE(upgrade);
+}
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+bool contains(const VersionRanges &ranges, const Version &version)
+{
+    return ranges.empty() || std::any_of(ranges.begin(), ranges.end(), [&version](const VersionRange &range) {
+               return range.first <= version && version <= range.last;
+           });
+}
+
+const Release *UpgradeData::release(const Version &version) const
+{
+    const auto isBelow = [](const Release &release, const Version &minor) { return release.minor < minor; };
+    const Version minor{version.major, version.minor, 0};
+    const auto found = std::lower_bound(releases.begin(), releases.end(), minor, isBelow);
+    return found == releases.end() || found->minor != minor ? nullptr : &*found;
+}
+
+QMap<QString, QString> UpgradeData::downloadValues(const Version &version, const QString &edition) const
+{
+    QMap<QString, QString> values;
+    if (edition == "team"_L1)
+        values.insert(u"edition"_s, u"team-"_s);
+    const Release *row = release(version);
+    if (row && row->latest == version && row->sha256.contains(edition))
+        values.insert(u"sha256"_s, row->sha256.value(edition));
+    return values;
+}
+
+QString upgradeDataFolder()
+{
+    // Not the application's own location: that differs between the window and the commands.
+    return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + u"/rollcall/upgrade"_s;
+}
+
+Result<LoadedUpgradeData> loadUpgradeData(const QString &product, const QString &folder)
+{
+    constexpr qint64 LargestFile = 4 << 20;
+    registerUpgradeData();
+    const QString name = u'/' + product + u".json"_s;
+    QFile builtIn(u":/upgrade"_s + name);
+    if (product.contains(u'/') || !builtIn.open(QFile::ReadOnly))
+        return Error{u"upgrade.no_data"_s, u"there are no upgrade rules for this product"_s};
+    Result<UpgradeData> own = parseUpgradeData(builtIn.readAll());
+    if (!own)
+        return own.error();
+    LoadedUpgradeData loaded{std::move(own).value()};
+    if (folder.isEmpty())
+        return loaded;
+
+    const QString path = folder + name;
+    const Result<QByteArray> text = NamedFile::readPatiently(path, LargestFile);
+    if (!text) {
+        if (text.error().code != "file.missing"_L1)
+            loaded.complaint = path + u' ' + text.error().message;
+    } else {
+        Result<UpgradeData> newer = parseUpgradeData(typedJson(text.value()));
+        if (!newer)
+            loaded.complaint = path + u": "_s + newer.error().message;
+        else if (newer.value().product != product)
+            loaded.complaint = path + u": product: expected "_s + product;
+        else if (newer.value().asOf > loaded.data.asOf)
+            loaded.data = std::move(newer).value();
+    }
+    if (!loaded.complaint.isEmpty())
+        loaded.complaint +=
+            u"; the built-in upgrade rules of %1 are used"_s.arg(loaded.data.asOf.toString(Qt::ISODate));
+    return loaded;
+}
+
+} // namespace rollcall

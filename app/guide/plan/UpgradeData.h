@@ -1,0 +1,178 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "audit/Version.h"
+#include "base/Result.h"
+
+#include <QByteArray>
+#include <QDate>
+#include <QMap>
+#include <QStringList>
+#include <vector>
+
+namespace rollcall {
+
+/// Both ends belong to it.
+struct VersionRange
+{
+    Version first;
+    Version last;
+    bool operator==(const VersionRange &) const = default;
+};
+using VersionRanges = std::vector<VersionRange>;
+
+/// None at all means any version.
+bool contains(const VersionRanges &ranges, const Version &version);
+
+/// Whom something concerns: all clauses hold, and where `asks` is set, a person says yes to the rest of it.
+struct Condition
+{
+    /// One of these facts has one of these values. For the names see ClusterFacts.
+    struct Clause
+    {
+        QStringList facts;
+        QStringList values;
+        bool operator==(const Clause &) const = default;
+    };
+    QString text; ///< English, a few words: `PostgreSQL 13 or older`; empty: everybody
+    std::vector<Clause> clauses = {};
+    bool asks = false; ///< the cluster cannot answer all of it
+    bool operator==(const Condition &) const = default;
+};
+
+/// A release of a product, by its first two numbers, with the newest patch of its line.
+struct Release
+{
+    Version minor; ///< the patch is 0
+    Version latest;
+    bool isExtended = false; ///< supported for longer, and a stop on long ways
+    QDate released = {};     ///< invalid: not known, as below
+    QDate supportEnds = {};
+    std::vector<Version> patchesWithMigrations = {};
+    QMap<QString, QString> sha256 = {}; ///< of the download of `latest`, by edition: `enterprise`, `team`
+    bool operator==(const Release &) const = default;
+};
+
+/// What an upgrade from one version to another changes or needs.
+struct UpgradeNote
+{
+    QString id;      ///< the same change in several lines of releases has one id
+    Version release; ///< the line that this note is about; the patch is 0
+    Version since;   ///< first patch that has the change
+    QString kind;    ///< `migration`, `requirement`, `setting`, `removed`, `behaviour`, `plugin`, `client`
+    QString summary; ///< one English sentence
+    Condition condition;
+    VersionRanges from = {}; ///< concerns only steps that begin there
+    VersionRanges to = {};   ///< concerns only steps that end there
+    bool isRollingOnly = false;
+    QStringList tables = {};
+    QString lock = {};     ///< of these tables; empty: not known or none
+    QString duration = {}; ///< as measured by the vendor
+    std::optional<bool> isRollingSafe = {};
+    bool isIrreversible = false;
+    QString before = {}; ///< what to do before the upgrade; empty: nothing
+    QString after = {};
+    QStringList settings = {};
+    QString sameAs = {}; ///< id of the note whose change this one brings to another line
+    bool operator==(const UpgradeNote &) const = default;
+};
+
+/// Steps that do not work, or only with care.
+struct UpgradeRule
+{
+    QString id; ///< `migration_number_clash`
+    bool isRefusal = false;
+    bool isRollingOnly = false;
+    VersionRanges from;
+    VersionRanges to;
+    Condition condition = {};
+    QString why;
+    QString remedy;
+    QString source;
+    bool operator==(const UpgradeRule &) const = default;
+};
+
+/// Where the vendor's documents contradict each other.
+struct Disagreement
+{
+    struct Saying
+    {
+        QString page;
+        QString text;
+        bool operator==(const Saying &) const = default;
+    };
+    QString id;
+    QString about; ///< `since when PostgreSQL 14 is the minimum`
+    VersionRanges from = {};
+    VersionRanges to = {};
+    bool isRollingOnly = false;
+    std::vector<Saying> says = {};
+    QString used = {}; ///< which reading the planner goes by
+    bool operator==(const Disagreement &) const = default;
+};
+
+/// A release at which every upgrade that would pass it has to stop.
+struct RequiredStop
+{
+    Version minor;                       ///< the patch is 0
+    std::optional<Version> atLeast = {}; ///< the newest patch that is known; a later one may exist
+    Condition condition = {};
+    QString source = {};
+    bool operator==(const RequiredStop &) const = default;
+};
+
+/// From this release on, other software has to have these versions.
+struct Minimum
+{
+    Version minor;
+    QMap<QString, QString> needs; ///< `PostgreSQL` to `14`
+    QString source = {};
+    bool operator==(const Minimum &) const = default;
+};
+
+/// All that is known of one product's upgrades, and when it was true. Read from a file; see resources/upgrade.
+struct UpgradeData
+{
+    static constexpr int Schema = 1;
+
+    QString product;
+    QDate asOf;
+    QString source;
+    std::vector<Release> releases;  ///< ascending; empty: the product has stops instead
+    std::vector<Version> upcoming;  ///< announced on that date, ascending
+    std::vector<Version> cancelled; ///< releases that never came out
+    std::vector<RequiredStop> stops;
+    std::vector<Version> lastMinors; ///< the last release of each major, where there are stops
+    std::vector<Minimum> minimums;   ///< ascending
+    std::vector<UpgradeRule> rules;
+    std::vector<Disagreement> disagreements;
+    std::vector<UpgradeNote> notes;
+    std::vector<UpgradeNote> changelog;       ///< what the changelogs say and the upgrade notes do not
+    std::optional<Version> notesCompleteFrom; ///< an upgrade from below may lack notes
+    QMap<QString, QString> downloads;         ///< by edition, with `{version}`; and `signingKey`
+
+    /// Null: not in the table.
+    const Release *release(const Version &version) const;
+    /// What a procedure has to know about the download of this version: `edition` as it stands in the file name, and
+    /// `sha256`, which is known for the newest patch of a line. `edition`: `enterprise`, `team`; empty: not known.
+    QMap<QString, QString> downloadValues(const Version &version, const QString &edition) const;
+};
+
+/// The whole text of such a file. The error names the key and what was expected there.
+Result<UpgradeData> parseUpgradeData(const QByteArray &json);
+
+struct LoadedUpgradeData
+{
+    UpgradeData data;
+    QString complaint = {}; ///< one line on a file that was left out because it cannot be read; empty: none
+};
+
+/// Where a person can put newer data: `PRODUCT.json`.
+QString upgradeDataFolder();
+
+/// The built-in data, or the file in `folder` if it is of a later date. Reads a file, and waits for it patiently.
+/// Error: `upgrade.no_data`, for products without any.
+Result<LoadedUpgradeData> loadUpgradeData(const QString &product, const QString &folder = upgradeDataFolder());
+
+} // namespace rollcall
