@@ -18,6 +18,8 @@
 #include "host/SshAccess.h"
 #include "secrets/SecretVault.h"
 #include "setup/SetupMeans.h"
+#include "trust/HostAgreement.h"
+#include "trust/TrustPlan.h"
 #include "ui/DesktopSession.h"
 #include "ui/Languages.h"
 #include "ui/MainWindow.h"
@@ -30,9 +32,7 @@
 #include "ui/models/Words.h"
 #include "ui/pages/SettingsPage.h"
 #include "ui/shell/Shell.h"
-#include "watch/HostAgreement.h"
 #include "watch/RehearsalClient.h"
-#include "watch/TrustPlan.h"
 #include "watch/Watches.h"
 
 #include <QApplication>

@@ -12,7 +12,7 @@
 #include "ui/setup/StartSetup.h"
 #include "ui/shell/Shell.h"
 #include "ui/widgets/Announcer.h"
-#include "watch/Replay.h"
+#include "watch/replay/Replay.h"
 
 #include <QDragEnterEvent>
 #include <QDropEvent>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/TrustQuestions.h"
 
+#include "trust/AgreementWording.h"
 #include "ui/models/Words.h"
-#include "watch/AgreementWording.h"
 
 #include <QCryptographicHash>
 #include <QFileInfo>

@@ -5,7 +5,7 @@
 #include "base/NamedFile.h"
 #include "base/TypedText.h"
 #include "health/Wording.h"
-#include "watch/HostAgreement.h"
+#include "trust/HostAgreement.h"
 
 #include <QJsonDocument>
 #include <QSocketNotifier>

@@ -11,7 +11,7 @@
 #include "health/Wording.h"
 #include "history/HistoryFolders.h"
 #include "host/SshAccess.h"
-#include "watch/HostAgreement.h"
+#include "trust/HostAgreement.h"
 
 #include <QFileInfo>
 #include <QJsonArray>

@@ -6,8 +6,8 @@
 #include "commands/TrustQuestion.h"
 #include "health/Wording.h"
 #include "history/PrometheusSource.h"
-#include "watch/HostAgreement.h"
-#include "watch/TrustPlan.h"
+#include "trust/HostAgreement.h"
+#include "trust/TrustPlan.h"
 
 namespace rollcall {
 

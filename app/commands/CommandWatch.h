@@ -4,7 +4,7 @@
 
 #include "commands/CommandLine.h"
 #include "demo/DemoCluster.h"
-#include "watch/Agreements.h"
+#include "trust/Agreements.h"
 #include "watch/Watch.h"
 
 #include <memory>

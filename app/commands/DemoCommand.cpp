@@ -3,7 +3,7 @@
 #include "commands/DemoCommand.h"
 
 #include "commands/RehearsalServer.h"
-#include "watch/TrustPlan.h"
+#include "trust/TrustPlan.h"
 
 #include <QSocketNotifier>
 #include <array>

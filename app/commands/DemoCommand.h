@@ -5,7 +5,7 @@
 #include "base/Clock.h"
 #include "commands/Command.h"
 #include "commands/DemoConsole.h"
-#include "watch/Agreements.h"
+#include "trust/Agreements.h"
 
 class QSocketNotifier;
 

@@ -3,7 +3,7 @@
 #include "commands/ReplayCommand.h"
 
 #include "health/Report.h"
-#include "watch/Replay.h"
+#include "watch/replay/Replay.h"
 
 #include <unistd.h>
 

@@ -4,8 +4,8 @@
 
 #include "commands/CommandWatch.h"
 #include "health/Wording.h"
-#include "watch/HostAgreement.h"
-#include "watch/TrustPlan.h"
+#include "trust/HostAgreement.h"
+#include "trust/TrustPlan.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/TrustQuestion.h"
 
-#include "watch/AgreementWording.h"
+#include "trust/AgreementWording.h"
 
 #include <QSocketNotifier>
 #include <array>

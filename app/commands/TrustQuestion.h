@@ -3,7 +3,7 @@
 #pragma once
 
 #include "commands/Command.h"
-#include "watch/Agreements.h"
+#include "trust/Agreements.h"
 
 #include <QByteArray>
 #include <functional>

@@ -6,9 +6,9 @@
 #include "net/SystemProxy.h"
 #include "probe/ProbeRun.h"
 #include "setup/AccessHelp.h"
-#include "watch/AgreementWording.h"
-#include "watch/Agreements.h"
-#include "watch/SecretGate.h"
+#include "trust/AgreementWording.h"
+#include "trust/Agreements.h"
+#include "trust/SecretGate.h"
 
 #include <QTimer>
 

@@ -9,7 +9,8 @@
 #include "net/HttpClient.h"
 #include "net/WebSocket.h"
 #include "secrets/SecretStore.h"
-#include "watch/Agreement.h"
+#include "trust/Agreement.h"
+#include "trust/SecretStores.h"
 
 #include <QObject>
 #include <functional>
@@ -21,14 +22,6 @@ namespace rollcall {
 class Agreements;
 class BundleSource;
 class PrometheusSource;
-
-/// The three places where secrets can be stored. Shared by all watches; in tests, any may be null.
-struct SecretStores
-{
-    SecretStore *keychain = nullptr;
-    SecretStore *environment = nullptr;
-    SecretStore *file = nullptr;
-};
 
 /// Watches one cluster: connects products, scheduler and evaluator, and signals state changes. Used by the window as
 /// well as by `watch` and `check`.

@@ -5,8 +5,8 @@
 #include "net/BodyStream.h"
 #include "probe/HttpSequence.h"
 #include "probe/Session.h"
-#include "watch/LastKnown.h"
 #include "watch/WatchPrivate.h"
+#include "watch/replay/LastKnown.h"
 
 namespace rollcall {
 

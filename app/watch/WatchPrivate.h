@@ -6,10 +6,10 @@
 #include "net/SshTunnel.h"
 #include "probe/Scheduler.h"
 #include "products/Product.h"
+#include "trust/SecretGate.h"
 #include "watch/AnswerRedaction.h"
 #include "watch/CanaryRunner.h"
 #include "watch/RecentAnswers.h"
-#include "watch/SecretGate.h"
 #include "watch/SnapshotBuilder.h"
 #include "watch/Watch.h"
 

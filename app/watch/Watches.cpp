@@ -6,8 +6,8 @@
 #include "history/BackfilledSeries.h"
 #include "history/HistoryFolders.h"
 #include "history/PrometheusSource.h"
+#include "trust/HostAgreement.h"
 #include "watch/GoroutineBaseline.h"
-#include "watch/HostAgreement.h"
 
 #include <QFileInfo>
 #include <QTemporaryDir>

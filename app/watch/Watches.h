@@ -3,7 +3,7 @@
 #pragma once
 
 #include "history/ClusterHistory.h"
-#include "watch/Agreements.h"
+#include "trust/Agreements.h"
 #include "watch/Watch.h"
 
 #include <QObject>

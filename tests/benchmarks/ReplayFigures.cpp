@@ -4,7 +4,7 @@
 #include "history/SampleStore.h"
 #include "support/RecordingMaker.h"
 #include "support/WaitFor.h"
-#include "watch/RecordingReader.h"
+#include "watch/replay/RecordingReader.h"
 
 #include <QFileInfo>
 #include <QTemporaryDir>

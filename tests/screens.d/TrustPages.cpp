@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "screens.d/Stage.h"
 
-#include "watch/Agreements.h"
+#include "trust/Agreements.h"
 
 namespace rollcall::test {
 

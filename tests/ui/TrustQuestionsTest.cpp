@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "WindowFixture.h"
-#include "watch/Agreements.h"
+#include "trust/Agreements.h"
 
 #include "ui/shell/Shell.h"
 #include "ui/widgets/NoticeBar.h"

@@ -4,8 +4,8 @@
 
 #include "base/NamedFile.h"
 #include "base/SavedFile.h"
+#include "trust/TrustPlan.h"
 #include "ui/models/ClusterDraft.h"
-#include "watch/TrustPlan.h"
 
 #include <QPointer>
 

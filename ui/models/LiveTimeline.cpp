@@ -4,8 +4,8 @@
 
 #include "history/FlightRecorder.h"
 #include "history/StoredHistory.h"
-#include "watch/MomentReader.h"
-#include "watch/StoredBoard.h"
+#include "watch/replay/MomentReader.h"
+#include "watch/replay/StoredBoard.h"
 
 #include <array>
 

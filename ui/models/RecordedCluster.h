@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/models/Timeline.h"
-#include "watch/RecordingReader.h"
+#include "watch/replay/RecordingReader.h"
 
 #include <QTemporaryDir>
 

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "ui/models/OpenClusters.h"
-#include "watch/StoredBoard.h"
 #include "watch/Watches.h"
+#include "watch/replay/StoredBoard.h"
 
 namespace rollcall {
 

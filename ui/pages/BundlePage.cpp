@@ -3,6 +3,7 @@
 #include "ui/pages/BundlePage.h"
 
 #include "health/Wording.h"
+#include "trust/AgreementWording.h"
 #include "ui/models/Words.h"
 #include "ui/widgets/BundleForm.h"
 #include "ui/widgets/BundleReport.h"
@@ -11,7 +12,6 @@
 #include "ui/widgets/PageHead.h"
 #include "ui/widgets/TextTableView.h"
 #include "ui/widgets/WrappedLabel.h"
-#include "watch/AgreementWording.h"
 
 #include <QDesktopServices>
 #include <QDir>

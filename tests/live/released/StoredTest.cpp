@@ -14,14 +14,14 @@
 #include "support/FixtureClusters.h"
 #include "support/ScriptedPrompts.h"
 #include "support/WaitFor.h"
+#include "trust/Agreements.h"
+#include "trust/TrustPlan.h"
 #include "ui/Languages.h"
 #include "ui/MainWindow.h"
 #include "ui/models/SavedSession.h"
 #include "ui/pages/BoardPage.h"
 #include "ui/theme/Theme.h"
-#include "watch/Agreements.h"
-#include "watch/Replay.h"
-#include "watch/TrustPlan.h"
+#include "watch/replay/Replay.h"
 
 #include <QApplication>
 #include <QCryptographicHash>

@@ -3,7 +3,7 @@
 // Incidents of a real cluster, replayed to the lines that `watch` prints, against what was true at the time.
 #include "commands/ChangeLines.h"
 #include "places.h"
-#include "watch/Replay.h"
+#include "watch/replay/Replay.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -9,8 +9,8 @@
 #include "support/WaitFor.h"
 #include "unit/watch/Cluster.h"
 #include "watch/GoroutineBaseline.h"
-#include "watch/RecordingReader.h"
-#include "watch/Replay.h"
+#include "watch/replay/RecordingReader.h"
+#include "watch/replay/Replay.h"
 
 #include <QFile>
 #include <QTemporaryDir>

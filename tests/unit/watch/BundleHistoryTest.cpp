@@ -6,7 +6,7 @@
 #include "history/StoredHistory.h"
 #include "support/RecordingMaker.h"
 #include "watch/AnswerRedaction.h"
-#include "watch/LastKnown.h"
+#include "watch/replay/LastKnown.h"
 
 #include <QTemporaryDir>
 #include <gtest/gtest.h>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "watch/Agreements.h"
-#include "watch/TrustPlan.h"
+#include "trust/Agreements.h"
+#include "trust/TrustPlan.h"
 #include "watch/Watch.h"
 
 #include "support/FakeClock.h"

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/HostAgreement.h"
+#include "trust/HostAgreement.h"
 
-#include "watch/AgreementWording.h"
-#include "watch/Agreements.h"
+#include "trust/AgreementWording.h"
+#include "trust/Agreements.h"
 
 #include <QTemporaryDir>
 #include <gmock/gmock.h>

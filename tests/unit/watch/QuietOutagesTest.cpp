@@ -6,7 +6,7 @@
 #include "audit/Audit.h"
 #include "health/Report.h"
 #include "history/FlightRecorder.h"
-#include "watch/Replay.h"
+#include "watch/replay/Replay.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

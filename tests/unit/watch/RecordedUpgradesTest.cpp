@@ -3,7 +3,7 @@
 // Two real rolling upgrades from 5.35.4 to 5.36.1, watched at 15 s: what the gates say of them, against what was done.
 #include "guide/gates/Gate.h"
 #include "places.h"
-#include "watch/Replay.h"
+#include "watch/replay/Replay.h"
 
 #include <gtest/gtest.h>
 

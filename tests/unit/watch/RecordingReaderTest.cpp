@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/RecordingReader.h"
+#include "watch/replay/RecordingReader.h"
 
 #include "health/Report.h"
 #include "support/RecordingMaker.h"

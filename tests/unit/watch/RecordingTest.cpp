@@ -12,8 +12,8 @@
 #include "support/TestSecrets.h"
 #include "support/WaitFor.h"
 #include "watch/AnswerRedaction.h"
-#include "watch/Replay.h"
 #include "watch/SnapshotBuilder.h"
+#include "watch/replay/Replay.h"
 
 #include <QCryptographicHash>
 #include <QFile>

@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/SecretGate.h"
+#include "trust/SecretGate.h"
 
 #include "gossip/MembershipQuery.h"
 #include "probe/Session.h"
 #include "support/FakeClock.h"
 #include "support/PrintTo.h"
-#include "watch/Agreements.h"
+#include "trust/Agreements.h"
 
 #include <gmock/gmock.h>
 

@@ -3,7 +3,7 @@
 // On a slow computer a snapshot takes several events, and answers arrive in between.
 #include "Cluster.h"
 #include "history/FlightRecorder.h"
-#include "watch/Replay.h"
+#include "watch/replay/Replay.h"
 
 #include <QTemporaryDir>
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/TrustPlan.h"
+#include "trust/TrustPlan.h"
 
 #include "support/PrintTo.h"
 

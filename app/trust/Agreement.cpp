@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/Agreement.h"
+#include "trust/Agreement.h"
 
 #include "base/JsonReading.h"
 

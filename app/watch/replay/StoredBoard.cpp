@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/StoredBoard.h"
+#include "watch/replay/StoredBoard.h"
 
 #include "history/FlightRecorder.h"
 #include "history/ObservationSamples.h"

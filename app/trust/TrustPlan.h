@@ -3,7 +3,7 @@
 #pragma once
 
 #include "products/Product.h"
-#include "watch/Agreement.h"
+#include "trust/Agreement.h"
 
 #include <functional>
 #include <map>

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/LastKnown.h"
+#include "watch/replay/LastKnown.h"
 
 #include "health/Report.h"
-#include "watch/Replay.h"
+#include "watch/replay/Replay.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/Result.h"
-#include "watch/Agreement.h"
+#include "trust/Agreement.h"
 
 #include <QString>
 #include <memory>

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/SecretGate.h"
+#include "trust/SecretGate.h"
 
 #include "gossip/Requests.h"
-#include "watch/Agreements.h"
+#include "trust/Agreements.h"
 
 #include <algorithm>
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "watch/SecretReader.h"
-#include "watch/TrustPlan.h"
+#include "trust/SecretReader.h"
+#include "trust/TrustPlan.h"
 
 #include <functional>
 #include <map>

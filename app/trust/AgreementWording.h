@@ -3,7 +3,7 @@
 #pragma once
 
 #include "health/Wording.h"
-#include "watch/Agreement.h"
+#include "trust/Agreement.h"
 
 namespace rollcall {
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/Replay.h"
+#include "watch/replay/Replay.h"
 
 #include "health/PlannedWorkJson.h"
 #include "health/StateBuilder.h"

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/Agreements.h"
+#include "trust/Agreements.h"
 
 #include "base/FileLock.h"
 #include "base/JsonReading.h"
-#include "watch/TrustPlan.h"
+#include "trust/TrustPlan.h"
 
 #include <QDir>
 #include <QFile>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "host/HostCommand.h"
-#include "watch/Agreement.h"
+#include "trust/Agreement.h"
 
 #include <vector>
 

@@ -3,7 +3,9 @@
 #pragma once
 
 #include "cluster/ClusterFile.h"
-#include "watch/Watch.h"
+#include "base/Clock.h"
+#include "cluster/ClusterFile.h"
+#include "trust/SecretStores.h"
 
 #include <functional>
 #include <map>

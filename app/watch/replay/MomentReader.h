@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "watch/RecordingReader.h"
+#include "watch/replay/RecordingReader.h"
 
 #include <atomic>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "history/Series.h"
-#include "watch/Replay.h"
+#include "watch/replay/Replay.h"
 
 #include <QObject>
 #include <QThread>
