@@ -7,11 +7,9 @@ target_include_directories(rollcall_models PUBLIC ${CMAKE_SOURCE_DIR})
 target_precompile_headers(rollcall_models REUSE_FROM rollcall_health)
 set_target_properties(rollcall_models PROPERTIES LINKER_LANGUAGE CXX)
 
-file(GLOB_RECURSE ui_sources CONFIGURE_DEPENDS pages/*.cpp pages/*.h tiles/*.cpp tiles/*.h dialogs/*.cpp dialogs/*.h
-     theme/*.cpp theme/*.h widgets/*.cpp widgets/*.h charts/*.cpp charts/*.h panels/*.cpp panels/*.h shell/*.cpp
-     shell/*.h setup/*.cpp setup/*.h help/*.cpp help/*.h)
-file(GLOB shell_sources CONFIGURE_DEPENDS *.cpp *.h)
-add_library(rollcall_ui STATIC ${ui_sources} ${shell_sources})
+file(GLOB_RECURSE ui_sources CONFIGURE_DEPENDS *.cpp *.h)
+list(REMOVE_ITEM ui_sources ${model_sources})
+add_library(rollcall_ui STATIC ${ui_sources})
 target_link_libraries(rollcall_ui PUBLIC rollcall_models rollcall_setup Qt6::Widgets Qt6::Svg Qt6::Charts Qt6::DBus)
 rollcall_precompile(rollcall_ui ${CMAKE_SOURCE_DIR}/installer/cmake/pch_ui.h)
 set_target_properties(rollcall_ui PROPERTIES LINKER_LANGUAGE CXX)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/SecretQuestions.h"
 
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 #include "ui/MainWindow.h"
 #include "ui/dialogs/KeychainDialog.h"
 #include "ui/dialogs/SecretDialog.h"

@@ -4,8 +4,8 @@
 
 #include "audit/Check.h"
 #include "audit/HostAnswers.h"
-#include "health/ClusterState.h"
-#include "health/Wording.h"
+#include "health/state/ClusterState.h"
+#include "health/wording/Wording.h"
 
 #include <QJsonObject>
 #include <vector>

@@ -4,10 +4,10 @@
 
 #include "audit/Check.h"
 #include "audit/HostAnswers.h"
-#include "health/ClusterState.h"
-#include "health/Phrases.h"
-#include "health/Wording.h"
 #include "health/catalogue/Steps.h"
+#include "health/state/ClusterState.h"
+#include "health/wording/Phrases.h"
+#include "health/wording/Wording.h"
 
 #include <array>
 #include <initializer_list>

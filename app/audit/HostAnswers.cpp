@@ -3,7 +3,7 @@
 #include "audit/HostAnswers.h"
 
 #include "base/TypedText.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 
 #include <QRegularExpression>
 

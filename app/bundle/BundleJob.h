@@ -3,7 +3,7 @@
 #pragma once
 
 #include "bundle/BundleFile.h"
-#include "health/Finding.h"
+#include "health/state/Finding.h"
 
 #include <QJsonObject>
 #include <QObject>

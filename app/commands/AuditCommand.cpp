@@ -4,7 +4,7 @@
 
 #include "base/NamedFile.h"
 #include "base/TypedText.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 #include "trust/HostAgreement.h"
 
 #include <QJsonDocument>

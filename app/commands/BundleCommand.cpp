@@ -8,7 +8,7 @@
 #include "bundle/findings/Readme.h"
 #include "guide/rollout/JournalFolder.h"
 #include "health/Report.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 #include "history/HistoryFolders.h"
 #include "host/SshAccess.h"
 #include "trust/HostAgreement.h"

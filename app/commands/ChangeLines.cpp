@@ -4,7 +4,7 @@
 
 #include "health/Causes.h"
 #include "health/Report.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -4,7 +4,7 @@
 
 #include "commands/CommandLine.h"
 #include "commands/Output.h"
-#include "health/ClusterState.h"
+#include "health/state/ClusterState.h"
 
 #include <optional>
 #include <vector>

@@ -12,7 +12,7 @@
 #include "commands/ReplayCommand.h"
 #include "commands/TrustCommand.h"
 #include "commands/WatchCommand.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 
 #include <QCoreApplication>
 #include <QLoggingCategory>

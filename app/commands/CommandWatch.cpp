@@ -4,8 +4,8 @@
 
 #include "cluster/PipedClusterFile.h"
 #include "commands/TrustQuestion.h"
-#include "health/Wording.h"
-#include "history/PrometheusSource.h"
+#include "health/wording/Wording.h"
+#include "history/prometheus/PrometheusSource.h"
 #include "trust/HostAgreement.h"
 #include "trust/TrustPlan.h"
 

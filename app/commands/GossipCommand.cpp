@@ -3,7 +3,7 @@
 #include "commands/GossipCommand.h"
 
 #include "gossip/Requests.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

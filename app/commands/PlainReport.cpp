@@ -3,10 +3,10 @@
 #include "commands/PlainReport.h"
 
 #include "health/Causes.h"
-#include "health/CoverageWording.h"
 #include "health/Healthy.h"
-#include "health/Wording.h"
-#include "health/WorkInProgress.h"
+#include "health/tracking/WorkInProgress.h"
+#include "health/wording/CoverageWording.h"
+#include "health/wording/Wording.h"
 #include "watch/DifferentSettings.h"
 
 namespace rollcall {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "commands/Output.h"
-#include "health/ClusterState.h"
+#include "health/state/ClusterState.h"
 
 #include <QString>
 

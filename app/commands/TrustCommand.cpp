@@ -3,7 +3,7 @@
 #include "commands/TrustCommand.h"
 
 #include "commands/CommandWatch.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 #include "trust/HostAgreement.h"
 #include "trust/TrustPlan.h"
 

@@ -3,8 +3,8 @@
 #include "commands/WatchCommand.h"
 
 #include "health/Report.h"
-#include "history/FlightRecorder.h"
-#include "history/OpenMetrics.h"
+#include "history/prometheus/OpenMetrics.h"
+#include "history/recording/FlightRecorder.h"
 #include "watch/GoroutineBaseline.h"
 
 namespace rollcall {

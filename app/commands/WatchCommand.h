@@ -7,7 +7,7 @@
 #include "commands/CommandWatch.h"
 #include "commands/MetricsServer.h"
 #include "commands/TrustQuestion.h"
-#include "history/IncidentTracker.h"
+#include "history/incidents/IncidentTracker.h"
 
 namespace rollcall {
 

@@ -4,12 +4,12 @@
 
 #include "base/Clock.h"
 #include "cluster/ClusterFile.h"
-#include "health/Climb.h"
-#include "health/Finding.h"
-#include "health/MemberMatcher.h"
-#include "health/PlannedWork.h"
-#include "health/ProxyDistribution.h"
-#include "health/TargetFacts.h"
+#include "health/state/Finding.h"
+#include "health/state/PlannedWork.h"
+#include "health/state/TargetFacts.h"
+#include "health/tracking/Climb.h"
+#include "health/tracking/MemberMatcher.h"
+#include "health/tracking/ProxyDistribution.h"
 
 #include <functional>
 #include <memory>

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "health/Evaluator.h"
-#include "health/TargetTracker.h"
 #include "health/rules/Rules.h"
+#include "health/tracking/TargetTracker.h"
 
 #include <unordered_map>
 

@@ -3,7 +3,7 @@
 // From facts to findings: what the rules get to see, and which of their findings count by now.
 #include "health/Causes.h"
 #include "health/EvaluatorPrivate.h"
-#include "health/WorkInProgress.h"
+#include "health/tracking/WorkInProgress.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 #include "health/Healthy.h"
 
 #include "health/Causes.h"
-#include "health/WorkInProgress.h"
+#include "health/tracking/WorkInProgress.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/ClusterState.h"
+#include "health/state/ClusterState.h"
 
 // What it takes to be called healthy. The absence of alarms is not enough, because alarms can be silenced.
 

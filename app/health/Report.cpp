@@ -3,8 +3,8 @@
 #include "health/Report.h"
 
 #include "health/Causes.h"
-#include "health/CoverageWording.h"
-#include "health/Wording.h"
+#include "health/wording/CoverageWording.h"
+#include "health/wording/Wording.h"
 
 #include <QJsonArray>
 #include <cmath>

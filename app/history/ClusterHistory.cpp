@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/ClusterHistory.h"
 
-#include "history/FlightRecorder.h"
-#include "history/ObservationSamples.h"
-#include "history/SampleStore.h"
 #include "history/StoredHistory.h"
+#include "history/recording/FlightRecorder.h"
+#include "history/samples/ObservationSamples.h"
+#include "history/samples/SampleStore.h"
 
 namespace rollcall {
 

@@ -3,11 +3,11 @@
 #pragma once
 
 #include "base/Clock.h"
-#include "history/EventDetector.h"
-#include "history/IncidentStore.h"
-#include "history/IncidentTracker.h"
-#include "history/Series.h"
 #include "history/WatchObserver.h"
+#include "history/incidents/EventDetector.h"
+#include "history/incidents/IncidentStore.h"
+#include "history/incidents/IncidentTracker.h"
+#include "history/samples/Series.h"
 
 #include <QObject>
 

@@ -3,9 +3,9 @@
 #include "history/StateChange.h"
 
 #include "base/Spreadsheet.h"
-#include "health/PlannedWorkJson.h"
 #include "health/Report.h"
-#include "history/IncidentJson.h"
+#include "health/state/PlannedWorkJson.h"
+#include "history/incidents/IncidentJson.h"
 #include "redaction/Redaction.h"
 
 #include <QJsonArray>

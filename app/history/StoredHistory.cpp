@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/StoredHistory.h"
 
-#include "history/SampleFile.h"
+#include "history/samples/SampleFile.h"
 
 namespace rollcall::storedhistory {
 

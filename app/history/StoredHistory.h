@@ -3,8 +3,8 @@
 #pragma once
 
 #include "base/Result.h"
-#include "history/Incident.h"
-#include "history/Series.h"
+#include "history/incidents/Incident.h"
+#include "history/samples/Series.h"
 
 #include <QString>
 

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/Climb.h"
-#include "health/ClusterState.h"
-#include "health/Observation.h"
+#include "health/state/ClusterState.h"
+#include "health/state/Observation.h"
+#include "health/tracking/Climb.h"
 #include "probe/ProbeSpec.h"
 
 namespace rollcall {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "notify/NoticeBody.h"
 
-#include "history/IncidentFinding.h"
+#include "history/incidents/IncidentFinding.h"
 
 #include <algorithm>
 

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/ClusterState.h"
-#include "health/Wording.h"
-#include "history/Incident.h"
+#include "health/state/ClusterState.h"
+#include "health/wording/Wording.h"
+#include "history/incidents/Incident.h"
 
 #include <QCoreApplication>
 

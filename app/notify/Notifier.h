@@ -3,8 +3,8 @@
 #pragma once
 
 #include "base/Clock.h"
-#include "health/Wording.h"
-#include "history/Incident.h"
+#include "health/wording/Wording.h"
+#include "history/incidents/Incident.h"
 #include "notify/Notice.h"
 #include "notify/QuietHours.h"
 

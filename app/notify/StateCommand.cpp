@@ -5,7 +5,7 @@
 #include "base/ChildEnvironment.h"
 #include "base/ProcessPrivacy.h"
 #include "health/Report.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 
 #include <QJsonDocument>
 #include <QProcess>

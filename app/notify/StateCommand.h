@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/Clock.h"
-#include "health/ClusterState.h"
+#include "health/state/ClusterState.h"
 
 #include <QByteArray>
 #include <QObject>

@@ -5,8 +5,8 @@
 #include "base/Secret.h"
 #include "bundle/collect/BundleSource.h"
 #include "cluster/ClusterFile.h"
-#include "health/Observation.h"
-#include "health/TargetFacts.h"
+#include "health/state/Observation.h"
+#include "health/state/TargetFacts.h"
 #include "probe/ProbeSpec.h"
 
 #include <memory>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trust/AgreementWording.h"
 
-#include "health/Phrases.h"
+#include "health/wording/Phrases.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -3,7 +3,7 @@
 #include "watch/AnswerRedaction.h"
 
 #include "gossip/MembershipQuery.h"
-#include "health/ObservationTexts.h"
+#include "health/wording/ObservationTexts.h"
 #include "probe/Session.h"
 
 #include <algorithm>

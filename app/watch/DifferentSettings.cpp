@@ -4,7 +4,7 @@
 
 #include "base/MattermostSettings.h"
 #include "health/ConfigDifference.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 #include "products/mattermost/ConfigValues.h"
 #include "redaction/Redaction.h"
 #include "redaction/SettingValues.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/ClusterState.h"
-#include "health/DifferentSetting.h"
+#include "health/state/ClusterState.h"
+#include "health/state/DifferentSetting.h"
 
 namespace rollcall {
 

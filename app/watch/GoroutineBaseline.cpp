@@ -3,9 +3,9 @@
 #include "watch/GoroutineBaseline.h"
 
 #include "history/ClusterHistory.h"
-#include "history/ObservationSamples.h"
-#include "history/PrometheusSource.h"
-#include "history/Series.h"
+#include "history/prometheus/PrometheusSource.h"
+#include "history/samples/ObservationSamples.h"
+#include "history/samples/Series.h"
 #include "watch/Watch.h"
 
 #include <algorithm>

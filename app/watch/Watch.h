@@ -4,7 +4,7 @@
 
 #include "base/Clock.h"
 #include "cluster/ClusterFile.h"
-#include "health/ClusterState.h"
+#include "health/state/ClusterState.h"
 #include "history/WatchObserver.h"
 #include "net/HttpClient.h"
 #include "net/WebSocket.h"

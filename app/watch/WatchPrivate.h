@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "history/PrometheusSource.h"
+#include "history/prometheus/PrometheusSource.h"
 #include "net/SshTunnel.h"
 #include "probe/Scheduler.h"
 #include "products/Product.h"

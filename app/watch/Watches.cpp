@@ -3,9 +3,9 @@
 #include "watch/Watches.h"
 
 #include "base/BackgroundTask.h"
-#include "history/BackfilledSeries.h"
 #include "history/HistoryFolders.h"
-#include "history/PrometheusSource.h"
+#include "history/prometheus/BackfilledSeries.h"
+#include "history/prometheus/PrometheusSource.h"
 #include "trust/HostAgreement.h"
 #include "watch/GoroutineBaseline.h"
 

@@ -4,4 +4,4 @@
 #include "pch.h"
 #include <QtWidgets>
 
-#include "health/ClusterState.h"
+#include "health/state/ClusterState.h"

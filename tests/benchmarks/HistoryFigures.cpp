@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Figures.h"
-#include "history/SampleFile.h"
-#include "history/SampleLines.h"
-#include "history/SampleStore.h"
+#include "history/samples/SampleFile.h"
+#include "history/samples/SampleLines.h"
+#include "history/samples/SampleStore.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Figures.h"
-#include "history/SampleStore.h"
+#include "history/samples/SampleStore.h"
 #include "support/RecordingMaker.h"
 #include "support/WaitFor.h"
 #include "watch/replay/RecordingReader.h"

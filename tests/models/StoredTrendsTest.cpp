@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/StoredTrends.h"
 
-#include "history/SampleStore.h"
+#include "history/samples/SampleStore.h"
 #include "support/FixtureClusters.h"
 #include "support/SyntheticSeries.h"
 #include "support/WaitFor.h"

@@ -3,7 +3,7 @@
 #include "screens.d/Stage.h"
 
 #include "support/ScriptedBundle.h"
-#include "ui/pages/BundlePage.h"
+#include "ui/bundle/BundlePage.h"
 
 #include <QPushButton>
 

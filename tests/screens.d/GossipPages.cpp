@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "screens.d/Stage.h"
 
-#include "ui/pages/GossipPage.h"
-#include "ui/widgets/BeliefMatrixView.h"
-#include "ui/widgets/BeliefPanel.h"
+#include "ui/gossip/BeliefMatrixView.h"
+#include "ui/gossip/BeliefPanel.h"
+#include "ui/gossip/GossipPage.h"
 
 namespace rollcall::test {
 

@@ -4,7 +4,7 @@
 
 #include "support/SyntheticSeries.h"
 #include "ui/charts/TimeChart.h"
-#include "ui/pages/TrendsPage.h"
+#include "ui/trends/TrendsPage.h"
 
 #include <QContextMenuEvent>
 #include <QMenu>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/Climb.h"
+#include "health/tracking/Climb.h"
 
 #include <functional>
 

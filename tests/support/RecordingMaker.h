@@ -3,7 +3,7 @@
 #pragma once
 
 #include "history/ClusterHistory.h"
-#include "history/FlightRecorder.h"
+#include "history/recording/FlightRecorder.h"
 #include "support/FakeClock.h"
 #include "support/FakeHttp.h"
 #include "support/FakeSockets.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/StoredText.h"
 
-#include "history/PackedContent.h"
+#include "history/recording/PackedContent.h"
 
 #include <QFile>
 #include <QSqlDatabase>

@@ -3,4 +3,4 @@
 #pragma once
 #include "pch.h"
 
-#include "health/ClusterState.h"
+#include "health/state/ClusterState.h"

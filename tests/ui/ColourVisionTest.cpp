@@ -3,8 +3,8 @@
 #include "support/ScriptedBundle.h"
 #include "support/WholeWindow.h"
 #include "ui/WindowFixture.h"
+#include "ui/gossip/BeliefMark.h"
 #include "ui/theme/StateShape.h"
-#include "ui/widgets/BeliefMark.h"
 
 #include <QPaintEngine>
 #include <QPainter>

@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "WindowFixture.h"
 
-#include "ui/pages/GossipPage.h"
+#include "ui/gossip/BeliefMatrixView.h"
+#include "ui/gossip/BeliefPanel.h"
+#include "ui/gossip/GossipPage.h"
 #include "ui/shell/Shell.h"
 #include "ui/widgets/Announcer.h"
-#include "ui/widgets/BeliefMatrixView.h"
-#include "ui/widgets/BeliefPanel.h"
 
 #include <QAccessible>
 #include <QClipboard>

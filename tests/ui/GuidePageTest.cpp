@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/pages/GuidePage.h"
 #include "support/GuidedCluster.h"
 #include "support/PrintTo.h"
 #include "support/ScriptedPrompts.h"
 #include "ui/MainWindow.h"
-#include "ui/widgets/GuideSheetView.h"
-#include "ui/widgets/GuideStepList.h"
+#include "ui/guide/GuidePage.h"
+#include "ui/guide/GuideSheetView.h"
+#include "ui/guide/GuideStepList.h"
 #include "ui/widgets/NoticeBar.h"
 
 #include <QApplication>

@@ -3,7 +3,7 @@
 #include "WindowFixture.h"
 
 #include "history/ClusterHistory.h"
-#include "history/FlightRecorder.h"
+#include "history/recording/FlightRecorder.h"
 #include "support/RecordedText.h"
 #include "support/WaitFor.h"
 #include "ui/dialogs/RecordingDialog.h"

@@ -8,7 +8,7 @@
 #include "ui/WindowActions.h"
 #include "ui/charts/TimeChart.h"
 #include "ui/models/Words.h"
-#include "ui/pages/TrendsPage.h"
+#include "ui/trends/TrendsPage.h"
 #include "ui/widgets/NoticeBar.h"
 #include "ui/widgets/TimeBar.h"
 #include "ui/widgets/TimeSlider.h"

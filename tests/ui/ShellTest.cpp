@@ -9,9 +9,9 @@
 #include "ui/charts/TimeChart.h"
 #include "ui/charts/TimePlot.h"
 #include "ui/pages/BoardPage.h"
-#include "ui/pages/TrendsPage.h"
 #include "ui/shell/Rail.h"
 #include "ui/tiles/BoardView.h"
+#include "ui/trends/TrendsPage.h"
 #include "ui/widgets/ProductionFrame.h"
 #include "ui/widgets/TimeSlider.h"
 

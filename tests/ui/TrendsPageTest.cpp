@@ -6,9 +6,9 @@
 #include "support/SyntheticSeries.h"
 #include "ui/charts/TimeChart.h"
 #include "ui/charts/TimePlot.h"
-#include "ui/pages/TrendsPage.h"
-#include "ui/shell/TabOrder.h"
+#include "ui/trends/TrendsPage.h"
 #include "ui/widgets/Announcer.h"
+#include "ui/widgets/TabOrder.h"
 
 #include <QContextMenuEvent>
 #include <QLabel>

@@ -3,9 +3,9 @@
 #include "ui/dialogs/RecordingDialog.h"
 
 #include "base/TypedText.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 #include "history/ClusterHistory.h"
-#include "history/FlightRecorder.h"
+#include "history/recording/FlightRecorder.h"
 #include "ui/help/Help.h"
 #include "ui/models/Words.h"
 #include "ui/widgets/Speech.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "history/RecordingExport.h"
-#include "history/RecordingFile.h"
+#include "history/recording/RecordingExport.h"
+#include "history/recording/RecordingFile.h"
 #include "ui/Prompts.h"
 #include "ui/dialogs/WrappingDialog.h"
 #include "ui/models/OpenClusters.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dialogs/SecretDialog.h"
 
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 #include "secrets/SecretVault.h"
 #include "ui/help/Help.h"
 #include "ui/theme/Theme.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/BeliefBlocks.h"
+#include "health/tracking/BeliefBlocks.h"
 
 #include <QString>
 #include <array>

@@ -3,7 +3,7 @@
 #include "ui/models/ClusterForms.h"
 
 #include "cluster/ClusterKeys.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 #include "ui/models/JsonEditing.h"
 
 #include <QJsonArray>

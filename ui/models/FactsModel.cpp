@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/FactsModel.h"
 
-#include "health/ClusterState.h"
-#include "health/MemberMatcher.h"
+#include "health/state/ClusterState.h"
+#include "health/tracking/MemberMatcher.h"
 #include "ui/models/Words.h"
 
 #include <QLocale>

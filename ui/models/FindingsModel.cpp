@@ -3,7 +3,7 @@
 #include "ui/models/FindingsModel.h"
 
 #include "health/Causes.h"
-#include "health/ClusterState.h"
+#include "health/state/ClusterState.h"
 #include "ui/models/Words.h"
 
 #include <QJsonArray>

@@ -5,7 +5,7 @@
 #include "audit/Audit.h"
 #include "guide/plan/Plan.h"
 #include "guide/procedure/Procedure.h"
-#include "health/ClusterState.h"
+#include "health/state/ClusterState.h"
 
 #include <QObject>
 #include <QSet>

@@ -3,7 +3,7 @@
 #include "ui/models/GuideWords.h"
 
 #include "guide/plan/PlanWording.h"
-#include "health/Phrases.h"
+#include "health/wording/Phrases.h"
 #include "ui/models/CopyText.h"
 #include "ui/models/GuideDraft.h"
 #include "ui/models/Words.h"

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/Headline.h"
 
-#include "health/CoverageWording.h"
 #include "health/Healthy.h"
-#include "health/WorkInProgress.h"
+#include "health/tracking/WorkInProgress.h"
+#include "health/wording/CoverageWording.h"
 #include "ui/models/Silence.h"
 #include "ui/models/Words.h"
 

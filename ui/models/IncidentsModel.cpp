@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/IncidentsModel.h"
 
-#include "history/IncidentFinding.h"
+#include "history/incidents/IncidentFinding.h"
 #include "ui/models/FindingsModel.h"
 #include "ui/models/IncidentTimeline.h"
 #include "ui/models/Words.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "history/Incident.h"
-#include "history/Maintenance.h"
+#include "history/incidents/Incident.h"
+#include "history/incidents/Maintenance.h"
 #include "ui/models/TextTable.h"
 
 namespace rollcall {

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/LiveTimeline.h"
 
-#include "history/FlightRecorder.h"
 #include "history/StoredHistory.h"
+#include "history/recording/FlightRecorder.h"
 #include "watch/replay/MomentReader.h"
 #include "watch/replay/StoredBoard.h"
 

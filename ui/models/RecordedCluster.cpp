@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/RecordedCluster.h"
 
-#include "health/Wording.h"
-#include "history/SampleStore.h"
+#include "health/wording/Wording.h"
+#include "history/samples/SampleStore.h"
 #include "ui/models/Words.h"
 
 #include <QPointer>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/StoredTrends.h"
 
-#include "history/ObservationSamples.h"
+#include "history/samples/ObservationSamples.h"
 
 namespace rollcall {
 

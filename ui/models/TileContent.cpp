@@ -4,7 +4,7 @@
 
 #include "health/Causes.h"
 #include "health/Healthy.h"
-#include "health/WorkInProgress.h"
+#include "health/tracking/WorkInProgress.h"
 #include "ui/models/StoredTrends.h"
 #include "ui/models/Words.h"
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/ClusterState.h"
-#include "history/Series.h"
+#include "health/state/ClusterState.h"
+#include "history/samples/Series.h"
 
 #include <QString>
 #include <array>

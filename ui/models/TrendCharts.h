@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "history/Series.h"
+#include "history/samples/Series.h"
 
 #include <QStringList>
 #include <vector>

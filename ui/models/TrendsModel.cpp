@@ -3,7 +3,7 @@
 #include "ui/models/TrendsModel.h"
 
 #include "base/Spreadsheet.h"
-#include "health/TargetTracker.h"
+#include "health/tracking/TargetTracker.h"
 #include "ui/models/Words.h"
 
 #include <QCoreApplication>

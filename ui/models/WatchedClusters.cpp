@@ -3,7 +3,7 @@
 #include "ui/models/WatchedClusters.h"
 
 #include "bundle/collect/BundleSource.h"
-#include "history/PrometheusSource.h"
+#include "history/prometheus/PrometheusSource.h"
 #include <QCoreApplication>
 
 namespace rollcall {

@@ -3,7 +3,7 @@
 #include "ui/pages/NodePage.h"
 
 #include "health/Causes.h"
-#include "health/WorkInProgress.h"
+#include "health/tracking/WorkInProgress.h"
 #include "ui/models/CopyText.h"
 #include "ui/models/Words.h"
 #include "ui/widgets/JsonView.h"

@@ -3,13 +3,13 @@
 #include "ui/pages/SettingsPage.h"
 
 #include "base/Duration.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 #include "ui/Languages.h"
-#include "ui/shell/TabOrder.h"
 #include "ui/widgets/Mnemonic.h"
 #include "ui/widgets/NotificationSettings.h"
 #include "ui/widgets/PageHead.h"
 #include "ui/widgets/Speech.h"
+#include "ui/widgets/TabOrder.h"
 #include "ui/widgets/WrapLayout.h"
 
 #include <QAction>

@@ -4,7 +4,7 @@
 
 #include "health/Causes.h"
 #include "history/ClusterHistory.h"
-#include "history/IncidentFinding.h"
+#include "history/incidents/IncidentFinding.h"
 #include "ui/dialogs/AcknowledgeDialog.h"
 #include "ui/models/Words.h"
 #include "ui/widgets/StepsView.h"

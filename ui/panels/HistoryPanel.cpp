@@ -3,7 +3,7 @@
 #include "ui/panels/HistoryPanel.h"
 
 #include "history/ClusterHistory.h"
-#include "history/FlightRecorder.h"
+#include "history/recording/FlightRecorder.h"
 #include "ui/widgets/TextTableView.h"
 
 #include <QBoxLayout>

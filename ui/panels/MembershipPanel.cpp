@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/MembershipPanel.h"
 
+#include "ui/gossip/BeliefMatrixView.h"
 #include "ui/models/Timeline.h"
 #include "ui/models/Words.h"
-#include "ui/widgets/BeliefMatrixView.h"
 #include "ui/widgets/WrappedLabel.h"
 
 #include <QBoxLayout>

@@ -11,8 +11,8 @@
 #include "ui/setup/CredentialForm.h"
 #include "ui/setup/FoundServersView.h"
 #include "ui/setup/PastedListView.h"
-#include "ui/shell/TabOrder.h"
 #include "ui/widgets/Speech.h"
+#include "ui/widgets/TabOrder.h"
 #include "ui/widgets/WrapLayout.h"
 #include "ui/widgets/WrappedLabel.h"
 

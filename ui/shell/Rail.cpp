@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/Rail.h"
 
-#include "health/WorkInProgress.h"
+#include "health/tracking/WorkInProgress.h"
 #include "ui/models/Words.h"
 #include "ui/shell/RailButton.h"
 #include "ui/theme/StateShape.h"

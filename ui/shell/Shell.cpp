@@ -9,11 +9,11 @@
 #include "ui/models/Words.h"
 #include "ui/shell/Header.h"
 #include "ui/shell/Rail.h"
-#include "ui/shell/TabOrder.h"
 #include "ui/widgets/GuideBand.h"
 #include "ui/widgets/NoticeBar.h"
 #include "ui/widgets/ProductionFrame.h"
 #include "ui/widgets/Speech.h"
+#include "ui/widgets/TabOrder.h"
 #include "ui/widgets/TimeBar.h"
 
 #include <QAccessible>

@@ -3,7 +3,7 @@
 #include "ui/widgets/ChangesPanel.h"
 
 #include "history/ClusterHistory.h"
-#include "history/FlightRecorder.h"
+#include "history/recording/FlightRecorder.h"
 #include "ui/models/Words.h"
 #include "ui/widgets/TextTableView.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/CommandBox.h"
 
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 #include "ui/widgets/WrappedLabel.h"
 
 #include <QFontDatabase>

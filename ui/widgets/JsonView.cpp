@@ -3,7 +3,7 @@
 #include "ui/widgets/JsonView.h"
 
 #include "base/JsonReading.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/Speech.h"
 
-#include "ui/shell/TabOrder.h"
 #include "ui/widgets/NoticeBar.h"
+#include "ui/widgets/TabOrder.h"
 #include "ui/widgets/WrappedLabel.h"
 
 #include <QAbstractItemView>

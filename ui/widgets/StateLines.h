@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 #include "ui/theme/Theme.h"
 
 #include <QScrollArea>

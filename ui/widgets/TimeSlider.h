@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "history/RecordingOutline.h"
+#include "history/recording/RecordingOutline.h"
 #include "ui/theme/Theme.h"
 
 #include <QSlider>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/Secret.h"
-#include "health/ClusterState.h"
+#include "health/state/ClusterState.h"
 #include "probe/ProbeResult.h"
 
 #include <QByteArrayView>

@@ -5,10 +5,10 @@
 #include "base/Spreadsheet.h"
 #include "bundle/archive/PrivateFolder.h"
 #include "guide/rollout/JournalFolder.h"
-#include "history/IncidentJson.h"
-#include "history/RecordingExport.h"
-#include "history/RecordingRedaction.h"
 #include "history/StoredHistory.h"
+#include "history/incidents/IncidentJson.h"
+#include "history/recording/RecordingExport.h"
+#include "history/recording/RecordingRedaction.h"
 
 #include <QDir>
 #include <QFile>

@@ -4,7 +4,7 @@
 
 #include "bundle/Staging.h"
 #include "bundle/collect/BundleSource.h"
-#include "history/Series.h"
+#include "history/samples/Series.h"
 
 #include <atomic>
 

@@ -4,9 +4,9 @@
 
 #include "base/OwnLog.h"
 #include "bundle/Staging.h"
-#include "health/BeliefBlocks.h"
 #include "health/Report.h"
-#include "health/Wording.h"
+#include "health/tracking/BeliefBlocks.h"
+#include "health/wording/Wording.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

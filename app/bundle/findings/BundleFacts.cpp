@@ -4,7 +4,7 @@
 
 #include "base/JsonReading.h"
 #include "bundle/findings/FlatYaml.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 #include "redaction/Redaction.h"
 #include "redaction/SettingValues.h"
 

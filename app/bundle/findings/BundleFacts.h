@@ -6,7 +6,7 @@
 #include "bundle/BundleFile.h"
 #include "bundle/findings/Goroutines.h"
 #include "cluster/ClusterFile.h"
-#include "health/Finding.h"
+#include "health/state/Finding.h"
 #include "logs/LogScanner.h"
 
 #include <QJsonArray>

@@ -3,7 +3,7 @@
 #include "bundle/findings/Judged.h"
 #include "bundle/findings/Readme.h"
 #include "bundle/findings/TimelineChart.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 
 #include <QCryptographicHash>
 

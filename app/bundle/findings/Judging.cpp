@@ -4,8 +4,8 @@
 
 #include "bundle/findings/Judged.h"
 #include "health/Report.h"
-#include "health/Wording.h"
 #include "health/catalogue/Entry.h"
+#include "health/wording/Wording.h"
 #include "redaction/Redaction.h"
 
 #include <QJsonDocument>

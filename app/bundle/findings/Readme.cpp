@@ -3,7 +3,7 @@
 #include "bundle/findings/Readme.h"
 
 #include "bundle/findings/Judged.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 
 #include <array>
 #include <set>

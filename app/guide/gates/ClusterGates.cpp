@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What several nodes have to agree on: who is a member, which configuration, which migrations.
 #include "guide/gates/Judging.h"
-#include "health/MemberMatcher.h"
+#include "health/tracking/MemberMatcher.h"
 
 #include <QCoreApplication>
 #include <algorithm>

@@ -4,7 +4,7 @@
 
 #include "guide/gates/Proof.h"
 #include "guide/procedure/GuideText.h"
-#include "health/ClusterState.h"
+#include "health/state/ClusterState.h"
 
 #include <map>
 #include <optional>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is asked of the proxy: whether it runs, and whom it leads to.
 #include "guide/gates/Judging.h"
-#include "health/ProxyDistribution.h"
+#include "health/tracking/ProxyDistribution.h"
 
 #include <QCoreApplication>
 #include <algorithm>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "guide/plan/UpgradeData.h"
-#include "health/ClusterState.h"
+#include "health/state/ClusterState.h"
 
 namespace rollcall {
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/plan/PlanWording.h"
-#include "health/Phrases.h"
+#include "health/wording/Phrases.h"
 
 #include <QCoreApplication>
 #include <algorithm>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "guide/plan/Plan.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 
 namespace rollcall {
 

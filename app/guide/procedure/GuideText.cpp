@@ -3,7 +3,7 @@
 #include "guide/procedure/GuideText.h"
 
 #include "base/JsonReading.h"
-#include "health/Phrases.h"
+#include "health/wording/Phrases.h"
 
 #include <QJsonArray>
 #include <cmath>

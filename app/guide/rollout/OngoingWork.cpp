@@ -4,7 +4,7 @@
 
 #include "base/JsonReading.h"
 #include "base/NamedFile.h"
-#include "health/PlannedWorkJson.h"
+#include "health/state/PlannedWorkJson.h"
 
 #include <QDir>
 #include <QFile>

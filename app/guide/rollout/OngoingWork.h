@@ -4,7 +4,7 @@
 
 #include "base/Result.h"
 #include "cluster/ClusterFile.h"
-#include "health/PlannedWork.h"
+#include "health/state/PlannedWork.h"
 
 #include <QString>
 #include <memory>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/RolloutReport.h"
 
-#include "health/Phrases.h"
+#include "health/wording/Phrases.h"
 
 #include <QJsonArray>
 #include <functional>

@@ -4,10 +4,10 @@
 
 #include "base/ShellQuoting.h"
 #include "cluster/NodeAddress.h"
-#include "health/ApiTraffic.h"
 #include "health/ConfigDifference.h"
 #include "health/catalogue/SafeCommands.h"
 #include "health/catalogue/Wso2Steps.h"
+#include "health/tracking/ApiTraffic.h"
 
 #include <QJsonArray>
 #include <algorithm>

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "health/ApiTraffic.h"
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/Reasons.h"
 #include "health/catalogue/Wso2Steps.h"
+#include "health/tracking/ApiTraffic.h"
 
 #include <QCoreApplication>
 

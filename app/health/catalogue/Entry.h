@@ -3,9 +3,9 @@
 #pragma once
 
 #include "health/Codes.h"
-#include "health/Finding.h"
 #include "health/catalogue/AdviceContext.h"
 #include "health/catalogue/FindingText.h"
+#include "health/state/Finding.h"
 
 #include <array>
 #include <initializer_list>

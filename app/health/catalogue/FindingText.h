@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/Finding.h"
-#include "health/Phrases.h"
+#include "health/state/Finding.h"
+#include "health/wording/Phrases.h"
 
 #include <QJsonObject>
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/rules/Rules.h"
 
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 
 #include <algorithm>
 #include <set>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "health/Median.h"
 #include "health/rules/Rules.h"
+#include "health/tracking/Median.h"
 
 #include <algorithm>
 #include <cmath>

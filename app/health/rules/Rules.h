@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/Belief.h"
-#include "health/Finding.h"
-#include "health/MemberMatcher.h"
-#include "health/ProxyDistribution.h"
-#include "health/TargetTracker.h"
+#include "health/state/Belief.h"
+#include "health/state/Finding.h"
+#include "health/tracking/MemberMatcher.h"
+#include "health/tracking/ProxyDistribution.h"
+#include "health/tracking/TargetTracker.h"
 
 #include <QJsonArray>
 #include <functional>

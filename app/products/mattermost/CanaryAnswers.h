@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/Secret.h"
-#include "health/Observation.h"
+#include "health/state/Observation.h"
 
 #include <QByteArray>
 #include <QString>

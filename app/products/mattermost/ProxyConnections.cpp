@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "health/ProxyDistribution.h"
+#include "health/tracking/ProxyDistribution.h"
 #include "products/Common.h"
 #include "products/mattermost/CanaryAnswers.h"
 #include "products/mattermost/Mattermost.h"

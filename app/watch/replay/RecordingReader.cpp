@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/replay/RecordingReader.h"
 
-#include "history/EventDetector.h"
-#include "history/ObservationSamples.h"
 #include "history/StoreThread.h"
+#include "history/incidents/EventDetector.h"
+#include "history/samples/ObservationSamples.h"
 
 #include <QDeadlineTimer>
 #include <QMutex>

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "base/Result.h"
-#include "health/ClusterState.h"
-#include "history/RecordingOutline.h"
+#include "health/state/ClusterState.h"
+#include "history/recording/RecordingOutline.h"
 #include "probe/ProbeResult.h"
 
 #include <QDateTime>

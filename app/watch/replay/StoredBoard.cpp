@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/replay/StoredBoard.h"
 
-#include "history/FlightRecorder.h"
-#include "history/ObservationSamples.h"
+#include "history/recording/FlightRecorder.h"
+#include "history/samples/ObservationSamples.h"
 
 namespace rollcall::storedboard {
 

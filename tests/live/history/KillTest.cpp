@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "history/SampleStore.h"
+#include "history/samples/SampleStore.h"
 #include "support/WaitFor.h"
 
 #include <QCoreApplication>

@@ -4,7 +4,7 @@
 #include "ReleasedFiles.h"
 
 #include "commands/CommandLine.h"
-#include "health/Finding.h"
+#include "health/state/Finding.h"
 #include "live/commands/Program.h"
 
 #include <QRegularExpression>

@@ -3,7 +3,7 @@
 // The built-in cluster's leak, watched over its real ports while the time is made: announced before the threshold, with
 // a time that proves right.
 #include "demo/DemoCluster.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 #include "support/FakeClock.h"
 #include "support/FakeHttp.h"
 #include "unit/demo/Client.h"

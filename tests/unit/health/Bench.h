@@ -4,9 +4,9 @@
 
 #include "health/Evaluator.h"
 #include "health/Report.h"
-#include "health/Stabilizer.h"
 #include "health/StateBuilder.h"
-#include "health/Wording.h"
+#include "health/tracking/Stabilizer.h"
+#include "health/wording/Wording.h"
 #include "support/PrintTo.h"
 
 #include <QJsonArray>

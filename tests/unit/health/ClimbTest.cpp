@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "health/Climb.h"
+#include "health/tracking/Climb.h"
 
-#include "health/LineFit.h"
+#include "health/tracking/LineFit.h"
 #include "support/ClimbWatch.h"
 #include "support/GoroutineSeries.h"
 

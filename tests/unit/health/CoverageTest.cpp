@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The report says what was checked, and what fails on this side is never OK.
 #include "Bench.h"
-#include "health/CoverageWording.h"
+#include "health/wording/CoverageWording.h"
 
 using namespace rollcall;
 using namespace rollcall::test;

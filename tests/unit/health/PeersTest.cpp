@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Bench.h"
 
-#include "health/TargetTracker.h"
+#include "health/tracking/TargetTracker.h"
 
 #include <cmath>
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is done to a cluster on purpose alarms nobody, and hides nothing else.
 #include "Bench.h"
-#include "health/WorkInProgress.h"
+#include "health/tracking/WorkInProgress.h"
 
 using namespace rollcall;
 using namespace rollcall::test;

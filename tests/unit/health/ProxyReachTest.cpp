@@ -3,7 +3,7 @@
 // The nodes that the proxy reaches now, as opposed to minutes ago.
 #include "Bench.h"
 
-#include "health/ProxyDistribution.h"
+#include "health/tracking/ProxyDistribution.h"
 
 using namespace rollcall;
 using namespace rollcall::test;

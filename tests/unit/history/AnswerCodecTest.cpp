@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "history/AnswerCodec.h"
+#include "history/recording/AnswerCodec.h"
 
 #include <QRandomGenerator>
 #include <gtest/gtest.h>

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/ClusterHistory.h"
 
-#include "history/FlightRecorder.h"
 #include "history/HistoryFolders.h"
-#include "history/ObservationSamples.h"
+#include "history/recording/FlightRecorder.h"
+#include "history/samples/ObservationSamples.h"
 #include "probe/ProbeSpec.h"
 #include "support/FakeClock.h"
 #include "support/WaitFor.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "history/FlightRecorder.h"
+#include "history/recording/FlightRecorder.h"
 
 #include "history/ClusterHistory.h"
 #include "support/FakeClock.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "history/IncidentStore.h"
+#include "history/incidents/IncidentStore.h"
 
 #include "support/WaitFor.h"
 

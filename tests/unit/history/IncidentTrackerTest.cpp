@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "history/IncidentTracker.h"
+#include "history/incidents/IncidentTracker.h"
 
 #include "cluster/ClusterFile.h"
-#include "history/IncidentJson.h"
+#include "history/incidents/IncidentJson.h"
 
 #include <QJsonArray>
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "history/BackfilledSeries.h"
-#include "history/PrometheusSource.h"
+#include "history/prometheus/BackfilledSeries.h"
+#include "history/prometheus/PrometheusSource.h"
 #include "support/FakeClock.h"
 #include "support/FakeHttp.h"
 #include "support/PrintTo.h"

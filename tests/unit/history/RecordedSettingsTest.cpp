@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "history/RecordingFile.h"
-#include "history/RecordingRedaction.h"
+#include "history/recording/RecordingFile.h"
+#include "history/recording/RecordingRedaction.h"
 #include "support/StoredText.h"
 
 #include <QTemporaryDir>

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "history/SampleStore.h"
+#include "history/samples/SampleStore.h"
 
-#include "history/SampleFile.h"
-#include "history/SampleLines.h"
+#include "history/samples/SampleFile.h"
+#include "history/samples/SampleLines.h"
 #include "support/WaitFor.h"
 
 #include <QFile>

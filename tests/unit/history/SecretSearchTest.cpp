@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A run of all tests ends by searching what they wrote for their own secrets: here one is planted, and has to be found.
-#include "history/PackedContent.h"
+#include "history/recording/PackedContent.h"
 #include "support/StoredText.h"
 #include "support/TestSecrets.h"
 

@@ -3,8 +3,8 @@
 #include "unit/watch/Cluster.h"
 
 #include "history/ClusterHistory.h"
-#include "history/FlightRecorder.h"
-#include "history/SampleStore.h"
+#include "history/recording/FlightRecorder.h"
+#include "history/samples/SampleStore.h"
 #include "support/WaitFor.h"
 
 #include <QDir>

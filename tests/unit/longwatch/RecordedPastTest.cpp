@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The days before that a watch measured a climb by, in its recording.
-#include "history/FlightRecorder.h"
-#include "history/ObservationSamples.h"
-#include "history/PackedContent.h"
+#include "history/recording/FlightRecorder.h"
+#include "history/recording/PackedContent.h"
+#include "history/samples/ObservationSamples.h"
 #include "support/RecordedText.h"
 #include "support/SyntheticSeries.h"
 #include "support/WaitFor.h"

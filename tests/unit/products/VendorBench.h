@@ -5,7 +5,7 @@
 #include "health/Evaluator.h"
 #include "health/Report.h"
 #include "health/StateBuilder.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 #include "probe/HttpSequence.h"
 #include "probe/Session.h"
 #include "unit/products/Asking.h"

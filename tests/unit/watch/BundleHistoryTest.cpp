@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a bundle takes from a real recording.
 #include "bundle/collect/HistoryFiles.h"
-#include "history/IncidentStore.h"
 #include "history/StoredHistory.h"
+#include "history/incidents/IncidentStore.h"
 #include "support/RecordingMaker.h"
 #include "watch/AnswerRedaction.h"
 #include "watch/replay/LastKnown.h"

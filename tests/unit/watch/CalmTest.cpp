@@ -3,7 +3,7 @@
 // A whole watch through one fault: one sentence when it begins, one when it is over. The parameter seeds the schedule.
 #include "Cluster.h"
 
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 
 #include <random>
 

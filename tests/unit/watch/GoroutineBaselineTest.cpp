@@ -3,8 +3,8 @@
 #include "watch/GoroutineBaseline.h"
 
 #include "Cluster.h"
-#include "history/ObservationSamples.h"
-#include "history/PrometheusSource.h"
+#include "history/prometheus/PrometheusSource.h"
+#include "history/samples/ObservationSamples.h"
 #include "support/SyntheticSeries.h"
 #include "support/WaitFor.h"
 

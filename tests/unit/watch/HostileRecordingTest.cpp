@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Recordings come by mail. One that was made to do harm is refused before it does any.
-#include "history/PackedContent.h"
+#include "history/recording/PackedContent.h"
 #include "support/RecordingMaker.h"
 #include "support/WaitFor.h"
 #include "watch/replay/RecordingReader.h"

@@ -5,7 +5,7 @@
 
 #include "audit/Audit.h"
 #include "health/Report.h"
-#include "history/FlightRecorder.h"
+#include "history/recording/FlightRecorder.h"
 #include "watch/replay/Replay.h"
 
 #include <QJsonArray>

@@ -3,7 +3,7 @@
 // What a watch does once a server has refused a password, a role or a gossip query.
 #include "Cluster.h"
 
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 #include "support/WaitFor.h"
 #include "watch/WatchBundleSource.h"
 

@@ -4,9 +4,9 @@
 // a watch shows or keeps holds one.
 #include "Cluster.h"
 #include "health/Report.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 #include "history/ClusterHistory.h"
-#include "history/FlightRecorder.h"
+#include "history/recording/FlightRecorder.h"
 #include "support/RepeatedSecret.h"
 #include "support/SecretForms.h"
 #include "support/StoredText.h"

@@ -3,8 +3,8 @@
 #include "watch/replay/Replay.h"
 
 #include "Cluster.h"
-#include "health/Wording.h"
-#include "history/FlightRecorder.h"
+#include "health/wording/Wording.h"
+#include "history/recording/FlightRecorder.h"
 #include "support/WaitFor.h"
 
 #include <QFile>

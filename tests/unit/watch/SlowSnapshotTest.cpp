@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // On a slow computer a snapshot takes several events, and answers arrive in between.
 #include "Cluster.h"
-#include "history/FlightRecorder.h"
+#include "history/recording/FlightRecorder.h"
 #include "watch/replay/Replay.h"
 
 #include <QTemporaryDir>

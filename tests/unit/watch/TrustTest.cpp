@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/Report.h"
-#include "health/Wording.h"
+#include "health/wording/Wording.h"
 #include "unit/watch/Cluster.h"
 
 #include <QJsonArray>

@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cluster/ClusterFile.h"
+#include "health/state/Belief.h"
+#include "health/state/Finding.h"
+#include "health/state/PlannedWork.h"
+#include "health/state/ProxyShare.h"
+#include "health/state/TargetFacts.h"
+
+#include <QDateTime>
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace rollcall {
+
+/// The state of one target at one moment. Immutable and shared: consecutive snapshots hold the same pointer while
+/// a target does not change.
+struct TargetState
+{
+    TargetId id;
+    TargetSettings settings;
+    State state = State::Unknown;
+    TargetFacts facts;
+    std::vector<Finding> findings; ///< those that name this target, worst first
+    // Derived for display and reports; absent means unknown.
+    std::optional<QString> version;
+    std::optional<QString> build;
+    std::optional<QString> configHash;
+    std::optional<QString> clientConfigHash;
+    std::optional<QString> schemaVersion;
+    std::optional<QString> hostname;
+    std::optional<QString> clusterId;
+    std::optional<QString> gossipAddress;
+    std::optional<double> goroutines;
+    std::optional<double> threads; ///< for products without goroutines
+    std::optional<QString> searchBackend;
+    std::optional<double> latencyMs;
+    std::optional<Milliseconds> clockOffset;
+    std::optional<QDateTime> certificateExpiresAt;
+    std::optional<BeliefRow> listed;              ///< last member list read from its API; absent: never read
+    std::optional<BeliefRow> held;                ///< last member list read from its gossip layer; absent: never read
+    std::optional<std::vector<TargetId>> sees;    ///< nodes: the members it lists, itself included; absent: unknown
+    std::optional<std::vector<TargetId>> reaches; ///< proxy: the nodes it was seen to reach; absent: unknown
+    std::optional<ProxyShare> httpShare;          ///< proxy: distribution of new connections among the nodes
+    std::optional<ProxyShare> websocketShare;     ///< the same for WebSockets
+    /// Proxy: when each connection was made and which node it reached. Oldest first.
+    std::vector<ProxiedConnection> httpConnections;
+    std::vector<ProxiedConnection> websocketConnections;
+    bool isPresumedLeader = false; ///< lowest cluster id among those listed; presumed, because no endpoint reports it
+    TimePoint updatedAt;           ///< time of its newest answer; ages are counted from here
+    bool hasAnswered = false;      ///< whether updatedAt is valid
+};
+
+using TargetStatePtr = std::shared_ptr<const TargetState>;
+
+/// The state of one cluster at one moment, as shown by the window and printed by the commands. Immutable.
+struct ClusterState
+{
+    std::shared_ptr<const ClusterFile> file;
+    State state = State::Unknown;
+    bool isOffline = false;
+    bool isPaused = false;
+    bool isFirstSweep = true;            ///< not every target has been queried yet
+    std::vector<TargetStatePtr> targets; ///< by TargetId
+    std::vector<Finding> findings;       ///< all findings, each once, worst first
+    PlannedWork plannedWork;             ///< work in progress on the cluster
+    /// What people are told; see stableOf(). Null: this state itself.
+    std::shared_ptr<const ClusterState> stable;
+    /// When the stable state last changed to people. Invalid for a single round.
+    QDateTime changedAt;
+    TimePoint at;
+    QDateTime startedAt;
+    QDateTime utc;
+
+    const TargetState &target(TargetId id) const { return *targets[id.index()]; }
+};
+
+using ClusterStatePtr = std::shared_ptr<const ClusterState>;
+
+/// The state as people are told of it: by the sentence, incidents, notifications and `watch`. It contains only what is
+/// certain, and does not change while an answer is pending that may explain a change. See Stabilizer.
+inline const ClusterState &stableOf(const ClusterState &state)
+{
+    return state.stable ? *state.stable : state;
+}
+inline ClusterStatePtr stableOf(const ClusterStatePtr &state)
+{
+    return state->stable ? state->stable : state;
+}
+
+} // namespace rollcall

@@ -1,0 +1,231 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/state/Coverage.h"
+
+#include <algorithm>
+#include <array>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+enum class Needs { Nothing, Token, Login, TokenOrLogin };
+
+/// The probe that tells of one aspect of a product.
+struct Source
+{
+    Aspect aspect;
+    QString probe = {};
+    Needs needs = Needs::Nothing;
+};
+
+/// Besides its health and its proxy, which every product has.
+const std::vector<Source> &sourcesOf(const QString &product)
+{
+    static const std::map<QString, std::vector<Source>> products{
+        {u"mattermost"_s,
+         {{Aspect::Version, u"ping.enhanced"_s},
+          {Aspect::Membership, u"cluster.status"_s, Needs::Token},
+          {Aspect::Configuration, u"cluster.status"_s, Needs::Token},
+          {Aspect::Metrics, u"metrics"_s},
+          {Aspect::Database, u"ping.enhanced"_s},
+          {Aspect::Logs}}},
+        {u"gitlab"_s,
+         {{Aspect::Version, u"version"_s, Needs::Token},
+          {Aspect::Metrics, u"metrics"_s},
+          {Aspect::Database, u"readiness.all"_s},
+          {Aspect::Logs}}},
+        {u"portus"_s,
+         {{Aspect::Version, u"version"_s, Needs::TokenOrLogin}, {Aspect::Database, u"health"_s}, {Aspect::Logs}}},
+        {u"wso2-apim"_s, {{Aspect::Version, u"version"_s}, {Aspect::Database, u"datasources"_s}, {Aspect::Logs}}},
+        {u"wso2-mi"_s,
+         {{Aspect::Version, u"management"_s},
+          {Aspect::Configuration, u"applications"_s, Needs::Login},
+          {Aspect::Metrics, u"metrics"_s},
+          {Aspect::Logs}}}};
+    static const std::vector<Source> none;
+    const auto found = products.find(product);
+    return found == products.end() ? none : found->second;
+}
+
+bool isOnThisSide(NetFailure failure)
+{
+    return failure == NetFailure::BadRequest || failure == NetFailure::ProxyFailed;
+}
+
+Gap gapOf(const Outcome &outcome)
+{
+    switch (outcome.kind) {
+    case Outcome::Kind::Answered: // but says nothing of this aspect
+    case Outcome::Kind::Absent:
+        return Gap::NotOffered;
+    case Outcome::Kind::Rejected:
+        return Gap::Rejected;
+    case Outcome::Kind::Forbidden:
+    case Outcome::Kind::NotAllowed:
+        return Gap::Forbidden;
+    case Outcome::Kind::Failed:
+        return isOnThisSide(outcome.failure) ? Gap::NotSent : Gap::NoUsableAnswer;
+    case Outcome::Kind::Malformed:
+    case Outcome::Kind::Unexpected:
+    case Outcome::Kind::TooLarge:
+    case Outcome::Kind::RateLimited:
+        break;
+    }
+    return Gap::NoUsableAnswer;
+}
+
+/// A target that is down has been checked, too.
+std::optional<Gap> healthGap(const TargetState &target)
+{
+    const TargetFacts &facts = target.facts;
+    if (facts.reachability.kind == Reachability::Kind::Unknown)
+        return Gap::NotAskedYet;
+    if (!facts.reachability.isLive() && isOnThisSide(facts.reachability.failure))
+        return Gap::NotSent;
+    if (facts.reachability.kind == Reachability::Kind::Doubtful)
+        return Gap::NoUsableAnswer;
+    // Much of what is asked of a proxy goes over WebSockets, which an HTTP proxy on this side may refuse.
+    if (facts.reachability.isLive() && target.settings.isProxy &&
+        std::ranges::any_of(facts.outcomes, [](const auto &entry) { return isOnThisSide(entry.second.failure); }))
+        return Gap::NotSent;
+    if (!facts.reachability.isLive() || target.settings.isProxy || newestHealth(facts) ||
+        target.state == State::Critical)
+        return std::nullopt;
+    for (const auto &[probe, outcome] : facts.outcomes) {
+        const auto spec = facts.specs.find(probe);
+        if (spec != facts.specs.end() && spec->second->isPrimary && !outcome.answered())
+            return gapOf(outcome);
+    }
+    return Gap::NoUsableAnswer;
+}
+
+bool isDatabaseKnown(const TargetState &node, const Source &source)
+{
+    const auto isDatabase = [](const Component &component) { return component.name == "database"_L1; };
+    for (const HealthFact *health : {current(node.facts.deepHealth), current(node.facts.health)}) {
+        if (health && std::ranges::any_of(health->components, isDatabase))
+            return true;
+    }
+    const auto listed = node.facts.components.find(source.probe); // only failures are listed there
+    return (listed != node.facts.components.end() && listed->second.isCurrent) ||
+           std::ranges::any_of(node.findings, [](const Finding &finding) {
+               return finding.code == Code::ComponentFailed && finding.evidence["component"_L1] == "database"_L1;
+           });
+}
+
+bool isConfigurationKnown(const ClusterState &state, const TargetState &node, const Source &source)
+{
+    const MembershipFact *list = current(node.facts.membership);
+    if (!list) {
+        const auto settings = node.facts.settings.find(source.probe);
+        return node.configHash || (settings != node.facts.settings.end() && settings->second.isCurrent);
+    }
+    // A single server has nothing to differ from.
+    return node.configHash || state.file->nodes.size() == 1 ||
+           std::ranges::count_if(list->members, [](const Member &row) { return !row.configHash.isEmpty(); }) > 1;
+}
+
+bool isKnown(const ClusterState &state, const TargetState &node, const Source &source)
+{
+    switch (source.aspect) {
+    case Aspect::Version:
+        return node.version.has_value();
+    case Aspect::Membership:
+        return node.sees.has_value();
+    case Aspect::Configuration:
+        return isConfigurationKnown(state, node, source);
+    case Aspect::Metrics:
+        return current(node.facts.metrics) && !node.facts.metrics->value.isProfile;
+    case Aspect::Database:
+        return isDatabaseKnown(node, source);
+    case Aspect::Health:
+    case Aspect::Proxy:
+    case Aspect::Logs:
+        break;
+    }
+    return false;
+}
+
+/// For a node that answers.
+std::optional<Gap> gapOf(const ClusterState &state, const TargetState &node, const Source &source)
+{
+    if (isKnown(state, node, source))
+        return std::nullopt;
+    const TargetSettings &settings = node.settings;
+    if (source.needs == Needs::Token && !settings.token)
+        return Gap::NoToken;
+    if (!settings.login && (source.needs == Needs::Login || (source.needs == Needs::TokenOrLogin && !settings.token)))
+        return Gap::NoLogin;
+    if (std::ranges::any_of(node.facts.missingSecrets,
+                            [&source](const MissingSecret &secret) { return secret.probes.contains(source.probe); }))
+        return Gap::SecretWithheld;
+    if (source.aspect == Aspect::Configuration && current(node.facts.membership))
+        return Gap::NoMembers;
+    if (const auto outcome = node.facts.outcomes.find(source.probe); outcome != node.facts.outcomes.end())
+        return gapOf(outcome->second);
+    if (source.aspect != Aspect::Metrics)
+        return Gap::NotAskedYet;
+    const std::optional<MetricsSettings> &own = state.file->nodes[node.id.index()].metrics;
+    const std::optional<MetricsSettings> &written = own ? own : state.file->metrics;
+    return written && !written->enabled ? Gap::SwitchedOff : Gap::NotAskedYet;
+}
+
+/// Adds up the nodes for one aspect.
+struct Tally
+{
+    bool isOffered = false;
+    bool isAnyChecked = false;
+    std::optional<Gap> gap;
+    std::vector<TargetId> nodes;
+
+    void add(TargetId node, std::optional<Gap> its)
+    {
+        isOffered = true;
+        isAnyChecked = isAnyChecked || !its;
+        if (!its)
+            return;
+        gap = std::min(gap.value_or(*its), *its);
+        nodes.push_back(node);
+    }
+};
+
+} // namespace
+
+std::vector<Coverage> coverageOf(const ClusterState &state)
+{
+    std::array<Tally, static_cast<std::size_t>(Aspect::Logs) + 1> tallies;
+    const auto of = [&tallies](Aspect aspect) -> Tally & { return tallies[static_cast<std::size_t>(aspect)]; };
+    if (!state.file->hasProxy())
+        of(Aspect::Proxy).add({}, Gap::NoPublicUrl);
+    for (const TargetStatePtr &target : state.targets) {
+        of(target->settings.isProxy ? Aspect::Proxy : Aspect::Health)
+            .add(target->id, state.isOffline ? Gap::NotSent : healthGap(*target));
+        if (target->settings.isProxy)
+            continue;
+        for (const Source &source : sourcesOf(target->settings.product)) {
+            of(source.aspect).isOffered = true;
+            if (source.aspect == Aspect::Logs)
+                of(source.aspect).gap = Gap::OnlyInBundles;
+            else if (target->facts.reachability.isLive())
+                of(source.aspect).add(target->id, gapOf(state, *target, source));
+        }
+    }
+    const Tally &health = of(Aspect::Health);
+    const Gap unasked = health.isAnyChecked ? Gap::NoNodeAnswers : health.gap.value_or(Gap::NotAskedYet);
+    std::vector<Coverage> coverage;
+    for (std::size_t i = 0; i < tallies.size(); ++i) {
+        Tally &tally = tallies[i];
+        if (!tally.isOffered)
+            continue;
+        if (tally.isAnyChecked)
+            coverage.push_back({static_cast<Aspect>(i), tally.gap, std::move(tally.nodes)});
+        else
+            coverage.push_back({static_cast<Aspect>(i), tally.gap.value_or(unasked)});
+    }
+    return coverage;
+}
+
+} // namespace rollcall

@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/state/PlannedWork.h"
+
+#include "health/rules/Rules.h"
+#include "health/tracking/WorkInProgress.h"
+
+#include <algorithm>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool isWithin(const std::vector<TargetId> &targets, const std::vector<TargetId> &expected)
+{
+    return !targets.empty() && std::all_of(targets.begin(), targets.end(), [&expected](TargetId id) {
+        return std::find(expected.begin(), expected.end(), id) != expected.end();
+    });
+}
+
+/// Whether the nodes run only the two versions of the upgrade.
+bool isOfUpgrade(const Finding &finding, const PlannedWork::Upgrade &upgrade)
+{
+    const QStringList versions = finding.evidence.value("versions"_L1).toObject().keys();
+    return std::all_of(versions.begin(), versions.end(), [&upgrade](const QString &version) {
+        return version == fit(upgrade.from) || version == fit(upgrade.to);
+    });
+}
+
+void expect(Finding &finding)
+{
+    finding.severity = Severity::Info;
+    finding.isPlanned = true;
+}
+
+} // namespace
+
+void applyPlannedWork(const PlannedWork &expectations, const ClusterFile &file, const QDateTime &utc,
+                      std::vector<ProposedFinding> &findings)
+{
+    if (expectations.isEmpty())
+        return;
+    std::vector<TargetId> worked = nodesInForce(expectations.works, file, utc);
+    std::vector<TargetId> drained = nodesInForce(expectations.drains, file, utc);
+    if (std::max(worked.size(), drained.size()) == file.nodes.size() && file.hasProxy())
+        worked.push_back(file.proxyId()); // during planned downtime it is stopped, or has no node to lead to
+    if (!drained.empty() && file.hasProxy())
+        drained.push_back(file.proxyId()); // the finding names the proxy, too
+    const auto &upgrade = expectations.upgrade;
+    const bool isUpgrading = upgrade && utc < upgrade->since.addMSecs(file.rules.upgradeLimit.count());
+    for (ProposedFinding &each : findings) {
+        Finding &finding = each.finding;
+        if (finding.severity == Severity::Unknown)
+            continue; // trouble on this computer is no part of the work
+        const bool followsVersion = finding.code == Code::SchemaMismatch || finding.code == Code::PluginMismatch;
+        if (isUpgrading && finding.code == Code::VersionMismatch && isOfUpgrade(finding, *upgrade)) {
+            finding.code = Code::UpgradeMixedVersions;
+            finding.evidence.insert(u"from"_s, fit(upgrade->from));
+            finding.evidence.insert(u"to"_s, fit(upgrade->to));
+            expect(finding);
+        } else if ((isUpgrading && followsVersion) || isWithin(finding.targets, worked) ||
+                   (finding.code == Code::ProxyNodeNotReached && isWithin(finding.targets, drained))) {
+            expect(finding);
+        }
+    }
+}
+
+} // namespace rollcall

@@ -1,0 +1,544 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/tracking/Stabilizer.h"
+
+#include "health/Causes.h"
+#include "health/Healthy.h"
+#include "health/catalogue/Entry.h"
+#include "health/wording/Wording.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool contains(const std::vector<TargetId> &targets, TargetId id)
+{
+    return std::find(targets.begin(), targets.end(), id) != targets.end();
+}
+
+/// Whether the finding stays the same problem when other nodes have it: all nodes share the component, or the way to
+/// them.
+bool isShared(const Finding &finding)
+{
+    return entryOf(finding.code).scope == Scope::Cluster || finding.code == Code::ComponentFailed ||
+           finding.code == Code::SelfPath;
+}
+
+bool isAway(Code code)
+{
+    return code == Code::NodeUnreachable || code == Code::ProxyUnreachable;
+}
+
+bool isOutage(Code code)
+{
+    return isAway(code) || code == Code::ProxyError;
+}
+
+/// Whether the finding lists the endpoints whose last answer had some fault. Each of them is asked at its own time.
+bool isOfAnswers(Code code)
+{
+    const Family family = codeFamilies[static_cast<std::size_t>(code)];
+    return (family == Family::Answers || family == Family::Access) && code != Code::AnswerRateLimited;
+}
+
+/// Whether a single good answer removes the finding, though the next one may bring it back.
+bool isFickle(Code code)
+{
+    return isOfAnswers(code) || code == Code::NodeUnhealthy || code == Code::NodeGoroutinesOverThreshold ||
+           code == Code::GoroutinesAbovePeers;
+}
+
+/// Whether it is still the same fault, though it may show on other endpoints or in other requests by now.
+bool isSameFault(const Finding &a, const Finding &b)
+{
+    if (a.code != b.code || a.severity != b.severity || a.targets != b.targets)
+        return false;
+    if (a.code == Code::ProxyError)
+        return a.evidence.value("hanging"_L1) == b.evidence.value("hanging"_L1);
+    if (a.code == Code::ProxyStranger)
+        return a.evidence.value("version"_L1) == b.evidence.value("version"_L1);
+    return isOfAnswers(a.code) || a.code == Code::AnswerRateLimited || isSameToPeople(a, b);
+}
+
+bool isHang(const Finding &finding)
+{
+    return finding.code == Code::ComponentFailed && finding.evidence.contains("timeoutMs"_L1);
+}
+
+/// Whether `next` is how the end of `told` looks until everything has been asked again: a database that answers again
+/// like a hanging file store, a proxy that answers again like one that fails most requests.
+bool mayBeRecovery(const Finding &told, const Finding &next)
+{
+    return (isHang(told) && isHang(next)) || (told.code == Code::ProxyUnreachable && next.code == Code::ProxyError);
+}
+
+/// How long it takes until a second attempt has its answer.
+Milliseconds secondAttempt(const ClusterFile &file)
+{
+    return file.retryAfter + file.timeout;
+}
+
+/// Whether the node answers, but its last member list did not arrive.
+bool isListLate(const TargetStatePtr &target)
+{
+    const TargetFacts &facts = target->facts;
+    if (!facts.reachability.isLive() || !facts.membership)
+        return false;
+    const auto outcome = facts.outcomes.find(facts.membership->probe);
+    return outcome != facts.outcomes.end() && !outcome->second.answered();
+}
+
+/// Whether the target did not answer, and is being asked again.
+bool isAskedAgain(const TargetState &target)
+{
+    const Reachability &reachability = target.facts.reachability;
+    return reachability.kind == Reachability::Kind::Doubtful ||
+           (reachability.kind == Reachability::Kind::Unknown && reachability.lastContactUtc.isValid());
+}
+
+/// The last run of a probe with this mark.
+TimePoint lastRun(const TargetState &target, bool ProbeInfo::*mark)
+{
+    TimePoint last = TimePoint::min();
+    for (const auto &[probe, outcome] : target.facts.outcomes) {
+        const auto spec = target.facts.specs.find(probe);
+        if (spec != target.facts.specs.end() && (*spec->second).*mark)
+            last = std::max(last, outcome.at);
+    }
+    return last;
+}
+
+/// When the node last reported on its components.
+TimePoint reportedAt(const TargetState &target)
+{
+    const TimePoint thorough = lastRun(target, &ProbeInfo::isThorough);
+    return thorough == TimePoint::min() ? lastRun(target, &ProbeInfo::isPrimary) : thorough;
+}
+
+bool isRetried(const TargetState &target)
+{
+    return std::any_of(target.facts.failedRuns.begin(), target.facts.failedRuns.end(), [&](const auto &entry) {
+        const auto spec = target.facts.specs.find(entry.first);
+        return !entry.second.isSure && spec != target.facts.specs.end() && spec->second->isThorough;
+    });
+}
+
+/// How long a finding must hold before it is certain.
+Milliseconds holdOf(const Finding &finding, const ClusterFile &file)
+{
+    if (finding.certainty == Finding::Certainty::Confirmed || entryOf(finding.code).hold == Hold::None)
+        return Milliseconds::zero();
+    // Several nodes that report the same confirm each other.
+    if (finding.code == Code::ComponentFailed && finding.targets.size() > 1)
+        return Milliseconds::zero();
+    return isOfAnswers(finding.code) ? secondAttempt(file) : file.retryAfter;
+}
+
+} // namespace
+
+Stabilizer::Track &Stabilizer::trackOf(const Finding &finding, TimePoint now)
+{
+    Key key{finding.code, isShared(finding) ? std::vector<TargetId>{} : finding.targets, subjectOf(finding)};
+    while (true) {
+        auto place = m_tracks.find(key);
+        if (place == m_tracks.end())
+            place = m_tracks.emplace(key, Track{.finding = finding, .since = now}).first;
+        Track &track = place->second;
+        if (!std::exchange(track.isThere, true))
+            return track;
+        key.subject += u'+'; // another one like it, such as a database of another product
+    }
+}
+
+/// Whether a change has waited for longer than any question takes to answer.
+bool Stabilizer::isTooLong(const ClusterState &state, TimePoint since, Milliseconds hold) const
+{
+    const ClusterFile &file = *state.file;
+    return state.at - since > hold + file.retryAfter + file.interval + file.timeout;
+}
+
+bool Stabilizer::isOfAskedNode(const Finding &finding) const
+{
+    if (isShared(finding))
+        return !m_asked.empty();
+    return std::ranges::any_of(finding.targets, [this](TargetId id) { return m_asked.contains(id); });
+}
+
+/// Whether an answer is pending that may explain the finding, or add other nodes to it.
+bool Stabilizer::isInQuestion(const ClusterState &state, const Finding &finding, TimePoint since) const
+{
+    const Entry &entry = entryOf(finding.code);
+    if (entry.rank == Rank::Computer || finding.code == Code::NodeRestarting)
+        return false;
+    if (isOfAskedNode(finding) || (!m_asked.empty() && (isAway(finding.code) || entry.scope == Scope::Proxy)))
+        return true;
+    if (m_areListsOpen && explains(Code::ClusterSplit, finding.code, true))
+        return true;
+    const auto is = [&](const TargetStatePtr &target, auto condition) {
+        return target->facts.reachability.isLive() && condition(*target);
+    };
+    if (explains(Code::ComponentFailed, finding.code, true) &&
+        std::any_of(state.targets.begin(), state.targets.end(), [&](const auto &t) { return is(t, isRetried); }))
+        return true;
+    if (finding.code == Code::ComponentFailed && !finding.targets.empty()) {
+        const QString &product = state.target(finding.targets.front()).settings.product;
+        return std::any_of(state.targets.begin(), state.targets.end(), [&](const TargetStatePtr &target) {
+            return !target->settings.isProxy && target->settings.product == product &&
+                   !contains(finding.targets, target->id) &&
+                   is(target, [since](const TargetState &node) { return reportedAt(node) < since; });
+        });
+    }
+    if (entry.hold != Hold::Cause || finding.certainty == Finding::Certainty::Confirmed)
+        return false;
+    // A node that has just died still counts as live.
+    return std::any_of(finding.targets.begin(), finding.targets.end(), [&](TargetId id) {
+        return is(state.targets[id.index()],
+                  [since](const TargetState &node) { return node.facts.reachability.lastAnswer < since; });
+    });
+}
+
+bool Stabilizer::mayBegin(const ClusterState &state, const Track &track, const Finding &finding) const
+{
+    if (finding.certainty == Finding::Certainty::Tentative)
+        return false;
+    // At first everything that is known counts, because there is no sentence yet that could stand. But the proxy may
+    // avoid a node that has failed since its first answer, so that finding waits as usual.
+    const bool isEarly = state.at - *m_begunAt < state.file->timeout && finding.code != Code::ProxyNodeNotReached;
+    if (finding.isPlanned || isEarly)
+        return true;
+    const bool isDoubtful = (isHang(finding) || finding.code == Code::ProxyError) &&
+                            std::ranges::any_of(m_tracks, [&finding](const auto &entry) {
+                                return entry.second.isTold && mayBeRecovery(entry.second.finding, finding);
+                            });
+    const ClusterFile &file = *state.file;
+    const Milliseconds hold = isDoubtful ? file.interval + file.retryAfter : holdOf(finding, file);
+    return state.at - track.since >= hold &&
+           (!isInQuestion(state, finding, track.since) || isTooLong(state, track.since, hold));
+}
+
+bool Stabilizer::mayChange(const ClusterState &state, const Track &track, const Finding &finding) const
+{
+    if (finding.isPlanned != track.finding.isPlanned)
+        return true;
+    const Entry &entry = entryOf(finding.code);
+    const bool isExact = entry.hold == Hold::None && entry.scope == Scope::Cluster;
+    const Milliseconds hold = isExact ? Milliseconds::zero() : state.file->retryAfter;
+    if (isTooLong(state, track.otherSince, hold))
+        return true;
+    if (state.at - track.otherSince < hold || isInQuestion(state, finding, track.since))
+        return false;
+    // Every node that was named has reported since.
+    return finding.code != Code::ComponentFailed ||
+           std::all_of(track.finding.targets.begin(), track.finding.targets.end(),
+                       [&](TargetId id) { return reportedAt(*state.targets[id.index()]) >= track.otherSince; });
+}
+
+bool Stabilizer::mayEnd(const ClusterState &state, const Track &track) const
+{
+    if (isTooLong(state, track.otherSince, track.endsAfter))
+        return true;
+    if (state.at - track.otherSince < track.endsAfter || isOfAskedNode(track.finding))
+        return false;
+    // A node that goes from one fault to the next is not healthy in between.
+    if (std::ranges::any_of(track.finding.targets, [this](TargetId id) { return m_ailing.contains(id); }))
+        return false;
+    // What went down together often returns together.
+    return !isOutage(track.finding.code) || m_outagesAskedAt >= track.otherSince;
+}
+
+void Stabilizer::takeFinding(const ClusterState &state, Track &track, const Finding &finding)
+{
+    if (!track.isTold) {
+        track.finding = finding;
+        track.isOther = false;
+        track.isTold = mayBegin(state, track, finding);
+        m_areVersionsOpen = m_areVersionsOpen || (!track.isTold && finding.code == Code::VersionMismatch);
+        return;
+    }
+    track.hasReturned = track.hasReturned || (track.isOther && !track.other);
+    if (isSameFault(track.finding, finding)) {
+        track.finding = finding;
+        track.isOther = false;
+        return;
+    }
+    if (!track.isOther || !track.other || !isSameFault(*track.other, finding)) {
+        track.isOther = true;
+        track.other = finding;
+        track.otherSince = state.at;
+    }
+    if (mayChange(state, track, finding)) {
+        track.finding = finding;
+        track.isOther = false;
+    } else {
+        m_areVersionsOpen = m_areVersionsOpen || finding.code == Code::VersionMismatch;
+    }
+}
+
+/// Whether the proxy only passes on the slow or broken answers of a node.
+bool Stabilizer::isEchoOfNode(const ClusterState &state, const Finding &finding) const
+{
+    if (!isOfAnswers(finding.code) || !state.file->isProxy(finding.targets.front()))
+        return false;
+    return std::ranges::any_of(m_tracks, [&](const auto &entry) {
+        const Track &other = entry.second;
+        return other.finding.code == finding.code && other.finding.targets != finding.targets &&
+               (other.isTold || !isTooLong(state, other.since, Milliseconds::zero()));
+    });
+}
+
+/// Once a fault is certain on one node, it needs no second proof on the others that show it.
+void Stabilizer::beginTogether(const ClusterState &state, const std::set<Code> &begun)
+{
+    for (auto &[key, track] : m_tracks) {
+        if (track.isTold || !track.isThere || track.isEffect || !begun.contains(key.code))
+            continue;
+        const bool isOldCoincidence = track.finding.certainty == Finding::Certainty::Tentative &&
+                                      isTooLong(state, track.since, Milliseconds::zero());
+        track.isTold = !isOldCoincidence && !isOfAskedNode(track.finding);
+    }
+}
+
+void Stabilizer::noteAbsence(const ClusterState &state, Track &track) const
+{
+    constexpr int IntervalsAfterReturn = 4;
+    const ClusterFile &file = *state.file;
+    const Rank rank = entryOf(track.finding.code).rank;
+    track.isOther = true;
+    track.other.reset();
+    track.otherSince = state.at;
+    track.endsAfter = Milliseconds::zero();
+    if (isFickle(track.finding.code))
+        track.endsAfter = secondAttempt(file) + (track.hasReturned ? IntervalsAfterReturn : 0) * file.interval;
+    else if (rank >= Rank::Configuration && rank <= Rank::Membership && std::ranges::any_of(state.targets, isListLate))
+        track.endsAfter = file.interval + secondAttempt(file); // until the list is read again, and confirmed
+}
+
+void Stabilizer::endTracks(const ClusterState &state)
+{
+    bool isAnyEnding = false; // what heals at the same time ends in one step
+    m_outagesAskedAt = TimePoint::max();
+    m_ailing.clear();
+    for (auto &[key, track] : m_tracks) {
+        if (track.isThere && track.isTold && isOutage(key.code))
+            m_outagesAskedAt =
+                std::min(m_outagesAskedAt, lastRun(state.target(track.finding.targets.front()), &ProbeInfo::isPrimary));
+        if (track.isThere && !track.isTold && !track.isEffect &&
+            (track.finding.severity != Severity::Info || isWaived(track.finding)) &&
+            (entryOf(key.code).rank <= Rank::Health || isOutage(key.code)))
+            m_ailing.insert(track.finding.targets.begin(), track.finding.targets.end());
+        if (track.isThere && track.isTold && track.isOther && track.other && key.code == Code::ComponentFailed)
+            std::ranges::copy_if(track.other->targets, std::inserter(m_ailing, m_ailing.end()),
+                                 [&told = track.finding](TargetId id) { return !contains(told.targets, id); });
+        if (track.isThere || !track.isTold)
+            continue;
+        if (!track.isOther || track.other)
+            noteAbsence(state, track);
+        isAnyEnding = isAnyEnding || state.at - track.otherSince < track.endsAfter;
+    }
+    std::erase_if(m_tracks, [&](const auto &entry) {
+        const Track &track = entry.second;
+        if (track.isThere || !track.isTold)
+            return !track.isThere;
+        const Code code = track.finding.code;
+        const bool isOver =
+            isAnyEnding && isFickle(code) ? isTooLong(state, track.otherSince, track.endsAfter) : mayEnd(state, track);
+        m_areVersionsOpen = m_areVersionsOpen || (!isOver && code == Code::VersionMismatch);
+        return isOver;
+    });
+}
+
+void Stabilizer::follow(const ClusterState &state)
+{
+    const Causes causes(state.findings);
+    m_effects.clear();
+    for (auto &[key, track] : m_tracks)
+        track.isThere = false;
+    std::set<Code> begun;
+    for (const Finding &finding : state.findings) {
+        Track &track = trackOf(finding, state.at);
+        const bool wasTold = track.isTold;
+        track.isEffect = causes.explain(finding) || isEchoOfNode(state, finding);
+        if (!track.isEffect) {
+            takeFinding(state, track, finding);
+            if (track.isTold && !wasTold && isFickle(finding.code))
+                begun.insert(finding.code);
+        } else if (!track.isTold) {
+            track.since = state.at; // counts from when its cause is gone
+            m_effects.push_back(finding);
+        }
+    }
+    beginTogether(state, begun);
+    endTracks(state);
+    absorb(state);
+}
+
+/// What was told before its cause follows from it now, and has to last on its own once the cause is gone.
+void Stabilizer::absorb(const ClusterState &state)
+{
+    const std::vector<Finding> told = toldFindings();
+    const Causes causes(told);
+    for (auto &[key, track] : m_tracks) {
+        if (!track.isTold || !causes.explain(track.finding))
+            continue;
+        track.isTold = false;
+        track.since = state.at;
+        m_effects.push_back(track.finding);
+    }
+}
+
+std::vector<Finding> Stabilizer::toldFindings() const
+{
+    std::vector<Finding> told;
+    told.reserve(m_tracks.size());
+    for (const auto &[key, track] : m_tracks) {
+        if (track.isTold)
+            told.push_back(track.finding);
+    }
+    return told;
+}
+
+/// What people are told of, with what follows from it.
+std::vector<Finding> Stabilizer::stableFindings(const std::vector<int> &nameRanks) const
+{
+    std::vector<Finding> told = toldFindings();
+    sortFindings(told, nameRanks);
+    if (m_effects.empty())
+        return told;
+    const Causes causes(told);
+    std::copy_if(m_effects.begin(), m_effects.end(), std::back_inserter(told),
+                 [&causes](const Finding &finding) { return causes.explain(finding); });
+    sortFindings(told, nameRanks);
+    return told;
+}
+
+/// Leaves the corrections of targets to apply(), because each needs a copy of the target.
+std::shared_ptr<ClusterState> Stabilizer::stableState(const ClusterState &state)
+{
+    auto stable = std::make_shared<ClusterState>(state);
+    stable->findings = stableFindings(nameRanksOf(*state.file));
+    stable->state = State::Ok;
+    std::vector<State> states(state.targets.size(), State::Ok);
+    std::vector<bool> isWorkedOn(state.targets.size());
+    for (const TargetId id : nodesInForce(state.plannedWork.works, *state.file, state.utc))
+        isWorkedOn[id.index()] = true;
+    std::vector<std::vector<Code>> codes(state.targets.size());
+    for (const Finding &finding : stable->findings) {
+        stable->state = std::max(stable->state, stateOf(finding.severity));
+        for (const TargetId id : finding.targets) {
+            states[id.index()] = std::max(states[id.index()], stateOf(finding.severity));
+            isWorkedOn[id.index()] = isWorkedOn[id.index()] || finding.isPlanned;
+            codes[id.index()].push_back(finding.code);
+        }
+    }
+    for (std::size_t i = 0; i < states.size(); ++i) {
+        const TargetStatePtr &known = m_settled[i] ? m_settled[i] : state.targets[i];
+        const bool isUnknown = known->state == State::Unknown && states[i] == State::Ok &&
+                               std::none_of(known->findings.begin(), known->findings.end(), [](const Finding &finding) {
+                                   return finding.severity == Severity::Unknown; // not certain yet
+                               });
+        if (isUnknown)
+            states[i] = State::Unknown;
+        if (!isWorkedOn[i])
+            stable->state = std::max(stable->state, states[i]);
+        stable->targets[i] = known;
+        if (known->state != states[i])
+            m_corrections.push_back({i, states[i], std::move(codes[i])});
+    }
+    return stable;
+}
+
+void Stabilizer::noticeChange(const ClusterState &state, const ClusterState &stable)
+{
+    const Causes causes(stable.findings);
+    std::vector<Finding> findings;
+    std::copy_if(stable.findings.begin(), stable.findings.end(), std::back_inserter(findings),
+                 [&causes](const Finding &finding) { return !causes.explain(finding); });
+    std::vector<std::pair<State, std::optional<QString>>> targets;
+    targets.reserve(stable.targets.size());
+    // The proxy's version is that of whichever node answered last.
+    for (const TargetStatePtr &target : stable.targets)
+        targets.emplace_back(target->state == State::Ok && isOutdated(stable, *target) ? State::Unknown : target->state,
+                             target->settings.isProxy ? std::nullopt : target->version);
+    WorkInProgress work = WorkInProgress::of(stable);
+    const bool isSame = m_changedAt.isValid() && m_state == stable.state && m_targets == targets && m_work == work &&
+                        std::equal(findings.begin(), findings.end(), m_findings.begin(), m_findings.end(), isSameFault);
+    if (isSame)
+        return;
+    m_findings = std::move(findings);
+    m_targets = std::move(targets);
+    m_work = std::move(work);
+    // Not everything shows in the sentence.
+    QString sentence = Wording().verdict(stable);
+    if (!m_changedAt.isValid() || m_state != stable.state || m_sentence != sentence)
+        m_changedAt = state.utc;
+    m_state = stable.state;
+    m_sentence = std::move(sentence);
+}
+
+/// A target stays as it was while a question about it is open. So one that has never answered stays unknown.
+void Stabilizer::settle(const ClusterState &state)
+{
+    for (const TargetStatePtr &target : state.targets) {
+        TargetStatePtr &settled = m_settled[target->id.index()];
+        if (!settled || (!m_areVersionsOpen && !m_asked.contains(target->id) && !m_ailing.contains(target->id)))
+            settled = target;
+    }
+}
+
+void Stabilizer::observe(const ClusterState &state, bool areListsOpen)
+{
+    if (state.isFirstSweep)
+        return;
+    if (!m_begunAt)
+        m_begunAt = state.at;
+    m_asked.clear();
+    for (const TargetStatePtr &target : state.targets) {
+        if (isAskedAgain(*target))
+            m_asked.insert(m_asked.end(), target->id);
+    }
+    m_areListsOpen = areListsOpen;
+    m_areVersionsOpen = state.isPaused;
+    m_settled.resize(state.targets.size());
+    if (!state.isOffline && !state.isPaused) // otherwise nothing is known to have changed
+        follow(state);
+    settle(state);
+}
+
+bool Stabilizer::apply(ClusterState &state, const std::function<bool()> &isEnough)
+{
+    if (state.isFirstSweep || state.isOffline)
+        return true;
+    if (!m_stable)
+        m_stable = stableState(state);
+    while (!m_corrections.empty()) {
+        const Correction &correction = m_corrections.back();
+        auto told = std::make_shared<TargetState>(*m_stable->targets[correction.target]);
+        told->state = correction.state;
+        std::erase_if(told->findings, [&correction](const Finding &finding) {
+            return std::ranges::find(correction.codes, finding.code) == correction.codes.end();
+        });
+        m_stable->targets[correction.target] = std::move(told);
+        m_corrections.pop_back();
+        if (m_corrections.size() % 16 == 15 && isEnough())
+            return false;
+    }
+    const std::shared_ptr<ClusterState> stable = std::exchange(m_stable, {});
+    if (stable->state != state.state || stable->targets != state.targets || stable->findings != state.findings)
+        state.stable = stable;
+    return true;
+}
+
+void Stabilizer::date(ClusterState &state)
+{
+    if (state.isFirstSweep)
+        return;
+    noticeChange(state, stableOf(state));
+    state.changedAt = m_changedAt;
+}
+
+} // namespace rollcall

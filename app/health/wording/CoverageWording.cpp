@@ -1,0 +1,141 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/wording/CoverageWording.h"
+
+#include "health/state/Coverage.h"
+#include "health/wording/Phrases.h"
+
+#include <QCoreApplication>
+#include <QJsonObject>
+#include <algorithm>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Also its name in the report.
+const char *nameOf(Aspect aspect)
+{
+    switch (aspect) {
+    case Aspect::Health:
+        return QT_TRANSLATE_NOOP("Wording", "health");
+    case Aspect::Version:
+        return QT_TRANSLATE_NOOP("Wording", "version");
+    case Aspect::Membership:
+        return QT_TRANSLATE_NOOP("Wording", "membership");
+    case Aspect::Configuration:
+        return QT_TRANSLATE_NOOP("Wording", "configuration");
+    case Aspect::Metrics:
+        return QT_TRANSLATE_NOOP("Wording", "metrics");
+    case Aspect::Proxy:
+        return QT_TRANSLATE_NOOP("Wording", "proxy");
+    case Aspect::Database:
+        return QT_TRANSLATE_NOOP("Wording", "database");
+    case Aspect::Logs:
+        return QT_TRANSLATE_NOOP("Wording", "logs");
+    }
+    Q_UNREACHABLE();
+}
+
+struct Explanation
+{
+    const char *reason;
+    const char *remedy = nullptr; ///< null: there is nothing to do, or a finding has the advice
+};
+
+Explanation explanationOf(const Coverage &coverage)
+{
+    const bool isMetrics = coverage.aspect == Aspect::Metrics;
+    const char *const enable = QT_TRANSLATE_NOOP("Wording", "enable them on the server and open their port");
+    switch (coverage.gap.value_or(Gap::NotAskedYet)) {
+    case Gap::NoToken:
+        return {QT_TRANSLATE_NOOP("Wording", "no token"), QT_TRANSLATE_NOOP("Wording", "add one to the cluster file")};
+    case Gap::NoLogin:
+        return {QT_TRANSLATE_NOOP("Wording", "no login"), QT_TRANSLATE_NOOP("Wording", "add one to the cluster file")};
+    case Gap::SecretWithheld:
+        return {QT_TRANSLATE_NOOP("Wording", "a secret was not sent"), QT_TRANSLATE_NOOP("Wording", "see the finding")};
+    case Gap::NotSent:
+        return {QT_TRANSLATE_NOOP("Wording", "cannot be asked from here")};
+    case Gap::Rejected:
+        return {QT_TRANSLATE_NOOP("Wording", "credentials rejected"), QT_TRANSLATE_NOOP("Wording", "replace them")};
+    case Gap::Forbidden:
+        return {QT_TRANSLATE_NOOP("Wording", "access denied"), QT_TRANSLATE_NOOP("Wording", "see the finding")};
+    case Gap::NotOffered:
+        return {QT_TRANSLATE_NOOP("Wording", "not offered by the server"), isMetrics ? enable : nullptr};
+    case Gap::SwitchedOff:
+        return {QT_TRANSLATE_NOOP("Wording", "switched off in the cluster file")};
+    case Gap::NoUsableAnswer:
+        return {QT_TRANSLATE_NOOP("Wording", "no usable answer"), isMetrics ? enable : nullptr};
+    case Gap::NoMembers:
+        return {QT_TRANSLATE_NOOP("Wording", "no other member is listed")};
+    case Gap::NoPublicUrl:
+        return {QT_TRANSLATE_NOOP("Wording", "no public address"),
+                QT_TRANSLATE_NOOP("Wording", "add publicUrl to the cluster file")};
+    case Gap::OnlyInBundles:
+        return {QT_TRANSLATE_NOOP("Wording", "only read for bundles"), QT_TRANSLATE_NOOP("Wording", "collect one")};
+    case Gap::NoNodeAnswers:
+        return {QT_TRANSLATE_NOOP("Wording", "no node answers")};
+    case Gap::NotAskedYet:
+        break;
+    }
+    return {QT_TRANSLATE_NOOP("Wording", "not asked yet")};
+}
+
+} // namespace
+
+QString coverageLine(const Wording &wording, const ClusterState &state)
+{
+    if (state.isFirstSweep || state.isOffline)
+        return {};
+    const Phrases phrases(wording.language(), state.file.get());
+    std::vector<std::pair<QString, QStringList>> groups; // aspects with the same explanation
+    for (const Coverage &coverage : coverageOf(state)) {
+        if (!coverage.gap)
+            continue;
+        const Explanation explanation = explanationOf(coverage);
+        QString why = phrases.text({explanation.reason});
+        if (explanation.remedy)
+            why = phrases.say({QT_TRANSLATE_NOOP("Wording", "{reason}: {remedy}")},
+                              {{"reason", why}, {"remedy", phrases.text({explanation.remedy})}});
+        QString what = phrases.text({nameOf(coverage.aspect)});
+        if (!coverage.nodes.empty())
+            what = phrases.say({QT_TRANSLATE_NOOP("Wording", "{aspect} of {nodes}")},
+                               {{"aspect", what}, {"nodes", phrases.names(coverage.nodes, 3)}});
+        const auto group = std::ranges::find(groups, why, &std::pair<QString, QStringList>::first);
+        if (group == groups.end())
+            groups.emplace_back(why, QStringList{what});
+        else
+            group->second.append(what);
+    }
+    QStringList clauses;
+    for (const auto &[why, aspects] : groups)
+        clauses.append(phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause} ({words})")},
+                                   {{"clause", phrases.list(aspects, aspects.size())}, {"words", why}}));
+    if (clauses.isEmpty())
+        return {};
+    return phrases.say({QT_TRANSLATE_NOOP("Wording", "Not checked: {gaps}.")}, {{"gaps", phrases.joined(clauses)}});
+}
+
+QJsonArray coverageJson(const ClusterState &state)
+{
+    const auto orNull = [](const char *text) { return text ? QJsonValue(QLatin1StringView(text)) : QJsonValue(); };
+    QJsonArray array;
+    for (const Coverage &coverage : coverageOf(state)) {
+        const Explanation explanation = coverage.gap ? explanationOf(coverage) : Explanation{nullptr};
+        QJsonObject entry{{u"aspect"_s, orNull(nameOf(coverage.aspect))},
+                          {u"checked"_s, !coverage.gap},
+                          {u"reason"_s, orNull(explanation.reason)},
+                          {u"remedy"_s, orNull(explanation.remedy)}};
+        QJsonArray nodes;
+        for (const TargetId node : coverage.nodes)
+            nodes.append(state.file->targetName(node));
+        if (!nodes.isEmpty())
+            entry.insert(u"nodes"_s, nodes);
+        array.append(entry);
+    }
+    return array;
+}
+
+} // namespace rollcall

@@ -1,0 +1,18 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "health/wording/Wording.h"
+
+#include <QJsonArray>
+
+namespace rollcall {
+
+/// One line that says what was not checked, why, and what would change that. Empty if there is no gap, and until every
+/// target has been asked.
+QString coverageLine(const Wording &wording, const ClusterState &state);
+
+/// `coverage` of the report.
+QJsonArray coverageJson(const ClusterState &state);
+
+} // namespace rollcall

@@ -1,0 +1,559 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/Causes.h"
+#include "health/Healthy.h"
+#include "health/catalogue/Entry.h"
+#include "health/tracking/WorkInProgress.h"
+#include "health/wording/Phrases.h"
+#include "health/wording/Wording.h"
+
+#include <QCoreApplication>
+#include <QJsonArray>
+#include <algorithm>
+#include <set>
+#include <unordered_map>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::size_t mostNames = 5;
+constexpr std::size_t mostClauses = 3; ///< more only if a node would otherwise go unnamed
+
+bool isOfSecrets(const Finding &finding)
+{
+    return finding.code == Code::SecretUnreadable || finding.code == Code::SecretUntrusted;
+}
+
+/// Whether the two differ only in their nodes. Goroutine findings are excluded: joining their group clears its figures.
+bool isWordedAlike(const Finding &a, const Finding &b)
+{
+    return a.code == b.code && a.targets.empty() == b.targets.empty() && a.evidence == b.evidence &&
+           a.code != Code::NodeGoroutinesOverThreshold;
+}
+
+bool isOfGoroutines(Code code)
+{
+    return code == Code::NodeGoroutinesOverThreshold || code == Code::GoroutinesRising ||
+           code == Code::GoroutinesAbovePeers;
+}
+
+/// Findings that share one clause.
+struct Group
+{
+    Finding finding; ///< represents the group
+    std::vector<TargetId> targets;
+};
+
+/// Narrows the group's endpoints to those that the finding has too. False, and no change, if there are none.
+bool keepCommonEndpoints(Group &group, const Finding &finding)
+{
+    QJsonObject evidence = group.finding.evidence;
+    for (const QLatin1StringView key : {"endpoints"_L1, "probes"_L1}) {
+        const QJsonArray ours = evidence.value(key).toArray();
+        const QJsonArray theirs = finding.evidence.value(key).toArray();
+        QJsonArray common;
+        for (const auto each : ours) {
+            if (theirs.contains(each))
+                common.append(each);
+        }
+        if (common.isEmpty())
+            return false;
+        evidence.insert(key, common);
+    }
+    group.finding.evidence = evidence;
+    return true;
+}
+
+/// Builds the verdict's sentence.
+class Verdict
+{
+public:
+    Verdict(const ClusterState &state, const Phrases &phrases)
+        : m_state(state), m_phrases(phrases), m_work(WorkInProgress::of(state))
+    {}
+    QString text();
+
+private:
+    std::vector<Group> groupsOf(Severity severity) const;
+    QString likenessOf(const Finding &finding) const;
+    void sayFindings(Severity severity);
+    void say(const Group &group, qsizetype longest);
+    void sayEffects(const Finding &version);
+    void sayOmitted(std::size_t problems);
+    void saySecrets();
+    void sayWork();
+    void sayWaived();
+    void sayAnswering();
+    void sayUnanswered();
+    void sayRest();
+    void sayWithoutToken();
+    std::vector<TargetId> rest() const;
+    QString healthy(const std::vector<TargetId> &nodes) const;
+    QString offline() const;
+    bool areAllNodes(const std::vector<TargetId> &targets) const;
+    bool isLonersView(const Finding &finding) const;
+    std::optional<QString> commonVersion(const std::vector<TargetId> &nodes) const;
+
+    const ClusterState &m_state;
+    const Phrases &m_phrases;
+    const WorkInProgress m_work;
+    QStringList m_clauses;
+    std::set<TargetId> m_named;
+    std::set<TargetId> m_described; ///< healthy, but already mentioned as part of the version majority
+    std::set<TargetId> m_counted;   ///< nodes whose goroutines have been mentioned
+    std::size_t m_namedByFindings = 0;
+};
+
+bool Verdict::areAllNodes(const std::vector<TargetId> &targets) const
+{
+    return !targets.empty() && targets.size() == m_state.file->nodes.size();
+}
+
+/// Whether only isolated nodes fail to list this node. Then the isolated node is the culprit and comes first.
+bool Verdict::isLonersView(const Finding &finding) const
+{
+    const QJsonArray by = finding.evidence.value("by"_L1).toArray();
+    return finding.code == Code::NodeMissingFromCluster &&
+           std::all_of(by.begin(), by.end(), [this](const QJsonValue &name) {
+               return std::any_of(m_state.findings.begin(), m_state.findings.end(), [&](const Finding &other) {
+                   return other.code == Code::ClusterAlone &&
+                          m_state.target(other.targets.front()).settings.name == name.toString();
+               });
+           });
+}
+
+/// A key for grouping: findings with the same wording share one clause.
+QString Verdict::likenessOf(const Finding &finding) const
+{
+    // The figures differ for each node.
+    if (finding.code == Code::AnswerSlow || finding.code == Code::NodeGoroutinesOverThreshold)
+        return codeName(finding.code);
+    static const std::vector<TargetId> anyNode{TargetId{0}};
+    const FindingText subject(m_phrases, finding, finding.targets.empty() ? finding.targets : anyNode);
+    return codeName(finding.code) % u' ' % entryOf(finding.code).sentence.of(subject);
+}
+
+std::vector<Group> Verdict::groupsOf(Severity severity) const
+{
+    std::vector<Group> groups;
+    std::unordered_map<QString, std::size_t> known;
+    const Causes causes(m_state.findings);
+    // A finding that follows from another has no clause, unless a critical node would otherwise go unmentioned.
+    std::vector<bool> isCovered(static_cast<std::size_t>(m_state.file->targetCount()), severity != Severity::Critical);
+    const auto isTold = [&](TargetId id) { return m_state.file->isProxy(id) || isCovered[id.index()]; };
+    std::vector<const Finding *> told;
+    for (const bool isEffect : {false, true}) {
+        for (const Finding &finding : m_state.findings) {
+            if (finding.severity != severity || (isEffect && std::ranges::all_of(finding.targets, isTold)) ||
+                causes.explain(finding) != isEffect)
+                continue;
+            told.push_back(&finding);
+            for (const TargetId id : finding.targets)
+                isCovered[id.index()] = true;
+        }
+    }
+    const Finding *last = nullptr;
+    std::size_t lastGroup = 0;
+    for (const Finding *each : told) {
+        const Finding &finding = *each;
+        // Wording a thousand equal findings only to compare them would hold up the window.
+        if (last && isWordedAlike(*last, finding)) {
+            std::ranges::copy(finding.targets, std::back_inserter(groups[lastGroup].targets));
+            continue;
+        }
+        last = &finding;
+        // Nodes are asked at different times, so the same fault may have shown on more endpoints of one of them.
+        QString likeness;
+        if (finding.evidence.contains("endpoints"_L1) && finding.evidence.contains("probes"_L1)) {
+            Finding bare = finding;
+            bare.evidence.insert("endpoints"_L1, QJsonArray{u"*"_s});
+            bare.evidence.remove("probes"_L1);
+            likeness = u'*' + likenessOf(bare);
+        }
+        const auto like = known.find(likeness);
+        if (likeness.isEmpty() || (like != known.end() && !keepCommonEndpoints(groups[like->second], finding)))
+            likeness = likenessOf(finding);
+        const auto [at, isNew] = known.try_emplace(likeness, groups.size());
+        lastGroup = at->second;
+        if (isNew) {
+            groups.push_back({finding, finding.targets});
+            continue;
+        }
+        Group &group = groups[at->second];
+        group.targets.insert(group.targets.end(), finding.targets.begin(), finding.targets.end());
+        if (finding.code == Code::AnswerSlow &&
+            finding.evidence.value("ms"_L1).toDouble() > group.finding.evidence.value("ms"_L1).toDouble())
+            group.finding = finding; // the slowest represents the group
+        if (finding.code == Code::NodeGoroutinesOverThreshold)
+            group.finding.evidence = {};
+    }
+    for (Group &group : groups) {
+        std::sort(group.targets.begin(), group.targets.end());
+        group.targets.erase(std::unique(group.targets.begin(), group.targets.end()), group.targets.end());
+    }
+    const auto rank = [this](const Group &group) {
+        return entryOf(isLonersView(group.finding) ? Code::ClusterAlone : group.finding.code).rank;
+    };
+    std::stable_sort(groups.begin(), groups.end(),
+                     [&rank](const Group &a, const Group &b) { return rank(a) < rank(b); });
+    return groups;
+}
+
+/// Adds what users notice of a deviating version, if the figures of its nodes show it.
+void Verdict::sayEffects(const Finding &version)
+{
+    constexpr int Most = 2;
+    int said = 0;
+    for (const Code code : {Code::ErrorsAbovePeers, Code::GoroutinesAbovePeers}) {
+        for (const Finding &finding : m_state.findings) {
+            const bool isOfOddOne = finding.code == code && finding.severity != Severity::Info &&
+                                    std::find(version.targets.begin(), version.targets.end(),
+                                              finding.targets.front()) != version.targets.end();
+            if (!isOfOddOne || (isOfGoroutines(code) && m_counted.contains(finding.targets.front())) || ++said > Most)
+                continue;
+            if (isOfGoroutines(code))
+                m_counted.insert(finding.targets.front());
+            const FindingText subject(m_phrases, finding, finding.targets);
+            m_clauses.append(entryOf(code).sentence.of(subject));
+            if (code == Code::ErrorsAbovePeers && said == 1)
+                m_clauses.append(m_phrases.text({QT_TRANSLATE_NOOP("Wording", "requests fail seemingly at random")}));
+        }
+    }
+}
+
+void Verdict::say(const Group &group, qsizetype longest)
+{
+    const Finding &finding = group.finding;
+    const FindingText subject(m_phrases, finding, group.targets, longest);
+    m_clauses.append(isLonersView(finding)
+                         ? subject.say({QT_TRANSLATE_N_NOOP("Wording", "{nodes} is not listed by {by}"),
+                                        "{nodes} are not listed by {by}"})
+                         : entryOf(finding.code).sentence.of(subject));
+    if (isOfGoroutines(finding.code))
+        m_counted.insert(group.targets.begin(), group.targets.end());
+    if (finding.code == Code::VersionMismatch)
+        sayEffects(finding);
+    if (finding.code == Code::NodeUnreachable && areAllNodes(group.targets)) {
+        // Silence looks the same if only this computer's way there is interrupted.
+        const bool isSilence =
+            finding.evidence.value("kind"_L1).toString() == "timeout"_L1 && !finding.evidence.contains("answersOn"_L1);
+        m_clauses.append(
+            m_phrases.text({isSilence && group.targets.size() > 1
+                                ? QT_TRANSLATE_NOOP("Wording", "all fell silent, so either the cluster or this "
+                                                               "computer's connection to it has failed")
+                                : QT_TRANSLATE_NOOP("Wording", "no node is left to serve")}));
+    }
+    m_named.insert(group.targets.begin(), group.targets.end());
+    if (finding.code == Code::VersionMismatch && finding.evidence.value("majority"_L1).isString()) {
+        const QJsonArray rest = finding.evidence.value("versions"_L1)
+                                    .toObject()
+                                    .value(finding.evidence.value("majority"_L1).toString())
+                                    .toArray();
+        for (std::size_t i = 0; i < m_state.file->nodes.size(); ++i) {
+            if (rest.contains(m_state.file->nodes[i].name))
+                m_described.insert(TargetId{static_cast<int>(i)});
+        }
+    }
+}
+
+void Verdict::sayFindings(Severity severity)
+{
+    std::size_t said = 0;
+    std::size_t skipped = 0;
+    std::set<TargetId> unnamed;
+    for (const Group &group : groupsOf(severity)) {
+        if (isOfGoroutines(group.finding.code) &&
+            std::ranges::all_of(group.targets, [this](TargetId id) { return m_counted.contains(id); }))
+            continue;
+        if (severity == Severity::Unknown && isOfSecrets(group.finding))
+            continue; // see saySecrets()
+        std::size_t isNew = 0;
+        for (const TargetId id : group.targets)
+            isNew += m_named.contains(id) ? 0 : 1;
+        if (isNew == 0 && said >= mostClauses) {
+            ++skipped;
+            continue;
+        }
+        const std::size_t room = mostNames - std::min(mostNames, m_namedByFindings);
+        if (isNew > 0 && room == 0) {
+            unnamed.insert(group.targets.begin(), group.targets.end());
+            continue;
+        }
+        say(group, static_cast<qsizetype>(std::max<std::size_t>(isNew > 0 ? room : mostNames, 1)));
+        m_namedByFindings += isNew;
+        ++said;
+    }
+    if (severity == Severity::Unknown) // see sayUnanswered()
+        return;
+    std::erase_if(unnamed, [this](TargetId id) { return m_named.contains(id); });
+    if (unnamed.empty())
+        return sayOmitted(skipped);
+    m_named.insert(unnamed.begin(), unnamed.end());
+    const int n = static_cast<int>(unnamed.size());
+    const Argument count{"count", m_phrases.figure(n)};
+    m_clauses.append(
+        severity == Severity::Critical
+            ? m_phrases.say({QT_TRANSLATE_N_NOOP("Wording", "{count} more is critical"), "{count} more are critical"},
+                            n, {count})
+            : m_phrases.say(
+                  {QT_TRANSLATE_N_NOOP("Wording", "{count} more has a warning"), "{count} more have a warning"}, n,
+                  {count}));
+}
+
+void Verdict::sayOmitted(std::size_t problems)
+{
+    const int n = static_cast<int>(problems);
+    if (n > 0)
+        m_clauses.append(m_phrases.say(
+            {QT_TRANSLATE_N_NOOP("Wording", "there is {count} more problem"), "there are {count} more problems"}, n,
+            {{"count", m_phrases.figure(n)}}));
+}
+
+/// Adds the nodes that a procedure is working on. They are not called healthy until it is done with them.
+void Verdict::sayWork()
+{
+    const bool isUpgrade = m_state.plannedWork.isUpgrade || m_state.plannedWork.upgrade;
+    const auto sayOf = [this](std::vector<TargetId> nodes, const Text &text) {
+        std::erase_if(nodes, [this](TargetId id) { return !m_named.insert(id).second; });
+        if (!nodes.empty())
+            m_clauses.append(m_phrases.say(text, static_cast<int>(nodes.size()), {{"nodes", m_phrases.names(nodes)}}));
+    };
+    sayOf(m_work.stopped, isUpgrade ? Text{QT_TRANSLATE_N_NOOP("Wording", "{nodes} is stopped for the upgrade"),
+                                           "{nodes} are stopped for the upgrade"}
+                                    : Text{QT_TRANSLATE_N_NOOP("Wording", "{nodes} is stopped for planned work"),
+                                           "{nodes} are stopped for planned work"});
+    sayOf(m_work.running,
+          isUpgrade ? Text{QT_TRANSLATE_N_NOOP("Wording", "{nodes} is being upgraded"), "{nodes} are being upgraded"}
+                    : Text{QT_TRANSLATE_N_NOOP("Wording", "planned work on {nodes} is under way")});
+    if (m_work.isMixed && m_work.stopped.empty() && m_work.running.empty())
+        m_clauses.append(m_phrases.text({QT_TRANSLATE_NOOP("Wording", "an upgrade is under way")}));
+    // A proxy without any node to lead to is part of the work.
+    if (const TargetId proxy = m_state.file->proxyId();
+        proxy.isValid() && isOnlyPlanned(m_state, m_state.target(proxy)))
+        m_named.insert(proxy);
+}
+
+/// Adds what is skipped for lack of a secret. It is always mentioned, and no node is to blame for it.
+void Verdict::saySecrets()
+{
+    std::size_t said = 0;
+    const std::set<TargetId> named = m_named;
+    for (const Severity severity : {Severity::Unknown, Severity::Info}) {
+        for (const Group &group : groupsOf(severity)) {
+            if (isOfSecrets(group.finding) && said++ < mostClauses)
+                say(group, static_cast<qsizetype>(mostNames));
+        }
+    }
+    m_named = named; // these nodes have not been described otherwise yet
+}
+
+/// Adds what the cluster file makes harmless, where a node would otherwise be called healthy that is not.
+void Verdict::sayWaived()
+{
+    const auto isWell = [this](TargetId id) { return m_named.contains(id) || hasGoodAnswer(m_state.target(id)); };
+    for (Group &group : groupsOf(Severity::Info)) {
+        if (!isWaived(group.finding) || isOfSecrets(group.finding)) // see saySecrets()
+            continue;
+        std::erase_if(group.targets, isWell);
+        if (!group.targets.empty())
+            say(group, static_cast<qsizetype>(mostNames));
+    }
+}
+
+/// Adds nodes that answer but are unknown only because of missing secrets.
+void Verdict::sayAnswering()
+{
+    std::vector<TargetId> answering;
+    for (const TargetStatePtr &target : m_state.targets) {
+        const auto &findings = target->findings;
+        if (target->facts.reachability.isLive() && target->state == State::Unknown &&
+            std::any_of(findings.begin(), findings.end(), isOfSecrets) &&
+            std::all_of(findings.begin(), findings.end(), [](const Finding &finding) {
+                return isOfSecrets(finding) || finding.severity == Severity::Info;
+            }))
+            answering.push_back(target->id);
+    }
+    m_named.insert(answering.begin(), answering.end());
+    std::erase_if(answering, [this](TargetId id) { return m_state.file->isProxy(id); });
+    if (answering.empty())
+        return;
+    m_clauses.append(m_phrases.say({QT_TRANSLATE_N_NOOP("Wording", "{nodes} answers"), "{nodes} answer"},
+                                   static_cast<int>(answering.size()), {{"nodes", m_phrases.names(answering)}}));
+}
+
+/// Adds nodes with an unknown state that no finding explains.
+void Verdict::sayUnanswered()
+{
+    std::vector<TargetId> doubtful;
+    std::vector<TargetId> unknown;
+    for (const TargetStatePtr &target : m_state.targets) {
+        if (target->state != State::Unknown || m_named.contains(target->id))
+            continue;
+        (target->facts.reachability.kind == Reachability::Kind::Doubtful ? doubtful : unknown).push_back(target->id);
+    }
+    if (!doubtful.empty())
+        m_clauses.append(
+            m_phrases.say({QT_TRANSLATE_N_NOOP("Wording", "{nodes} did not answer and is being asked again"),
+                           "{nodes} did not answer and are being asked again"},
+                          static_cast<int>(doubtful.size()), {{"nodes", m_phrases.names(doubtful)}}));
+    if (unknown.size() == m_state.targets.size())
+        m_clauses.append(
+            m_phrases.text({QT_TRANSLATE_NOOP("Wording", "nothing is known yet: no target has answered")}));
+    else if (!unknown.empty())
+        m_clauses.append(m_phrases.say({QT_TRANSLATE_NOOP("Wording", "nothing is known yet of {nodes}")},
+                                       {{"nodes", m_phrases.names(unknown)}}));
+    m_named.insert(doubtful.begin(), doubtful.end());
+    m_named.insert(unknown.begin(), unknown.end());
+}
+
+std::optional<QString> Verdict::commonVersion(const std::vector<TargetId> &nodes) const
+{
+    std::optional<QString> common;
+    for (const TargetId id : nodes) {
+        const auto &version = m_state.target(id).version;
+        if (!version || (common && *common != *version))
+            return std::nullopt;
+        common = version;
+    }
+    return common ? std::optional(Wording::plain(*common, 40)) : std::nullopt;
+}
+
+QString Verdict::healthy(const std::vector<TargetId> &nodes) const
+{
+    const int n = static_cast<int>(nodes.size());
+    const auto version = commonVersion(nodes);
+    const Argument on{"version", version.value_or(QString())};
+    const Argument count{"count", m_phrases.figure(n)};
+    if (areAllNodes(nodes) && n == 2)
+        return version ? m_phrases.say({QT_TRANSLATE_NOOP("Wording", "both nodes are healthy on {version}")}, {on})
+                       : m_phrases.text({QT_TRANSLATE_NOOP("Wording", "both nodes are healthy")});
+    if (areAllNodes(nodes) && n > 2)
+        return version ? m_phrases.say({QT_TRANSLATE_N_NOOP("Wording", "all {count} nodes are healthy on {version}")},
+                                       n, {count, on})
+                       : m_phrases.say({QT_TRANSLATE_N_NOOP("Wording", "all {count} nodes are healthy")}, n, {count});
+    if (nodes.size() <= mostNames) {
+        const Argument names{"nodes", m_phrases.names(nodes)};
+        return version ? m_phrases.say({QT_TRANSLATE_N_NOOP("Wording", "{nodes} is healthy on {version}"),
+                                        "{nodes} are healthy on {version}"},
+                                       n, {names, on})
+                       : m_phrases.say({QT_TRANSLATE_N_NOOP("Wording", "{nodes} is healthy"), "{nodes} are healthy"}, n,
+                                       {names});
+    }
+    return version ? m_phrases.say({QT_TRANSLATE_N_NOOP("Wording", "{count} other nodes are healthy on {version}")}, n,
+                                   {count, on})
+                   : m_phrases.say({QT_TRANSLATE_N_NOOP("Wording", "{count} other nodes are healthy")}, n, {count});
+}
+
+/// The nodes without a problem that have not been mentioned.
+std::vector<TargetId> Verdict::rest() const
+{
+    std::vector<TargetId> nodes;
+    for (const TargetStatePtr &target : m_state.targets) {
+        if (!target->settings.isProxy && target->state == State::Ok && !m_named.contains(target->id) &&
+            !m_described.contains(target->id))
+            nodes.push_back(target->id);
+    }
+    return nodes;
+}
+
+void Verdict::sayRest()
+{
+    if (m_state.isPaused) {
+        m_clauses.append(m_phrases.text(
+            {m_clauses.isEmpty() ? QT_TRANSLATE_NOOP("Wording", "checks are paused; the last one found no problem")
+                                 : QT_TRANSLATE_NOOP("Wording", "checks are paused")}));
+        return;
+    }
+    std::vector<TargetId> well;
+    std::vector<TargetId> outdated;
+    for (const TargetId id : rest())
+        (isOutdated(m_state, m_state.target(id)) ? outdated : well).push_back(id);
+    const int all = static_cast<int>(m_state.file->nodes.size());
+    const int n = static_cast<int>(well.size());
+    if (m_state.state == State::Ok && !m_work.stopped.empty())
+        m_clauses.prepend(n == 0 ? m_phrases.text({QT_TRANSLATE_NOOP("Wording", "no node is known to be serving")})
+                                 : m_phrases.say({QT_TRANSLATE_N_NOOP("Wording", "{count} of {all} nodes is serving"),
+                                                  "{count} of {all} nodes are serving"},
+                                                 n, {{"count", m_phrases.figure(n)}, {"all", m_phrases.figure(all)}}));
+    else if (n > 0)
+        m_clauses.append(healthy(well));
+    if (!outdated.empty())
+        m_clauses.append(m_phrases.say({QT_TRANSLATE_NOOP("Wording", "nothing recent is known of {nodes}")},
+                                       {{"nodes", m_phrases.names(outdated)}}));
+    if (m_state.state == State::Ok && n == all && n > 1)
+        sayWithoutToken();
+}
+
+void Verdict::sayWithoutToken()
+{
+    bool isTokenMissing = false;
+    bool areListsKnown = true; // through the gossip layer, without a token
+    for (const TargetStatePtr &target : m_state.targets) {
+        if (target->settings.isProxy)
+            continue;
+        isTokenMissing = isTokenMissing || (target->settings.product == "mattermost"_L1 && !target->settings.token);
+        areListsKnown = areListsKnown && target->held && target->held->isCurrent;
+    }
+    if (isTokenMissing)
+        m_clauses.append(m_phrases.text(
+            {areListsKnown
+                 ? QT_TRANSLATE_NOOP("Wording", "without a token their configurations and plugins cannot be compared")
+                 : QT_TRANSLATE_NOOP(
+                       "Wording",
+                       "without a token their member lists, configurations and plugins cannot be compared")}));
+}
+
+QString Verdict::offline() const
+{
+    const int n = static_cast<int>(m_state.file->nodes.size());
+    if (n == 1)
+        return m_phrases.say(
+            {QT_TRANSLATE_NOOP("Wording", "this workstation has no network: nothing can be said of {node}")},
+            {{"node", Wording::plain(m_state.file->nodes.front().name, 64)}});
+    return m_phrases.say(
+        {QT_TRANSLATE_N_NOOP("Wording", "this workstation has no network: nothing can be said of the {count} nodes")},
+        n, {{"count", m_phrases.figure(n)}});
+}
+
+QString Verdict::text()
+{
+    if (m_state.isOffline)
+        return m_phrases.sentence({offline()});
+    switch (m_state.state) {
+    case State::Ok:
+        saySecrets();
+        sayWork();
+        sayWaived();
+        sayRest();
+        return m_phrases.sentence(m_clauses);
+    case State::Critical:
+        sayFindings(Severity::Critical);
+        break;
+    case State::Warning:
+        sayFindings(Severity::Warning);
+        break;
+    case State::Unknown:
+        break;
+    }
+    sayFindings(Severity::Unknown);
+    saySecrets();
+    sayWork();
+    sayWaived();
+    sayAnswering();
+    sayUnanswered();
+    sayRest();
+    return m_phrases.sentence(m_clauses);
+}
+
+} // namespace
+
+QString Wording::verdict(const ClusterState &state) const
+{
+    const Phrases phrases(m_language, state.file.get());
+    return Verdict(stableOf(state), phrases).text();
+}
+
+} // namespace rollcall

@@ -1,0 +1,169 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/wording/Wording.h"
+
+#include "base/PlainText.h"
+#include "health/catalogue/Entry.h"
+#include "health/wording/Phrases.h"
+
+#include <QCoreApplication>
+#include <QJsonArray>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+Wording::Wording() : m_language{[](const char *, int) { return QString(); }} {}
+
+Wording::Wording(Language language) : m_language(std::move(language)) {}
+
+QString Wording::bare(double value, int decimals)
+{
+    return QString::number(value, 'f', decimals);
+}
+
+QString Wording::plain(QStringView text, qsizetype longest)
+{
+    return plainText(text, longest);
+}
+
+QString Wording::message(const ClusterFile &file, const Finding &finding) const
+{
+    const Phrases phrases(m_language, &file);
+    const Entry &entry = entryOf(finding.code);
+    const FindingText subject(phrases, finding, finding.targets);
+    QStringList clauses{entry.sentence.of(subject)};
+    if (!entry.more.isEmpty())
+        clauses.append(entry.more.of(subject));
+    clauses.removeAll(QString());
+    return phrases.sentence(clauses);
+}
+
+QString Wording::shortReason(const Finding &finding) const
+{
+    static const ClusterFile none;
+    const Phrases phrases(m_language, &none);
+    return entryOf(finding.code).brief.of(FindingText(phrases, finding, finding.targets));
+}
+
+std::vector<Step> Wording::advice(const ClusterFile &file, const Finding &finding) const
+{
+    const Phrases phrases(m_language, &file);
+    const AdviceContext situation(phrases, finding);
+    std::vector<Step> steps;
+    for (const StepText &step : entryOf(finding.code).advice.of(situation))
+        steps.push_back(situation.step(step));
+    return steps;
+}
+
+QString Wording::values(const ClusterFile &file, const DifferentSetting &setting) const
+{
+    const Phrases phrases(m_language, &file);
+    if (setting.sides.empty())
+        return phrases.text({QT_TRANSLATE_NOOP("Wording", "differs, hidden")});
+    QStringList sides;
+    for (const auto &[value, nodes] : setting.sides) {
+        const QString names = phrases.names(nodes);
+        if (!value)
+            sides.append(phrases.say({QT_TRANSLATE_NOOP("Wording", "not set on {nodes}")}, {{"nodes", names}}));
+        else if (value->isEmpty())
+            sides.append(phrases.say({QT_TRANSLATE_NOOP("Wording", "empty on {nodes}")}, {{"nodes", names}}));
+        else
+            sides.append(phrases.say({QT_TRANSLATE_NOOP("Wording", "{value} on {nodes}")},
+                                     {{"value", *value}, {"nodes", names}}));
+    }
+    return sides.join(u" | "_s);
+}
+
+/// What stays unknown about a node without credentials; null if they are configured or not needed.
+static const char *unknownWithoutCredentials(const TargetSettings &settings)
+{
+    if (settings.product == "mattermost"_L1 && !settings.token)
+        return QT_TRANSLATE_NOOP("Wording", "Without a token the member list, the configuration hash, the schema "
+                                            "version and the plugins are unknown.");
+    if (settings.product == "gitlab"_L1 && !settings.token)
+        return QT_TRANSLATE_NOOP("Wording", "Without a token the version is unknown.");
+    if (settings.product == "portus"_L1 && !settings.token && !settings.login)
+        return QT_TRANSLATE_NOOP("Wording", "Without a login the version is unknown.");
+    if (settings.product == "wso2-mi"_L1 && !settings.login)
+        return QT_TRANSLATE_NOOP("Wording", "Without a login the set of CApps is unknown.");
+    return nullptr;
+}
+
+QStringList Wording::unknowns(const ClusterState &state, TargetId target) const
+{
+    const Phrases phrases(m_language, state.file.get());
+    const TargetState &node = state.target(target);
+    const TargetFacts &facts = node.facts;
+    QStringList result;
+    if (node.settings.isProxy)
+        return result;
+    if (!facts.reachability.isLive()) {
+        result.append(phrases.text(
+            {node.hasAnswered ? QT_TRANSLATE_NOOP("Wording", "It does not answer: what is shown is what it said last.")
+                              : QT_TRANSLATE_NOOP("Wording", "It has not answered yet: nothing is known of it.")}));
+        return result;
+    }
+    if (const char *sentence = unknownWithoutCredentials(node.settings))
+        result.append(phrases.text({sentence}));
+    for (const auto &[probe, outcome] : facts.outcomes) {
+        const auto spec = facts.specs.find(probe);
+        if (spec == facts.specs.end())
+            continue;
+        const QString &endpoint = spec->second->endpoint;
+        switch (outcome.kind) {
+        case Outcome::Kind::Answered:
+            break;
+        case Outcome::Kind::Absent:
+            result.append(
+                phrases.say({QT_TRANSLATE_NOOP("Wording", "{endpoint} is not offered by this version or edition.")},
+                            {{"endpoint", endpoint}}));
+            break;
+        case Outcome::Kind::Rejected:
+            result.append(phrases.say({QT_TRANSLATE_NOOP("Wording", "{endpoint} rejects the credentials.")},
+                                      {{"endpoint", endpoint}}));
+            break;
+        case Outcome::Kind::Forbidden:
+            result.append(
+                outcome.permission.isEmpty()
+                    ? phrases.say({QT_TRANSLATE_NOOP("Wording", "{endpoint} is forbidden to this token.")},
+                                  {{"endpoint", endpoint}})
+                    : phrases.say({QT_TRANSLATE_NOOP("Wording", "{endpoint} needs the permission {permission}.")},
+                                  {{"endpoint", endpoint}, {"permission", plain(outcome.permission, 80)}}));
+            break;
+        case Outcome::Kind::Failed:
+        case Outcome::Kind::Malformed:
+        case Outcome::Kind::Unexpected:
+        case Outcome::Kind::TooLarge:
+        case Outcome::Kind::RateLimited:
+        case Outcome::Kind::NotAllowed:
+            result.append(phrases.say({QT_TRANSLATE_NOOP("Wording", "{endpoint} gave no usable answer.")},
+                                      {{"endpoint", endpoint}}));
+            break;
+        }
+    }
+    return result;
+}
+
+QString Wording::duration(Milliseconds duration) const
+{
+    return Phrases(m_language, nullptr).duration(duration);
+}
+
+QString Wording::stateWord(State state) const
+{
+    const Phrases phrases(m_language, nullptr);
+    switch (state) {
+    case State::Ok:
+        return phrases.text({QT_TRANSLATE_NOOP("Wording", "ok")});
+    case State::Unknown:
+        return phrases.text({QT_TRANSLATE_NOOP("Wording", "unknown")});
+    case State::Warning:
+        return phrases.text({QT_TRANSLATE_NOOP("Wording", "warning")});
+    case State::Critical:
+        return phrases.text({QT_TRANSLATE_NOOP("Wording", "critical")});
+    }
+    return phrases.text({QT_TRANSLATE_NOOP("Wording", "unknown")});
+}
+
+} // namespace rollcall

@@ -1,0 +1,23 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "history/incidents/Incident.h"
+
+#include <QJsonObject>
+#include <optional>
+
+namespace rollcall {
+
+/// The format for storage and export: English keys, codes and severities as in the contract, times as ISO 8601 in UTC.
+QJsonObject toJson(const Incident &incident);
+/// Absent if the JSON is not an incident known to this version.
+std::optional<Incident> incidentFrom(const QJsonObject &json);
+
+/// Comma-separated values with a header, one line for each incident. Texts that a spreadsheet would treat
+/// as a formula are escaped.
+QByteArray toCsv(const std::vector<Incident> &incidents);
+/// The same as a Markdown table, for tickets.
+QString toMarkdown(const std::vector<Incident> &incidents, const QString &cluster);
+
+} // namespace rollcall

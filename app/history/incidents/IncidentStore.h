@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "history/StoreFile.h"
+#include "history/incidents/Incident.h"
+#include "history/incidents/Maintenance.h"
+
+#include <QObject>
+#include <QThread>
+#include <functional>
+
+namespace rollcall {
+
+/// The incidents and maintenance windows of one cluster, in a separate file. Works on its own thread, so every call
+/// returns at once. If nothing can be written, it reports trouble(), and incidents are lost when the program ends.
+class IncidentStore final : public QObject
+{
+    Q_OBJECT
+
+public:
+    struct Content
+    {
+        std::vector<Incident> open;
+        qint64 nextId = 1;
+        std::vector<MaintenanceWindow> maintenance;
+    };
+
+    explicit IncidentStore(QString path, QObject *parent = nullptr);
+    /// Writes everything that is queued first.
+    ~IncidentStore() override;
+
+    /// The incidents that were open when the program ended. `done` is called on the caller's thread,
+    /// unless `context` is gone.
+    void load(QObject *context, std::function<void(Content &&)> done);
+    /// Checks whether the copy of the program that was writing the file has ended. If so, this one takes over, and
+    /// `done` gets the stored content; otherwise nothing. Cheap, but not meant to be called every second.
+    void takeOver(QObject *context, std::function<void(std::optional<Content> &&)> done);
+    /// Incidents that overlap the time range, newest first, at most `most`. Times are UTC in milliseconds since 1970.
+    void read(qint64 from, qint64 to, int most, QObject *context, std::function<void(std::vector<Incident> &&)> done);
+
+    /// Adds incidents, or replaces those with the same id.
+    void write(std::vector<Incident> incidents);
+    /// Replaces all windows.
+    void writeMaintenance(std::vector<MaintenanceWindow> windows);
+    /// Deletes incidents that were closed before that time.
+    void forget(qint64 before);
+
+    StoreTrouble trouble() const { return m_status.trouble; }
+    const QString &detail() const { return m_status.detail; }
+    /// See Database::note().
+    const QString &note() const { return m_status.note; }
+
+Q_SIGNALS:
+    void troubleChanged(); ///< also when the note changes
+
+private:
+    class Worker;
+    void report(const StoreFile::Status &status);
+
+    QThread m_thread;
+    Worker *m_worker;
+    StoreFile::Status m_status;
+};
+
+} // namespace rollcall

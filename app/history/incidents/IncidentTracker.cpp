@@ -1,0 +1,317 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "history/incidents/IncidentTracker.h"
+
+#include "health/catalogue/Entry.h"
+#include "health/wording/Wording.h"
+#include "history/incidents/IncidentCauses.h"
+
+#include <algorithm>
+#include <set>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using std::chrono::milliseconds;
+
+/// How long a finding must hold before it becomes an incident.
+milliseconds holdOf(Code code, const ClusterFile &file)
+{
+    switch (entryOf(code).hold) {
+    case Hold::None:
+        return milliseconds::zero();
+    case Hold::Retry:
+        return file.retryAfter;
+    case Hold::Cause:
+        return file.retryAfter + 2 * file.interval;
+    }
+    Q_UNREACHABLE();
+}
+
+/// Findings about the cluster as a whole stay the same incident whichever nodes they name: islands change, nodes
+/// are upgraded one by one.
+QStringList ownersOf(Code code, const QStringList &targets)
+{
+    return entryOf(code).scope == Scope::Cluster ? QStringList{} : targets;
+}
+
+/// How long a finding must be gone before its incident closes.
+milliseconds calmOf(const ClusterFile &file)
+{
+    return std::max<milliseconds>(2 * file.interval, milliseconds(30000));
+}
+
+QStringList namesOf(const ClusterFile &file, const Finding &finding)
+{
+    QStringList names;
+    for (const TargetId id : finding.targets)
+        names.append(file.targetName(id));
+    return names;
+}
+
+void note(std::vector<IncidentChange> &changes, IncidentChange::Kind kind, const Incident &incident)
+{
+    changes.push_back({kind, incident});
+}
+
+} // namespace
+
+auto IncidentTracker::Key::operator<=>(const Key &other) const
+{
+    if (code != other.code)
+        return code <=> other.code;
+    if (const int order = QString::compare(about, other.about); order != 0)
+        return order <=> 0;
+    const QString mine = targets.join(u'\0');
+    return QString::compare(mine, other.targets.join(u'\0')) <=> 0;
+}
+
+IncidentTracker::Key IncidentTracker::keyOf(const Finding &finding, const QStringList &targets)
+{
+    return {finding.code, ownersOf(finding.code, targets), subjectOf(finding.evidence)};
+}
+
+void IncidentTracker::restore(std::vector<Incident> open, qint64 nextId)
+{
+    m_nextId = std::max(m_nextId, nextId);
+    std::map<qint64, qint64> renamed;
+    std::set<const Track *> restored;
+    for (Incident &incident : open) {
+        m_nextId = std::max(m_nextId, incident.id + 1);
+        if (incident.course.empty()) // stored by an earlier version
+            incident.turn(incident.openedAt, incident.severity);
+        Key key{incident.code, ownersOf(incident.code, incident.targets), subjectOf(incident.evidence)};
+        Track &track = m_tracks[std::move(key)];
+        if (track.incident)
+            renamed[track.incident->id] = incident.id;
+        track.since = incident.openedAt;
+        track.incident = std::move(incident);
+        restored.insert(&track);
+    }
+    std::vector<Incident *> own;
+    for (auto &[key, track] : m_tracks) {
+        if (track.incident && !restored.contains(&track))
+            own.push_back(&*track.incident);
+    }
+    std::sort(own.begin(), own.end(), [](const Incident *a, const Incident *b) { return a->id < b->id; });
+    for (Incident *incident : own) {
+        renamed[incident->id] = m_nextId;
+        incident->id = m_nextId++;
+    }
+    for (Incident *incident : own) {
+        if (const auto cause = renamed.find(incident->cause); cause != renamed.end())
+            incident->cause = cause->second;
+    }
+}
+
+bool IncidentTracker::isMaintained(const Incident &incident, const QDateTime &now) const
+{
+    const auto isCovered = [&](const QString &target) {
+        return std::any_of(m_windows.begin(), m_windows.end(),
+                           [&](const MaintenanceWindow &window) { return window.holds(now, target); });
+    };
+    if (incident.targets.isEmpty())
+        return isCovered({});
+    return std::all_of(incident.targets.begin(), incident.targets.end(), isCovered);
+}
+
+void IncidentTracker::sample(const ClusterState &state, Track &track, bool isThere,
+                             std::vector<IncidentChange> &changes)
+{
+    if (track.sampledAt.isValid() && track.sampledAt.msecsTo(state.utc) < state.file->interval.count())
+        return;
+    track.sampledAt = state.utc;
+    const bool was = track.flapping.isFlapping();
+    track.flapping.add(isThere);
+    if (!track.incident || was == track.flapping.isFlapping())
+        return;
+    track.incident->isFlapping = track.flapping.isFlapping();
+    note(changes, was ? IncidentChange::Kind::FlappingEnded : IncidentChange::Kind::FlappingBegan, *track.incident);
+}
+
+void IncidentTracker::see(const ClusterState &state, const Finding &finding, std::vector<IncidentChange> &changes)
+{
+    const QStringList targets = namesOf(*state.file, finding);
+    const auto [entry, isNew] = m_tracks.try_emplace(keyOf(finding, targets));
+    Track &track = entry->second;
+    if (isNew || (track.absentSince.isValid() && !track.incident))
+        track.since = finding.since.isValid() ? std::min(finding.since, state.utc) : state.utc;
+    if (track.absentSince.isValid() && track.incident)
+        ++track.incident->times;
+    track.absentSince = {};
+    sample(state, track, true, changes);
+
+    static const Wording english;
+    if (!track.incident) {
+        if (track.since.msecsTo(state.utc) < holdOf(finding.code, *state.file).count())
+            return;
+        Incident incident;
+        incident.id = m_nextId++;
+        incident.code = finding.code;
+        incident.severity = finding.severity;
+        incident.targets = targets;
+        incident.evidence = finding.evidence;
+        incident.message = english.message(*state.file, finding);
+        incident.openedAt = track.since;
+        incident.turn(track.since, finding.severity);
+        incident.isFlapping = track.flapping.isFlapping();
+        incident.isInMaintenance = isMaintained(incident, state.utc);
+        track.incident = std::move(incident);
+        note(changes, IncidentChange::Kind::Opened, *track.incident);
+        return;
+    }
+    Incident &incident = *track.incident;
+    const bool isWorse = finding.severity > incident.severity;
+    const bool isOfOthers = incident.targets != targets;
+    incident.severity = std::max(incident.severity, finding.severity);
+    incident.turn(state.utc, finding.severity);
+    incident.targets = targets;
+    if (incident.evidence != finding.evidence) {
+        incident.evidence = finding.evidence;
+        incident.message = english.message(*state.file, finding);
+    }
+    const bool isMaintenanceOver = incident.isInMaintenance;
+    incident.isInMaintenance = isMaintained(incident, state.utc);
+    if (isWorse) {
+        // The acknowledgement was for a less severe incident.
+        incident.acknowledgement.reset();
+        note(changes, IncidentChange::Kind::Worsened, incident);
+    } else if (isMaintenanceOver && !incident.isInMaintenance) {
+        // Maintenance is over, but the finding remains, so it is announced now.
+        note(changes, IncidentChange::Kind::Opened, incident);
+    } else if (isOfOthers) {
+        note(changes, IncidentChange::Kind::Changed, incident);
+    }
+}
+
+void IncidentTracker::miss(const ClusterState &state, Track &track, std::vector<IncidentChange> &changes)
+{
+    sample(state, track, false, changes);
+    if (!track.absentSince.isValid())
+        track.absentSince = state.utc;
+    if (track.incident)
+        track.incident->turn(track.absentSince, {});
+    if (!track.incident || track.flapping.isFlapping() ||
+        track.absentSince.msecsTo(state.utc) < calmOf(*state.file).count())
+        return;
+    track.incident->closedAt = std::max(track.absentSince, track.incident->openedAt);
+    note(changes, IncidentChange::Kind::Closed, *track.incident);
+    track.incident.reset();
+}
+
+/// Moves stored times back with the clock. Otherwise they would lie in the future and give negative durations.
+void IncidentTracker::followClock(const QDateTime &utc)
+{
+    if (const qint64 back = m_utc.isValid() ? utc.msecsTo(m_utc) : 0; back > 0) {
+        for (auto &[key, track] : m_tracks) {
+            for (QDateTime *time : {&track.since, &track.absentSince, &track.sampledAt}) {
+                if (time->isValid())
+                    *time = time->addMSecs(-back);
+            }
+        }
+    }
+    m_utc = utc;
+}
+
+std::vector<IncidentChange> IncidentTracker::take(const ClusterState &state)
+{
+    std::vector<IncidentChange> changes;
+    followClock(state.utc);
+    if (state.isPaused || state.isFirstSweep)
+        return changes;
+    std::set<const Track *> seen;
+    for (const Finding &finding : stableOf(state).findings) {
+        if (finding.severity == Severity::Info)
+            continue;
+        see(state, finding, changes);
+        seen.insert(&m_tracks.at(keyOf(finding, namesOf(*state.file, finding))));
+    }
+    for (auto it = m_tracks.begin(); it != m_tracks.end();) {
+        Track &track = it->second;
+        if (!seen.contains(&track)) {
+            if (state.isOffline)
+                track.absentSince = {}; // unknown rather than gone
+            else
+                miss(state, track, changes);
+        }
+        const bool isDone = !track.incident && track.absentSince.isValid() && track.flapping.isForgotten();
+        it = isDone ? m_tracks.erase(it) : std::next(it);
+    }
+    fold(changes);
+    return changes;
+}
+
+void IncidentTracker::fold(std::vector<IncidentChange> &changes)
+{
+    std::vector<Incident *> open;
+    for (auto &[key, track] : m_tracks) {
+        if (track.incident)
+            open.push_back(&*track.incident);
+    }
+    // Oldest first, so that the choice of a cause does not depend on the order of the codes.
+    std::sort(open.begin(), open.end(), [](const Incident *a, const Incident *b) { return a->id < b->id; });
+    for (Incident *incident : open) {
+        const auto cause =
+            std::find_if(open.begin(), open.end(), [&](const Incident *other) { return explains(*other, *incident); });
+        const qint64 id = cause == open.end() ? 0 : (*cause)->id;
+        if (incident->cause == id)
+            continue;
+        const bool wasRoot = incident->isRoot();
+        incident->cause = id;
+        const auto opened = std::find_if(changes.begin(), changes.end(), [&](const IncidentChange &change) {
+            return change.kind == IncidentChange::Kind::Opened && change.incident.id == incident->id;
+        });
+        if (opened != changes.end())
+            opened->incident.cause = id;
+        else if (id == 0)
+            note(changes, IncidentChange::Kind::Opened, *incident); // its cause is over, but it remains
+        else if (wasRoot)
+            note(changes, IncidentChange::Kind::Folded, *incident);
+    }
+}
+
+IncidentTracker::Track *IncidentTracker::trackOf(qint64 id)
+{
+    const auto it = std::find_if(m_tracks.begin(), m_tracks.end(), [id](const auto &entry) {
+        return entry.second.incident && entry.second.incident->id == id;
+    });
+    return it == m_tracks.end() ? nullptr : &it->second;
+}
+
+std::vector<IncidentChange> IncidentTracker::acknowledge(qint64 id, const Acknowledgement &acknowledgement)
+{
+    std::vector<IncidentChange> changes;
+    Track *track = trackOf(id);
+    if (!track || acknowledgement.reason.trimmed().isEmpty())
+        return changes;
+    track->incident->acknowledgement = acknowledgement;
+    note(changes, IncidentChange::Kind::Acknowledged, *track->incident);
+    return changes;
+}
+
+std::vector<IncidentChange> IncidentTracker::withdrawAcknowledgement(qint64 id)
+{
+    std::vector<IncidentChange> changes;
+    Track *track = trackOf(id);
+    if (!track || !track->incident->acknowledgement)
+        return changes;
+    track->incident->acknowledgement.reset();
+    note(changes, IncidentChange::Kind::Changed, *track->incident);
+    return changes;
+}
+
+std::vector<Incident> IncidentTracker::open() const
+{
+    std::vector<Incident> incidents;
+    for (const auto &[key, track] : m_tracks) {
+        if (track.incident)
+            incidents.push_back(*track.incident);
+    }
+    std::sort(incidents.begin(), incidents.end(), [](const Incident &a, const Incident &b) { return a.id < b.id; });
+    return incidents;
+}
+
+} // namespace rollcall

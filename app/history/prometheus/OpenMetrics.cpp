@@ -1,0 +1,138 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "history/prometheus/OpenMetrics.h"
+
+#include "base/PlainText.h"
+
+#include <map>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using Labels = QMap<QByteArray, QString>;
+
+QString flag(bool isSet)
+{
+    return isSet ? u"true"_s : u"false"_s;
+}
+
+/// Groups samples by family and keeps each series once, as the format requires.
+class Exposition
+{
+public:
+    explicit Exposition(QString cluster) : m_cluster(std::move(cluster)) {}
+
+    void add(const QByteArray &name, const char *help, Labels labels, double value)
+    {
+        labels.insert("cluster", m_cluster);
+        QByteArrayList pairs;
+        for (auto it = labels.cbegin(); it != labels.cend(); ++it) {
+            if (!it->isEmpty())
+                pairs << it.key() + "=\"" + plainText(*it, 256).toUtf8().replace('\\', "\\\\").replace('"', "\\\"") +
+                             '"';
+        }
+        Family &family = m_families["rollcall_" + name];
+        family.help = help;
+        family.samples.emplace(pairs.join(','), value);
+    }
+
+    void addState(const QByteArray &name, const char *help, Labels labels, State current)
+    {
+        for (const State state : {State::Ok, State::Unknown, State::Warning, State::Critical}) {
+            labels.insert("state", stateName(state));
+            add(name, help, labels, state == current);
+        }
+    }
+
+    QByteArray text() const
+    {
+        QByteArray text;
+        for (const auto &[name, family] : m_families) {
+            text += "# HELP " + name + ' ' + family.help + "\n# TYPE " + name + " gauge\n";
+            for (const auto &[labels, value] : family.samples)
+                text += name + '{' + labels + "} " + QByteArray::number(value, 'g', 15) + '\n';
+        }
+        return text + "# EOF\n";
+    }
+
+private:
+    struct Family
+    {
+        QByteArray help;
+        std::map<QByteArray, double> samples;
+    };
+    QString m_cluster;
+    std::map<QByteArray, Family> m_families;
+};
+
+void addProbes(Exposition &out, const TargetState &target)
+{
+    const Labels node{{"node", target.settings.name}};
+    out.add("node_info", "The product and version of a node.",
+            {{"node", target.settings.name},
+             {"product", target.settings.product},
+             {"version", target.version.value_or(QString())}},
+            1);
+    if (target.certificateExpiresAt)
+        out.add("certificate_expiry_timestamp_seconds", "When the certificate of a node expires.", node,
+                double(target.certificateExpiresAt->toSecsSinceEpoch()));
+    for (const auto &[probe, outcome] : target.facts.outcomes) {
+        if (outcome.kind == Outcome::Kind::Absent)
+            continue;
+        Labels labels = node;
+        labels.insert("probe", probe);
+        out.add("probe_success", "Whether the last run of a probe got a valid answer.", labels, outcome.answered());
+        out.add("probe_timestamp_seconds", "When a probe last ran.", labels, double(outcome.utc.toSecsSinceEpoch()));
+        if (outcome.isContact())
+            out.add("probe_duration_seconds", "How long the last answer to a probe took.", labels,
+                    std::chrono::duration<double>(outcome.latency).count());
+    }
+}
+
+} // namespace
+
+QByteArray openMetricsOf(const ClusterState &state, const std::vector<Incident> &incidents)
+{
+    const ClusterState &told = stableOf(state);
+    Exposition out(state.file->name);
+    out.add(
+        "cluster_info", "The cluster, and the version of Rollcall that watches it.",
+        {{"group", state.file->group}, {"product", state.file->product}, {"version", QStringLiteral(ROLLCALL_VERSION)}},
+        1);
+    out.add("offline", "Whether Rollcall itself is cut off from the cluster.", {}, told.isOffline);
+    out.addState("cluster_state", "1 for the current state of the cluster.", {},
+                 state.isFirstSweep ? State::Unknown : told.state);
+    for (const TargetStatePtr &target : told.targets)
+        out.addState("node_state", "1 for the current state of a node or the proxy.", {{"node", target->settings.name}},
+                     target->state);
+    for (const TargetStatePtr &target : state.targets)
+        addProbes(out, *target);
+    for (const Finding &finding : told.findings) {
+        for (const TargetId id : finding.targets.empty() ? std::vector{TargetId{}} : finding.targets)
+            out.add("finding", "A current finding, once for each node that it names.",
+                    {{"code", codeName(finding.code)},
+                     {"severity", severityName(finding.severity)},
+                     {"node", id.isValid() ? told.file->targetName(id) : QString()},
+                     {"subject", subjectOf(finding)},
+                     {"planned", flag(finding.isPlanned)}},
+                    1);
+    }
+    out.add("open_incidents", "Open incidents that no other incident explains.", {},
+            double(std::ranges::count_if(incidents, &Incident::isRoot)));
+    for (const Incident &incident : incidents) {
+        for (const QString &node : incident.targets.isEmpty() ? QStringList{QString()} : incident.targets)
+            out.add("incident_start_timestamp_seconds", "When an open incident began, for each node that it names.",
+                    {{"code", codeName(incident.code)},
+                     {"severity", severityName(incident.severity)},
+                     {"node", node},
+                     {"subject", subjectOf(incident.evidence)},
+                     {"root", flag(incident.isRoot())}},
+                    double(incident.openedAt.toSecsSinceEpoch()));
+    }
+    return out.text();
+}
+
+} // namespace rollcall

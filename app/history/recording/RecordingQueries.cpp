@@ -1,0 +1,89 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "history/recording/RecordingQueries.h"
+
+#include "base/BackgroundTask.h"
+#include "base/NamedFile.h"
+#include "history/recording/RecordingFile.h"
+
+#include <QSqlQuery>
+#include <QtEndian>
+#include <unistd.h>
+
+namespace rollcall::recording {
+
+using namespace Qt::StringLiterals;
+
+Error damaged(const QString &path, const QString &what)
+{
+    return {u"recording.damaged"_s, u"%1: the recording is damaged: %2"_s.arg(path, what)};
+}
+
+bool hasHeader(const QString &path)
+{
+    constexpr qint64 PlaceOfId = 68; // offset in SQLite's file header
+    const auto head = runWithTimeout<QByteArray>([path] {
+        const Result<NamedFile> file = NamedFile::open(path);
+        QByteArray bytes(PlaceOfId + 4, '\0');
+        const auto size = static_cast<std::size_t>(bytes.size());
+        return file && ::read(file.value().descriptor(), bytes.data(), size) == bytes.size() ? bytes : QByteArray();
+    });
+    return head && head->startsWith("SQLite format 3") &&
+           qFromBigEndian<qint32>(head->constData() + PlaceOfId) == recordingSchema().applicationId;
+}
+
+Result<std::vector<RecordedChange>> changes(Database &database, const QString &path, const QDateTime &from,
+                                            const QDateTime &to)
+{
+    QSqlQuery find(database.connection());
+    QSqlError error;
+    if (!runStatement(
+            find,
+            u"SELECT utc, state FROM change WHERE utc BETWEEN coalesce((SELECT max(utc) FROM change WHERE utc <= ?), 0) AND ? ORDER BY utc, id"_s,
+            {from.toMSecsSinceEpoch(), to.toMSecsSinceEpoch()}, error))
+        return damaged(path, error.databaseText());
+    std::vector<RecordedChange> changes;
+    while (find.next()) {
+        const QString name = find.value(1).toString();
+        for (const State state : {State::Ok, State::Unknown, State::Warning, State::Critical}) {
+            if (stateName(state) == name)
+                changes.push_back({QDateTime::fromMSecsSinceEpoch(find.value(0).toLongLong(), Qt::UTC), state});
+        }
+    }
+    if (find.lastError().isValid())
+        return damaged(path, find.lastError().databaseText());
+    return changes;
+}
+
+Result<std::vector<RecordingGap>> gaps(Database &database, const QString &path, const QDateTime &from,
+                                       const QDateTime &to, Milliseconds shortest)
+{
+    QSqlQuery find(database.connection());
+    QSqlError error;
+    const auto moment = [&](const QString &which, qint64 after, qint64 until) -> std::optional<qint64> {
+        if (!runStatement(
+                find,
+                u"SELECT %1(utc) FROM entry WHERE kind = 1 AND flags & ? = 0 AND utc > ? AND utc <= ?"_s.arg(which),
+                {LeadsIn | WasPaused, after, until}, error) ||
+            !find.next() || find.value(0).toLongLong() <= after)
+            return std::nullopt;
+        return find.value(0).toLongLong();
+    };
+    // Hops along the index: some hundred look-ups for a day instead of reading every moment.
+    std::vector<RecordingGap> gaps;
+    const qint64 end = to.toMSecsSinceEpoch();
+    for (qint64 at = std::max<qint64>(0, from.toMSecsSinceEpoch()); end > at && end - at > shortest.count();) {
+        std::optional<qint64> next = moment(u"max"_s, at, at + shortest.count());
+        if (!next) {
+            next = moment(u"min"_s, at, end).value_or(end);
+            gaps.push_back(
+                {QDateTime::fromMSecsSinceEpoch(at, Qt::UTC), QDateTime::fromMSecsSinceEpoch(*next, Qt::UTC)});
+        }
+        if (error.isValid())
+            return damaged(path, error.databaseText());
+        at = *next;
+    }
+    return gaps;
+}
+
+} // namespace rollcall::recording

@@ -1,0 +1,22 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "history/Database.h"
+#include "history/recording/RecordingOutline.h"
+
+/// What can be read from a recording without replaying it. All calls may block on the disk; `path` is for errors.
+namespace rollcall::recording {
+
+/// The error `recording.damaged`.
+Error damaged(const QString &path, const QString &what);
+/// Whether the file's first bytes look like a recording. Only reads from regular files.
+bool hasHeader(const QString &path);
+/// The changes within that time, after the last one before it.
+Result<std::vector<RecordedChange>> changes(Database &database, const QString &path, const QDateTime &from,
+                                            const QDateTime &to);
+/// The periods within that time, longer than `shortest`, in which nothing was recorded or the watch was paused.
+Result<std::vector<RecordingGap>> gaps(Database &database, const QString &path, const QDateTime &from,
+                                       const QDateTime &to, Milliseconds shortest);
+
+} // namespace rollcall::recording

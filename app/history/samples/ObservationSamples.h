@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "health/state/Observation.h"
+#include "history/samples/Series.h"
+
+#include <vector>
+
+namespace rollcall {
+
+/// Names of the series that mean the same for every product. All others keep the product's name for them.
+namespace figures {
+inline const QString Goroutines = QStringLiteral("goroutines");
+inline const QString Threads = QStringLiteral("threads");
+inline const QString Latency = QStringLiteral("latency_ms"); ///< of the request to the url itself
+inline const QString ClockOffset = QStringLiteral("clock_offset_ms");
+inline const QString HealthScore = QStringLiteral("health_score");
+inline const QString Websockets = QStringLiteral("websockets");
+inline const QString Delivery = QStringLiteral("delivery_ms"); ///< slowest canary message to this node
+} // namespace figures
+
+/// All figures of a target in one observation. Names that end in `_total` are counters, which only
+/// decrease with a restart.
+std::vector<Sample> figuresOf(const Observation &observation, const QString &target, qint64 at);
+
+} // namespace rollcall

@@ -1,0 +1,383 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/bundle/BundlePage.h"
+
+#include "health/wording/Wording.h"
+#include "trust/AgreementWording.h"
+#include "ui/bundle/BundleForm.h"
+#include "ui/bundle/BundleReport.h"
+#include "ui/models/Words.h"
+#include "ui/widgets/GuideMarkView.h"
+#include "ui/widgets/NoticeBar.h"
+#include "ui/widgets/PageHead.h"
+#include "ui/widgets/TextTableView.h"
+#include "ui/widgets/WrappedLabel.h"
+
+#include <QDesktopServices>
+#include <QDir>
+#include <QFileInfo>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QStandardPaths>
+#include <QUrl>
+#include <QVBoxLayout>
+#include <algorithm>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool isOver(const BundleItem &item)
+{
+    return item.state != BundleItem::State::Waiting && item.state != BundleItem::State::Running;
+}
+
+/// A name that is valid on every system: cluster and time.
+QString proposedPath(const QString &cluster)
+{
+    QString name;
+    for (const QChar c : cluster.left(40))
+        name += c.isLetterOrNumber() && c.unicode() < 128 ? c.toLower() : u'-';
+    const QString documents = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
+    return QDir(QFileInfo(documents).isDir() ? documents : QDir::homePath())
+        .filePath(u"%1-%2.zip"_s.arg(name, QDateTime::currentDateTime().toString(u"yyyyMMdd-HHmm"_s)));
+}
+
+} // namespace
+
+BundlePage::BundlePage(const PageContext &context, BundleSessions &bundles, QWidget *parent)
+    : Page(context, parent), m_bundles(bundles)
+{
+    QVBoxLayout *whole = makeBody(1.5, 2);
+    makeHeader(*whole);
+    m_form = new BundleForm(m_clusters, m_theme, this);
+    whole->addWidget(m_form);
+    m_table = new TextTableView(m_items, m_theme, BundleItemsModel::Progress, {24, 40, 0, 16}, this);
+    m_table->setObjectName(u"bundleItems"_s);
+    m_table->setAccessibleName(tr("What is collected"));
+    whole->addWidget(m_table, 1);
+    m_report = new BundleReport(m_theme, this);
+    whole->addWidget(m_report, 1);
+
+    connect(&bundles, &BundleSessions::changed, this, [this](ClusterKey cluster) {
+        if (isVisible() && cluster == m_cluster)
+            refresh();
+    });
+    connect(m_form, &BundleForm::changed, this, [this] {
+        if (m_clusters.contains(m_cluster))
+            m_bundles.prepare(m_cluster, m_form->options());
+    });
+}
+
+void BundlePage::makeHeader(QBoxLayout &layout)
+{
+    m_head = makeHead(u"bundleBack"_s, u"bundleHeading"_s);
+    const auto add = [this](const QString &text, const QString &name, const QString &tip,
+                            void (BundlePage::*pressed)()) {
+        QPushButton *button = makeButton(text, name, tip);
+        m_head->addAction(button);
+        connect(button, &QPushButton::clicked, this, pressed);
+        return button;
+    };
+    m_open = makeButton(tr("&Open Bundle…"), u"bundleOpen"_s,
+                        tr("Shows what is in a bundle, or in the vendor's support packet"));
+    m_head->addAction(m_open);
+    connect(m_open, &QPushButton::clicked, this, [this] {
+        m_prompts.askOpenFile(this, tr("Open Bundle"), [this](const QString &path) {
+            if (!path.isEmpty())
+                openArchive(path);
+        });
+    });
+    m_folder = add(tr("Show Fol&der"), u"bundleFolder"_s, {}, &BundlePage::showFolder);
+    m_again = add(tr("&New Bundle"), u"bundleAgain"_s, tr("Discards what was collected. A saved archive is kept."),
+                  &BundlePage::startAgain);
+    m_cancel = makeButton(tr("Ca&ncel"), u"bundleCancel"_s, {});
+    m_head->addAction(m_cancel);
+    connect(m_cancel, &QPushButton::clicked, this, [this] {
+        if (BundleJob *running = job())
+            running->cancel();
+    });
+    m_collect = add(tr("&Collect"), u"bundleCollect"_s, tr("Nothing is saved or sent until you have seen it"),
+                    &BundlePage::collect);
+    m_save =
+        add(tr("&Save…"), u"bundleSave"_s, tr("Writes the archive, and searches it for secrets"), &BundlePage::save);
+    layout.addWidget(m_head);
+
+    auto *line = new QHBoxLayout;
+    line->setSpacing(m_theme.unit(1));
+    m_mark = new GuideMarkView(m_theme, this);
+    m_summary = new WrappedLabel(3, this);
+    m_summary->setObjectName(u"bundleSummary"_s);
+    line->addWidget(m_mark, 0, Qt::AlignTop);
+    line->addWidget(m_summary, 1);
+    layout.addLayout(line);
+    m_bar = new QProgressBar(this);
+    m_bar->setObjectName(u"bundleBar"_s);
+    m_bar->setAccessibleName(tr("Progress"));
+    m_bar->setTextVisible(false);
+    layout.addWidget(m_bar);
+}
+
+void BundlePage::showCluster(ClusterKey cluster)
+{
+    m_cluster = cluster;
+    m_form->setCluster(m_cluster);
+    if (m_clusters.contains(m_cluster))
+        m_bundles.prepare(m_cluster, m_form->options());
+    refresh();
+}
+
+void BundlePage::entered()
+{
+    refresh();
+    (m_collect->isVisible() ? m_collect : m_save->isVisible() ? m_save : m_open)->setFocus();
+}
+
+void BundlePage::reveal(const Link &link)
+{
+    if (link.to.isValid())
+        setRange(link.from, link.to);
+}
+
+void BundlePage::tick()
+{
+    m_form->tick();
+}
+
+bool BundlePage::takeEscape()
+{
+    if (!m_opened)
+        return false;
+    m_opened.reset();
+    refresh();
+    return true;
+}
+
+void BundlePage::setRange(const QDateTime &from, const QDateTime &to)
+{
+    m_opened.reset();
+    m_form->setRange(from, to);
+    refresh();
+}
+
+void BundlePage::openArchive(const QString &path)
+{
+    m_bundles.openArchive(path, this, [this](Result<BundleSessions::Opened> &&opened) {
+        if (!opened) {
+            m_prompts.showError(this, tr("Cannot open the bundle"), opened.error().message, {});
+            return;
+        }
+        m_opened = std::move(opened).value();
+        refresh();
+    });
+}
+
+void BundlePage::setSummary(GuideMark mark, const QString &text)
+{
+    m_mark->setVisible(mark != GuideMark::None);
+    m_mark->setMark(mark);
+    m_summary->setSentence(text);
+}
+
+void BundlePage::refresh()
+{
+    const BundleJob *const shown = m_opened ? nullptr : job();
+    const BundleJob::Phase phase = shown ? shown->phase() : BundleJob::Phase::Idle;
+    const bool isIdle = shown && phase == BundleJob::Phase::Idle;
+    const bool isBusy = phase == BundleJob::Phase::Collecting || phase == BundleJob::Phase::Writing;
+    const bool isFinished = phase == BundleJob::Phase::Finished;
+    m_open->setVisible(!isBusy);
+    m_collect->setVisible(isIdle);
+    m_cancel->setVisible(isBusy);
+    m_save->setVisible(phase == BundleJob::Phase::Collected);
+    m_again->setVisible(m_opened || phase == BundleJob::Phase::Collected || isFinished);
+    m_folder->setVisible(isFinished && !shown->result().output.isEmpty());
+    m_bar->setVisible(isBusy);
+    m_form->setVisible(isIdle);
+    m_table->setVisible(isIdle || phase == BundleJob::Phase::Collecting);
+    m_report->setVisible(m_opened || (shown && !m_table->isVisibleTo(this)));
+    QStringList notices;
+    if (!m_opened && m_clusters.contains(m_cluster) && !m_clusters.notice(m_cluster).isEmpty())
+        notices << m_clusters.notice(m_cluster);
+    m_notices->setNotices(notices);
+
+    if (m_opened) {
+        showArchive();
+        return;
+    }
+    m_head->setTitle(m_clusters.contains(m_cluster)
+                         ? tr("Bundle – %1").arg(Wording::plain(m_clusters.state(m_cluster)->file->name, 80))
+                         : tr("Bundle"));
+    if (shown)
+        showJob(*shown);
+    else
+        setSummary(GuideMark::None, m_clusters.contains(m_cluster)
+                                        ? tr("Nothing can be collected here, because the cluster is not being watched.")
+                                        : tr("No cluster is open. A bundle collects logs, figures and configurations "
+                                             "of all nodes in one archive, without secrets."));
+    if (std::exchange(m_phase, phase) == phase || !shown)
+        return;
+    if (phase != BundleJob::Phase::Collecting || !shown->items().empty()) // not "0 of 0"
+        Q_EMIT announced(m_summary->text());
+    // The button that had the focus is hidden now.
+    for (QPushButton *next : {m_cancel, m_save, m_folder, m_collect}) {
+        if (next->isVisible()) {
+            next->setFocus();
+            break;
+        }
+    }
+}
+
+void BundlePage::showJob(const BundleJob &job)
+{
+    const std::vector<BundleItem> &items = job.items();
+    switch (job.phase()) {
+    case BundleJob::Phase::Idle: {
+        qint64 expected = 0;
+        for (const BundleItem &item : items)
+            expected += item.expectedBytes;
+        m_items.setItems(items);
+        const QString what = tr("One archive of all nodes for whoever helps you, without secrets.");
+        setSummary(GuideMark::None,
+                   expected > 0 ? what + u' ' + tr("About %1 before compression.").arg(bundleSize(expected)) : what);
+        break;
+    }
+    case BundleJob::Phase::Collecting: {
+        qint64 bytes = 0;
+        for (const BundleItem &item : items)
+            bytes += item.bytes;
+        const auto done = static_cast<int>(std::ranges::count_if(items, isOver));
+        m_items.setItems(items);
+        m_bar->setRange(0, static_cast<int>(items.size()));
+        m_bar->setValue(done);
+        setSummary(GuideMark::Waiting, tr("Collecting: %1 of %n done, %2.", nullptr, static_cast<int>(items.size()))
+                                           .arg(done)
+                                           .arg(bundleSize(bytes)));
+        break;
+    }
+    case BundleJob::Phase::Collected: {
+        qint64 hidden = 0;
+        for (const BundleFile &file : job.files())
+            hidden += file.hidden.total();
+        m_report->setContent(job.findings(), job.files(), job.warnings());
+        setSummary(job.warnings().isEmpty() ? GuideMark::Good : GuideMark::Warning,
+                   hidden > 0 ? tr("Collected, but not saved yet. %n place(s) were hidden.", nullptr,
+                                   static_cast<int>(std::min<qint64>(hidden, std::numeric_limits<int>::max())))
+                              : tr("Collected, but not saved yet. There was nothing to hide."));
+        break;
+    }
+    case BundleJob::Phase::Writing:
+        m_bar->setRange(0, 0);
+        m_report->setContent(job.findings(), job.files(), job.warnings());
+        setSummary(GuideMark::Waiting, tr("Writing the archive, and searching it for secrets…"));
+        break;
+    case BundleJob::Phase::Finished: {
+        const BundleResult &result = job.result();
+        m_report->setContent(result.findings, result.files, job.warnings());
+        setSummary(result.output.isEmpty() ? GuideMark::Bad
+                   : result.isComplete     ? GuideMark::Good
+                                           : GuideMark::Warning,
+                   resultText(result));
+        break;
+    }
+    }
+}
+
+QString BundlePage::resultText(const BundleResult &result) const
+{
+    if (result.output.isEmpty())
+        return tr("Nothing was saved: %1").arg(Wording::plain(result.error.message, 600));
+    const QString saved = tr("Saved as %1 (%2). None of the secrets that Rollcall knows is in it.")
+                              .arg(Wording::plain(result.output, 300), bundleSize(result.size));
+    const auto lacking = std::ranges::count_if(
+        result.files, [](const BundleFile &file) { return file.status != BundleFile::Status::Ok; });
+    return result.isComplete
+               ? saved
+               : saved + u' ' + tr("%n part(s) are missing or incomplete.", nullptr, static_cast<int>(lacking));
+}
+
+void BundlePage::showArchive()
+{
+    m_head->setTitle(tr("Bundle – %1").arg(Wording::plain(QFileInfo(m_opened->path).fileName(), 80)));
+    m_report->setContent(m_opened->findings, m_opened->files, {});
+    const bool isWell = std::ranges::none_of(m_opened->findings, [](const BundleFinding &finding) {
+        return finding.severity == Severity::Critical || finding.severity == Severity::Warning;
+    });
+    setSummary(isWell ? GuideMark::Good : GuideMark::Warning,
+               m_opened->findings.empty() ? tr("No problems found in this archive.")
+                                          : Wording::plain(m_opened->findings.front().message, 400));
+}
+
+void BundlePage::collect()
+{
+    const auto begin = [this, cluster = m_cluster] {
+        if (!m_clusters.contains(cluster) || cluster != m_cluster)
+            return;
+        // Anew, because the time range ends now.
+        m_bundles.prepare(m_cluster, m_form->options());
+        BundleJob *prepared = job();
+        if (prepared && prepared->phase() == BundleJob::Phase::Idle)
+            prepared->collect();
+    };
+    const AgreementRequest request =
+        m_form->options().asksHosts ? m_clusters.awaitedForHosts(m_cluster) : AgreementRequest{};
+    if (request.agreements.empty())
+        begin();
+    else
+        askForHosts(request, begin);
+}
+
+void BundlePage::askForHosts(const AgreementRequest &request, const std::function<void()> &done)
+{
+    Prompts::Confirmation question;
+    question.title = tr("Read files on the nodes' machines?");
+    question.text = tr("Rollcall can log in with your own ssh keys and run the commands below. They only read. If you "
+                       "decline, the bundle is made without them.");
+    const AgreementWording wording(words::wording());
+    for (const AgreementGroup &group : request.groups) {
+        QStringList lines;
+        for (const Agreement &thing : group.things)
+            lines << words::visible(thing.name).split(u'\n');
+        question.sections.push_back({wording.servers(group).join(u", "_s), lines});
+    }
+    question.confirm = tr("&Agree");
+    question.refuse = tr("&Without Them");
+    question.refused = done;
+    m_prompts.confirm(this, question, [this, done, agreements = request.agreements] {
+        const Result<void> kept = m_clusters.agree(agreements);
+        if (!kept)
+            m_prompts.showError(this, tr("This holds until Rollcall ends"),
+                                tr("Your consent could not be saved, so you will be asked again."),
+                                kept.error().message);
+        done();
+    });
+}
+
+void BundlePage::save()
+{
+    m_prompts.askSaveFile(this, tr("Save Bundle"), proposedPath(m_clusters.state(m_cluster)->file->name),
+                          [this, cluster = m_cluster](const QString &path) {
+                              BundleJob *collected = m_bundles.of(cluster);
+                              if (!path.isEmpty() && collected && collected->phase() == BundleJob::Phase::Collected)
+                                  collected->write(path);
+                          });
+}
+
+void BundlePage::startAgain()
+{
+    if (!takeEscape()) {
+        m_bundles.discard(m_cluster);
+        showCluster(m_cluster);
+    }
+    entered();
+}
+
+void BundlePage::showFolder()
+{
+    if (const BundleJob *finished = job())
+        QDesktopServices::openUrl(QUrl::fromLocalFile(QFileInfo(finished->result().output).absolutePath()));
+}
+
+} // namespace rollcall

@@ -1,0 +1,236 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the user does on the guide page.
+#include "base/SavedFile.h"
+#include "guide/plan/PlanWording.h"
+#include "guide/rollout/RolloutReport.h"
+#include "ui/guide/GuideForm.h"
+#include "ui/guide/GuidePage.h"
+#include "ui/guide/GuideSheetView.h"
+#include "ui/models/GuideSections.h"
+#include "ui/models/GuideWords.h"
+#include "ui/models/Words.h"
+
+#include <QApplication>
+#include <QClipboard>
+#include <QJsonDocument>
+#include <QPointer>
+#include <QRegularExpression>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// As required by Rollout::overrideGate().
+constexpr int ShortestReason = 10;
+
+/// For a file name.
+QString fileWord(const QString &text)
+{
+    static const QRegularExpression others(u"[^\\w.-]+"_s, QRegularExpression::UseUnicodePropertiesOption);
+    return QString(text).replace(others, u"-"_s).left(60);
+}
+
+QStringList linesOf(const std::vector<GuideRow> &rows)
+{
+    QStringList lines;
+    for (const GuideRow &row : rows)
+        lines << row.text << row.details;
+    return lines;
+}
+
+} // namespace
+
+void GuidePage::report(const Result<void> &result)
+{
+    if (!result)
+        m_prompts.showError(this, tr("This did not work"), result.error().message, {});
+}
+
+void GuidePage::copy(const QString &command)
+{
+    QApplication::clipboard()->setText(command);
+    Q_EMIT announced(tr("Copied the command."));
+}
+
+void GuidePage::act(const QString &action, const QString &row)
+{
+    if (action == "open"_L1)
+        Q_EMIT openWanted();
+    if (!m_clusters.contains(m_cluster))
+        return;
+    if (action == "stage"_L1)
+        m_draft.setVersion(row);
+    else if (action == "continue"_L1)
+        report(m_guide.resume(m_cluster, row));
+    else if (action == "aside"_L1)
+        report(m_guide.setAside(row));
+    else if (action == "output"_L1) {
+        Q_EMIT announced(m_draft.addOutput(row, m_sheet->fieldText(row)));
+    } else if (!session()) {
+        return;
+    } else if (action == "rehearse"_L1)
+        rehearse();
+    else if (action == "run"_L1 || action == "rerun"_L1 || action == "terminal"_L1)
+        runStep(action);
+    else if (action == "cancel"_L1 || action == "abandon"_L1)
+        stopRun(action == "abandon"_L1);
+    else if (action == "confirm"_L1)
+        report(session()->rollout().confirm(row));
+    else if (action == "prove"_L1)
+        prove(row);
+    else if (action == "override"_L1)
+        overrideGate(row);
+}
+
+void GuidePage::tickRow(const QString &section, const QString &row, bool isTicked)
+{
+    if (section == "conditions"_L1)
+        m_draft.setDenied(row, isTicked);
+    else if (section == "tasks"_L1)
+        m_draft.setDone(row, isTicked);
+}
+
+void GuidePage::start()
+{
+    if (!m_draft.steps() || !m_draft.objection().isEmpty())
+        return;
+    const ClusterFile &file = *m_clusters.state(m_cluster)->file;
+    const bool isProduction = file.environment == ClusterFile::Environment::Production;
+    Prompts::Confirmation question{.title = tr("Start"),
+                                   .text = guide_words::text(m_draft.steps()->title),
+                                   .confirm = tr("&Start"),
+                                   .typed = isProduction ? file.name : QString()};
+    if (m_draft.plan() && !m_draft.plan()->reasons.empty()) {
+        const PlanWording wording(words::wording());
+        Prompts::Confirmation::Section warnings{tr("Warnings"), {}};
+        for (const PlanReason &reason : m_draft.plan()->reasons)
+            warnings.lines << wording.reason(reason);
+        question.sections.push_back(std::move(warnings));
+    }
+    if (const int open = m_draft.openTasks(); open > 0)
+        question.sections.push_back(
+            {tr("Before the upgrade"), {tr("%n task(s) are not ticked as done.", nullptr, open)}});
+    const auto begin = [this, plan = *m_draft.steps()] { report(m_guide.start(m_cluster, plan, m_form->soak())); };
+    if (isProduction || !question.sections.empty())
+        m_prompts.confirm(this, question, begin);
+    else
+        begin();
+}
+
+void GuidePage::rehearse()
+{
+    m_guide.rehearse(m_cluster, [page = QPointer<GuidePage>(this), cluster = m_cluster](const Result<void> &done) {
+        if (!page)
+            return;
+        page->report(done);
+        if (done && page->m_clusters.contains(cluster)) {
+            Q_EMIT page->announced(tr("Done on the built-in cluster."));
+            page->m_clusters.probeNow(cluster, {});
+        }
+    });
+}
+
+void GuidePage::prove(const QString &gate)
+{
+    const QString output = m_sheet->fieldText(gate);
+    if (output.trimmed().isEmpty()) {
+        Q_EMIT announced(tr("Paste the output of the command first."));
+        return;
+    }
+    const Result<ProofResult> proof = session()->rollout().prove(gate, output);
+    if (!proof) {
+        report(proof.error());
+        return;
+    }
+    if (proof.value().isGood)
+        m_sheet->clearField(gate);
+    Q_EMIT announced(guide_words::text(proof.value().evidence));
+}
+
+void GuidePage::overrideGate(const QString &gate)
+{
+    const std::vector<GateStatus> &gates = session()->rollout().gates();
+    const auto status =
+        std::find_if(gates.begin(), gates.end(), [&gate](const GateStatus &each) { return each.gate.id == gate; });
+    if (status == gates.end())
+        return;
+    const Prompts::Confirmation question{
+        .title = tr("Override"),
+        .text = tr("Go on although this is not proven? The reason stays visible to the end, and in the report."),
+        .confirm = tr("&Override"),
+        .typed = {},
+        .sections = {{guide_words::gate(status->gate), {guide_words::text(status->result.evidence)}}}};
+    m_prompts.askReason(this, question, tr("Reason"), ShortestReason, [this, gate](const QString &reason) {
+        if (GuideSession *running = session())
+            report(running->rollout().overrideGate(gate, reason));
+    });
+}
+
+void GuidePage::pauseOrResume()
+{
+    if (GuideSession *running = session())
+        report(running->state().isPaused ? running->rollout().resume() : running->rollout().pause());
+}
+
+void GuidePage::abort()
+{
+    const GuideSession *running = session();
+    if (!running)
+        return;
+    if (running->state().openRun())
+        return report(Error{{}, tr("A command is still running. Wait for it or stop it before you abort.")});
+    QStringList lines = linesOf(guide_sections::undo(running->rollout()));
+    if (lines.isEmpty())
+        lines << tr("Nothing.");
+    const Prompts::Confirmation question{
+        .title = tr("Abort"),
+        .text = tr("End this procedure? It cannot be continued. The commands for undoing it are shown next."),
+        .confirm = tr("&Abort"),
+        .typed = {},
+        .sections = {{tr("To be undone, in this order"), lines}}};
+    m_prompts.askReason(this, question, tr("Reason (optional)"), 0, [this](const QString &reason) {
+        if (GuideSession *session = m_guide.of(m_cluster))
+            report(session->rollout().abort(reason));
+    });
+}
+
+void GuidePage::save(const QString &title, const QString &proposed,
+                     std::function<QByteArray(const QString &path)> content)
+{
+    m_prompts.askSaveFile(this, title, proposed, [this, content = std::move(content)](const QString &path) {
+        if (path.isEmpty())
+            return;
+        if (const Result<void> saved = saveFile(path, content(path)); !saved)
+            m_prompts.showError(this, tr("Cannot write the file"), tr("%1: %2").arg(path, saved.error().message), {});
+        else
+            Q_EMIT announced(tr("Wrote %1").arg(path));
+    });
+}
+
+void GuidePage::exportPlan()
+{
+    if (session()) {
+        exportReport();
+        return;
+    }
+    const QString name = m_draft.request().procedure + u'-' + fileWord(m_draft.state()->file->name);
+    save(tr("Export the plan"), name + u".md"_s,
+         [markdown = m_draft.markdown()](const QString &) { return markdown.toUtf8(); });
+}
+
+void GuidePage::exportReport()
+{
+    const auto state = std::make_shared<const RolloutState>(session()->state());
+    const QString name = state->plan->procedure + u'-' + fileWord(state->plan->cluster) + u'-' +
+                         state->startedAt.toString(u"yyyy-MM-dd"_s);
+    save(tr("Export the report"), name + u".html"_s, [state, utc = m_guide.utc()](const QString &path) {
+        return path.endsWith(".json"_L1, Qt::CaseInsensitive)
+                   ? QJsonDocument(reportJson(*state, utc)).toJson(QJsonDocument::Indented)
+                   : reportHtml(*state, utc, words::wording().language()).toUtf8();
+    });
+}
+
+} // namespace rollcall

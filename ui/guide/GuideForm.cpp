@@ -1,0 +1,180 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/guide/GuideForm.h"
+
+#include "ui/widgets/Mnemonic.h"
+#include "ui/widgets/WrapLayout.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QRegularExpression>
+#include <QSignalBlocker>
+#include <QTimer>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Replaces the choices only if they differ, so that an open list stays open.
+void fill(QComboBox &box, const std::vector<GuideDraft::Choice> &choices, const QString &chosen)
+{
+    const QSignalBlocker quiet(box);
+    bool isSame = box.count() == static_cast<int>(choices.size());
+    for (int i = 0; isSame && i < box.count(); ++i) {
+        const GuideDraft::Choice &choice = choices[static_cast<std::size_t>(i)];
+        isSame = box.itemData(i).toString() == choice.id && box.itemText(i) == choice.text;
+    }
+    if (!isSame) {
+        box.clear();
+        for (const GuideDraft::Choice &choice : choices)
+            box.addItem(choice.text, choice.id);
+    }
+    const int index = box.findData(chosen);
+    if (box.isEditable() && !box.hasFocus() && (index < 0 || box.currentIndex() != index || !isSame)) {
+        box.setCurrentIndex(index);
+        box.setEditText(chosen);
+    } else if (!box.isEditable()) {
+        box.setCurrentIndex(index < 0 ? 0 : index);
+    }
+}
+
+} // namespace
+
+GuideForm::GuideForm(GuideDraft &draft, const Theme &theme, QWidget *parent)
+    : QWidget(parent), m_draft(draft), m_theme(theme)
+{
+    setObjectName(u"guideForm"_s);
+    m_layout = new WrapLayout(this);
+    m_layout->setContentsMargins(0, 0, 0, 0);
+    m_layout->setSpacing(theme.unit(2));
+    m_procedure = addChoice(tr("&Procedure:"), "guideProcedure");
+    setFocusProxy(m_procedure);
+    m_version = addChoice(tr("To ve&rsion:"), "guideVersion");
+    m_version->setEditable(true);
+    m_version->lineEdit()->setAccessibleName(m_version->accessibleName());
+    m_version->setInsertPolicy(QComboBox::NoInsert);
+    m_strategy = addChoice(tr("H&ow:"), "guideStrategy");
+    m_node = addChoice(tr("&Node:"), "guideNode");
+    m_keys = new QLineEdit(this);
+    m_keys->setPlaceholderText(tr("ServiceSettings.SiteURL, …"));
+    m_keys->setMinimumWidth(theme.unit(30));
+    addField(tr("&Settings:"), m_keys, "guideKeys");
+    m_inDatabase = new QCheckBox(tr("Configuration in the &database"), this);
+    m_inDatabase->setObjectName(u"guideInDatabase"_s);
+    m_layout->addWidget(m_inDatabase);
+    m_proxy = addChoice(tr("Pro&xy:"), "guideProxy");
+    fill(*m_proxy, {{{}, u"nginx"_s}, {u"haproxy"_s, u"HAProxy"_s}, {u"aws"_s, tr("AWS load balancer")}}, {});
+    m_install = addChoice(tr("&Installed from:"), "guideInstall");
+    m_install->addItem(tr("Choose…"));
+    m_install->addItem(tr("Tarball"), static_cast<int>(InstallSettings::Kind::Tarball));
+    m_install->addItem(tr("Debian package"), static_cast<int>(InstallSettings::Kind::Package));
+    m_install->setToolTip(tr("Decides the commands. Kept in the cluster file."));
+    m_soak = addChoice(tr("&Quiet time:"), "guideSoak");
+    m_soak->setToolTip(tr("How long each node is watched before the next one"));
+    for (const int minutes : {1, 2, 5, 10, 30})
+        m_soak->addItem(tr("%n minute(s)", nullptr, minutes), minutes);
+    m_soak->setCurrentIndex(1);
+    m_typing = new QTimer(this);
+    m_typing->setSingleShot(true);
+    m_typing->setInterval(300);
+    connectControls();
+    connect(&draft, &GuideDraft::changed, this, &GuideForm::refresh);
+    setInstallAsked(false);
+    refresh();
+}
+
+QWidget *GuideForm::addField(const QString &label, QWidget *control, const char *name)
+{
+    auto *field = new QWidget(this);
+    auto *line = new QHBoxLayout(field);
+    line->setContentsMargins(0, 0, 0, 0);
+    line->setSpacing(m_theme.unit(0.75));
+    auto *text = new QLabel(label, field);
+    text->setBuddy(control);
+    control->setObjectName(QLatin1StringView(name));
+    control->setAccessibleName(withoutMnemonic(label).remove(u':'));
+    line->addWidget(text);
+    line->addWidget(control);
+    m_layout->addWidget(field);
+    return field;
+}
+
+QComboBox *GuideForm::addChoice(const QString &label, const char *name)
+{
+    auto *box = new QComboBox(this);
+    box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    addField(label, box, name);
+    return box;
+}
+
+void GuideForm::connectControls()
+{
+    connect(m_procedure, &QComboBox::activated, this,
+            [this] { m_draft.setProcedure(m_procedure->currentData().toString()); });
+    connect(m_strategy, &QComboBox::activated, this,
+            [this] { m_draft.setStrategy(m_strategy->currentData().toString()); });
+    connect(m_node, &QComboBox::activated, this, [this] { m_draft.setNode(m_node->currentData().toString()); });
+    connect(m_proxy, &QComboBox::activated, this,
+            [this] { m_draft.setValue(u"proxy"_s, m_proxy->currentData().toString()); });
+    connect(m_inDatabase, &QCheckBox::clicked, &m_draft, &GuideDraft::setConfigInDatabase);
+    connect(m_install, &QComboBox::activated, this, [this](int index) {
+        if (index > 0)
+            Q_EMIT installChosen(static_cast<InstallSettings::Kind>(m_install->currentData().toInt()));
+    });
+    connect(m_version, &QComboBox::activated, this, [this](int index) {
+        m_typing->stop();
+        m_version->setEditText(m_version->itemData(index).toString());
+        m_draft.setVersion(m_version->itemData(index).toString());
+    });
+    connect(m_version, &QComboBox::editTextChanged, m_typing, qOverload<>(&QTimer::start));
+    connect(m_keys, &QLineEdit::textEdited, m_typing, qOverload<>(&QTimer::start));
+    connect(m_typing, &QTimer::timeout, this, [this] {
+        static const QRegularExpression separators(u"[\\s,;]+"_s);
+        // An item's text says more than its version.
+        const int item = m_version->findText(m_version->currentText());
+        const QString version = item < 0 ? m_version->currentText() : m_version->itemData(item).toString();
+        const QStringList keys = m_keys->text().split(separators, Qt::SkipEmptyParts);
+        if (m_draft.isUpgrade() && version.trimmed() != m_draft.request().to)
+            m_draft.setVersion(version);
+        if (m_draft.needsKeys() && keys != m_draft.request().keys)
+            m_draft.setKeys(keys);
+    });
+}
+
+Milliseconds GuideForm::soak() const
+{
+    return std::chrono::minutes(m_soak->currentData().toInt());
+}
+
+void GuideForm::setInstallAsked(bool isAsked)
+{
+    m_install->parentWidget()->setVisible(isAsked && !m_draft.isAudit());
+}
+
+void GuideForm::refresh()
+{
+    const ProcedureRequest &request = m_draft.request();
+    fill(*m_procedure, m_draft.procedures(), request.procedure);
+    fill(*m_version, m_draft.versions(), request.to);
+    const std::vector<GuideDraft::Choice> strategies = m_draft.strategies();
+    fill(*m_strategy, strategies, request.strategy);
+    std::vector<GuideDraft::Choice> nodes{{{}, tr("Choose…")}};
+    for (const QString &name : m_draft.needsNode() ? m_draft.nodes() : QStringList())
+        nodes.push_back({name, Wording::plain(name, 64)});
+    fill(*m_node, nodes, request.node);
+
+    m_version->parentWidget()->setVisible(m_draft.isUpgrade());
+    m_strategy->parentWidget()->setVisible(!strategies.empty());
+    m_node->parentWidget()->setVisible(m_draft.needsNode());
+    m_keys->parentWidget()->setVisible(m_draft.needsKeys());
+    m_inDatabase->setVisible(m_draft.needsKeys());
+    m_proxy->parentWidget()->setVisible(m_draft.steps() != nullptr);
+    m_soak->parentWidget()->setVisible(m_draft.steps() != nullptr);
+}
+
+} // namespace rollcall

@@ -1,0 +1,322 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/guide/GuidePage.h"
+
+#include "guide/plan/PlanWording.h"
+#include "ui/guide/GuideForm.h"
+#include "ui/guide/GuideSheetView.h"
+#include "ui/guide/GuideStepList.h"
+#include "ui/models/GuideSections.h"
+#include "ui/models/GuideWords.h"
+#include "ui/models/Words.h"
+#include "ui/widgets/GuideMarkView.h"
+#include "ui/widgets/NoticeBar.h"
+#include "ui/widgets/PageHead.h"
+#include "ui/widgets/Speech.h"
+#include "ui/widgets/WrappedLabel.h"
+
+#include <QAccessible>
+#include <QHBoxLayout>
+#include <QPushButton>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+GuideMark markOf(Plan::Decision decision)
+{
+    switch (decision) {
+    case Plan::Decision::Go:
+        return GuideMark::Good;
+    case Plan::Decision::Warn:
+        return GuideMark::Warning;
+    case Plan::Decision::Refuse:
+        return GuideMark::Bad;
+    }
+    return GuideMark::Unknown;
+}
+
+} // namespace
+
+GuidePage::GuidePage(const PageContext &context, GuideSessions &guide, QWidget *parent)
+    : Page(context, parent), m_guide(guide)
+{
+    QVBoxLayout *whole = makeBody(1.5, 1);
+    makeHeader(*whole);
+    m_form = new GuideForm(m_draft, m_theme, this);
+    whole->addWidget(m_form);
+    m_body = new QHBoxLayout;
+    m_body->setSpacing(m_theme.unit(2));
+    m_steps = new GuideStepList(m_theme, this);
+    m_sheet = new GuideSheetView(m_theme, this);
+    m_sheet->setAccessibleName(tr("Details"));
+    m_body->addWidget(m_steps);
+    m_body->addWidget(m_sheet, 1);
+    whole->addLayout(m_body, 1);
+
+    connect(&guide, &GuideSessions::changed, this, [this](ClusterKey cluster) {
+        if (isVisible() && cluster == m_cluster)
+            refresh();
+    });
+    connect(&m_draft, &GuideDraft::changed, this, [this] {
+        if (m_cluster.isValid() && !session())
+            showPlan();
+    });
+    connect(m_steps, &GuideStepList::stepChosen, this, [this] {
+        showSelectedStep();
+        m_sheet->toTop();
+    });
+    connect(m_sheet, &GuideSheetView::copyWanted, this, &GuidePage::copy);
+    connect(m_sheet, &GuideSheetView::actionWanted, this, &GuidePage::act);
+    connect(m_sheet, &GuideSheetView::ticked, this, &GuidePage::tickRow);
+    connect(m_form, &GuideForm::installChosen, this, [this](InstallSettings::Kind kind) {
+        InstallSettings install = m_clusters.state(m_cluster)->file->install.value_or(InstallSettings{});
+        install.kind = kind;
+        report(m_clusters.setInstall(m_cluster, install));
+        refresh();
+    });
+}
+
+void GuidePage::makeHeader(QBoxLayout &layout)
+{
+    m_head = makeHead(u"guideBack"_s, u"guideHeading"_s);
+    const auto add = [this](const QString &text, const QString &name, const QString &tip,
+                            void (GuidePage::*pressed)()) {
+        QPushButton *button = makeButton(text, name, tip);
+        m_head->addAction(button);
+        connect(button, &QPushButton::clicked, this, pressed);
+        return button;
+    };
+    m_export = add(tr("&Export…"), u"guideExport"_s, {}, &GuidePage::exportPlan);
+    m_pause =
+        add(tr("&Pause"), u"guidePause"_s, tr("No step begins or ends until you resume"), &GuidePage::pauseOrResume);
+    m_abort = add(tr("A&bort…"), u"guideAbort"_s, tr("End the procedure, and see what remains to be undone"),
+                  &GuidePage::abort);
+    m_start = add(tr("&Start…"), u"guideStart"_s, {}, &GuidePage::start);
+    m_close = makeButton(tr("&New procedure"), u"guideClose"_s, tr("Close this report. The journal is kept."));
+    m_head->addAction(m_close);
+    connect(m_close, &QPushButton::clicked, this, [this] { m_guide.close(m_cluster); });
+    layout.addWidget(m_head);
+
+    auto *line = new QHBoxLayout;
+    line->setSpacing(m_theme.unit(1));
+    m_mark = new GuideMarkView(m_theme, this);
+    m_summary = new WrappedLabel(3, this);
+    m_summary->setObjectName(u"guideSummary"_s);
+    line->addWidget(m_mark, 0, Qt::AlignTop);
+    line->addWidget(m_summary, 1);
+    layout.addLayout(line);
+}
+
+void GuidePage::showCluster(ClusterKey cluster)
+{
+    if (std::exchange(m_cluster, cluster) != cluster) {
+        m_announced.clear();
+        m_sheet->toTop();
+    }
+    refresh();
+}
+
+Badge GuidePage::badge(const std::vector<ClusterKey> &clusters) const
+{
+    for (const ClusterKey key : clusters) {
+        if (const GuideSession *running = m_guide.of(key); running && running->state().current())
+            return {u"%1/%2"_s.arg(running->state().step + 1).arg(running->state().plan->steps.size())};
+    }
+    return {};
+}
+
+void GuidePage::entered()
+{
+    // Some checks need settings that are not asked for all the time.
+    if (m_cluster.isValid() && !session() && m_clusters.whyNotAsked(m_cluster).isEmpty())
+        m_clusters.probeNow(m_cluster, {});
+    refresh();
+    if (session())
+        m_sheet->setFocus();
+    else
+        m_form->setFocus();
+}
+
+void GuidePage::tick()
+{
+    refresh();
+}
+
+void GuidePage::resizeEvent(QResizeEvent *event)
+{
+    Page::resizeEvent(event);
+    const bool isNarrow = width() < m_theme.unit(100);
+    m_body->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    m_steps->setMinimumWidth(isNarrow ? 0 : m_theme.unit(40));
+    m_steps->setMaximumWidth(isNarrow ? QWIDGETSIZE_MAX : m_theme.unit(40));
+    m_steps->setMaximumHeight(isNarrow ? m_theme.unit(14) : QWIDGETSIZE_MAX);
+}
+
+void GuidePage::setSummary(GuideMark mark, const QString &text)
+{
+    m_mark->setVisible(mark != GuideMark::None);
+    m_mark->setMark(mark);
+    // The steps of a running procedure are announced with their titles.
+    if (isVisible() && !m_steps->isVisible() && text != m_summary->text())
+        speech::say(*this, text);
+    m_summary->setSentence(text);
+}
+
+void GuidePage::refresh()
+{
+    GuideSession *running = session();
+    const bool isOpen = m_cluster.isValid() && m_clusters.contains(m_cluster);
+    const bool isOver = running && running->state().isOver();
+    // Before its button vanishes, or Qt passes the focus on to whatever comes next, such as Abort.
+    const bool isNewPhase = m_form->isVisible() != (isOpen && !running) || m_close->isVisible() != isOver;
+    if (isNewPhase && isVisible() && isAncestorOf(window()->focusWidget()))
+        m_sheet->setFocus();
+    if (!running)
+        m_announced.clear();
+    m_form->setVisible(isOpen && !running);
+    m_steps->setVisible(running && !isOver);
+    m_start->setVisible(isOpen && !running);
+    m_pause->setVisible(running && !isOver);
+    m_abort->setVisible(running && !isOver);
+    m_close->setVisible(isOver);
+    m_export->setVisible(isOpen);
+    QStringList notices;
+    if (isOpen && !m_clusters.notice(m_cluster).isEmpty())
+        notices << m_clusters.notice(m_cluster);
+    if (running)
+        notices << running->troubles();
+    m_notices->setNotices(notices);
+    if (!isOpen) {
+        m_head->setTitle(tr("Guide"));
+        setSummary(GuideMark::None, tr("No cluster is open. The guide leads through upgrades, restarts and "
+                                       "configuration changes, and proves every step."));
+        m_sheet->setSections({{.rows = {{.id = u"file"_s, .actions = {{u"open"_s, tr("Open a Cluster…")}}}}}});
+    } else if (!running) {
+        m_draft.setState(m_cluster, m_clusters.state(m_cluster)); // leads to showPlan()
+    } else if (isOver) {
+        showReport(*running);
+    } else {
+        showProgress(*running);
+    }
+}
+
+void GuidePage::showPlan()
+{
+    const ClusterState &state = *m_draft.state();
+    m_head->setTitle(tr("Guide – %1").arg(Wording::plain(state.file->name, 80)));
+    const bool isKnown = !m_clusters.path(m_cluster).isEmpty() && state.file->product == "mattermost"_L1;
+    m_form->setInstallAsked(isKnown && !(state.file->install && state.file->install->kind));
+    const QString objection = m_draft.objection();
+    const PlanWording wording(words::wording());
+    const QString decision = wording.decision(m_draft.decision());
+    if (m_draft.isAudit() && !m_draft.isChecking())
+        setSummary(markOf(m_draft.decision()), tr("Is this cluster ready for high availability? %1").arg(decision));
+    else if (!objection.isEmpty())
+        setSummary(m_draft.decision() == Plan::Decision::Refuse ? GuideMark::Bad : GuideMark::Unknown, objection);
+    else if (m_draft.plan())
+        setSummary(markOf(m_draft.decision()), tr("%1. %2.").arg(wording.title(*m_draft.plan()) + u": "_s + decision,
+                                                                 wording.way(*m_draft.plan())));
+    else
+        setSummary(markOf(m_draft.decision()), tr("%1: %2").arg(guide_words::text(m_draft.steps()->title), decision));
+    m_start->setVisible(!m_draft.isAudit());
+    m_start->setEnabled(objection.isEmpty());
+    m_start->setToolTip(objection.isEmpty() ? tr("Begin with the first step; nothing is changed by this") : objection);
+    m_export->setToolTip(tr("Plan, checks and steps as Markdown, for the change ticket"));
+
+    std::vector<GuideSection> sections;
+    if (const GuideSessions::Interrupted *interrupted = m_guide.interrupted(m_cluster))
+        sections.push_back(guide_sections::interrupted(*interrupted));
+    for (GuideSection &section : guide_sections::plan(m_draft))
+        sections.push_back(std::move(section));
+    m_sheet->setSections(std::move(sections));
+}
+
+void GuidePage::showProgress(GuideSession &session)
+{
+    const RolloutState &state = session.state();
+    m_head->setTitle(tr("%1 – %2").arg(guide_words::text(state.plan->title), Wording::plain(state.plan->cluster, 60)));
+    m_pause->setText(state.isPaused ? tr("&Resume") : tr("&Pause"));
+    m_export->setToolTip(tr("The report so far as HTML, or as JSON if the file's name ends in .json"));
+    m_steps->setState(state);
+    const QString position = guide_words::position(state.step, state.plan->steps.size());
+    QStringList parts{position};
+    if (state.isPaused)
+        parts << tr("paused");
+    if (const std::optional<TimeRange> left = session.rollout().timeLeft())
+        parts << tr("%1 left for the other nodes").arg(guide_words::range(*left));
+    setSummary(state.isPaused ? GuideMark::Warning : GuideMark::Waiting, parts.join(u" · "_s));
+    if (const ProcedureStep *step = state.current()) {
+        const QString announcement = tr("%1: %2").arg(position, guide_words::text(step->title));
+        if (m_announced != announcement) {
+            m_marks.clear();
+            Q_EMIT announced(announcement);
+            m_sheet->toTop();
+        }
+        m_announced = announcement;
+        sayConditions(session);
+    }
+    showSelectedStep();
+}
+
+/// Says what the current step waits for, and when that changes.
+void GuidePage::sayConditions(const GuideSession &session)
+{
+    if (!QAccessible::isActive() || !isVisible())
+        return;
+    std::vector<GuideSection> sections =
+        guide_sections::step(session.rollout(), session.state().step, false, m_clusters.now());
+    guide_sections::addRuns(sections, session, session.state().step);
+    for (const GuideSection &section : sections) {
+        if (section.isFolded || section.id == "overrides"_L1)
+            continue;
+        QStringList awaited;
+        for (const GuideRow &row : section.rows) {
+            // Unknown and not yet take turns while the answers come in; both mean waiting.
+            const GuideMark mark = row.mark == GuideMark::Unknown ? GuideMark::Waiting : row.mark;
+            const auto before = std::exchange(m_marks[section.id + row.id], {mark, row.actions.size()});
+            if (mark != GuideMark::None && before.first == GuideMark::None)
+                awaited << row.text;
+            else if (mark != before.first || row.actions.size() > before.second)
+                speech::say(*this, speech::sentences(QStringList{row.text} + row.details));
+        }
+        if (!awaited.isEmpty())
+            speech::say(*this, section.heading.isEmpty()
+                                   ? speech::sentences(awaited)
+                                   : tr("%1: %2").arg(section.heading, speech::sentences(awaited)));
+    }
+}
+
+void GuidePage::showSelectedStep()
+{
+    const GuideSession *running = session();
+    if (!running)
+        return;
+    std::vector<GuideSection> sections = guide_sections::step(
+        running->rollout(), m_steps->step(), !m_guide.rehearsal(m_cluster).isEmpty(), m_clusters.now());
+    guide_sections::addRuns(sections, *running, m_steps->step());
+    m_sheet->setSections(std::move(sections));
+}
+
+void GuidePage::showReport(const GuideSession &session)
+{
+    const RolloutState &state = session.state();
+    m_head->setTitle(tr("%1 – %2").arg(guide_words::text(state.plan->title), Wording::plain(state.plan->cluster, 60)));
+    m_export->setToolTip(tr("The report as HTML, or as JSON if the file's name ends in .json"));
+    const QString ended = words::moment(state.endedAt);
+    if (state.phase == RolloutPhase::Aborted)
+        setSummary(GuideMark::Bad, state.abortReason.isEmpty()
+                                       ? tr("Aborted at %1.").arg(ended)
+                                       : tr("Aborted at %1: %2").arg(ended, Wording::plain(state.abortReason, 400)));
+    else if (state.overrides.empty())
+        setSummary(GuideMark::Good, tr("Complete at %1. Every condition held.").arg(ended));
+    else
+        setSummary(GuideMark::Warning, tr("Complete at %1, with %n overridden condition(s).", nullptr,
+                                          static_cast<int>(state.overrides.size()))
+                                           .arg(ended));
+    m_sheet->setSections(guide_sections::report(session.rollout(), m_guide.utc()));
+}
+
+} // namespace rollcall

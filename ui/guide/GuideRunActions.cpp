@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The questions before a command runs on a host, or is stopped there.
+#include "ui/guide/GuidePage.h"
+#include "ui/models/GuideWords.h"
+#include "ui/models/Words.h"
+
+#include <QPointer>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+std::vector<Prompts::Confirmation::Section> consentDetails(const StepOffer &offer, const Rollout &rollout)
+{
+    std::vector<Prompts::Confirmation::Section> sections;
+    const auto add = [&sections](const QString &heading, const QString &line) {
+        if (sections.empty() || sections.back().heading != heading)
+            sections.push_back({heading, {}});
+        sections.back().lines << line;
+    };
+    for (const GateStatus &each : rollout.lapsedEntryGates())
+        add(GuidePage::tr("Warning: this held when the step began, but not now"),
+            guide_words::gate(each.gate) + u" · "_s + guide_words::text(each.result.evidence));
+    for (const ProcedureCommand &each : offer.byHand)
+        add(each.host.isEmpty() ? GuidePage::tr("Not included: run this yourself on this computer")
+                                : GuidePage::tr("Not included: run this yourself on %1").arg(Wording::plain(each.host)),
+            u"$ "_s + each.run);
+    for (const StepOffer::Command &each : offer.commands) {
+        const QString jump = each.remote.jumpHost.isEmpty() ? QString() : u"-J %1 "_s.arg(each.remote.jumpHost);
+        add(GuidePage::tr("On %1 (ssh %2)").arg(Wording::plain(each.host), QString(jump + each.remote.login)),
+            u"$ "_s + each.remote.shell);
+    }
+    return sections;
+}
+
+} // namespace
+
+void GuidePage::runStep(const QString &action)
+{
+    const bool isInTerminal = action == "terminal"_L1;
+    const QPointer<GuideSession> running = session();
+    const StepOffer offer = running->runner().offer(action == "rerun"_L1);
+    if (offer.commands.empty())
+        return;
+    const ProcedureStep &step = *running->state().current();
+    Prompts::Confirmation question{
+        .title = guide_words::text(step.title),
+        .text = isInTerminal ? tr("Open your terminal with these commands?")
+                             : tr("Run these commands, in this order? The first failure stops the rest, and each may "
+                                  "take up to %1. If ssh or sudo needs a password, your terminal opens instead.")
+                                   .arg(words::wording().duration(offer.limit)),
+        .confirm = tr("&Run"),
+        .typed = {},
+        .sections = consentDetails(offer, running->rollout()),
+        .refuse = tr("Cancel"),
+        .help = u"run-a-step"_s};
+    if (const auto file = m_clusters.state(m_cluster)->file;
+        file->environment == ClusterFile::Environment::Production) {
+        question.typed = step.nodes.size() == 1 ? step.nodes.first() : file->name;
+        question.text += u"\n\n"_s + tr("This is production. Type %1 to confirm.").arg(Wording::plain(question.typed));
+    }
+    m_prompts.confirm(this, question, [this, running, offer, isInTerminal] {
+        if (running)
+            report(isInTerminal ? running->runner().runInTerminal(offer) : running->runner().run(offer));
+    });
+}
+
+void GuidePage::stopRun(bool isAbandoned)
+{
+    const Prompts::Confirmation question{.title = isAbandoned ? tr("Stop waiting") : tr("Stop the command"),
+                                         .text = isAbandoned
+                                                     ? tr("The command may still be running, and its result will not "
+                                                          "be recorded. Check the host before you run it again.")
+                                                     : tr("This kills the command, with sudo if necessary, and skips "
+                                                          "those after it. Its work may be left half done."),
+                                         .confirm = tr("&Stop"),
+                                         .typed = {},
+                                         .refuse = tr("Keep Waiting"),
+                                         .help = u"run-a-step"_s};
+    m_prompts.confirm(this, question,
+                      [running = QPointer(session()), runs = session()->state().runs.size(), isAbandoned] {
+                          if (running && isAbandoned && running->state().runs.size() == runs)
+                              running->runner().abandon();
+                          else if (running && !isAbandoned)
+                              running->runner().cancel();
+                      });
+}
+
+} // namespace rollcall
