@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/Utc.h"
 #include "ui/Prompts.h"
 #include "ui/models/OpenClusters.h"
 #include "ui/theme/Theme.h"
@@ -40,7 +41,7 @@ struct Link
     /// `place` at that moment, or the charts of that time if it is too old for the time strip.
     static Link at(const QDateTime &moment, const QDateTime &now, Link place);
     /// A `moment` later than any, which leads to the end of the timeline.
-    static QDateTime present() { return {QDate(9999, 1, 1), QTime(0, 0), Qt::UTC}; }
+    static QDateTime present() { return {QDate(9999, 1, 1), QTime(0, 0), Utc}; }
 };
 
 /// A short count beside a page's name in the rail.

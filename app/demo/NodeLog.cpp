@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "demo/NodeLog.h"
 
+#include "base/Utc.h"
+
 #include <algorithm>
 
 namespace rollcall::demo {
@@ -129,7 +131,7 @@ QByteArray requests(const NodeStory &story)
     while (text.size() < story.leastBytes) {
         const qint64 at = first + 3000 + qint64(double(span - 3000) * double(text.size()) / double(story.leastBytes));
         text += "{\"timestamp\":\"" +
-                QDateTime::fromMSecsSinceEpoch(at, Qt::UTC).toString(u"yyyy-MM-dd hh:mm:ss.zzz"_s).toLatin1() +
+                QDateTime::fromMSecsSinceEpoch(at, Utc).toString(u"yyyy-MM-dd hh:mm:ss.zzz"_s).toLatin1() +
                 R"( Z","level":"debug","msg":"Received HTTP request","caller":"web/handlers.go:176","request_id":")" +
                 newId(random) + '"' + filler;
     }

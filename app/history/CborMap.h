@@ -3,6 +3,7 @@
 #pragma once
 
 #include "base/Clock.h"
+#include "base/Utc.h"
 
 #include <QCborArray>
 #include <QCborMap>
@@ -114,7 +115,7 @@ inline qint64 stamp(const QDateTime &utc)
 
 inline QDateTime timeAt(qint64 milliseconds)
 {
-    return milliseconds == 0 ? QDateTime() : QDateTime::fromMSecsSinceEpoch(milliseconds, Qt::UTC);
+    return milliseconds == 0 ? QDateTime() : QDateTime::fromMSecsSinceEpoch(milliseconds, Utc);
 }
 
 } // namespace rollcall

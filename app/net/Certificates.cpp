@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "net/Certificates.h"
 
+#include "base/Utc.h"
 #include "net/OpenSsl.h"
 
 #include <QCryptographicHash>
@@ -71,7 +72,7 @@ QDateTime timeOf(const ASN1_TIME *time)
     if (!time || ASN1_TIME_to_tm(time, &parts) != 1)
         return {};
     return QDateTime(QDate(parts.tm_year + 1900, parts.tm_mon + 1, parts.tm_mday),
-                     QTime(parts.tm_hour, parts.tm_min, parts.tm_sec), Qt::UTC);
+                     QTime(parts.tm_hour, parts.tm_min, parts.tm_sec), Utc);
 }
 
 bool isKeyPin(QStringView pin)

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cluster/ClusterFile.h"
 #include "base/Clock.h"
 #include "cluster/ClusterFile.h"
 #include "trust/SecretStores.h"

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/Utc.h"
 #include "products/Product.h"
 
 #include <QByteArray>
@@ -34,7 +35,7 @@ inline HttpResult resultFrom(const std::uint8_t *data, std::size_t size)
     if (headEnd > statusEnd)
         result.head = bytes.mid(statusEnd + 2, headEnd - statusEnd);
     result.body = bytes.mid(headEnd + 4);
-    result.sentUtc = QDateTime::fromMSecsSinceEpoch(1795206259000, Qt::UTC);
+    result.sentUtc = QDateTime::fromMSecsSinceEpoch(1795206259000, Utc);
     return result;
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/IncidentTimeline.h"
 
+#include "base/Utc.h"
 #include "support/PrintTo.h"
 #include "ui/models/IncidentsModel.h"
 #include "ui/models/Words.h"
@@ -16,7 +17,7 @@ namespace {
 class IncidentTimelineTest : public testing::Test
 {
 protected:
-    QDateTime start{QDate(2026, 3, 1), QTime(14, 0), Qt::UTC};
+    QDateTime start{QDate(2026, 3, 1), QTime(14, 0), Utc};
     Incident incident;
 
     IncidentTimelineTest()

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "base/Clock.h"
+#include "base/Utc.h"
 
 #include <map>
 
@@ -29,7 +30,7 @@ public:
 private:
     class FakeTimer;
     TimePoint m_now{std::chrono::hours(1)};
-    QDateTime m_utc = QDateTime(QDate(2026, 11, 20), QTime(20, 0), Qt::UTC);
+    QDateTime m_utc = QDateTime(QDate(2026, 11, 20), QTime(20, 0), Utc);
     Milliseconds m_suspended{0};
     std::multimap<TimePoint, FakeTimer *> m_timers;
     void setNow(TimePoint when);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/Utc.h"
 #include "bundle/BundleJob.h"
 #include "support/SyntheticSeries.h"
 
@@ -54,7 +55,7 @@ public:
     }
     void finishCollecting()
     {
-        const QDateTime at = QDateTime::fromMSecsSinceEpoch(1797494400000, Qt::UTC);
+        const QDateTime at = QDateTime::fromMSecsSinceEpoch(1797494400000, Utc);
         const auto add = [&](const char *path, const char *source, const char *node, qint64 size, qint64 hidden) {
             BundleFile file{.path = QLatin1StringView(path),
                             .source = QLatin1StringView(source),

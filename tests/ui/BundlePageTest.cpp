@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/bundle/BundlePage.h"
 #include "support/FixtureClusters.h"
 #include "support/PrintTo.h"
 #include "support/ScriptedBundle.h"
 #include "support/ScriptedPrompts.h"
 #include "ui/MainWindow.h"
-#include "ui/bundle/BundlePage.h"
 #include "ui/charts/TimeChart.h"
 
 #include <QApplication>

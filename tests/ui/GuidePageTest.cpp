@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/guide/GuidePage.h"
 #include "support/GuidedCluster.h"
 #include "support/PrintTo.h"
 #include "support/ScriptedPrompts.h"
 #include "ui/MainWindow.h"
-#include "ui/guide/GuidePage.h"
 #include "ui/guide/GuideSheetView.h"
 #include "ui/guide/GuideStepList.h"
 #include "ui/widgets/NoticeBar.h"

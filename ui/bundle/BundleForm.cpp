@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/bundle/BundleForm.h"
 
+#include "base/Utc.h"
 #include "ui/charts/TimeChart.h"
 #include "ui/charts/TrendContent.h"
 #include "ui/models/Words.h"
@@ -174,7 +175,7 @@ void BundleForm::showRange()
         const QSignalBlocker quiet(m_span);
         m_span->removeItem(m_span->findData(Given));
         if (m_isRangeGiven) {
-            const auto moment = [](qint64 at) { return words::moment(QDateTime::fromMSecsSinceEpoch(at, Qt::UTC)); };
+            const auto moment = [](qint64 at) { return words::moment(QDateTime::fromMSecsSinceEpoch(at, Utc)); };
             m_span->addItem(tr("%1 to %2").arg(moment(m_trends.range().from), moment(m_trends.range().to)), Given);
         }
         m_span->setCurrentIndex(m_span->findData(m_isRangeGiven ? Given : m_trends.span()));
@@ -205,10 +206,10 @@ BundleOptions BundleForm::options() const
 {
     BundleOptions options;
     if (m_isRangeGiven) {
-        options.from = QDateTime::fromMSecsSinceEpoch(m_trends.range().from, Qt::UTC);
-        options.to = QDateTime::fromMSecsSinceEpoch(m_trends.range().to, Qt::UTC);
+        options.from = QDateTime::fromMSecsSinceEpoch(m_trends.range().from, Utc);
+        options.to = QDateTime::fromMSecsSinceEpoch(m_trends.range().to, Utc);
     } else if (m_trends.span() != Usual) {
-        options.from = QDateTime::fromMSecsSinceEpoch(m_trends.utcNow() - m_trends.span(), Qt::UTC);
+        options.from = QDateTime::fromMSecsSinceEpoch(m_trends.utcNow() - m_trends.span(), Utc);
     }
     options.mostBytes = m_size->currentData().toLongLong();
     options.mode = static_cast<RedactionMode>(m_hidden->currentData().toInt());

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/FactsModel.h"
 
+#include "base/Utc.h"
 #include "health/state/ClusterState.h"
 #include "health/tracking/MemberMatcher.h"
 #include "ui/models/Words.h"
@@ -252,7 +253,7 @@ void FactsModel::setTarget(const ClusterState &cluster, const TargetState &targe
         number(QStringLiteral("score"), tr("Cluster health score"), metrics.clusterHealthScore);
         if (metrics.startTime)
             rows.add(QStringLiteral("started"), tr("Started"),
-                     words::moment(QDateTime::fromSecsSinceEpoch(static_cast<qint64>(*metrics.startTime), Qt::UTC)));
+                     words::moment(QDateTime::fromSecsSinceEpoch(static_cast<qint64>(*metrics.startTime), Utc)));
         for (auto it = metrics.series.begin(); it != metrics.series.end(); ++it)
             rows.add(QStringLiteral("series.") + it.key(), it.key(), locale.toString(it.value(), 'g', 10));
     }

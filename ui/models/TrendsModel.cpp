@@ -3,6 +3,7 @@
 #include "ui/models/TrendsModel.h"
 
 #include "base/Spreadsheet.h"
+#include "base/Utc.h"
 #include "health/tracking/TargetTracker.h"
 #include "ui/models/Words.h"
 
@@ -533,7 +534,7 @@ QString TrendsModel::csv() const
             for (const SeriesPoint &point : found->points) {
                 if (point.at < m_range.from || point.at > m_range.to)
                     continue;
-                const QString time = QDateTime::fromMSecsSinceEpoch(point.at, Qt::UTC).toString(Qt::ISODateWithMs);
+                const QString time = QDateTime::fromMSecsSinceEpoch(point.at, Utc).toString(Qt::ISODateWithMs);
                 text += QStringList{time,
                                     spreadsheetCell(target),
                                     spreadsheetCell(found->key.metric),

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The context menu of a chart, which also lists all mouse gestures with their keys.
+#include "base/Utc.h"
 #include "ui/charts/TimeChart.h"
 #include "ui/models/Timeline.h"
 #include "ui/models/Words.h"
@@ -40,7 +41,7 @@ void TrendsPage::showMenu(const QPoint &place, const TimeChart &chart, std::opti
     })->setEnabled(!m_model.followsNow());
     menu->addSeparator();
     if (const auto *timeline = qobject_cast<const Timeline *>(&m_clusters); timeline && m_model.crosshair()) {
-        const QDateTime at = QDateTime::fromMSecsSinceEpoch(*m_model.crosshair(), Qt::UTC);
+        const QDateTime at = QDateTime::fromMSecsSinceEpoch(*m_model.crosshair(), Utc);
         add(menu, tr("Show the Board at This &Time"), {}, u"menuBoardThen"_s, [this, at] {
             Q_EMIT wanted({.page = u"board"_s, .moment = at});
         })->setEnabled(timeline->canShow(at));

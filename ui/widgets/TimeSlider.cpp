@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/TimeSlider.h"
 
+#include "base/Utc.h"
 #include "ui/models/Words.h"
 #include "ui/theme/StateShape.h"
 #include "ui/widgets/Speech.h"
@@ -235,7 +236,7 @@ void TimeSlider::paintHours(QPainter &painter) const
     const qint64 offset = qint64(m_outline.begin.toLocalTime().offsetFromUtc()) * Second;
     const qint64 first = (m_outline.begin.toMSecsSinceEpoch() + offset + step - 1) / step * step - offset;
     for (qint64 moment = first; moment <= m_outline.end.toMSecsSinceEpoch(); moment += step) {
-        const QDateTime utc = QDateTime::fromMSecsSinceEpoch(moment, Qt::UTC);
+        const QDateTime utc = QDateTime::fromMSecsSinceEpoch(moment, Utc);
         const QDateTime local = utc.toLocalTime();
         const QString text = isOfDays(step)   ? local.date().toString(words::dateFormat())
                              : step >= Minute ? local.time().toString(QStringLiteral("HH:mm"))

@@ -3,6 +3,7 @@
 #include "bundle/collect/HistoryFiles.h"
 
 #include "base/Spreadsheet.h"
+#include "base/Utc.h"
 #include "bundle/archive/PrivateFolder.h"
 #include "guide/rollout/JournalFolder.h"
 #include "history/StoredHistory.h"
@@ -50,7 +51,7 @@ void addMissing(Staging &staging, BundleFile file, const QString &reason)
 
 QByteArray isoOf(qint64 time)
 {
-    return QDateTime::fromMSecsSinceEpoch(time, Qt::UTC).toString(Qt::ISODate).toLatin1();
+    return QDateTime::fromMSecsSinceEpoch(time, Utc).toString(Qt::ISODate).toLatin1();
 }
 
 void addTrends(const HistoryTask &task)

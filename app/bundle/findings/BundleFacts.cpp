@@ -3,6 +3,7 @@
 #include "bundle/findings/BundleFacts.h"
 
 #include "base/JsonReading.h"
+#include "base/Utc.h"
 #include "bundle/findings/FlatYaml.h"
 #include "health/wording/Wording.h"
 #include "redaction/Redaction.h"
@@ -157,7 +158,7 @@ private:
         if (name == "metadata.yaml"_L1) {
             const qint64 at = readFlatYaml(contentOf(m_content, file.path)).value(u"generated_at"_s).toLongLong();
             if (at > 0 && !m_facts.at.isValid())
-                m_facts.at = QDateTime::fromMSecsSinceEpoch(at, Qt::UTC);
+                m_facts.at = QDateTime::fromMSecsSinceEpoch(at, Utc);
         }
         if (file.path.startsWith("proxy/"_L1) && name.contains("nginx"_L1))
             m_facts.hosts.addProxy(QString::fromUtf8(contentOf(m_content, file.path)));
@@ -298,7 +299,7 @@ private:
         for (const auto &[host, log] : m_otherLogs)
             addLog(nodeOf(m_hosts.value(host, host)).log, log);
         for (const NodeFacts &node : m_facts.nodes) {
-            const QDateTime last = QDateTime::fromMSecsSinceEpoch(node.log.last, Qt::UTC);
+            const QDateTime last = QDateTime::fromMSecsSinceEpoch(node.log.last, Utc);
             if (node.log.last > 0 && (!m_facts.at.isValid() || last > m_facts.at))
                 m_facts.at = last;
         }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/findings/Judging.h"
 
+#include "base/Utc.h"
 #include "bundle/findings/Judged.h"
 #include "health/Report.h"
 #include "health/catalogue/Entry.h"
@@ -125,7 +126,7 @@ private:
         for (const NodeFacts &node : m_facts.nodes) {
             if (node.log.last == 0 || !finding.nodes.contains(node.name))
                 continue;
-            const QDateTime at = QDateTime::fromMSecsSinceEpoch(node.log.last, Qt::UTC);
+            const QDateTime at = QDateTime::fromMSecsSinceEpoch(node.log.last, Utc);
             const QString name = Wording::plain(node.name, 64);
             finding.evidence.front() += u"; the log of %1 ends at %2 UTC"_s.arg(name, momentText(at));
             addEvent({at, Severity::Info, u"The log of %1 ends."_s.arg(name), {{node.name, at, QDateTime()}}});
@@ -227,7 +228,7 @@ private:
             for (const LogMoment &moment : node.log.run) {
                 const bool isRepeated = moment.event == RunEvent::Stops && last == RunEvent::Stops;
                 last = moment.event;
-                const QDateTime at = QDateTime::fromMSecsSinceEpoch(moment.at, Qt::UTC);
+                const QDateTime at = QDateTime::fromMSecsSinceEpoch(moment.at, Utc);
                 if (moment.at > 0 && !isRepeated)
                     addEvent({at,
                               Severity::Info,
@@ -261,9 +262,9 @@ private:
                     QString::number(goroutines.isDouble() ? goroutines.toInteger() : qint64{facts.dumps.back().total});
             node.configuration = report.value("configHash"_L1).toString().left(8);
             if (facts.log.first > 0)
-                node.logFrom = QDateTime::fromMSecsSinceEpoch(facts.log.first, Qt::UTC);
+                node.logFrom = QDateTime::fromMSecsSinceEpoch(facts.log.first, Utc);
             if (facts.log.last > 0)
-                node.logTo = QDateTime::fromMSecsSinceEpoch(facts.log.last, Qt::UTC);
+                node.logTo = QDateTime::fromMSecsSinceEpoch(facts.log.last, Utc);
             node.findings = std::count_if(m_result.findings.begin(), m_result.findings.end(), [&](const auto &finding) {
                 return finding.severity != Severity::Info && finding.nodes.contains(facts.name);
             });

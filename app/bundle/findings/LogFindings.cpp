@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/Utc.h"
 #include "bundle/findings/Judged.h"
 #include "health/wording/Wording.h"
 #include "redaction/Redaction.h"
@@ -14,7 +15,7 @@ namespace {
 
 QDateTime utc(qint64 at)
 {
-    return at > 0 ? QDateTime::fromMSecsSinceEpoch(at, Qt::UTC) : QDateTime();
+    return at > 0 ? QDateTime::fromMSecsSinceEpoch(at, Utc) : QDateTime();
 }
 
 /// The same problem on one or several nodes at the same time: one cause, most likely.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/findings/TimelineChart.h"
 
+#include "base/Utc.h"
 #include "health/wording/Wording.h"
 
 #include <algorithm>
@@ -85,7 +86,7 @@ QString timelineChart(const BundleJudgement &judgement)
     const qint64 step = stepFor((to - from) / 1000);
     const bool isLong = to - from > qint64{48} * 3600 * 1000;
     for (qint64 tick = (from / 1000 / step + 1) * step; tick * 1000 < to; tick += step) {
-        const QDateTime at = QDateTime::fromSecsSinceEpoch(tick, Qt::UTC);
+        const QDateTime at = QDateTime::fromSecsSinceEpoch(tick, Utc);
         const QString x = QString::number(place(tick * 1000), 'f', 1);
         svg += u"<line class=\"grid\" x1=\"%1\" x2=\"%1\" y1=\"0\" y2=\"%2\"/>"_s.arg(x).arg(height - Axis);
         svg += u"<text class=\"tick\" x=\"%1\" y=\"%2\">%3</text>\n"_s.arg(x)

@@ -5,6 +5,7 @@
 #include "audit/Version.h"
 #include "base/Clock.h"
 #include "base/TypedText.h"
+#include "base/Utc.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -71,7 +72,7 @@ ProofResult judgeBackup(const QStringList &lines, const QString &database, const
     const QDateTime at = QDateTime::fromString(created.left(19), u"yyyy-MM-dd HH:mm:ss"_s);
     if (!at.isValid())
         return bad(QT_TRANSLATE_NOOP("Wording", "The listing does not say when the dump was made."));
-    const QDateTime made(at.date(), at.time(), Qt::UTC);
+    const QDateTime made(at.date(), at.time(), Utc);
     const QString zone = created.mid(19).trimmed();
     const qint64 tolerance = zone == "UTC"_L1 || zone == "GMT"_L1 ? 0 : 14;
     if (made.secsTo(utc) > (OldestBackupHours + tolerance) * 3600)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/Rollout.h"
 
+#include "base/Utc.h"
 #include "guide/rollout/OwnPlan.h"
 
 #include <QCoreApplication>
@@ -112,7 +113,7 @@ RolloutEvent Rollout::newEvent(Kind kind) const
     RolloutEvent made;
     made.kind = kind;
     // As the journal has it: what is read back is equal.
-    made.utc = QDateTime::fromMSecsSinceEpoch(m_clock.utc().toMSecsSinceEpoch(), Qt::UTC);
+    made.utc = QDateTime::fromMSecsSinceEpoch(m_clock.utc().toMSecsSinceEpoch(), Utc);
     if (const ProcedureStep *step = m_state.current())
         made.step = step->id;
     return made;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/recording/RecordingExport.h"
 
+#include "base/Utc.h"
 #include "history/recording/RecordingFile.h"
 
 #include <QFile>
@@ -61,7 +62,7 @@ Result<void> RecordingExport::look(qint64 from, qint64 to)
         return Error{u"recording.unavailable"_s, u"%1: %2"_s.arg(m_recording, m_error.text())};
     if (query.next())
         return {};
-    const auto text = [](qint64 utc) { return QDateTime::fromMSecsSinceEpoch(utc, Qt::UTC).toString(Qt::ISODate); };
+    const auto text = [](qint64 utc) { return QDateTime::fromMSecsSinceEpoch(utc, Utc).toString(Qt::ISODate); };
     return Error{u"recording.empty"_s, u"%1 holds nothing between %2 and %3"_s.arg(m_recording, text(from), text(to))};
 }
 

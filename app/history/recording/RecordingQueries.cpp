@@ -4,6 +4,7 @@
 
 #include "base/BackgroundTask.h"
 #include "base/NamedFile.h"
+#include "base/Utc.h"
 #include "history/recording/RecordingFile.h"
 
 #include <QSqlQuery>
@@ -47,7 +48,7 @@ Result<std::vector<RecordedChange>> changes(Database &database, const QString &p
         const QString name = find.value(1).toString();
         for (const State state : {State::Ok, State::Unknown, State::Warning, State::Critical}) {
             if (stateName(state) == name)
-                changes.push_back({QDateTime::fromMSecsSinceEpoch(find.value(0).toLongLong(), Qt::UTC), state});
+                changes.push_back({QDateTime::fromMSecsSinceEpoch(find.value(0).toLongLong(), Utc), state});
         }
     }
     if (find.lastError().isValid())
@@ -76,8 +77,7 @@ Result<std::vector<RecordingGap>> gaps(Database &database, const QString &path, 
         std::optional<qint64> next = moment(u"max"_s, at, at + shortest.count());
         if (!next) {
             next = moment(u"min"_s, at, end).value_or(end);
-            gaps.push_back(
-                {QDateTime::fromMSecsSinceEpoch(at, Qt::UTC), QDateTime::fromMSecsSinceEpoch(*next, Qt::UTC)});
+            gaps.push_back({QDateTime::fromMSecsSinceEpoch(at, Utc), QDateTime::fromMSecsSinceEpoch(*next, Utc)});
         }
         if (error.isValid())
             return damaged(path, error.databaseText());

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/Utc.h"
 #include "history/recording/PackedContent.h"
 #include "history/recording/RecordingFile.h"
 #include "history/recording/RecordingQueries.h"
@@ -17,7 +18,7 @@ namespace {
 
 QDateTime moment(const QVariant &utc)
 {
-    return utc.isNull() ? QDateTime() : QDateTime::fromMSecsSinceEpoch(utc.toLongLong(), Qt::UTC);
+    return utc.isNull() ? QDateTime() : QDateTime::fromMSecsSinceEpoch(utc.toLongLong(), Utc);
 }
 
 State stateOf(const QString &name)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/replay/Replay.h"
 
+#include "base/Utc.h"
 #include "health/StateBuilder.h"
 #include "health/state/PlannedWorkJson.h"
 #include "history/CborMap.h"
@@ -179,7 +180,7 @@ struct Replay::Private : Replay::Place
         file = newFile;
         session = id;
         isFresh = true;
-        startedAt = QDateTime::fromMSecsSinceEpoch(find.value(0).toLongLong(), Qt::UTC);
+        startedAt = QDateTime::fromMSecsSinceEpoch(find.value(0).toLongLong(), Utc);
         return {};
     }
 
@@ -346,7 +347,7 @@ struct Replay::Private : Replay::Place
 
     ClusterStatePtr run(qint64 utc, TimePoint at, int flags)
     {
-        const QDateTime when = QDateTime::fromMSecsSinceEpoch(utc, Qt::UTC);
+        const QDateTime when = QDateTime::fromMSecsSinceEpoch(utc, Utc);
         keeper->evaluate(at, when, isFresh);
         keeper->evaluator().takeRechecks();
         keeper->build([] { return false; });
@@ -433,8 +434,8 @@ Result<std::unique_ptr<Replay>> Replay::open(const QString &path, std::function<
         return damaged(path, query.lastError().databaseText());
     if (query.value(0).isNull())
         return Error{u"recording.empty"_s, u"%1: the recording holds nothing"_s.arg(path)};
-    replay->d->begin = QDateTime::fromMSecsSinceEpoch(query.value(0).toLongLong(), Qt::UTC);
-    replay->d->end = QDateTime::fromMSecsSinceEpoch(query.value(1).toLongLong(), Qt::UTC);
+    replay->d->begin = QDateTime::fromMSecsSinceEpoch(query.value(0).toLongLong(), Utc);
+    replay->d->end = QDateTime::fromMSecsSinceEpoch(query.value(1).toLongLong(), Utc);
     return replay;
 }
 

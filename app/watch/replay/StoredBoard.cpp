@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/replay/StoredBoard.h"
 
+#include "base/Utc.h"
 #include "history/recording/FlightRecorder.h"
 #include "history/samples/ObservationSamples.h"
 
@@ -201,7 +202,7 @@ void readLastContacts(SeriesSource &series, const QStringList &targets, const QD
                     [=, &series](SeriesAnswer &&coarse) {
                         series.read({{key}, lastOf(coarse).value_or(to - 1), to, 0}, context, [=](SeriesAnswer &&fine) {
                             if (const auto last = lastOf(fine))
-                                search->found[target] = QDateTime::fromMSecsSinceEpoch(*last, Qt::UTC);
+                                search->found[target] = QDateTime::fromMSecsSinceEpoch(*last, Utc);
                             if (--search->open == 0)
                                 done(search->found);
                         });

@@ -3,6 +3,7 @@
 // What the release stored for its users opens whole. See tests/data/released/README.md.
 #include "ReleasedFiles.h"
 
+#include "base/Utc.h"
 #include "bundle/archive/ArchiveReader.h"
 #include "guide/rollout/OngoingWork.h"
 #include "guide/rollout/Rollout.h"
@@ -168,7 +169,7 @@ TEST_F(Stored, HistoryHasEverySampleAndEvent)
     for (const SeriesLine &line : answer.lines) {
         for (const SeriesPoint &point : line.points) {
             QStringList cells{line.key.target, line.key.metric,
-                              QDateTime::fromMSecsSinceEpoch(point.at, Qt::UTC).toString(Qt::ISODate)};
+                              QDateTime::fromMSecsSinceEpoch(point.at, Utc).toString(Qt::ISODate)};
             for (const double value : {point.minimum, point.mean, point.maximum})
                 cells.append(QString::number(value, 'g', 8));
             rows.append(cells.join(u','));

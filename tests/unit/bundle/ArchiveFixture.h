@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/Utc.h"
 #include "bundle/archive/ArchiveReader.h"
 #include "bundle/archive/ArchiveWriter.h"
 
@@ -39,7 +40,7 @@ protected:
         file.path = path;
         file.source = QStringLiteral("GET /test");
         file.node = QStringLiteral("app1");
-        file.collectedAt = QDateTime::fromMSecsSinceEpoch(1795206221000, Qt::UTC);
+        file.collectedAt = QDateTime::fromMSecsSinceEpoch(1795206221000, Utc);
         return file;
     }
 
@@ -65,7 +66,7 @@ protected:
     {
         ManifestHead head;
         head.cluster = QStringLiteral("production");
-        head.createdAt = QDateTime::fromMSecsSinceEpoch(1795206222100, Qt::UTC);
+        head.createdAt = QDateTime::fromMSecsSinceEpoch(1795206222100, Utc);
         head.from = head.createdAt.addDays(-14);
         head.to = head.createdAt;
         return writeArchive(*staging, head, output, options, isCancelled, progress);

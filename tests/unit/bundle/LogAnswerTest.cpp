@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "bundle/collect/SizeShares.h"
 #include "logs/LogAnswer.h"
+#include "bundle/collect/SizeShares.h"
 
 #include <QList>
 #include <gtest/gtest.h>

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/RequestCollector.h"
 #include "FakeSource.h"
+#include "base/Utc.h"
 #include "bundle/collect/AnswerFile.h"
 #include "support/WaitFor.h"
 
@@ -37,7 +38,7 @@ protected:
         }
         source.answer = [](const CollectOffer &offer, const FakeSource::Wish &) { return usual(offer); };
         staging = std::move(Staging::make(folder.path(), source.known, RedactionMode::Secrets).value());
-        options.from = QDateTime(QDate(2026, 12, 10), QTime(0, 0), Qt::UTC);
+        options.from = QDateTime(QDate(2026, 12, 10), QTime(0, 0), Utc);
         options.mostLogBytes = 1'000'000;
     }
 

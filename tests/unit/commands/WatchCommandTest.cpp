@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/WatchCommand.h"
 
+#include "base/Utc.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <gtest/gtest.h>
@@ -45,7 +47,7 @@ protected:
         state.file = std::make_shared<const ClusterFile>(cluster());
         state.state = State::Critical;
         state.isFirstSweep = false;
-        state.changedAt = QDateTime(QDate(2026, 1, 1), QTime(0, 0), Qt::UTC);
+        state.changedAt = QDateTime(QDate(2026, 1, 1), QTime(0, 0), Utc);
         for (int i = 0; i < 4; ++i) {
             auto target = std::make_shared<TargetState>();
             target->id = TargetId{i};
@@ -101,7 +103,7 @@ TEST(ChangeBetween, TellsNewResolvedAndUntouched)
 TEST(ChangeBetween, NumbersAndTimesAloneAreNoChange)
 {
     Finding later = finding(Code::GoroutinesRising, 0, {{u"slope"_s, 4.5}, {u"list"_s, QJsonArray{1, u"a"_s}}});
-    later.since = QDateTime(QDate(2026, 1, 1), QTime(0, 0), Qt::UTC);
+    later.since = QDateTime(QDate(2026, 1, 1), QTime(0, 0), Utc);
     const Finding before = finding(Code::GoroutinesRising, 0, {{u"slope"_s, 3}, {u"list"_s, QJsonArray{2, u"a"_s}}});
     EXPECT_TRUE(changeBetween(cluster(), {before}, {later}).isEmpty());
 }

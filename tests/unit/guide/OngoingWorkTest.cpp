@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/OngoingWork.h"
 
+#include "base/Utc.h"
 #include "support/PrintTo.h"
 
 #include <QDir>
@@ -17,7 +18,7 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-const QDateTime Now(QDate(2026, 12, 17), QTime(12, 0), Qt::UTC);
+const QDateTime Now(QDate(2026, 12, 17), QTime(12, 0), Utc);
 
 ClusterFile cluster(const QStringList &names, const QString &network = u"10.0.0."_s)
 {

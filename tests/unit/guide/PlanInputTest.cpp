@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "PlanBench.h"
 
+#include "base/Utc.h"
+
 namespace rollcall::test {
 namespace {
 
@@ -38,7 +40,7 @@ public:
     {
         ClusterState state;
         state.file = std::make_shared<const ClusterFile>(m_file);
-        state.utc = QDateTime(QDate(2026, 11, 20), QTime(20, 0), Qt::UTC);
+        state.utc = QDateTime(QDate(2026, 11, 20), QTime(20, 0), Utc);
         for (const TargetState &node : nodes)
             state.targets.push_back(std::make_shared<const TargetState>(node));
         return fromCluster(state);

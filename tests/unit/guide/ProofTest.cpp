@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/gates/Proof.h"
 
+#include "base/Utc.h"
 #include "support/PrintTo.h"
 
 #include <gtest/gtest.h>
@@ -11,7 +12,7 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-const QDateTime Now(QDate(2026, 12, 17), QTime(12, 0), Qt::UTC);
+const QDateTime Now(QDate(2026, 12, 17), QTime(12, 0), Utc);
 
 QString listing(const QString &created, const QString &name = u"mattermost"_s, const QString &table = u"posts"_s)
 {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A real rolling upgrade, polled once a second, through the gates: what they say when follows from what was done to the
 // nodes, as rolling-upgrade.marks.jsonl has it.
+#include "base/Utc.h"
 #include "guide/gates/Gate.h"
 #include "health/Evaluator.h"
 #include "health/StateBuilder.h"
@@ -88,7 +89,7 @@ public:
 private:
     QDateTime utc() const
     {
-        return QDateTime(QDate(2026, 11, 20), QTime(20, 32, 18), Qt::UTC)
+        return QDateTime(QDate(2026, 11, 20), QTime(20, 32, 18), Utc)
             .addMSecs(std::chrono::duration_cast<Milliseconds>(m_now - Start).count());
     }
 

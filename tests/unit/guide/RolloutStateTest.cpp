@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/RolloutState.h"
 
+#include "base/Utc.h"
 #include "support/PrintTo.h"
 
 #include <deque>
@@ -16,7 +17,7 @@ using namespace std::chrono_literals;
 using Kind = RolloutEvent::Kind;
 using Verdict = GateResult::Verdict;
 
-const QDateTime Now(QDate(2026, 12, 17), QTime(12, 0), Qt::UTC);
+const QDateTime Now(QDate(2026, 12, 17), QTime(12, 0), Utc);
 
 Gate gateNamed(const QString &id)
 {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/Utc.h"
 #include "health/Evaluator.h"
 #include "health/Report.h"
 #include "health/StateBuilder.h"
@@ -49,7 +50,7 @@ public:
     TimePoint now() const { return TimePoint(std::chrono::hours(1)) + elapsed; }
     QDateTime utc() const
     {
-        return QDateTime(QDate(2026, 11, 20), QTime(20, 0), Qt::UTC).addMSecs((elapsed + clockSet).count());
+        return QDateTime(QDate(2026, 11, 20), QTime(20, 0), Utc).addMSecs((elapsed + clockSet).count());
     }
     void at(double seconds) { elapsed = Milliseconds(static_cast<qint64>(seconds * 1000)); }
     TargetId id(int node) const { return node == 0 ? file.proxyId() : TargetId{node - 1}; }
@@ -234,7 +235,7 @@ public:
         moment.file = std::make_shared<const ClusterFile>(file);
         moment.plannedWork = evaluator().plannedWork();
         moment.at = now();
-        moment.startedAt = QDateTime(QDate(2026, 11, 20), QTime(20, 0), Qt::UTC);
+        moment.startedAt = QDateTime(QDate(2026, 11, 20), QTime(20, 0), Utc);
         moment.utc = utc();
         return buildClusterState(std::move(moment), evaluator(), evaluation);
     }

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/recording/AnswerCodec.h"
 
+#include "base/Utc.h"
+
 #include <QRandomGenerator>
 #include <gtest/gtest.h>
 
@@ -26,13 +28,13 @@ RecordedAnswer httpAnswer()
     http.redirectTo = u"/there"_s;
     http.httpVersion = 11;
     http.sentAt = Epoch - 3ms;
-    http.sentUtc = QDateTime::fromMSecsSinceEpoch(1700000000123, Qt::UTC);
+    http.sentUtc = QDateTime::fromMSecsSinceEpoch(1700000000123, Utc);
     RecordedAnswer recorded;
     recorded.target = u"app1"_s;
     recorded.probe = u"ping"_s;
     recorded.isAuthorized = true;
     recorded.answer.at = Epoch + 17ns;
-    recorded.answer.utc = QDateTime::fromMSecsSinceEpoch(1700000000456, Qt::UTC);
+    recorded.answer.utc = QDateTime::fromMSecsSinceEpoch(1700000000456, Utc);
     recorded.answer.alternative = 2;
     recorded.answer.result = http;
     return recorded;
@@ -97,7 +99,7 @@ TEST(AnswerCodec, PortsAndWebSocketsComeBack)
     WebSocketResult socket;
     socket.status = 101;
     socket.opened = 4us;
-    socket.tlsFault = {TlsReason::IssuerExpired, u"Old CA"_s, QDateTime::fromMSecsSinceEpoch(253402300799000, Qt::UTC)};
+    socket.tlsFault = {TlsReason::IssuerExpired, u"Old CA"_s, QDateTime::fromMSecsSinceEpoch(253402300799000, Utc)};
     in.answer.result = socket;
     const auto second = answerFromBytes(toBytes(in, Epoch), Epoch);
     ASSERT_TRUE(second);
@@ -108,8 +110,8 @@ TEST(AnswerCodec, PortsAndWebSocketsComeBack)
 
 TEST(AnswerCodec, ACertificateComesBack)
 {
-    const QDateTime from = QDateTime::fromMSecsSinceEpoch(-1000, Qt::UTC);
-    const QDateTime to = QDateTime::fromMSecsSinceEpoch(1800000000000, Qt::UTC);
+    const QDateTime from = QDateTime::fromMSecsSinceEpoch(-1000, Utc);
+    const QDateTime to = QDateTime::fromMSecsSinceEpoch(1800000000000, Utc);
     const PeerCertificate in{u"a"_s, u"b"_s, {u"c"_s, u"d"_s}, from, to, u"sha256//x"_s, u"AA:BB"_s, {u"a"_s}};
     const auto read = certificateFromBytes(toBytes(in));
     ASSERT_TRUE(read);

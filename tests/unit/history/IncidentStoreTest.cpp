@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/incidents/IncidentStore.h"
 
+#include "base/Utc.h"
 #include "support/WaitFor.h"
 
 #include <QTemporaryDir>
@@ -14,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 using test::waitFor;
 
-const QDateTime Start(QDate(2026, 3, 1), QTime(2, 0), Qt::UTC);
+const QDateTime Start(QDate(2026, 3, 1), QTime(2, 0), Utc);
 
 Incident incident(qint64 id, int openedAfter, int closedAfter = -1)
 {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/incidents/IncidentTracker.h"
 
+#include "base/Utc.h"
 #include "cluster/ClusterFile.h"
 #include "history/incidents/IncidentJson.h"
 
@@ -74,7 +75,7 @@ protected:
     }
 
     std::shared_ptr<const ClusterFile> file;
-    QDateTime start = QDateTime(QDate(2026, 3, 1), QTime(2, 0), Qt::UTC);
+    QDateTime start = QDateTime(QDate(2026, 3, 1), QTime(2, 0), Utc);
     QMap<QString, QDateTime> since;
     IncidentTracker book;
     std::vector<IncidentChange> all;

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/Utc.h"
 #include "history/recording/RecordingFile.h"
 #include "history/recording/RecordingRedaction.h"
 #include "support/StoredText.h"
@@ -20,7 +21,7 @@ void record(const QString &path, const QString &probe, const Received &result)
 {
     auto state = std::make_shared<ClusterState>();
     state->file = std::make_shared<const ClusterFile>();
-    state->utc = state->startedAt = QDateTime::fromSecsSinceEpoch(1'800'000'000, Qt::UTC);
+    state->utc = state->startedAt = QDateTime::fromSecsSinceEpoch(1'800'000'000, Utc);
     RecordedAnswer answer;
     answer.target = u"app1"_s;
     answer.probe = probe;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "unit/watch/Cluster.h"
 
+#include "base/Utc.h"
 #include "history/ClusterHistory.h"
 #include "history/recording/FlightRecorder.h"
 #include "history/samples/SampleStore.h"
@@ -97,7 +98,7 @@ protected:
     void publish(qint64 at)
     {
         auto state = std::make_shared<ClusterState>(*m_listener.last);
-        state->utc = QDateTime::fromMSecsSinceEpoch(at, Qt::UTC);
+        state->utc = QDateTime::fromMSecsSinceEpoch(at, Utc);
         m_history->published(state);
     }
 
@@ -109,7 +110,7 @@ protected:
             const qint64 when = told.at - m_hour + at;
             for (; when >= batch; batch += BatchMs)
                 publish(batch);
-            m_history->observed(varied(told.observation), QDateTime::fromMSecsSinceEpoch(when, Qt::UTC), told.target);
+            m_history->observed(varied(told.observation), QDateTime::fromMSecsSinceEpoch(when, Utc), told.target);
         }
         publish(at + HourMs);
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/Utc.h"
 #include "products/Product.h"
 #include "support/FakeHttp.h"
 #include "support/PrintTo.h"
@@ -52,7 +53,7 @@ inline Answer answerTo(const ProbeSpecPtr &spec, HttpResult result)
     Answer answer;
     answer.spec = spec;
     answer.at = TimePoint(std::chrono::hours(1));
-    answer.utc = QDateTime(QDate(2026, 11, 20), QTime(20, 24, 20), Qt::UTC);
+    answer.utc = QDateTime(QDate(2026, 11, 20), QTime(20, 24, 20), Utc);
     answer.result = std::move(result);
     return answer;
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What answers to the canary mean, recorded and hostile.
 #include "products/mattermost/CanaryAnswers.h"
+#include "base/Utc.h"
 #include "products/mattermost/CanaryLedger.h"
 
 #include "support/FakeClock.h"
@@ -117,7 +118,7 @@ TEST(CanaryAnswers, OnlyWhatLooksLikeAnIdIsOne)
 
 TEST(CanaryAnswers, OnlyOldPostsOfItsOwnAreLeftovers)
 {
-    const QDateTime now = QDateTime::fromMSecsSinceEpoch(1'000'000, Qt::UTC);
+    const QDateTime now = QDateTime::fromMSecsSinceEpoch(1'000'000, Utc);
     QJsonObject posts;
     const auto add = [&posts](QChar id, const QString &user, const QString &message, qint64 at) {
         const QString whole(26, id);

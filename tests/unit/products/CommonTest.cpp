@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "products/Common.h"
+#include "base/Utc.h"
 #include "unit/products/Asking.h"
 
 using namespace rollcall;
@@ -37,7 +38,7 @@ HttpResult dated(const QByteArray &date, const QTime &sent, Milliseconds firstBy
     HttpResult result;
     result.status = 200;
     result.head = "Date: " + date + "\r\n";
-    result.sentUtc = QDateTime(QDate(2026, 11, 20), sent, Qt::UTC);
+    result.sentUtc = QDateTime(QDate(2026, 11, 20), sent, Utc);
     result.timings.firstByte = firstByte;
     result.timings.total = total;
     return result;
@@ -70,7 +71,7 @@ TEST(ClockOf, SaysNothingWhenUnsure)
 TEST(ClockOf, EveryPingOfANodeTellsIt)
 {
     HttpResult result = FakeHttp::recorded(readData(u"mattermost/5.35.4/ping-healthy.http"_s)).result;
-    result.sentUtc = QDateTime(QDate(2026, 11, 20), QTime(20, 24, 16, 500), Qt::UTC);
+    result.sentUtc = QDateTime(QDate(2026, 11, 20), QTime(20, 24, 16, 500), Utc);
     EXPECT_EQ(factOf<ClockFact>(readAs(u"ping"_s, result))->offset, 3s);
     // The same body again: remembered, but the clock is read anew.
     result.sentUtc = result.sentUtc.addSecs(2);
@@ -165,7 +166,7 @@ TEST(Observation, KeepsTimesPeerAndCertificate)
     const Observation observation = readAs(u"ping"_s, result);
     EXPECT_EQ(observation.spec->id, u"ping"_s);
     EXPECT_EQ(observation.outcome.at, TimePoint(1h));
-    EXPECT_EQ(observation.outcome.utc, QDateTime(QDate(2026, 11, 20), QTime(20, 24, 20), Qt::UTC));
+    EXPECT_EQ(observation.outcome.utc, QDateTime(QDate(2026, 11, 20), QTime(20, 24, 20), Utc));
     EXPECT_EQ(observation.outcome.latency, 3100us);
     EXPECT_EQ(observation.timings.firstByte, 2000us);
     EXPECT_EQ(observation.peerAddress, u"127.0.0.1"_s);

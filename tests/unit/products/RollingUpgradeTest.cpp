@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/Utc.h"
 #include "health/Evaluator.h"
 #include "products/Product.h"
 #include "support/PrintTo.h"
@@ -114,7 +115,7 @@ public:
                 http.head += header.key().toUtf8() + ": " + header.value().toString().toUtf8() + "\r\n";
         }
         http.sentAt = TimePoint(1h) + at;
-        http.sentUtc = QDateTime(QDate(2026, 11, 20), QTime(20, 32, 18), Qt::UTC).addMSecs(at.count());
+        http.sentUtc = QDateTime(QDate(2026, 11, 20), QTime(20, 32, 18), Utc).addMSecs(at.count());
         http.timings.total =
             std::chrono::microseconds(static_cast<qint64>(line.value("elapsed_ms"_L1).toDouble() * 1000));
         Answer answer;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/Utc.h"
 #include "health/Evaluator.h"
 #include "health/Report.h"
 #include "health/StateBuilder.h"
@@ -102,7 +103,7 @@ public:
     }
 
     TimePoint now() const { return TimePoint(std::chrono::hours(1)) + m_elapsed; }
-    QDateTime utc() const { return QDateTime(QDate(2026, 11, 20), QTime(20, 0), Qt::UTC).addMSecs(m_elapsed.count()); }
+    QDateTime utc() const { return QDateTime(QDate(2026, 11, 20), QTime(20, 0), Utc).addMSecs(m_elapsed.count()); }
 
     /// Every probe once, at that second.
     VendorBench &round(double second = 0)

@@ -3,6 +3,7 @@
 #include "watch/GoroutineBaseline.h"
 
 #include "Cluster.h"
+#include "base/Utc.h"
 #include "history/prometheus/PrometheusSource.h"
 #include "history/samples/ObservationSamples.h"
 #include "support/SyntheticSeries.h"
@@ -111,8 +112,8 @@ TEST_F(GoroutineBaselineTest, WhatWasToldAsAClimbIsNoMeasure)
     Incident leak;
     leak.code = Code::GoroutinesRising;
     leak.targets = {u"app1"_s};
-    leak.openedAt = QDateTime::fromMSecsSinceEpoch(now - 4LL * 24 * 3'600'000, Qt::UTC);
-    leak.closedAt = QDateTime::fromMSecsSinceEpoch(now - 600'000, Qt::UTC);
+    leak.openedAt = QDateTime::fromMSecsSinceEpoch(now - 4LL * 24 * 3'600'000, Utc);
+    leak.closedAt = QDateTime::fromMSecsSinceEpoch(now - 600'000, Utc);
     Incident other = leak;
     other.targets = {u"app2"_s};
     loadGoroutineBaseline(m_series, {other}, *m_watch);

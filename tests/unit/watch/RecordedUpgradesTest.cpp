@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Two real rolling upgrades from 5.35.4 to 5.36.1, watched at 15 s: what the gates say of them, against what was done.
+#include "base/Utc.h"
 #include "guide/gates/Gate.h"
 #include "places.h"
 #include "watch/replay/Replay.h"
@@ -51,7 +52,7 @@ protected:
 private:
     static QDateTime timeOf(const char *time, const QDateTime &day)
     {
-        return QDateTime(day.date(), QTime::fromString(QString::fromLatin1(time), u"HH:mm:ss"_s), Qt::UTC);
+        return QDateTime(day.date(), QTime::fromString(QString::fromLatin1(time), u"HH:mm:ss"_s), Utc);
     }
 
     static void look(const ClusterState &state, const Done &done, std::map<QString, QDateTime> &recognised)
