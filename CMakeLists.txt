@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: 2026 The Rollcall authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 3.25)
+if(NOT DEFINED CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
+  find_program(CMAKE_CXX_COMPILER NAMES clang++ c++ REQUIRED) # clang builds Rollcall faster than g++
+endif()
 project(rollcall VERSION 0.2.0 LANGUAGES CXX)
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/installer/cmake)
@@ -8,6 +11,8 @@ option(ROLLCALL_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanit
 option(ROLLCALL_FUZZ "Build the fuzz targets (needs clang)" OFF)
 option(ROLLCALL_TESTS "Build the tests" ON)
 option(ROLLCALL_BENCHMARKS "Build the benchmarks" OFF)
+option(ROLLCALL_UNITY "Compile the files of a folder together" ON)
+option(ROLLCALL_WERROR "Treat warnings as errors" OFF)
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Network WebSockets Sql)
 find_package(CURL 7.88 REQUIRED)
@@ -19,6 +24,7 @@ if(NOT ROLLCALL_FUZZ)
 endif()
 
 include(RollcallFlags)
+include(RollcallUnity)
 include(RollcallRooms)
 qt_standard_project_setup()
 
@@ -29,6 +35,7 @@ if(NOT ROLLCALL_FUZZ)
 
   add_executable(rollcall app/main.cpp app/Application.cpp app/Application.h)
   target_link_libraries(rollcall PRIVATE rollcall_commands rollcall_ui)
+  target_precompile_headers(rollcall REUSE_FROM rollcall_ui)
   # Only what a process really uses is bound: commands link the window's libraries and call none of them.
   target_link_options(rollcall PRIVATE -Wl,-z,lazy -Wl,--as-needed)
   include(RollcallPackages)
@@ -36,4 +43,7 @@ endif()
 if(ROLLCALL_TESTS OR ROLLCALL_FUZZ OR ROLLCALL_BENCHMARKS)
   enable_testing()
   add_subdirectory(tests)
+endif()
+if(ROLLCALL_UNITY)
+  rollcall_unite_all(${CMAKE_SOURCE_DIR})
 endif()

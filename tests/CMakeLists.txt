@@ -28,6 +28,15 @@ add_library(rollcall_test_net STATIC support/FakeHttp.cpp support/HostileServer.
 target_link_libraries(rollcall_test_net PUBLIC rollcall_test_base rollcall_net)
 target_precompile_headers(rollcall_test_net REUSE_FROM rollcall_test_base)
 
+# main() of the test programs, without a window and with one.
+foreach(kind core gui)
+  add_library(rollcall_test_main_${kind} OBJECT support/main_${kind}.cpp support/KeptFiles.cpp)
+  target_link_libraries(rollcall_test_main_${kind} PUBLIC rollcall_test_base)
+endforeach()
+target_precompile_headers(rollcall_test_main_core REUSE_FROM rollcall_test_base)
+target_link_libraries(rollcall_test_main_gui PUBLIC Qt6::Widgets Qt6::Network Qt6::Test)
+rollcall_precompile(rollcall_test_main_gui ${CMAKE_CURRENT_SOURCE_DIR}/support/pch_ui.h)
+
 # For the tests of the rooms from health on.
 add_library(rollcall_test_health STATIC support/FindingSamples.cpp)
 target_link_libraries(rollcall_test_health PUBLIC rollcall_test_base rollcall_health)
@@ -54,6 +63,7 @@ endforeach()
 # What is left of a test on the disk, read with nothing hidden by how it is packed.
 add_library(rollcall_test_stored STATIC support/StoredText.cpp)
 target_link_libraries(rollcall_test_stored PUBLIC rollcall_test_base rollcall_history)
+target_precompile_headers(rollcall_test_stored REUSE_FROM rollcall_test_base)
 add_executable(find_secrets support/find_secrets.cpp)
 target_link_libraries(find_secrets PRIVATE rollcall_test_stored)
 if(TARGET unit_history)
@@ -64,6 +74,7 @@ endif()
 # Real recordings, in virtual time.
 add_library(rollcall_test_watch STATIC support/RecordingMaker.cpp)
 target_link_libraries(rollcall_test_watch PUBLIC rollcall_test_net rollcall_test_stored rollcall_watch)
+target_precompile_headers(rollcall_test_watch REUSE_FROM rollcall_test_health)
 if(TARGET unit_watch)
   target_link_libraries(unit_watch PRIVATE rollcall_test_watch)
 endif()
@@ -82,12 +93,11 @@ if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/models)
 endif()
 if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/ui)
   rollcall_test(window ui LABEL gui GUI LIBRARIES rollcall_ui rollcall_test_state Qt6::Test)
-  rollcall_precompile(window ${CMAKE_CURRENT_SOURCE_DIR}/support/pch_ui.h)
   # tests/screens: a picture of every page.
   file(GLOB screen_sources CONFIGURE_DEPENDS screens.d/*.cpp screens.d/*.h)
   add_executable(screens ${screen_sources} support/ScriptedPrompts.h)
   target_link_libraries(screens PRIVATE rollcall_ui rollcall_test_state Qt6::Test)
-  target_precompile_headers(screens REUSE_FROM window)
+  target_precompile_headers(screens REUSE_FROM rollcall_test_main_gui)
 endif()
 
 # Scenes with a real desktop's parts: an X server, a bus, a notification daemon.

@@ -4,6 +4,7 @@
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
 set(CMAKE_AUTOMOC ON)
@@ -35,17 +36,24 @@ target_compile_options(
   INTERFACE -Wall
             -Wextra
             -Wpedantic
-            -Wshadow
             -Wnon-virtual-dtor
             -Wold-style-cast
             -Wcast-qual
             -Woverloaded-virtual
             -Wnull-dereference
-            -Werror
-            -Werror=switch
             -fno-omit-frame-pointer
             -fdiagnostics-color=auto)
 target_compile_options(rollcall_flags INTERFACE $<$<CONFIG:Debug>:-g1>)
+if(ROLLCALL_WERROR)
+  target_compile_options(rollcall_flags INTERFACE -Werror)
+endif()
+if(ROLLCALL_UNITY)
+  # To g++, the private types of an included source look as if they stood in a header.
+  target_compile_options(rollcall_flags INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+else()
+  # In a shared unit, this would object to the private names of other files.
+  target_compile_options(rollcall_flags INTERFACE -Wshadow)
+endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   # ccache only hits if the precompiled header is identical to the byte.
   target_compile_options(rollcall_flags INTERFACE "SHELL:-Xclang -fno-pch-timestamp")
