@@ -27,6 +27,8 @@ include(RollcallFlags)
 include(RollcallUnity)
 include(RollcallRooms)
 qt_standard_project_setup()
+set(CMAKE_AUTOUIC OFF)
+set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF) # or a room would not be compiled before all below it are
 
 add_subdirectory(app)
 if(NOT ROLLCALL_FUZZ)

@@ -8,3 +8,4 @@ add_executable(window_figures main.cpp Clicks.cpp LongRun.cpp WindowFigures.cpp 
                               ${support}/FakeHttp.cpp ${support}/RecordingMaker.cpp)
 target_include_directories(window_figures PRIVATE ${CMAKE_SOURCE_DIR}/tests ${CMAKE_BINARY_DIR}/tests/places)
 target_link_libraries(window_figures PRIVATE rollcall_commands rollcall_ui rollcall_flags)
+set_target_properties(window_figures PROPERTIES AUTOMOC ON)
