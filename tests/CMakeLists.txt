@@ -46,17 +46,17 @@ rollcall_precompile(rollcall_test_health ${CMAKE_CURRENT_SOURCE_DIR}/support/pch
 # One program for each room, linking that room alone: a room that needs one above it does not link here.
 foreach(room base redaction demo)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/unit/${room})
-    rollcall_test(unit_${room} unit/${room} LABEL unit LIBRARIES rollcall_${room} rollcall_test_base)
+    rollcall_test(unit_${room} unit/${room} LIBRARIES rollcall_${room} rollcall_test_base)
   endif()
 endforeach()
 foreach(room cluster secrets net host probe gossip)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/unit/${room})
-    rollcall_test(unit_${room} unit/${room} LABEL unit LIBRARIES rollcall_${room} rollcall_test_net)
+    rollcall_test(unit_${room} unit/${room} LIBRARIES rollcall_${room} rollcall_test_net)
   endif()
 endforeach()
 foreach(room health history guide bundle notify products watch setup commands)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/unit/${room})
-    rollcall_test(unit_${room} unit/${room} LABEL unit PRECOMPILED rollcall_test_health
+    rollcall_test(unit_${room} unit/${room} PRECOMPILED rollcall_test_health
                   LIBRARIES rollcall_${room} rollcall_test_health rollcall_test_net)
   endif()
 endforeach()
@@ -80,7 +80,7 @@ if(TARGET unit_watch)
   target_link_libraries(unit_watch PRIVATE rollcall_test_watch)
 endif()
 # Watches of days and weeks take as long as all other tests of that room, so they run beside them.
-rollcall_test(unit_longwatch unit/longwatch LABEL unit PRECOMPILED rollcall_test_health
+rollcall_test(unit_longwatch unit/longwatch PRECOMPILED rollcall_test_health
               LIBRARIES rollcall_test_watch rollcall_test_health)
 
 # States made by hand, and clusters without an engine: for models, pages, pictures and the benchmarks of the board.
@@ -91,10 +91,10 @@ target_link_libraries(rollcall_test_state PUBLIC rollcall_test_watch rollcall_te
 target_precompile_headers(rollcall_test_state REUSE_FROM rollcall_test_health)
 
 if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/models)
-  rollcall_test(models models LABEL model PRECOMPILED rollcall_test_health LIBRARIES rollcall_test_state Qt6::Test)
+  rollcall_test(models models PRECOMPILED rollcall_test_health LIBRARIES rollcall_test_state Qt6::Test)
 endif()
 if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/ui)
-  rollcall_test(window ui LABEL gui GUI LIBRARIES rollcall_ui rollcall_test_state Qt6::Test)
+  rollcall_test(window ui GUI LIBRARIES rollcall_ui rollcall_test_state Qt6::Test)
   # tests/screens: a picture of every page.
   file(GLOB screen_sources CONFIGURE_DEPENDS screens.d/*.cpp screens.d/*.h)
   add_executable(screens ${screen_sources} support/ScriptedPrompts.h)
@@ -110,7 +110,7 @@ target_precompile_headers(rollcall_test_desktop REUSE_FROM rollcall_test_base)
 # Tests with real parts: nginx, a keyring daemon, serf's agents, this program as two processes.
 foreach(subject net host secrets gossip history notify commands guide bundle)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/live/${subject})
-    rollcall_test(live_${subject} live/${subject} LABEL live PRECOMPILED rollcall_test_health
+    rollcall_test(live_${subject} live/${subject} PRECOMPILED rollcall_test_health
                   LIBRARIES rollcall_core rollcall_test_health rollcall_test_net Qt6::Network)
   endif()
 endforeach()
@@ -127,22 +127,20 @@ if(TARGET live_notify)
 endif()
 if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/live/desktop)
   # The window with its notices and its icon in a real tray.
-  rollcall_test(live_desktop live/desktop LABEL live GUI
+  rollcall_test(live_desktop live/desktop GUI
                 LIBRARIES rollcall_ui rollcall_test_state rollcall_test_desktop Qt6::Test)
 endif()
 # The setup dialogs against the built-in cluster, and against nginx behind sshd and proxies.
-rollcall_test(live_setup live/setup LABEL live GUI LIBRARIES rollcall_ui rollcall_demo rollcall_test_net)
+rollcall_test(live_setup live/setup GUI LIBRARIES rollcall_ui rollcall_demo rollcall_test_net)
 target_sources(live_setup PRIVATE live/gossip/Namespace.cpp live/gossip/SerfCluster.cpp)
 # What the last release stored and printed, against today's program.
-rollcall_test(live_released live/released LABEL live GUI
+rollcall_test(live_released live/released GUI
               LIBRARIES rollcall_ui rollcall_commands rollcall_test_state Qt6::Network)
 foreach(subject gossip history commands guide bundle released)
   if(TARGET live_${subject})
     add_dependencies(live_${subject} rollcall)
   endif()
 endforeach()
-# The program by keyboard, as Orca speaks it. Only the distribution's Python has the modules.
 add_custom_target(live_accessibility DEPENDS rollcall)
-add_test(NAME live_accessibility
-         COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/live/accessibility/scenes.py $<TARGET_FILE:rollcall>)
-set_tests_properties(live_accessibility PROPERTIES LABELS live TIMEOUT 1800 RUN_SERIAL ON)
+
+include(Schedule.cmake)

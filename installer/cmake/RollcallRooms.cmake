@@ -36,11 +36,11 @@ function(rollcall_room name folder)
   endif()
 endfunction()
 
-# rollcall_test(NAME FOLDER LABEL label LIBRARIES libraries... [PRECOMPILED library] [GUI])
-# Builds all .cpp files of the folder into one GoogleTest program, which runs as a single ctest entry. PRECOMPILED is the
+# rollcall_test(NAME FOLDER LIBRARIES libraries... [PRECOMPILED library] [GUI])
+# Builds all .cpp files of the folder into one GoogleTest program; tests/Schedule.cmake runs it. PRECOMPILED is the
 # library whose precompiled header it uses: rollcall_test_base by default.
 function(rollcall_test name folder)
-  cmake_parse_arguments(T "GUI" "LABEL;PRECOMPILED" "LIBRARIES" ${ARGN})
+  cmake_parse_arguments(T "GUI" "PRECOMPILED" "LIBRARIES" ${ARGN})
   if(T_GUI)
     set(T_PRECOMPILED rollcall_test_main_gui)
   elseif(NOT T_PRECOMPILED)
@@ -56,11 +56,5 @@ function(rollcall_test name folder)
   target_include_directories(${name} PRIVATE ${CMAKE_SOURCE_DIR}/tests ${CMAKE_BINARY_DIR}/tests/places)
   target_link_libraries(${name} PRIVATE ${T_LIBRARIES} rollcall_flags GTest::gtest GTest::gmock)
   target_precompile_headers(${name} REUSE_FROM ${T_PRECOMPILED})
-  add_test(NAME ${name} COMMAND ${name})
-  # Only ends a program that hangs: on busy cores the longest ones take over ten minutes.
-  set_tests_properties(${name} PROPERTIES LABELS "${T_LABEL}" TIMEOUT 1800)
-  if(T_LABEL STREQUAL "live")
-    # These tests use real programs and real time, so they must not run in parallel with others.
-    set_tests_properties(${name} PROPERTIES RUN_SERIAL ON)
-  endif()
+  set_property(GLOBAL APPEND PROPERTY ROLLCALL_TEST_PROGRAMS ${name})
 endfunction()
