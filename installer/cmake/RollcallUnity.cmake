@@ -5,6 +5,8 @@ set(ROLLCALL_UNITY_SIZE 20)
 # Files that cannot share a unit for a reason that rollcall_private_names() does not see, such as a private name that
 # a header of a neighbour declares too.
 set(ROLLCALL_COMPILED_ALONE
+    app/health/state/Coverage.cpp
+    tests/unit/demo/MessagingTest.cpp
 )
 
 # rollcall_private_names(FILE RESULT)

@@ -119,7 +119,7 @@ TEST(PrivacyTest, TheSettingsAreForTheirOwnerAlone)
     const QString folder = home.filePath(u"config/rollcall"_s);
     const QString path = folder + u"/rollcall.conf"_s;
     const auto run = [&home, &path] {
-        const QDateTime longAgo(QDate(2020, 1, 1), QTime(), Utc);
+        const QDateTime longAgo(QDate(2020, 1, 1), QTime(), rollcall::Utc);
         if (QFile before(path); before.open(QFile::ReadWrite))
             before.setFileTime(longAgo, QFile::FileModificationTime);
         Program window({u"--demo"_s}, {u"HOME="_s + home.path(), u"XDG_CONFIG_HOME="_s + home.filePath(u"config"_s),

@@ -23,8 +23,9 @@ TEST(Answers, WritesNumbersAsGoDoes)
 
 TEST(Answers, WritesDatesAsHttpDoes)
 {
-    EXPECT_EQ(httpDate(QDateTime(QDate(2026, 11, 20), QTime(20, 24, 19), Utc)), "Fri, 20 Nov 2026 20:24:19 GMT");
-    EXPECT_EQ(httpDate(QDateTime(QDate(2026, 1, 2), QTime(3, 4, 5), Utc)), "Fri, 02 Jan 2026 03:04:05 GMT");
+    EXPECT_EQ(httpDate(QDateTime(QDate(2026, 11, 20), QTime(20, 24, 19), rollcall::Utc)),
+              "Fri, 20 Nov 2026 20:24:19 GMT");
+    EXPECT_EQ(httpDate(QDateTime(QDate(2026, 1, 2), QTime(3, 4, 5), rollcall::Utc)), "Fri, 02 Jan 2026 03:04:05 GMT");
 }
 
 TEST(Answers, MakesIdsOfMattermostsAlphabet)
