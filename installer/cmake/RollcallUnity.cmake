@@ -5,9 +5,11 @@ set(ROLLCALL_UNITY_SIZE 20)
 # Files that cannot share a unit for a reason that rollcall_private_names() does not see, such as a private name that
 # a header of a neighbour declares too.
 set(ROLLCALL_COMPILED_ALONE
+    app/commands/ReplayCommand.cpp
     app/health/state/Coverage.cpp
     tests/unit/demo/MessagingTest.cpp
-)
+    ui/models/BeliefMatrix.cpp
+    ui/models/ComparisonModel.cpp)
 
 # rollcall_private_names(FILE RESULT)
 # What the file declares in unnamed namespaces. Relies on our formatting: only declarations start in the first column.
@@ -24,6 +26,8 @@ function(rollcall_private_names file result)
     elseif(NOT private OR line MATCHES "^(using namespace|template|namespace)")
     elseif(line MATCHES "^(struct|class|enum class|enum) ([A-Za-z0-9_]+)")
       list(APPEND names ${CMAKE_MATCH_2})
+    elseif(line MATCHES "^using [A-Za-z0-9_:]*::([A-Za-z0-9_]+)")
+      list(APPEND names ${CMAKE_MATCH_1})
     elseif(line MATCHES "^[^(={]*[ *&]([A-Za-z0-9_]+) ?[(={]")
       list(APPEND names ${CMAKE_MATCH_1})
     endif()
