@@ -7,6 +7,7 @@
 #include "guide/plan/PlanWording.h"
 #include "guide/procedure/Rehearsal.h"
 #include "guide/rollout/JournalFolder.h"
+#include "guide/rollout/RehearsalSender.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -17,9 +18,36 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool isUpgrade(const QString &procedure)
+/// The node that `add-node` names is added to a copy of the file.
+Result<GuideRequest> guideRequestOf(const GuideWish &wish, const ClusterFile &file)
 {
-    return procedure == "upgrade"_L1 || procedure == "upgrade-with-downtime"_L1;
+    GuideRequest request;
+    ProcedureRequest &choices = request.choices;
+    choices.procedure = wish.procedure;
+    if (wish.procedure == "upgrade"_L1)
+        choices.strategy = wish.strategy == PlanInput::Strategy::AllButOne ? u"all-but-one"_s : u"one-at-a-time"_s;
+    if (wish.to)
+        choices.to = wish.to->toString();
+    if (wish.procedure == "config-change"_L1)
+        choices.keys = wish.subjects;
+    if (wish.procedure == "remove-node"_L1)
+        choices.node = wish.subjects.value(0);
+    if (wish.procedure == "add-node"_L1) {
+        choices.node = wish.subjects.value(0).section(u'=', 0, 0);
+        const bool isKnown = std::any_of(file.nodes.begin(), file.nodes.end(),
+                                         [&choices](const Node &node) { return node.name == choices.node; });
+        if (!isKnown) {
+            Node node;
+            node.name = choices.node;
+            node.url = QUrl(wish.subjects.value(0).section(u'=', 1), QUrl::StrictMode);
+            if (!node.url.isValid() || node.url.host().isEmpty())
+                return Error{u"usage"_s, u"add-node takes NAME=URL, such as app4=http://10.10.10.5:8065"_s};
+            auto larger = std::make_shared<ClusterFile>(file);
+            larger->nodes.push_back(node);
+            request.file = std::move(larger);
+        }
+    }
+    return request;
 }
 
 QJsonArray toJson(const std::vector<Check> &preflight)
@@ -156,12 +184,12 @@ Result<void> GuideCommand::startRound()
     if (!made)
         return made.error();
     m_watch = std::move(made).value();
-    Result<LoadedUpgradeData> data = loadUpgradeData(m_watch->watch().file().product);
+    m_rules = std::make_unique<const GuideRules>(GuideRules::load(m_watch->watch().file().product));
+    const Result<LoadedUpgradeData> &data = m_rules->upgrades;
     if (!data)
         return data.error();
     if (!data.value().complaint.isEmpty())
         complain(m_terminal.errors, data.value().complaint);
-    m_data = std::move(data).value().data;
     connect(&m_watch->watch(), &Watch::finished, this, &GuideCommand::finish);
     m_question = TrustQuestion::ask(m_watch->awaited(), m_watch->agreements(), m_invocation, m_terminal,
                                     [this](bool) { begin(); });
@@ -205,62 +233,6 @@ void GuideCommand::end(int status)
         Q_EMIT finished(status);
 }
 
-Plan GuideCommand::planFor(const ClusterState &state) const
-{
-    PlanInput input = fromCluster(state);
-    const GuideWish &wish = m_invocation.guide;
-    input.way = wish.procedure == "upgrade-with-downtime"_L1 ? PlanInput::Way::Interruption : PlanInput::Way::Rolling;
-    input.strategy = wish.strategy;
-    if (wish.to) {
-        input.to = *wish.to;
-        return makePlan(input, m_data);
-    }
-    // No other version: the documents on upgrades have no say in it.
-    Plan plan;
-    plan.cluster = input.cluster;
-    plan.product = input.product;
-    plan.way = input.way;
-    plan.strategy = input.strategy;
-    for (const PlanInput::Node &node : input.nodes) {
-        if (node.version && (!plan.from || *node.version < *plan.from))
-            plan.from = node.version;
-    }
-    plan.to = plan.from.value_or(Version{});
-    return plan;
-}
-
-Result<ProcedureRequest> GuideCommand::request(const Plan &plan, ClusterFile &file) const
-{
-    const GuideWish &wish = m_invocation.guide;
-    ProcedureRequest request;
-    request.procedure = wish.procedure;
-    if (wish.procedure == "upgrade"_L1)
-        request.strategy = wish.strategy == PlanInput::Strategy::AllButOne ? u"all-but-one"_s : u"one-at-a-time"_s;
-    if (plan.from)
-        request.from = plan.from->toString();
-    // A long way has several stages; each is a procedure of its own.
-    if (wish.to)
-        request.to = plan.path.empty() ? wish.to->toString() : plan.path.front().toString();
-    if (wish.procedure == "config-change"_L1)
-        request.keys = wish.subjects;
-    if (wish.procedure == "remove-node"_L1)
-        request.node = wish.subjects.value(0);
-    if (wish.procedure == "add-node"_L1) {
-        request.node = wish.subjects.value(0).section(u'=', 0, 0);
-        const bool isKnown = std::any_of(file.nodes.begin(), file.nodes.end(),
-                                         [&request](const Node &node) { return node.name == request.node; });
-        if (!isKnown) {
-            Node node;
-            node.name = request.node;
-            node.url = QUrl(wish.subjects.value(0).section(u'=', 1), QUrl::StrictMode);
-            if (!node.url.isValid() || node.url.host().isEmpty())
-                return Error{u"usage"_s, u"add-node takes NAME=URL, such as app4=http://10.10.10.5:8065"_s};
-            file.nodes.push_back(node);
-        }
-    }
-    return request;
-}
-
 void GuideCommand::finish()
 {
     if (std::exchange(m_isRoundOver, true) || m_isFinished)
@@ -271,31 +243,23 @@ void GuideCommand::finish()
             complain(m_terminal.errors, problem);
     }
     const ClusterStatePtr state = m_watch->watch().state();
-    Plan plan = planFor(*state);
-    const std::vector<Check> preflight = preflightOf(m_invocation.guide.procedure, *state, {});
-    plan.decision = decisionWith(plan, preflight);
-    ClusterFile file = m_watch->watch().file();
+    const Result<GuideRequest> request = guideRequestOf(m_invocation.guide, *state->file);
+    if (!request)
+        return fail(request.error());
+    const Preparation prepared = prepare(*state, request.value(), *m_rules);
+    const std::vector<Check> &preflight = prepared.checks;
+    Plan plan = prepared.plan;
+    plan.decision = prepared.decision;
+    const bool follows = m_invocation.guide.follows;
     std::optional<ProcedurePlan> steps;
     if (plan.decision != Plan::Decision::Refuse) {
-        const Result<ProcedureBook> book = ProcedureBook::builtIn(file.product);
-        if (!book && (m_invocation.guide.follows || !isUpgrade(m_invocation.guide.procedure)))
-            return fail(book.error());
-        if (!book) { // the way is known, and the steps are the vendor's
-            complain(m_terminal.errors, book.error().message);
-            print(plan, preflight, nullptr);
-            return end(static_cast<int>(plan.decision));
-        }
-        Result<ProcedureRequest> wanted = request(plan, file);
-        if (!wanted)
-            return fail(wanted.error());
-        if (const std::optional<Version> to = Version::parse(wanted.value().to))
-            wanted.value().values.insert(m_data.downloadValues(*to, fromCluster(*state).facts.value(u"edition"_s)));
-        Result<ProcedurePlan> filled = book.value().plan(file, wanted.value());
-        if (!filled)
-            return fail(filled.error());
-        steps = std::move(filled).value();
+        if (prepared.steps->ok())
+            steps = prepared.steps->value();
+        else if (m_rules->book || follows || !prepared.hasUpgradePlan)
+            return fail(prepared.steps->error());
+        else // the path is known, and the steps are the vendor's
+            complain(m_terminal.errors, prepared.steps->error().message);
     }
-    const bool follows = m_invocation.guide.follows;
     if (follows && m_rehearsal && steps) {
         if (const Result<void> possible = checkRehearsal(*steps); !possible)
             return fail(possible.error());
@@ -306,7 +270,7 @@ void GuideCommand::finish()
         printRefusal(plan, preflight);
     if (!follows || !steps)
         return end(static_cast<int>(plan.decision));
-    if (const Result<void> begun = follow(std::move(steps), file); !begun)
+    if (const Result<void> begun = follow(std::move(steps), *prepared.file); !begun)
         fail(begun.error());
 }
 
@@ -339,7 +303,7 @@ void GuideCommand::print(const Plan &plan, const std::vector<Check> &preflight, 
         m_terminal.out.write(QJsonDocument(answer).toJson(QJsonDocument::Indented));
     } else if (!m_invocation.isQuiet) {
         const QString title = steps ? steps->title.english() : m_invocation.guide.procedure;
-        const QString head = isUpgrade(m_invocation.guide.procedure)
+        const QString head = isUpgradeProcedure(m_invocation.guide.procedure)
                                  ? PlanWording().plainText(plan)
                                  : title + u'\n' + PlanWording().decision(plan.decision) + u".\n"_s;
         m_terminal.out.write(head + preflightText(preflight) + (steps ? stepsText(*steps) : QString()));
@@ -350,16 +314,17 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
 {
     const GuideWish &wish = m_invocation.guide;
     GuideFollow::Options options;
-    options.journal = wish.resume.isEmpty() ? wish.journal : wish.resume;
-    if (options.journal.isEmpty()) {
+    options.session.journal = wish.resume.isEmpty() ? wish.journal : wish.resume;
+    if (options.session.journal.isEmpty()) {
         const Result<QString> path = journals::newPath(journals::usualFolder(), m_clock.utc(), wish.procedure);
         if (!path)
             return path.error();
-        options.journal = path.value();
+        options.session.journal = path.value();
     }
-    options.plan = std::move(plan);
-    if (wish.soak)
-        options.soak = *wish.soak;
+    options.session.plan = std::move(plan);
+    options.session.soak = wish.soak;
+    options.session.workFolder = OngoingWork::usualFolder();
+    options.session.isRehearsal = m_rehearsal != nullptr;
     options.confirmsManual = wish.confirmsManual;
     options.isJson = m_invocation.isJson;
     options.isQuiet = m_invocation.isQuiet;
@@ -382,19 +347,11 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
 
 void GuideCommand::perform(const ProcedurePlan &plan, const ProcedureStep &step)
 {
-    sendNext(rehearsalOf(plan, step));
-}
-
-/// One after the other: a node has to be stopped before it is upgraded.
-void GuideCommand::sendNext(const QStringList &lines)
-{
-    if (lines.isEmpty())
-        return;
-    m_rehearsal->send(lines.front(), [this, rest = lines.mid(1)](const Result<QString> &answer) {
-        if (!answer)
-            complain(m_terminal.errors, answer.error().message);
-        sendNext(rest);
-    });
+    RehearsalSender sender;
+    sender.send = std::bind_front(&RehearsalClient::send, m_rehearsal.get());
+    // A resumed step may be half done, so a refusal does not end it.
+    sender.skipped = [this](const Error &error) { complain(m_terminal.errors, error.message); };
+    sender.run(rehearsalOf(plan, step));
 }
 
 } // namespace rollcall

@@ -7,7 +7,7 @@
 #include "commands/CommandWatch.h"
 #include "commands/GuideFollow.h"
 #include "commands/TrustQuestion.h"
-#include "guide/plan/Plan.h"
+#include "guide/plan/Preparation.h"
 #include "watch/RehearsalClient.h"
 
 #include <QTimer>
@@ -34,14 +34,10 @@ private:
     Result<void> startRound();
     void begin();
     void finish();
-    /// Adds the node that `add-node` names to the file, and finds out what the procedure needs to know.
-    Result<ProcedureRequest> request(const Plan &plan, ClusterFile &file) const;
-    Plan planFor(const ClusterState &state) const;
     void printRefusal(const Plan &plan, const std::vector<Check> &preflight);
     void print(const Plan &plan, const std::vector<Check> &preflight, const ProcedurePlan *steps);
     Result<void> follow(std::optional<ProcedurePlan> plan, const ClusterFile &file);
     void perform(const ProcedurePlan &plan, const ProcedureStep &step);
-    void sendNext(const QStringList &lines);
     void fail(const Error &error);
     void end(int status);
 
@@ -52,7 +48,7 @@ private:
     std::unique_ptr<CommandWatch> m_watch;
     std::unique_ptr<TrustQuestion> m_question; ///< null: there was none
     std::unique_ptr<GuideFollow> m_follow;     ///< null before the walk
-    UpgradeData m_data;
+    std::unique_ptr<const GuideRules> m_rules;
     QTimer m_limit;
     bool m_isRestarting = false; ///< the rehearsal: it is to begin anew
     bool m_isRoundOver = false;

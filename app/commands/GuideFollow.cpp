@@ -13,13 +13,10 @@
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
-using namespace std::chrono_literals;
 using Kind = RolloutEvent::Kind;
 
 namespace {
 
-/// How often a target is asked out of turn because a gate waits for it.
-constexpr Milliseconds Earlier = 5s;
 constexpr qsizetype LongestLine = qsizetype{64} * 1024;
 constexpr qsizetype LongestPaste = qsizetype{4} * 1024 * 1024;
 constexpr int StatusFailed = 2;
@@ -121,7 +118,6 @@ void GuideFollow::end(int status)
         return;
     if (m_input)
         m_input->setEnabled(false);
-    m_work.reset();
     QMetaObject::invokeMethod(
         this, [this, status] { Q_EMIT finished(status); }, Qt::QueuedConnection);
 }
@@ -145,32 +141,26 @@ void GuideFollow::interrupt()
     end(ExitUnknown);
 }
 
-bool GuideFollow::begin(const ClusterStatePtr &state)
+bool GuideFollow::begin()
 {
-    const Rollout::Options options{.soak = m_options.soak,
-                                   .redact = [this](const QString &text) { return m_watch.withoutSecrets(text); }};
-    Result<std::unique_ptr<Rollout>> begun =
-        m_options.plan ? Rollout::start(*m_options.plan, *state, m_options.journal, m_clock, options)
-                       : Rollout::continueFrom(m_options.journal, m_watch.file(), m_clock, options);
-    if (!begun) {
-        fail(begun.error().message);
+    Result<std::unique_ptr<RolloutSession>> opened = RolloutSession::open(
+        {.state = [&watch = m_watch] { return watch.state(); },
+         .expect = [&watch = m_watch](const PlannedWork &work) { watch.expect(work); },
+         .probeNow = [&watch = m_watch](TargetId target) { watch.probeNow(target); },
+         .withoutSecrets = [&watch = m_watch](const QString &text) { return watch.withoutSecrets(text); }},
+        m_clock, m_options.session);
+    if (!opened) {
+        fail(opened.error().message);
         return false;
     }
-    m_rollout = std::move(begun).value();
-    m_runner = std::make_unique<StepRunner>(*m_rollout, m_clock);
-    connect(m_rollout.get(), &Rollout::happened, this, &GuideFollow::happened);
-    // The next built-in cluster has the same addresses, so a rehearsal leaves nothing behind.
-    Result<std::unique_ptr<OngoingWork>> work = OngoingWork::publish(
-        m_watch.file(), m_options.workFolder, m_options.perform ? QString() : m_rollout->journalPath());
-    if (work)
-        m_work = std::move(work).value();
-    else
-        complain(m_terminal.errors, u"other programs here are not told of this work: "_s + work.error().message);
+    m_session = std::move(opened).value();
+    m_rollout = &m_session->rollout();
+    connect(m_rollout, &Rollout::happened, this, &GuideFollow::happened);
     const RolloutState &known = m_rollout->state();
     say(known.plan->title.english());
     say(u"journal: "_s + m_rollout->journalPath());
     RolloutEvent first;
-    first.kind = m_options.plan ? Kind::Started : Kind::TakenOver;
+    first.kind = m_options.session.plan ? Kind::Started : Kind::TakenOver;
     first.utc = m_clock.utc();
     if (m_options.isJson)
         happened(first);
@@ -188,35 +178,28 @@ bool GuideFollow::begin(const ClusterStatePtr &state)
 
 void GuideFollow::look()
 {
-    const ClusterStatePtr state = m_watch.state();
-    if (m_isFinished || state->isFirstSweep || (!m_rollout && !begin(state)))
+    if (m_isFinished || m_watch.state()->isFirstSweep || (!m_session && !begin()))
         return;
-    m_runner->observe(*state);
-    m_rollout->observe(state);
+    m_session->observe();
     follow();
 }
 
-/// After anything may have changed: tells those who have to know, and does what is left to this program.
+/// After anything may have changed: reports new trouble, and does what is left to this program.
 void GuideFollow::follow()
 {
     if (m_isFinished)
         return;
     if (m_rollout->trouble() != std::exchange(m_trouble, m_rollout->trouble()) && !m_rollout->trouble().isEmpty())
         complain(m_terminal.errors, u"nothing goes on until the journal can be written: "_s + m_rollout->trouble());
-    if (const PlannedWork expected = m_rollout->expectations(); expected != m_told) {
-        m_told = expected;
-        m_watch.expect(expected);
-        if (m_work)
-            report(m_work->update(expected));
-    }
+    if (const QString &trouble = m_session->workTrouble();
+        trouble != std::exchange(m_workTrouble, trouble) && !trouble.isEmpty())
+        complain(m_terminal.errors, u"other programs here are not told of this work: "_s + trouble);
     if (m_rollout->state().isOver()) {
         end(m_rollout->state().phase == RolloutPhase::Completed ? 0 : StatusFailed);
         return;
     }
     if (m_options.confirmsManual)
         confirmManual();
-    if (!m_isFinished && !m_rollout->state().isOver())
-        askEarlier();
 }
 
 std::vector<GateStatus> GuideFollow::asked() const
@@ -243,17 +226,6 @@ void GuideFollow::confirmManual()
     }
     if (m_rollout->state().isOver())
         end(m_rollout->state().phase == RolloutPhase::Completed ? 0 : StatusFailed);
-}
-
-void GuideFollow::askEarlier()
-{
-    for (const WantedAnswer &wanted : m_rollout->wanted()) {
-        const auto last = m_askedAt.find(wanted.target);
-        if (last != m_askedAt.end() && m_clock.now() - last->second < Earlier)
-            continue;
-        m_askedAt.insert_or_assign(wanted.target, m_clock.now());
-        m_watch.probeNow(wanted.target);
-    }
 }
 
 void GuideFollow::happened(const RolloutEvent &event)

@@ -3,9 +3,7 @@
 #pragma once
 
 #include "commands/Command.h"
-#include "guide/rollout/OngoingWork.h"
-#include "guide/rollout/Rollout.h"
-#include "guide/rollout/StepRunner.h"
+#include "guide/rollout/RolloutSession.h"
 #include "watch/Watch.h"
 
 #include <QByteArray>
@@ -27,14 +25,11 @@ class GuideFollow final : public QObject
 public:
     struct Options
     {
-        std::optional<ProcedurePlan> plan = {}; ///< absent: goes on with `journal`
-        QString journal = {};                   ///< where it is written; with a plan the file is new
-        Milliseconds soak{std::chrono::minutes(2)};
+        RolloutSession::Options session = {};
         bool confirmsManual = false; ///< `--confirm-manual`: yes to what only a person can confirm
         bool isJson = false;
         bool isQuiet = false;
-        bool readsAnswers = true;                        ///< from standard input; tests give them by answer()
-        QString workFolder = OngoingWork::usualFolder(); ///< where other processes of this machine are told
+        bool readsAnswers = true; ///< from standard input; tests give them by answer()
         /// Does the person's part of a step, for the built-in cluster; empty: the person does.
         std::function<void(const ProcedurePlan &, const ProcedureStep &)> perform = {};
     };
@@ -52,7 +47,7 @@ public:
     void answer(const QString &line);
 
     /// Null before it has begun.
-    const Rollout *rollout() const { return m_rollout.get(); }
+    const Rollout *rollout() const { return m_rollout; }
 
 Q_SIGNALS:
     /// Once: 0 only when the whole procedure is complete, 2 when it was aborted or cannot go on, 3 when interrupted.
@@ -60,13 +55,12 @@ Q_SIGNALS:
 
 private:
     void look();
-    bool begin(const ClusterStatePtr &state);
+    bool begin();
     void follow();
     void happened(const RolloutEvent &event);
     void showTitle();
     void showStep();
     void confirmManual();
-    void askEarlier();
     void readInput();
     void say(const QString &line);
     void sayStatus();
@@ -79,16 +73,14 @@ private:
     Clock &m_clock;
     Terminal m_terminal;
     Options m_options;
-    std::unique_ptr<Rollout> m_rollout;
-    std::unique_ptr<StepRunner> m_runner; ///< only collects the result of a command that the window started
-    std::unique_ptr<OngoingWork> m_work;  ///< null: other processes cannot be told
-    PlannedWork m_told;
-    std::map<TargetId, TimePoint> m_askedAt;
+    std::unique_ptr<RolloutSession> m_session; ///< null before it has begun
+    Rollout *m_rollout = nullptr;              ///< of m_session
     QSocketNotifier *m_input = nullptr;
     QByteArray m_typed;
     std::optional<QString> m_pasted; ///< lines of a paste that goes on
     QString m_titled;                ///< the step whose title was printed last
     QString m_trouble;
+    QString m_workTrouble;
     bool m_isFinished = false;
 };
 

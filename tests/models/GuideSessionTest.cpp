@@ -74,7 +74,7 @@ TEST(GuideSessionTest, ProbesEarlyWhatAGateWaitsForButNotAllTheTime)
     cluster.clusters.probed.clear();
     cluster.clusters.publish(cluster.key, cluster.bench.cluster.last);
     EXPECT_THAT(cluster.clusters.probed, IsEmpty());
-    cluster.clock().advance(GuideSession::BetweenProbes);
+    cluster.clock().advance(RolloutSession::BetweenProbes);
     cluster.clusters.publish(cluster.key, cluster.bench.cluster.last);
     EXPECT_THAT(cluster.clusters.probed, Not(IsEmpty()));
 }

@@ -22,27 +22,6 @@ constexpr std::size_t MostNodesAtOnce = 30;
 const QString Upgrade = u"upgrade"_s;
 const QString UpgradeWithDowntime = u"upgrade-with-downtime"_s;
 
-/// The condition that only the user can judge; empty: there is none.
-QString conditionOf(const PlanReason &reason)
-{
-    return reason.values.value(u"condition"_s);
-}
-
-QString conditionOf(const PlanNote &note)
-{
-    return note.isAsked ? note.note.condition.text : QString();
-}
-
-std::optional<Version> lowestVersion(const ClusterState &state)
-{
-    std::optional<Version> lowest;
-    for (const PlanInput::Node &node : fromCluster(state).nodes) {
-        if (node.version && (!lowest || *node.version < *lowest))
-            lowest = node.version;
-    }
-    return lowest;
-}
-
 } // namespace
 
 GuideDraft::GuideDraft(QObject *parent) : QObject(parent) {}
@@ -53,59 +32,54 @@ void GuideDraft::setState(ClusterKey cluster, const ClusterStatePtr &state)
         Q_EMIT changed();
         return;
     }
-    const bool isOther = cluster != m_cluster || m_product != state->file->product;
+    const bool isOther = !m_state || cluster != m_cluster || m_product != state->file->product;
+    if (isOther || m_state->file != state->file)
+        ++m_revision;
     m_cluster = cluster;
     m_state = state;
-    m_running = lowestVersion(*state);
+    m_running = runningVersion(fromCluster(*state));
     if (isOther) {
         m_product = state->file->product;
+        m_rules = std::make_shared<const GuideRules>(GuideRules::load(m_product));
         m_request = {};
-        m_answers = {};
-        m_denied.clear();
+        m_request.choices.procedure = Upgrade;
+        m_prepared.reset();
         m_done.clear();
-        const Result<ProcedureBook> book = ProcedureBook::builtIn(m_product);
-        m_book = book ? std::optional(book.value()) : std::nullopt;
-        m_request.procedure = Upgrade;
-        loadData();
     }
-    if (m_request.to.isEmpty())
-        chooseDefaults();
+    chooseDefaults();
     refresh();
 }
 
-void GuideDraft::loadData()
+const UpgradeData *GuideDraft::upgrades() const
 {
-    m_data.reset();
-    m_complaint.clear();
-    Result<LoadedUpgradeData> loaded = loadUpgradeData(m_product);
-    if (loaded) {
-        m_complaint = loaded.value().complaint;
-        m_data = std::move(loaded).value().data;
-    } else {
-        m_complaint = loaded.error().message;
-    }
+    return m_rules && m_rules->upgrades ? &m_rules->upgrades.value().data : nullptr;
+}
+
+const ProcedureBook *GuideDraft::book() const
+{
+    return m_rules && m_rules->book ? &m_rules->book.value() : nullptr;
 }
 
 /// Proposes the newest extended release, which is what most administrators go to.
 void GuideDraft::chooseDefaults()
 {
-    if (!m_data || !m_request.to.isEmpty())
+    if (!upgrades() || !m_request.choices.to.isEmpty())
         return;
     const std::vector<Choice> known = versions();
     if (known.empty())
         return;
     const auto extended = std::find_if(known.begin(), known.end(), [this](const Choice &choice) {
         const std::optional<Version> version = Version::parse(choice.id);
-        const Release *release = version ? m_data->release(*version) : nullptr;
+        const Release *release = version ? upgrades()->release(*version) : nullptr;
         return release && release->isExtended;
     });
-    m_request.to = extended == known.end() ? known.front().id : extended->id;
+    m_request.choices.to = extended == known.end() ? known.front().id : extended->id;
 }
 
 std::vector<GuideDraft::Choice> GuideDraft::procedures() const
 {
     std::vector<Choice> choices;
-    const QStringList known = m_book ? m_book->procedures() : QStringList{Upgrade, UpgradeWithDowntime};
+    const QStringList known = book() ? book()->procedures() : QStringList{Upgrade, UpgradeWithDowntime};
     for (const QString &id : known)
         choices.push_back({id, guide_words::procedure(id)});
     choices.push_back({Audit, guide_words::procedure(Audit)});
@@ -114,7 +88,7 @@ std::vector<GuideDraft::Choice> GuideDraft::procedures() const
 
 std::vector<GuideDraft::Choice> GuideDraft::strategies() const
 {
-    const QStringList known = m_book ? m_book->strategies(m_request.procedure) : QStringList();
+    const QStringList known = book() ? book()->strategies(m_request.choices.procedure) : QStringList();
     if (known.size() < 2)
         return {};
     std::vector<Choice> choices;
@@ -129,9 +103,9 @@ std::vector<GuideDraft::Choice> GuideDraft::strategies() const
 std::vector<GuideDraft::Choice> GuideDraft::versions() const
 {
     std::vector<Choice> choices;
-    if (!m_data)
+    if (!upgrades())
         return choices;
-    for (auto release = m_data->releases.rbegin(); release != m_data->releases.rend(); ++release) {
+    for (auto release = upgrades()->releases.rbegin(); release != upgrades()->releases.rend(); ++release) {
         if (m_running && release->latest <= *m_running)
             continue;
         const QString version = release->latest.toString();
@@ -154,238 +128,164 @@ QStringList GuideDraft::nodes() const
 
 void GuideDraft::setProcedure(const QString &id)
 {
-    if (id == m_request.procedure)
+    if (id == m_request.choices.procedure)
         return;
-    m_request.procedure = id;
-    m_request.strategy.clear();
-    refresh();
+    m_request.choices.procedure = id;
+    m_request.choices.strategy.clear();
+    m_prepared.reset();
+    revise();
 }
 
 void GuideDraft::setStrategy(const QString &id)
 {
-    m_request.strategy = id;
-    refresh();
+    m_request.choices.strategy = id;
+    revise();
 }
 
 void GuideDraft::setVersion(const QString &version)
 {
-    m_request.to = typedValue(version);
-    refresh();
+    m_request.choices.to = typedValue(version);
+    revise();
 }
 
 void GuideDraft::setNode(const QString &name)
 {
-    m_request.node = name;
-    refresh();
+    m_request.choices.node = name;
+    revise();
 }
 
 void GuideDraft::setKeys(const QStringList &keys)
 {
-    m_request.keys = keys;
-    refresh();
+    m_request.choices.keys = keys;
+    revise();
 }
 
 void GuideDraft::setConfigInDatabase(bool isInDatabase)
 {
-    m_request.isConfigInDatabase = isInDatabase;
-    refresh();
+    m_request.choices.isConfigInDatabase = isInDatabase;
+    revise();
 }
 
 void GuideDraft::setValue(const QString &name, const QString &value)
 {
     if (value.isEmpty())
-        m_request.values.remove(name);
+        m_request.choices.values.remove(name);
     else
-        m_request.values.insert(name, value);
-    refresh();
+        m_request.choices.values.insert(name, value);
+    revise();
 }
 
 bool GuideDraft::isUpgrade() const
 {
-    return m_request.procedure == Upgrade || m_request.procedure == UpgradeWithDowntime;
+    return isUpgradeProcedure(m_request.choices.procedure);
 }
 
 bool GuideDraft::needsNode() const
 {
-    return m_request.procedure == "add-node"_L1 || m_request.procedure == "remove-node"_L1;
+    return m_request.choices.procedure == "add-node"_L1 || m_request.choices.procedure == "remove-node"_L1;
 }
 
 bool GuideDraft::needsKeys() const
 {
-    return m_request.procedure == "config-change"_L1;
+    return m_request.choices.procedure == "config-change"_L1;
+}
+
+void GuideDraft::revise()
+{
+    ++m_revision;
+    refresh();
 }
 
 void GuideDraft::refresh()
 {
     if (!m_state)
         return;
-    makeTheChecks();
-    makeThePlan();
-    makeTheSteps();
+    using Prepared = std::shared_ptr<const Preparation>;
+    const auto work = [seen = m_state, asked = m_request, rules = m_rules, wording = words::wording(),
+                       earlier = m_prepared] {
+        return std::make_shared<const Preparation>(prepare(*seen, asked, *rules, wording, earlier.get()));
+    };
+    if (m_state->file->nodes.size() <= MostNodesAtOnce) {
+        m_prepared = work();
+        m_preparedRevision = m_revision;
+    } else if (++m_refreshes == 1) {
+        runInBackground<Prepared>(this, work, [this, revision = m_revision](Prepared &&prepared) {
+            if (revision == m_revision) {
+                m_prepared = std::move(prepared);
+                m_preparedRevision = revision;
+            }
+            if (std::exchange(m_refreshes, 0) > 1)
+                refresh();
+            else
+                Q_EMIT changed();
+        });
+    }
     Q_EMIT changed();
 }
 
-void GuideDraft::makeTheChecks()
+const std::vector<Check> &GuideDraft::checks() const
 {
-    const auto judge = [state = m_state, answers = m_answers, procedure = m_request.procedure,
-                        wording = words::wording()] {
-        return procedure == Audit ? auditCluster(*state, answers, wording)
-                                  : preflightOf(procedure, *state, answers, wording);
-    };
-    const std::pair subject(m_cluster, m_request.procedure);
-    if (std::exchange(m_checked, subject) != subject)
-        m_checks.clear();
-    if (m_state->file->nodes.size() <= MostNodesAtOnce) {
-        m_checks = judge();
-    } else if (++m_checksWanted == 1) {
-        runInBackground<std::vector<Check>>(this, judge, [this, subject](std::vector<Check> &&checks) {
-            if (subject == m_checked)
-                m_checks = std::move(checks);
-            if (std::exchange(m_checksWanted, 0) > 1)
-                makeTheChecks();
-            Q_EMIT changed();
-        });
-    }
+    static const std::vector<Check> none;
+    return m_prepared ? m_prepared->checks : none;
 }
 
-void GuideDraft::makeThePlan()
+const ProcedurePlan *GuideDraft::steps() const
 {
-    m_plan.reset();
-    m_whole.reset();
-    const std::optional<Version> to = Version::parse(m_request.to);
-    if (!isUpgrade() || !to || !m_data)
-        return;
-    PlanInput input = fromCluster(*m_state);
-    input.to = *to;
-    input.way = m_request.procedure == Upgrade ? PlanInput::Way::Rolling : PlanInput::Way::Interruption;
-    input.strategy =
-        m_request.strategy == "all-but-one"_L1 ? PlanInput::Strategy::AllButOne : PlanInput::Strategy::OneAtATime;
-    m_whole = makePlan(input, *m_data);
-    m_plan = m_whole;
-    std::erase_if(m_plan->reasons, [this](const PlanReason &reason) { return isDenied(conditionOf(reason)); });
-    for (std::vector<PlanNote> *notes : {&m_plan->notes, &m_plan->changelog}) {
-        for (PlanNote &note : *notes) {
-            if (isDenied(conditionOf(note)))
-                note.part = PlanNote::Part::NotConcerned;
-        }
-    }
-    m_plan->decision = Plan::Decision::Go;
-    for (const PlanReason &reason : m_plan->reasons) {
-        if (reason.weight == PlanReason::Weight::Refusal)
-            m_plan->decision = Plan::Decision::Refuse;
-        else if (reason.weight == PlanReason::Weight::Warning)
-            m_plan->decision = std::max(m_plan->decision, Plan::Decision::Warn);
-    }
+    return isCurrent() && m_prepared->steps->ok() ? &m_prepared->steps->value() : nullptr;
 }
 
-/// Null while they are made in the background; refresh() follows.
-Result<ProcedurePlan> *GuideDraft::stepsFor(const ProcedureRequest &request)
+QString GuideDraft::whyNoSteps() const
 {
-    if (m_filled.file && !m_filled.steps)
-        return nullptr;
-    if (m_filled.file == m_state->file && m_filled.request == request)
-        return &*m_filled.steps;
-    m_filled = {m_state->file, request, std::nullopt};
-    const auto fill = [book = *m_book, file = m_state->file, request] { return book.plan(*file, request); };
-    if (m_state->file->nodes.size() <= MostNodesAtOnce)
-        return &m_filled.steps.emplace(fill());
-    runInBackground<Result<ProcedurePlan>>(this, fill, [this](Result<ProcedurePlan> &&steps) {
-        m_filled.steps = std::move(steps);
-        refresh();
-    });
-    return nullptr;
-}
-
-void GuideDraft::makeTheSteps()
-{
-    m_steps = nullptr;
-    m_refusal.clear();
-    if (isAudit())
-        return;
-    if (!m_book) {
-        m_refusal =
-            tr("There are no steps for %1 yet; the plan is for doing it by hand.").arg(words::product(m_product));
-        return;
-    }
-    ProcedureRequest request = m_request;
-    request.from = m_running ? m_running->toString() : QString();
-    if (!isUpgrade())
-        request.to.clear();
-    else if (m_plan && !m_plan->path.empty() && m_plan->path.front().isPatchKnown)
-        request.to = m_plan->path.front().version.toString();
-    const std::optional<Version> to = Version::parse(request.to);
-    if (to)
-        request.to = to->toString(); // without the v that may have been typed
-    if (to && m_data)
-        request.values.insert(m_data->downloadValues(*to, fromCluster(*m_state).facts.value(u"edition"_s)));
-    const Result<ProcedurePlan> *steps = stepsFor(request);
-    if (!steps)
-        m_refusal = tr("Preparing the steps…");
-    else if (steps->ok())
-        m_steps = &steps->value();
-    else if (needsKeys() && m_request.keys.isEmpty())
-        m_refusal = tr("Enter the settings that are to be changed.");
-    else if (needsNode() && m_request.node.isEmpty())
-        m_refusal = tr("Choose the node.");
-    else if (request.from.isEmpty())
-        m_refusal = tr("No node says which version it runs.");
-    else
-        m_refusal = steps->error().message;
+    if (isAudit() || steps())
+        return {};
+    if (!book())
+        return tr("There are no steps for %1 yet; the plan is for doing it by hand.").arg(words::product(m_product));
+    if (!isCurrent())
+        return tr("Preparing the steps…");
+    if (needsKeys() && m_request.choices.keys.isEmpty())
+        return tr("Enter the settings that are to be changed.");
+    if (needsNode() && m_request.choices.node.isEmpty())
+        return tr("Choose the node.");
+    if (!m_running)
+        return tr("No node says which version it runs.");
+    return m_prepared->steps->error().message;
 }
 
 std::vector<OpenQuestion> GuideDraft::questions(std::size_t mostNodes) const
 {
-    return m_state ? openQuestions(*m_state, m_checks, mostNodes) : std::vector<OpenQuestion>();
+    return m_state ? openQuestions(*m_state, checks(), mostNodes) : std::vector<OpenQuestion>();
 }
 
 Plan::Decision GuideDraft::decision() const
 {
-    if (m_plan)
-        return decisionWith(*m_plan, m_checks);
-    Plan::Decision decision = Plan::Decision::Go;
-    for (const Check &check : m_checks) {
-        if (check.result == Check::Result::Fail && check.isBlocking)
-            return Plan::Decision::Refuse;
-        if (check.result != Check::Result::Pass)
-            decision = Plan::Decision::Warn;
-    }
-    return decision;
+    return m_prepared ? m_prepared->decision : Plan::Decision::Go;
 }
 
 QString GuideDraft::objection() const
 {
     if (!m_state || m_state->isFirstSweep || isChecking())
         return tr("The first check of this cluster has not finished yet.");
-    if (isUpgrade() && !Version::parse(m_request.to))
+    if (isUpgrade() && !Version::parse(m_request.choices.to))
         return tr("Enter the wanted version, such as 10.12.0.");
-    if (isUpgrade() && !m_data)
-        return m_complaint;
+    if (isUpgrade() && !upgrades())
+        return m_rules->upgrades.error().message;
     if (decision() == Plan::Decision::Refuse)
         return tr("The plan is refused for the reasons below.");
-    return m_refusal;
+    return whyNoSteps();
 }
 
 QStringList GuideDraft::conditions() const
 {
-    QStringList conditions;
-    if (!m_whole)
-        return conditions;
-    for (const PlanReason &reason : m_whole->reasons)
-        conditions << conditionOf(reason);
-    for (const PlanNote &note : m_whole->notes)
-        conditions << conditionOf(note);
-    conditions.removeAll(QString());
-    conditions.removeDuplicates();
-    return conditions;
+    return m_prepared ? m_prepared->conditions : QStringList();
 }
 
 void GuideDraft::setDenied(const QString &condition, bool isDenied)
 {
     if (isDenied)
-        m_denied.insert(condition);
+        m_request.denied.insert(condition);
     else
-        m_denied.remove(condition);
-    refresh();
+        m_request.denied.remove(condition);
+    revise();
 }
 
 void GuideDraft::setDone(const QString &note, bool isDone)
@@ -399,9 +299,9 @@ void GuideDraft::setDone(const QString &note, bool isDone)
 
 int GuideDraft::openTasks() const
 {
-    if (!m_plan)
+    if (!plan())
         return 0;
-    return static_cast<int>(std::count_if(m_plan->notes.begin(), m_plan->notes.end(), [this](const PlanNote &note) {
+    return static_cast<int>(std::count_if(plan()->notes.begin(), plan()->notes.end(), [this](const PlanNote &note) {
         return note.part == PlanNote::Part::Before && !isDone(note.note.id);
     }));
 }
@@ -409,8 +309,8 @@ int GuideDraft::openTasks() const
 QString GuideDraft::addOutput(const QString &host, const QString &text)
 {
     const bool isProxy = host == "proxy"_L1;
-    const HostAnswers::Taken taken = isProxy ? m_answers.addProxy(text) : m_answers.add(host, text);
-    refresh();
+    const HostAnswers::Taken taken = isProxy ? m_request.answers.addProxy(text) : m_request.answers.add(host, text);
+    revise();
     if (!taken.proxyFault.isEmpty())
         return tr("The configuration of nginx cannot be read: %1").arg(taken.proxyFault);
     if (!taken.hasProxy && taken.lines == 0)

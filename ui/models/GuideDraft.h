@@ -3,7 +3,7 @@
 #pragma once
 
 #include "audit/Audit.h"
-#include "guide/plan/Plan.h"
+#include "guide/plan/Preparation.h"
 #include "guide/procedure/Procedure.h"
 #include "health/state/ClusterState.h"
 
@@ -44,7 +44,7 @@ public:
     std::vector<Choice> versions() const;
     QStringList nodes() const;
 
-    const ProcedureRequest &request() const { return m_request; }
+    const ProcedureRequest &request() const { return m_request.choices; }
     void setProcedure(const QString &id);
     void setStrategy(const QString &id);
     void setVersion(const QString &version);
@@ -56,26 +56,26 @@ public:
     void setValue(const QString &name, const QString &value);
 
     bool isUpgrade() const;
-    bool isAudit() const { return m_request.procedure == Audit; }
+    bool isAudit() const { return request().procedure == Audit; }
     bool needsNode() const;
     bool needsKeys() const;
 
-    /// For upgrades, with the user's answers taken into account. Absent: no upgrade, or its version is none yet.
-    const std::optional<Plan> &plan() const { return m_plan; }
-    const std::vector<Check> &checks() const { return m_checks; }
+    /// For upgrades, with the user's answers taken into account. Null: no upgrade, or its version is none yet.
+    const Plan *plan() const { return m_prepared && m_prepared->hasUpgradePlan ? &m_prepared->plan : nullptr; }
+    const std::vector<Check> &checks() const;
     /// Commands whose output would answer the unknown checks.
     std::vector<OpenQuestion> questions(std::size_t mostNodes = SIZE_MAX) const;
     /// The steps of the first stage. Null: `objection()` says why.
-    const ProcedurePlan *steps() const { return m_steps; }
+    const ProcedurePlan *steps() const;
     /// Whether the first checks are still being made; until then decision() means nothing.
-    bool isChecking() const { return m_checksWanted > 0 && m_checks.empty(); }
+    bool isChecking() const { return m_state && !m_prepared; }
     Plan::Decision decision() const;
     /// Why it cannot be started, as a sentence; empty if it can.
     QString objection() const;
 
     /// Conditions that only the user can judge. Denied ones no longer count.
     QStringList conditions() const;
-    bool isDenied(const QString &condition) const { return m_denied.contains(condition); }
+    bool isDenied(const QString &condition) const { return m_request.denied.contains(condition); }
     void setDenied(const QString &condition, bool isDenied);
     /// Whether the user has ticked a task as done, by the id of its note.
     bool isDone(const QString &note) const { return m_done.contains(note); }
@@ -92,39 +92,26 @@ Q_SIGNALS:
     void changed();
 
 private:
-    void loadData();
+    const UpgradeData *upgrades() const;
+    const ProcedureBook *book() const;
     void chooseDefaults();
+    /// After a change that outdates the steps.
+    void revise();
     void refresh();
-    void makeTheChecks();
-    void makeThePlan();
-    void makeTheSteps();
-    Result<ProcedurePlan> *stepsFor(const ProcedureRequest &request);
+    bool isCurrent() const { return m_prepared && m_preparedRevision == m_revision; }
+    QString whyNoSteps() const;
 
     ClusterKey m_cluster;
     ClusterStatePtr m_state;
-    std::optional<Version> m_running;    ///< the lowest version of all nodes in m_state
-    std::optional<ProcedureBook> m_book; ///< absent: there are no procedures for this product
-    QString m_product;                   ///< of m_book and m_data
-    std::optional<UpgradeData> m_data;   ///< absent: there is none
-    QString m_complaint;                 ///< about the upgrade rules
-    ProcedureRequest m_request;
-    HostAnswers m_answers;
-    std::optional<Plan> m_whole; ///< before the user's answers
-    std::optional<Plan> m_plan;
-    std::vector<Check> m_checks;
-    std::pair<ClusterKey, QString> m_checked; ///< the cluster and procedure of m_checks
-    int m_checksWanted = 0;                   ///< since those in the background were begun; 0: none run
-    /// The steps depend only on the file and the request, and take long for many nodes.
-    struct Filled
-    {
-        std::shared_ptr<const ClusterFile> file;
-        ProcedureRequest request;
-        std::optional<Result<ProcedurePlan>> steps; ///< absent: they are being made
-    };
-    Filled m_filled;
-    const ProcedurePlan *m_steps = nullptr; ///< in m_filled
-    QString m_refusal;                      ///< why there are no steps
-    QSet<QString> m_denied;
+    std::optional<Version> m_running; ///< the lowest version of all nodes in m_state
+    QString m_product;                ///< of m_rules
+    std::shared_ptr<const GuideRules> m_rules;
+    GuideRequest m_request;
+    /// Always for this cluster and procedure, but for a large cluster it may lag behind the other choices.
+    std::shared_ptr<const Preparation> m_prepared;
+    int m_revision = 0; ///< counts the changes to the request and the cluster file
+    int m_preparedRevision = 0;
+    int m_refreshes = 0; ///< asked for since the one in the background began; 0: none runs
     QSet<QString> m_done;
 };
 

@@ -5,9 +5,10 @@
 #include "base/BackgroundTask.h"
 #include "guide/procedure/Rehearsal.h"
 #include "guide/rollout/JournalFolder.h"
+#include "guide/rollout/RehearsalSender.h"
 
 #include <QDir>
-#include <QFileInfo>
+#include <QFile>
 #include <algorithm>
 
 namespace rollcall {
@@ -16,14 +17,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString Ending = u".journal"_s;
 /// Older ones are hardly of use, and each has to be read.
 constexpr qsizetype MostSearched = 30;
 
 std::vector<GuideSessions::Interrupted> interruptedIn(const QString &folder)
 {
     std::vector<GuideSessions::Interrupted> found;
-    const QStringList names = QDir(folder).entryList({u'*' + Ending}, QDir::Files, QDir::Time).mid(0, MostSearched);
+    const QStringList names =
+        QDir(folder).entryList({u'*' + journals::Ending}, QDir::Files, QDir::Time).mid(0, MostSearched);
     for (const QString &name : names) {
         // Opened for writing, because that fails while another process is using it.
         const QString path = folder + u'/' + name;
@@ -43,20 +44,6 @@ bool fits(const ProcedurePlan &plan, const ClusterFile &file)
                return std::any_of(file.nodes.begin(), file.nodes.end(),
                                   [&name](const Node &node) { return node.name == name; });
            });
-}
-
-void sendNext(const Rehearsal &rehearsal, const QStringList &lines, std::function<void(const Result<void> &)> done)
-{
-    if (lines.isEmpty()) {
-        done({});
-        return;
-    }
-    rehearsal.send(lines.front(), [rehearsal, lines, done = std::move(done)](const Result<QString> &answer) {
-        if (answer)
-            sendNext(rehearsal, lines.mid(1), done);
-        else
-            done(answer.error());
-    });
 }
 
 } // namespace
@@ -123,56 +110,36 @@ const GuideSessions::Interrupted *GuideSessions::interrupted(ClusterKey cluster)
     return found == m_interrupted.end() ? nullptr : &*found;
 }
 
-Rollout::Options GuideSessions::optionsFor(ClusterKey cluster, std::optional<Milliseconds> soak) const
-{
-    Rollout::Options options;
-    options.soak = soak.value_or(options.soak);
-    options.redact = [&clusters = m_clusters, cluster](const QString &text) {
-        return clusters.contains(cluster) ? clusters.withoutSecrets(cluster, text) : text;
-    };
-    return options;
-}
-
 Result<void> GuideSessions::start(ClusterKey cluster, ProcedurePlan plan, Milliseconds soak)
 {
-    if (!QDir().mkpath(m_places.journals))
-        return Error{u"journal.unwritable"_s, tr("The folder %1 cannot be created.").arg(m_places.journals)};
-    const QString name = m_clock.utc().toString(u"yyyy-MM-dd-HHmmss"_s) + u'-' + plan.procedure;
-    QString path = m_places.journals + u'/' + name + Ending;
-    for (int i = 2; QFileInfo::exists(path); ++i)
-        path = m_places.journals + u'/' + name + u'-' + QString::number(i) + Ending;
-    Result<std::unique_ptr<Rollout>> rollout =
-        Rollout::start(std::move(plan), *m_clusters.state(cluster), path, m_clock, optionsFor(cluster, soak));
-    if (!rollout)
-        return rollout.error();
-    take(cluster, std::move(rollout).value());
-    return {};
+    const Result<QString> path = journals::newPath(m_places.journals, m_clock.utc(), plan.procedure);
+    if (!path)
+        return Error{path.error().code, tr("The folder %1 cannot be created.").arg(m_places.journals)};
+    return open(cluster, {.plan = std::move(plan), .journal = path.value(), .soak = soak});
 }
 
 Result<void> GuideSessions::resume(ClusterKey cluster, const QString &journal)
 {
-    Result<std::unique_ptr<Rollout>> rollout =
-        Rollout::continueFrom(journal, *m_clusters.state(cluster)->file, m_clock, optionsFor(cluster, {}));
-    if (!rollout)
-        return rollout.error();
-    forget(journal);
-    take(cluster, std::move(rollout).value());
-    return {};
+    return open(cluster, {.journal = journal});
 }
 
-void GuideSessions::take(ClusterKey cluster, std::unique_ptr<Rollout> rollout)
+Result<void> GuideSessions::open(ClusterKey cluster, RolloutSession::Options options)
 {
+    const QString journal = options.journal;
+    options.workFolder = m_places.work;
+    options.isRehearsal = m_rehearsal.isOf && m_rehearsal.isOf(cluster);
+    Result<std::unique_ptr<GuideSession>> opened = GuideSession::open(m_clusters, cluster, m_clock, std::move(options));
+    if (!opened)
+        return opened.error();
+    forget(journal);
     // The earlier one first: its end takes back what the watch was told.
     m_sessions.erase(cluster);
-    auto session = std::make_unique<GuideSession>(m_clusters, cluster, std::move(rollout), m_clock, m_places.work,
-                                                  m_rehearsal.isOf && m_rehearsal.isOf(cluster));
-    connect(session.get(), &GuideSession::changed, this, [this, cluster] { Q_EMIT changed(cluster); });
-    GuideSession &taken = *session;
-    m_sessions.insert_or_assign(cluster, std::move(session));
+    GuideSession &session = *m_sessions.emplace(cluster, std::move(opened).value()).first->second;
+    connect(&session, &GuideSession::changed, this, [this, cluster] { Q_EMIT changed(cluster); });
     // Not only with the next answer: what is known already may be enough.
-    if (const ClusterStatePtr state = m_clusters.state(cluster); !state->isFirstSweep)
-        taken.rollout().observe(state);
+    session.observe();
     Q_EMIT changed(cluster);
+    return {};
 }
 
 Result<void> GuideSessions::setAside(const QString &journal)
@@ -208,7 +175,7 @@ QStringList GuideSessions::rehearsal(ClusterKey cluster) const
 
 void GuideSessions::rehearse(ClusterKey cluster, std::function<void(const Result<void> &)> done)
 {
-    sendNext(m_rehearsal, rehearsal(cluster), std::move(done));
+    RehearsalSender{.send = m_rehearsal.send, .done = std::move(done)}.run(rehearsal(cluster));
 }
 
 } // namespace rollcall

@@ -75,9 +75,8 @@ Q_SIGNALS:
     void changed(rollcall::ClusterKey cluster);
 
 private:
-    Rollout::Options optionsFor(ClusterKey cluster, std::optional<Milliseconds> soak) const;
     void search();
-    void take(ClusterKey cluster, std::unique_ptr<Rollout> rollout);
+    Result<void> open(ClusterKey cluster, RolloutSession::Options options);
     void forget(const QString &journal);
     void announceAll();
 

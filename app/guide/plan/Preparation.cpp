@@ -1,0 +1,130 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/plan/Preparation.h"
+
+#include "audit/Audit.h"
+
+#include <algorithm>
+
+namespace rollcall {
+
+namespace {
+
+/// The condition that only the user can judge; empty if there is none.
+QString askedCondition(const PlanReason &reason)
+{
+    return reason.values.value(QStringLiteral("condition"));
+}
+
+QString askedCondition(const PlanNote &note)
+{
+    return note.isAsked ? note.note.condition.text : QString();
+}
+
+QStringList askedConditions(const Plan &plan)
+{
+    QStringList conditions;
+    for (const PlanReason &reason : plan.reasons)
+        conditions << askedCondition(reason);
+    for (const PlanNote &note : plan.notes)
+        conditions << askedCondition(note);
+    conditions.removeAll(QString());
+    conditions.removeDuplicates();
+    return conditions;
+}
+
+void dropDenied(Plan &plan, const QSet<QString> &denied)
+{
+    std::erase_if(plan.reasons,
+                  [&denied](const PlanReason &reason) { return denied.contains(askedCondition(reason)); });
+    for (std::vector<PlanNote> *notes : {&plan.notes, &plan.changelog}) {
+        for (PlanNote &note : *notes) {
+            if (denied.contains(askedCondition(note)))
+                note.part = PlanNote::Part::NotConcerned;
+        }
+    }
+    plan.decision = Plan::Decision::Go;
+    for (const PlanReason &reason : plan.reasons) {
+        if (reason.weight == PlanReason::Weight::Refusal)
+            plan.decision = Plan::Decision::Refuse;
+        else if (reason.weight == PlanReason::Weight::Warning)
+            plan.decision = std::max(plan.decision, Plan::Decision::Warn);
+    }
+}
+
+Plan planWithoutUpgrade(const PlanInput &input)
+{
+    Plan plan;
+    plan.cluster = input.cluster;
+    plan.product = input.product;
+    plan.way = input.way;
+    plan.strategy = input.strategy;
+    plan.from = runningVersion(input);
+    plan.to = plan.from.value_or(Version{});
+    return plan;
+}
+
+} // namespace
+
+GuideRules GuideRules::load(const QString &product)
+{
+    return {loadUpgradeData(product), ProcedureBook::builtIn(product)};
+}
+
+bool isUpgradeProcedure(const QString &procedure)
+{
+    return procedure == u"upgrade" || procedure == u"upgrade-with-downtime";
+}
+
+std::optional<Version> runningVersion(const PlanInput &input)
+{
+    std::optional<Version> lowest;
+    for (const PlanInput::Node &node : input.nodes) {
+        if (node.version && (!lowest || *node.version < *lowest))
+            lowest = node.version;
+    }
+    return lowest;
+}
+
+Preparation prepare(const ClusterState &state, const GuideRequest &request, const GuideRules &rules,
+                    const Wording &wording, const Preparation *earlier)
+{
+    const ProcedureRequest &choices = request.choices;
+    PlanInput input = fromCluster(state);
+    input.way = choices.procedure == u"upgrade-with-downtime" ? PlanInput::Way::Interruption : PlanInput::Way::Rolling;
+    input.strategy =
+        choices.strategy == u"all-but-one" ? PlanInput::Strategy::AllButOne : PlanInput::Strategy::OneAtATime;
+
+    Preparation made;
+    made.file = request.file ? request.file : state.file;
+    made.plan = planWithoutUpgrade(input);
+    made.stage = choices;
+    made.stage.from = made.plan.from ? made.plan.from->toString() : QString();
+    made.stage.to.clear();
+
+    const std::optional<Version> wanted = Version::parse(choices.to);
+    if (wanted && isUpgradeProcedure(choices.procedure) && rules.upgrades) {
+        const UpgradeData &data = rules.upgrades.value().data;
+        input.to = *wanted;
+        made.plan = makePlan(input, data);
+        made.hasUpgradePlan = true;
+        made.conditions = askedConditions(made.plan);
+        dropDenied(made.plan, request.denied);
+        // A long path has several stages, and each is a procedure of its own.
+        const PlanStage first = made.plan.path.empty() ? PlanStage{*wanted} : made.plan.path.front();
+        made.stage.to = first.toString();
+        made.stage.values.insert(data.downloadValues(first.version, input.facts.value(QStringLiteral("edition"))));
+    }
+
+    made.checks = preflightOf(choices.procedure, state, request.answers, wording);
+    made.decision = decisionWith(made.plan, made.checks);
+
+    if (earlier && earlier->file == made.file && earlier->stage == made.stage)
+        made.steps = earlier->steps;
+    else
+        made.steps = std::make_shared<const Result<ProcedurePlan>>(
+            rules.book ? rules.book.value().plan(*made.file, made.stage) : rules.book.error());
+    return made;
+}
+
+} // namespace rollcall

@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "audit/HostAnswers.h"
+#include "guide/plan/Plan.h"
+#include "guide/procedure/Procedure.h"
+#include "health/wording/Wording.h"
+
+#include <QSet>
+#include <memory>
+#include <optional>
+
+namespace rollcall {
+
+/// A product's upgrade rules and procedures. It may lack either.
+struct GuideRules
+{
+    Result<LoadedUpgradeData> upgrades;
+    Result<ProcedureBook> book;
+
+    /// Reads files, so keep the result.
+    static GuideRules load(const QString &product);
+};
+
+/// What the user has told the guide, on the command line or in the window.
+struct GuideRequest
+{
+    /// `to` is the final version, as typed. `from` is ignored, because the nodes report it.
+    ProcedureRequest choices = {};
+    HostAnswers answers = {};
+    QSet<QString> denied = {}; ///< those of Preparation::conditions that do not apply to this cluster
+    /// The file that the steps are for, if it has a node that is not watched yet. Null: the watched file.
+    std::shared_ptr<const ClusterFile> file = {};
+};
+
+/// Everything that is known before a procedure starts.
+struct Preparation
+{
+    Plan plan; ///< without `hasUpgradePlan`, it only names the cluster and the running version
+    bool hasUpgradePlan = false;
+    QStringList conditions; ///< that only the user can judge, including the denied ones
+    std::vector<Check> checks;
+    Plan::Decision decision = Plan::Decision::Go; ///< of the plan and the checks together
+    /// The steps of the first stage, even if the decision is to refuse. Never null.
+    std::shared_ptr<const Result<ProcedurePlan>> steps;
+    std::shared_ptr<const ClusterFile> file; ///< that the steps were made for
+    ProcedureRequest stage;                  ///< that the steps were made from
+};
+
+bool isUpgradeProcedure(const QString &procedure);
+
+/// The lowest version that any node runs. Absent if no node reports one.
+std::optional<Version> runningVersion(const PlanInput &input);
+
+/// Plans a procedure, runs its pre-flight checks and fills in its steps. Pure, so it can run on any thread. A name that
+/// is not a procedure gets the full audit and no steps.
+/// Steps are slow to fill in for many nodes, so those of `earlier` are reused if file and stage are the same.
+Preparation prepare(const ClusterState &state, const GuideRequest &request, const GuideRules &rules,
+                    const Wording &wording = Wording(), const Preparation *earlier = nullptr);
+
+} // namespace rollcall

@@ -1,0 +1,89 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/rollout/RolloutSession.h"
+
+namespace rollcall {
+
+Result<std::unique_ptr<RolloutSession>> RolloutSession::open(Cluster cluster, Clock &clock, Options options)
+{
+    Rollout::Options settings;
+    settings.soak = options.soak.value_or(settings.soak);
+    settings.redact = cluster.withoutSecrets;
+    const ClusterStatePtr state = cluster.state();
+    Result<std::unique_ptr<Rollout>> opened =
+        options.plan ? Rollout::start(std::move(*options.plan), *state, options.journal, clock, settings)
+                     : Rollout::continueFrom(options.journal, *state->file, clock, settings);
+    if (!opened)
+        return opened.error();
+    return std::unique_ptr<RolloutSession>(
+        new RolloutSession(std::move(cluster), clock, std::move(opened).value(), options));
+}
+
+RolloutSession::RolloutSession(Cluster cluster, Clock &clock, std::unique_ptr<Rollout> rollout, const Options &options)
+    : m_cluster(std::move(cluster)), m_clock(clock), m_rollout(std::move(rollout)), m_runner(*m_rollout, clock)
+{
+    if (m_rollout->state().isOver())
+        return;
+    Result<std::unique_ptr<OngoingWork>> work = OngoingWork::publish(
+        *m_cluster.state()->file, options.workFolder, options.isRehearsal ? QString() : m_rollout->journalPath());
+    if (work)
+        m_work = std::move(work).value();
+    else
+        m_workTrouble = work.error().message;
+    connect(m_rollout.get(), &Rollout::changed, this, &RolloutSession::follow);
+    connect(&m_runner, &StepRunner::changed, this, &RolloutSession::changed);
+    connect(&m_runner, &StepRunner::stopped, this, [this] { m_cluster.probeNow({}); });
+}
+
+RolloutSession::~RolloutSession()
+{
+    if (!m_published.isEmpty())
+        m_cluster.expect({});
+}
+
+void RolloutSession::observe()
+{
+    const ClusterStatePtr seen = m_cluster.state();
+    m_runner.observe(*seen);
+    if (seen->isFirstSweep)
+        publishWork(); // a resumed procedure may have stopped a node, which must raise no alarm
+    else
+        m_rollout->observe(seen);
+}
+
+void RolloutSession::follow()
+{
+    publishWork();
+    if (m_rollout->state().isOver())
+        m_work.reset();
+    else
+        probeEarly();
+    Q_EMIT changed();
+}
+
+void RolloutSession::publishWork()
+{
+    PlannedWork planned = m_rollout->expectations();
+    if (planned == m_published)
+        return;
+    m_published = std::move(planned);
+    if (m_work) {
+        const Result<void> written = m_work->update(m_published);
+        m_workTrouble = written ? QString() : written.error().message;
+    }
+    m_cluster.expect(m_published);
+}
+
+void RolloutSession::probeEarly()
+{
+    const TimePoint now = m_clock.now();
+    for (const WantedAnswer &wanted : m_rollout->wanted()) {
+        const auto last = m_probed.find(wanted.target);
+        if (last != m_probed.end() && now - last->second < BetweenProbes)
+            continue;
+        m_probed.insert_or_assign(wanted.target, now);
+        m_cluster.probeNow(wanted.target);
+    }
+}
+
+} // namespace rollcall

@@ -1,0 +1,77 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "guide/rollout/OngoingWork.h"
+#include "guide/rollout/Rollout.h"
+#include "guide/rollout/StepRunner.h"
+
+#include <QObject>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+
+namespace rollcall {
+
+/// A procedure in progress on a watched cluster, under the command or the window. Passes each state to the rollout,
+/// tells the watch and other processes what is planned, and has nodes probed early when a gate waits for them.
+class RolloutSession final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// The shortest time between two early probes of a target.
+    static constexpr Milliseconds BetweenProbes{5000};
+
+    /// All that the session needs from a watch. The destructor still calls `expect`.
+    struct Cluster
+    {
+        std::function<ClusterStatePtr()> state;
+        std::function<void(const PlannedWork &)> expect;
+        std::function<void(TargetId)> probeNow; ///< an invalid id means all targets
+        std::function<QString(const QString &)> withoutSecrets;
+    };
+    struct Options
+    {
+        std::optional<ProcedurePlan> plan = {}; ///< absent: resumes `journal`
+        QString journal = {};                   ///< its path; with a plan, the file is new
+        std::optional<Milliseconds> soak = {};  ///< absent: the default
+        QString workFolder = {};                ///< see OngoingWork
+        /// A rehearsal leaves nothing in `workFolder`, because the next built-in cluster has the same addresses.
+        bool isRehearsal = false;
+    };
+
+    /// Starts or resumes a rollout, with the errors of Rollout. No gate is judged before the first observe().
+    static Result<std::unique_ptr<RolloutSession>> open(Cluster cluster, Clock &clock, Options options);
+    ~RolloutSession() override;
+
+    /// Call after connecting to the signals, and then for each new state of the cluster.
+    void observe();
+
+    Rollout &rollout() { return *m_rollout; }
+    StepRunner &runner() { return m_runner; }
+    /// Why other processes cannot be told of the work; empty if they can.
+    const QString &workTrouble() const { return m_workTrouble; }
+
+Q_SIGNALS:
+    /// The rollout or its runner has changed.
+    void changed();
+
+private:
+    RolloutSession(Cluster cluster, Clock &clock, std::unique_ptr<Rollout> rollout, const Options &options);
+    void follow();
+    void publishWork();
+    void probeEarly();
+
+    Cluster m_cluster;
+    Clock &m_clock;
+    std::unique_ptr<Rollout> m_rollout;
+    StepRunner m_runner;
+    std::unique_ptr<OngoingWork> m_work; ///< null once the procedure is over, or if it cannot be written
+    QString m_workTrouble;
+    PlannedWork m_published;
+    std::map<TargetId, TimePoint> m_probed;
+};
+
+} // namespace rollcall
