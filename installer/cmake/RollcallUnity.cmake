@@ -8,6 +8,8 @@ set(ROLLCALL_COMPILED_ALONE
     app/commands/ReplayCommand.cpp
     app/health/state/Coverage.cpp
     tests/unit/demo/MessagingTest.cpp
+    tests/unit/products/GitLabReportTest.cpp
+    tests/unit/products/GitLabTest.cpp
     ui/models/BeliefMatrix.cpp
     ui/models/ComparisonModel.cpp)
 
