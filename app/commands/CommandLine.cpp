@@ -101,6 +101,7 @@ constexpr std::array ServeOptions{
 constexpr std::array GuideOptions{
     OptionRow{"to"_L1, "VERSION"_L1, "the version to upgrade to, such as 10.11.2"_L1},
     OptionRow{"strategy"_L1, "NAME"_L1, "of a rolling upgrade: one-at-a-time (unless given) or all-but-one"_L1},
+    OptionRow{"config-in-database"_L1, {}, "with config-change: the configuration is stored in the database"_L1},
     OptionRow{"follow"_L1, {}, "walks through the procedure and proves each step"_L1},
     OptionRow{"confirm-manual"_L1, {}, "with --follow: yes to each step that only a person can confirm"_L1},
     OptionRow{"soak"_L1, "DURATION"_L1, "with --follow: how long each node has to stay healthy"_L1},
@@ -246,6 +247,9 @@ Result<GuideWish> readGuide(const QCommandLineParser &parser, const QStringList 
             return usage(u"--soak takes a duration up to 1d, such as 5m"_s, name);
         wish.soak = soak.value();
     }
+    wish.isConfigInDatabase = parser.isSet(u"config-in-database"_s);
+    if (wish.isConfigInDatabase && words.value(0) != "config-change"_L1)
+        return usage(u"--config-in-database only applies to config-change"_s, name);
     // The journal knows which procedure it is about.
     if (words.isEmpty() && !wish.resume.isEmpty())
         return wish;

@@ -20,6 +20,7 @@ struct GuideWish
     QStringList subjects;      ///< `config-change`: keys; `add-node`: `NAME=URL`; `remove-node`: a name
     std::optional<Version> to; ///< of the upgrades, and there alone
     PlanInput::Strategy strategy = PlanInput::Strategy::OneAtATime;
+    bool isConfigInDatabase = false;
     bool follows = false;
     bool confirmsManual = false;           ///< yes to every step that only a person can confirm
     std::optional<Milliseconds> soak = {}; ///< after each node; absent: as the procedure has it

@@ -24,6 +24,7 @@ Result<GuideRequest> guideRequestOf(const GuideWish &wish, const ClusterFile &fi
     GuideRequest request;
     ProcedureRequest &choices = request.choices;
     choices.procedure = wish.procedure;
+    choices.isConfigInDatabase = wish.isConfigInDatabase;
     if (wish.procedure == "upgrade"_L1)
         choices.strategy = wish.strategy == PlanInput::Strategy::AllButOne ? u"all-but-one"_s : u"one-at-a-time"_s;
     if (wish.to)

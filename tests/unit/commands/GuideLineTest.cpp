@@ -63,6 +63,13 @@ TEST(GuideLine, ReadsWhatAProcedureIsAbout)
     EXPECT_TRUE(resumed.guide.follows);
 }
 
+TEST(GuideLine, ConfigurationMayBeInTheDatabase)
+{
+    EXPECT_FALSE(read({u"a.json"_s, u"config-change"_s, u"a"_s}).guide.isConfigInDatabase);
+    EXPECT_TRUE(read({u"a.json"_s, u"config-change"_s, u"a"_s, u"--config-in-database"_s}).guide.isConfigInDatabase);
+    EXPECT_THAT(refusal({u"a.json"_s, u"restart"_s, u"--config-in-database"_s}), HasSubstr("only applies"));
+}
+
 TEST(GuideLine, RefusesWhatDoesNotFit)
 {
     EXPECT_THAT(refusal({}), HasSubstr("one cluster file"));
