@@ -5,7 +5,7 @@
 #include "base/Spreadsheet.h"
 #include "base/Utc.h"
 #include "bundle/archive/PrivateFolder.h"
-#include "guide/rollout/JournalFolder.h"
+#include "base/JournalEnding.h"
 #include "history/StoredHistory.h"
 #include "history/incidents/IncidentJson.h"
 #include "history/recording/RecordingExport.h"

@@ -2,14 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/JournalEnding.h"
 #include "base/Result.h"
 
 #include <QDateTime>
 #include <QString>
 
 namespace rollcall::journals {
-
-inline const QString Ending = QStringLiteral(".journal");
 
 /// Where the journals of this user's procedures are, whether a window or a command wrote them.
 QString usualFolder();
