@@ -83,6 +83,8 @@ bool explainsItself(const QString &path, const std::vector<const NodeConfig *> &
                                       [&path](QLatin1StringView section) { return path.startsWith(section); });
     if (isShared || !isOwnByNature(path))
         return false;
+    if (path.startsWith("ClusterSettings."_L1))
+        return true; // these define the node's name and address, so any value fits
     std::optional<QString> common;
     for (const NodeConfig *node : nodes) {
         const auto value = node->config->values.constFind(path);
@@ -138,6 +140,16 @@ std::optional<ConfigDifference> compareConfigs(std::span<const std::vector<NodeC
             (explainsItself(path, firsts) ? difference.own : difference.keys).append(path);
     }
     return difference;
+}
+
+ConfigDifference compareNodeConfigs(std::span<const NodeConfig> nodes)
+{
+    std::vector<std::vector<NodeConfig>> groups;
+    for (const NodeConfig &node : nodes) {
+        if (node.config)
+            groups.push_back({node});
+    }
+    return compareConfigs(groups).value_or(ConfigDifference{});
 }
 
 } // namespace rollcall

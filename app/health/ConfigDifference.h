@@ -27,6 +27,9 @@ struct ConfigDifference
 /// value that differs within a group is left out, because the hash does not cover it.
 std::optional<ConfigDifference> compareConfigs(std::span<const std::vector<NodeConfig>> groups);
 
+/// Compares configurations whose hashes are unknown, such as those in a bundle. Those not read are left out.
+ConfigDifference compareNodeConfigs(std::span<const NodeConfig> nodes);
+
 /// Whether a setting usually differs from node to node: a listen address, a host name, a folder.
 bool isOwnByNature(const QString &path);
 

@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/ConfigComparison.h"
 
+#include "health/ConfigDifference.h"
+
 #include <QJsonArray>
-#include <algorithm>
+#include <QJsonDocument>
+#include <deque>
 #include <set>
 
 namespace rollcall {
@@ -34,22 +37,32 @@ QJsonObject compareConfigurations(const std::map<QString, QJsonObject> &nodes)
     std::map<QString, Values> all;
     std::set<QString> keys;
     QJsonArray compared;
+    std::deque<ConfigFact> configs;
+    std::vector<NodeConfig> named;
     for (const auto &[node, configuration] : nodes) {
         compared.append(node);
         flatten(configuration, {}, 0, all[node]);
-        for (const auto &[key, value] : all[node])
+        ConfigFact &config = configs.emplace_back();
+        for (const auto &[key, value] : all[node]) {
             keys.insert(key);
+            if (!value.isNull())
+                config.digests.insert(key, QJsonDocument(QJsonArray{value}).toJson(QJsonDocument::Compact));
+            if (value.isString())
+                config.values.insert(key, value.toString());
+        }
+        named.push_back({&config, {node}});
     }
+    const ConfigDifference difference = compareNodeConfigs(named);
+    QStringList differing = difference.keys + difference.own;
+    differing.sort();
     QJsonArray differences;
-    for (const QString &key : keys) {
+    for (const QString &key : std::as_const(differing)) {
         QJsonObject values;
         for (const auto &[node, own] : all) {
             const auto value = own.find(key);
             values.insert(node, value == own.end() ? QJsonValue() : value->second);
         }
-        const auto first = values.begin();
-        if (!std::all_of(values.begin(), values.end(), [&first](const QJsonValue &each) { return each == *first; }))
-            differences.append(QJsonObject{{u"key"_s, key}, {u"values"_s, values}});
+        differences.append(QJsonObject{{u"key"_s, key}, {u"values"_s, values}, {u"expected"_s, difference.own.contains(key)}});
     }
     return {{u"compared"_s, compared}, {u"keys"_s, int(keys.size())}, {u"differences"_s, differences}};
 }

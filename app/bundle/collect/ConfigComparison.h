@@ -9,8 +9,8 @@
 
 namespace rollcall {
 
-/// Compares configurations key by key. `nodes`: by name. Keys are dotted paths; a value that is not set is null. Hidden
-/// values can be compared, because equal secrets have equal marks; those that the server masked cannot.
+/// The content of `config-differences.json`: what compareNodeConfigs() finds, with each node's value (null if not set).
+/// `nodes`: by name. Hidden values can be compared, because equal secrets have equal marks; masked ones cannot.
 QJsonObject compareConfigurations(const std::map<QString, QJsonObject> &nodes);
 
 } // namespace rollcall

@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/findings/Judged.h"
+#include "health/ConfigDifference.h"
 #include "health/wording/Phrases.h"
 
 #include <algorithm>
+#include <deque>
 #include <functional>
 
 namespace rollcall {
@@ -82,36 +84,34 @@ private:
         return true;
     }
 
-    /// Settings of the cluster section differ rightly: addresses and names.
-    static bool isOwn(const QString &key)
+    static ConfigFact configOf(const NodeFacts &node)
     {
-        return key.startsWith("ClusterSettings."_L1) || key.startsWith("SqlSettings.DataSource"_L1);
+        ConfigFact config;
+        config.values = node.settings;
+        for (auto entry = node.settings.begin(); entry != node.settings.end(); ++entry) {
+            // A live node masks its connection strings, so they are not compared there either.
+            if (!entry.key().startsWith("SqlSettings.DataSource"_L1))
+                config.digests.insert(entry.key(), entry.value().toUtf8());
+        }
+        return config;
     }
 
     void compareSettings()
     {
-        std::map<QString, QString> hashes; // by node
-        std::map<QString, std::map<QString, int>> values;
-        int known = 0;
+        std::deque<ConfigFact> configs;
+        std::vector<NodeConfig> compared;
         QString version;
         for (const NodeFacts &node : m_facts.nodes) {
             if (node.settings.isEmpty())
                 continue;
             // New versions have new settings.
-            if (known++ == 0)
+            if (compared.empty())
                 version = node.version;
             else if (version != node.version)
                 return;
-            for (auto entry = node.settings.begin(); entry != node.settings.end(); ++entry) {
-                if (!isOwn(entry.key()))
-                    ++values[entry.key()][entry.value()];
-            }
+            compared.push_back({&configs.emplace_back(configOf(node)), {node.name}});
         }
-        QStringList keys;
-        for (const auto &[key, counts] : values) {
-            if (counts.size() > 1 || counts.begin()->second != known)
-                keys.append(key);
-        }
+        const QStringList keys = compareNodeConfigs(compared).keys;
         if (keys.isEmpty())
             return;
         QMap<QString, QString> letters; // a short name for each combination of values

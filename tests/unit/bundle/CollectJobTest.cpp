@@ -114,3 +114,16 @@ TEST(ConfigComparisonTest, NamesEachKeyThatDiffers)
     EXPECT_TRUE(differences[1]["values"_L1]["app2"_L1].isNull());
     EXPECT_TRUE(compareConfigurations({{u"app1"_s, one}, {u"app2"_s, one}})["differences"_L1].toArray().isEmpty());
 }
+
+TEST(ConfigComparisonTest, MarksEachNodesOwnFolderAsExpected)
+{
+    const auto configOf = [](const QString &folder) {
+        return QJsonObject{{u"FileSettings"_s, QJsonObject{{u"Directory"_s, folder}}},
+                           {u"LogSettings"_s, QJsonObject{{u"FileLocation"_s, folder}}}};
+    };
+    const QJsonArray differences =
+        compareConfigurations({{u"east"_s, configOf(u"/srv/east"_s)}, {u"west"_s, configOf(u"/srv/west"_s)}})["differences"_L1].toArray();
+    ASSERT_EQ(differences.size(), 2);
+    EXPECT_EQ(differences[0]["expected"_L1], false) << "the file store is shared";
+    EXPECT_EQ(differences[1]["expected"_L1], true);
+}

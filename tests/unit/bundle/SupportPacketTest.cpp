@@ -80,6 +80,23 @@ TEST(SupportPacket, ConfigurationsOfTheSameVersionAreComparedByKey)
     EXPECT_EQ(findings.front().evidence, QStringList{u"ServiceSettings.SiteURL"_s});
 }
 
+TEST(SupportPacket, OnlyEachNodesOwnAddressesAndFoldersMayDiffer)
+{
+    test::MemoryContent packet;
+    packet.add(u"packet/east/diagnostics.yaml"_s, diagnostics("east", "10.11.2"));
+    packet.add(u"packet/east/sanitized_config.json"_s,
+               R"({"ClusterSettings":{"NetworkInterface":"eth0","EnableGossipCompression":true},
+                   "LogSettings":{"FileLocation":"/var/log/east"}})");
+    packet.add(u"packet/west/diagnostics.yaml"_s, diagnostics("west", "10.11.2"));
+    packet.add(u"packet/west/sanitized_config.json"_s,
+               R"({"ClusterSettings":{"NetworkInterface":"ens3","EnableGossipCompression":false},
+                   "LogSettings":{"FileLocation":"/var/log/west"}})");
+    const auto findings = judgeBundle(packet);
+    const BundleFinding *mismatch = find(findings, "config.mismatch");
+    ASSERT_TRUE(mismatch);
+    EXPECT_EQ(mismatch->evidence, QStringList{u"ClusterSettings.EnableGossipCompression"_s});
+}
+
 TEST(SupportPacket, InsideOfABundleItOnlyCompletesTheLogs)
 {
     const QByteArray other = QByteArray(Fault).replace("sorry, too many clients already", "x: too many open files");
