@@ -9348,6 +9348,90 @@ Irgendein Status: das Gateway arbeitet, prüfen Sie also Netz und Firewall; 000:
         <source>Then choose Probe Now, or start Rollcall again. It holds a refused password back, because repeating it would lock the account.</source>
         <translation>Wählen Sie dann „Jetzt fragen“, oder starten Sie Rollcall neu. Ein abgelehntes Passwort wird zurückgehalten, weil Wiederholungen das Konto sperren würden.</translation>
     </message>
+    <message>
+        <source>Set ClusterSettings.ClusterName to the same value on all nodes, and restart them.</source>
+        <translation>Setzen Sie ClusterSettings.ClusterName auf allen Knoten auf denselben Wert und starten Sie sie neu.</translation>
+    </message>
+    <message>
+        <source>See on the node whether the server listens: sudo ss -Hltun &apos;sport = :8074&apos;.</source>
+        <translation>Prüfen Sie auf dem Knoten, ob der Server lauscht: sudo ss -Hltun &apos;sport = :8074&apos;.</translation>
+    </message>
+    <message>
+        <source>Set ClusterSettings.EnableGossipEncryption to the same value everywhere: stop all nodes first, then start them.</source>
+        <translation>Setzen Sie ClusterSettings.EnableGossipEncryption überall auf denselben Wert: Stoppen Sie zuerst alle Knoten und starten Sie sie dann.</translation>
+    </message>
+    <message>
+        <source>Set ClusterSettings.ReadOnlyConfig to true, or store the configuration in the database.</source>
+        <translation>Setzen Sie ClusterSettings.ReadOnlyConfig auf true oder speichern Sie die Konfiguration in der Datenbank.</translation>
+    </message>
+    <message>
+        <source>Mount the same shared storage on all nodes or use S3, and copy the files that are on local disks.</source>
+        <translation>Binden Sie auf allen Knoten denselben gemeinsamen Speicher ein oder verwenden Sie S3, und kopieren Sie die Dateien von den lokalen Datenträgern.</translation>
+    </message>
+    <message>
+        <source>Migrate to PostgreSQL before the upgrade to Mattermost 11.</source>
+        <translation>Migrieren Sie vor dem Upgrade auf Mattermost 11 zu PostgreSQL.</translation>
+    </message>
+    <message>
+        <source>Set JobSettings.RunScheduler to true on all nodes.</source>
+        <translation>Setzen Sie JobSettings.RunScheduler auf allen Knoten auf true.</translation>
+    </message>
+    <message>
+        <source>Set JobSettings.RunJobs to true on all nodes.</source>
+        <translation>Setzen Sie JobSettings.RunJobs auf allen Knoten auf true.</translation>
+    </message>
+    <message>
+        <source>Make sure that the service runs and starts at boot (with systemd: systemctl enable --now).</source>
+        <translation>Stellen Sie sicher, dass der Dienst läuft und beim Hochfahren startet (mit systemd: systemctl enable --now).</translation>
+    </message>
+    <message>
+        <source>Allow the service at least 65536 open files (with systemd: LimitNOFILE), and restart the node.</source>
+        <translation>Erlauben Sie dem Dienst mindestens 65536 offene Dateien (mit systemd: LimitNOFILE) und starten Sie den Knoten neu.</translation>
+    </message>
+    <message>
+        <source>Allow the service at least 8192 processes (with systemd: LimitNPROC), and restart the node.</source>
+        <translation>Erlauben Sie dem Dienst mindestens 8192 Prozesse (mit systemd: LimitNPROC) und starten Sie den Knoten neu.</translation>
+    </message>
+    <message>
+        <source>Put the recommended values into a file in /etc/sysctl.d, and run sudo sysctl --system.</source>
+        <translation>Tragen Sie die empfohlenen Werte in eine Datei in /etc/sysctl.d ein und führen Sie sudo sysctl --system aus.</translation>
+    </message>
+    <message>
+        <source>Put net.ipv4.ip_local_reserved_ports = 8065,8067,8074 into a file in /etc/sysctl.d, and run sudo sysctl --system.</source>
+        <translation>Tragen Sie net.ipv4.ip_local_reserved_ports = 8065,8067,8074 in eine Datei in /etc/sysctl.d ein und führen Sie sudo sysctl --system aus.</translation>
+    </message>
+    <message>
+        <source>Turn time synchronisation on: sudo timedatectl set-ntp true.</source>
+        <translation>Schalten Sie die Zeitsynchronisierung ein: sudo timedatectl set-ntp true.</translation>
+    </message>
+    <message>
+        <source>Free some space, or enlarge the disk; df -P shows which one it is.</source>
+        <translation>Geben Sie Speicherplatz frei oder vergrößern Sie den Datenträger; df -P zeigt, welcher es ist.</translation>
+    </message>
+    <message>
+        <source>Run sudo setcap cap_net_bind_service=+ep on the server&apos;s program, and again after each upgrade.</source>
+        <translation>Führen Sie sudo setcap cap_net_bind_service=+ep für das Serverprogramm aus, auch nach jedem Upgrade.</translation>
+    </message>
+    <message>
+        <source>Correct the server lines of the upstream block, then reload nginx.</source>
+        <translation>Korrigieren Sie die server-Zeilen im upstream-Block und laden Sie nginx neu.</translation>
+    </message>
+    <message>
+        <source>Add the missing lines to that location, then reload nginx.</source>
+        <translation>Ergänzen Sie die fehlenden Zeilen in diesem location-Block und laden Sie nginx neu.</translation>
+    </message>
+    <message>
+        <source>Correct max_fails or the path of the health checks, then reload nginx.</source>
+        <translation>Korrigieren Sie max_fails oder den Pfad der Zustandsprüfungen und laden Sie nginx neu.</translation>
+    </message>
+    <message>
+        <source>Raise client_max_body_size to Mattermost&apos;s maximum file size, then reload nginx.</source>
+        <translation>Erhöhen Sie client_max_body_size auf die maximale Dateigröße von Mattermost und laden Sie nginx neu.</translation>
+    </message>
+    <message>
+        <source>Move the nodes to different machines.</source>
+        <translation>Verteilen Sie die Knoten auf verschiedene Maschinen.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

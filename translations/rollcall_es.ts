@@ -9348,6 +9348,90 @@ Cualquier estado: el gateway funciona, así que revise la red o un firewall; 000
         <source>Then choose Probe Now, or start Rollcall again. It holds a refused password back, because repeating it would lock the account.</source>
         <translation>Después elija «Sondear ahora» o reinicie Rollcall. Una contraseña rechazada se retiene, porque repetirla bloquearía la cuenta.</translation>
     </message>
+    <message>
+        <source>Set ClusterSettings.ClusterName to the same value on all nodes, and restart them.</source>
+        <translation>Asigne el mismo valor a ClusterSettings.ClusterName en todos los nodos y reinícielos.</translation>
+    </message>
+    <message>
+        <source>See on the node whether the server listens: sudo ss -Hltun &apos;sport = :8074&apos;.</source>
+        <translation>Compruebe en el nodo si el servidor escucha: sudo ss -Hltun &apos;sport = :8074&apos;.</translation>
+    </message>
+    <message>
+        <source>Set ClusterSettings.EnableGossipEncryption to the same value everywhere: stop all nodes first, then start them.</source>
+        <translation>Asigne el mismo valor a ClusterSettings.EnableGossipEncryption en todas partes: detenga primero todos los nodos y luego inícielos.</translation>
+    </message>
+    <message>
+        <source>Set ClusterSettings.ReadOnlyConfig to true, or store the configuration in the database.</source>
+        <translation>Establezca ClusterSettings.ReadOnlyConfig en true o guarde la configuración en la base de datos.</translation>
+    </message>
+    <message>
+        <source>Mount the same shared storage on all nodes or use S3, and copy the files that are on local disks.</source>
+        <translation>Monte el mismo almacenamiento compartido en todos los nodos o use S3, y copie los archivos de los discos locales.</translation>
+    </message>
+    <message>
+        <source>Migrate to PostgreSQL before the upgrade to Mattermost 11.</source>
+        <translation>Migre a PostgreSQL antes de actualizar a Mattermost 11.</translation>
+    </message>
+    <message>
+        <source>Set JobSettings.RunScheduler to true on all nodes.</source>
+        <translation>Establezca JobSettings.RunScheduler en true en todos los nodos.</translation>
+    </message>
+    <message>
+        <source>Set JobSettings.RunJobs to true on all nodes.</source>
+        <translation>Establezca JobSettings.RunJobs en true en todos los nodos.</translation>
+    </message>
+    <message>
+        <source>Make sure that the service runs and starts at boot (with systemd: systemctl enable --now).</source>
+        <translation>Asegúrese de que el servicio se ejecuta y se inicia al arrancar (con systemd: systemctl enable --now).</translation>
+    </message>
+    <message>
+        <source>Allow the service at least 65536 open files (with systemd: LimitNOFILE), and restart the node.</source>
+        <translation>Permita al servicio al menos 65536 archivos abiertos (con systemd: LimitNOFILE) y reinicie el nodo.</translation>
+    </message>
+    <message>
+        <source>Allow the service at least 8192 processes (with systemd: LimitNPROC), and restart the node.</source>
+        <translation>Permita al servicio al menos 8192 procesos (con systemd: LimitNPROC) y reinicie el nodo.</translation>
+    </message>
+    <message>
+        <source>Put the recommended values into a file in /etc/sysctl.d, and run sudo sysctl --system.</source>
+        <translation>Escriba los valores recomendados en un archivo de /etc/sysctl.d y ejecute sudo sysctl --system.</translation>
+    </message>
+    <message>
+        <source>Put net.ipv4.ip_local_reserved_ports = 8065,8067,8074 into a file in /etc/sysctl.d, and run sudo sysctl --system.</source>
+        <translation>Escriba net.ipv4.ip_local_reserved_ports = 8065,8067,8074 en un archivo de /etc/sysctl.d y ejecute sudo sysctl --system.</translation>
+    </message>
+    <message>
+        <source>Turn time synchronisation on: sudo timedatectl set-ntp true.</source>
+        <translation>Active la sincronización horaria: sudo timedatectl set-ntp true.</translation>
+    </message>
+    <message>
+        <source>Free some space, or enlarge the disk; df -P shows which one it is.</source>
+        <translation>Libere espacio o amplíe el disco; df -P muestra cuál es.</translation>
+    </message>
+    <message>
+        <source>Run sudo setcap cap_net_bind_service=+ep on the server&apos;s program, and again after each upgrade.</source>
+        <translation>Ejecute sudo setcap cap_net_bind_service=+ep sobre el programa del servidor, y de nuevo tras cada actualización.</translation>
+    </message>
+    <message>
+        <source>Correct the server lines of the upstream block, then reload nginx.</source>
+        <translation>Corrija las líneas server del bloque upstream y recargue nginx.</translation>
+    </message>
+    <message>
+        <source>Add the missing lines to that location, then reload nginx.</source>
+        <translation>Añada las líneas que faltan a ese bloque location y recargue nginx.</translation>
+    </message>
+    <message>
+        <source>Correct max_fails or the path of the health checks, then reload nginx.</source>
+        <translation>Corrija max_fails o la ruta de las comprobaciones de estado y recargue nginx.</translation>
+    </message>
+    <message>
+        <source>Raise client_max_body_size to Mattermost&apos;s maximum file size, then reload nginx.</source>
+        <translation>Aumente client_max_body_size al tamaño máximo de archivo de Mattermost y recargue nginx.</translation>
+    </message>
+    <message>
+        <source>Move the nodes to different machines.</source>
+        <translation>Traslade los nodos a máquinas distintas.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

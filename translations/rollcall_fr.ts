@@ -9348,6 +9348,90 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
         <source>Then choose Probe Now, or start Rollcall again. It holds a refused password back, because repeating it would lock the account.</source>
         <translation>Choisissez ensuite « Sonder maintenant » ou relancez Rollcall. Un mot de passe refusé est retenu, car le répéter verrouillerait le compte.</translation>
     </message>
+    <message>
+        <source>Set ClusterSettings.ClusterName to the same value on all nodes, and restart them.</source>
+        <translation>Donnez la même valeur à ClusterSettings.ClusterName sur tous les nœuds, puis redémarrez-les.</translation>
+    </message>
+    <message>
+        <source>See on the node whether the server listens: sudo ss -Hltun &apos;sport = :8074&apos;.</source>
+        <translation>Vérifiez sur le nœud que le serveur écoute : sudo ss -Hltun &apos;sport = :8074&apos;.</translation>
+    </message>
+    <message>
+        <source>Set ClusterSettings.EnableGossipEncryption to the same value everywhere: stop all nodes first, then start them.</source>
+        <translation>Donnez partout la même valeur à ClusterSettings.EnableGossipEncryption : arrêtez d’abord tous les nœuds, puis démarrez-les.</translation>
+    </message>
+    <message>
+        <source>Set ClusterSettings.ReadOnlyConfig to true, or store the configuration in the database.</source>
+        <translation>Réglez ClusterSettings.ReadOnlyConfig sur true, ou stockez la configuration dans la base de données.</translation>
+    </message>
+    <message>
+        <source>Mount the same shared storage on all nodes or use S3, and copy the files that are on local disks.</source>
+        <translation>Montez le même stockage partagé sur tous les nœuds ou utilisez S3, puis copiez les fichiers des disques locaux.</translation>
+    </message>
+    <message>
+        <source>Migrate to PostgreSQL before the upgrade to Mattermost 11.</source>
+        <translation>Migrez vers PostgreSQL avant la mise à niveau vers Mattermost 11.</translation>
+    </message>
+    <message>
+        <source>Set JobSettings.RunScheduler to true on all nodes.</source>
+        <translation>Réglez JobSettings.RunScheduler sur true sur tous les nœuds.</translation>
+    </message>
+    <message>
+        <source>Set JobSettings.RunJobs to true on all nodes.</source>
+        <translation>Réglez JobSettings.RunJobs sur true sur tous les nœuds.</translation>
+    </message>
+    <message>
+        <source>Make sure that the service runs and starts at boot (with systemd: systemctl enable --now).</source>
+        <translation>Assurez-vous que le service fonctionne et se lance au démarrage (avec systemd : systemctl enable --now).</translation>
+    </message>
+    <message>
+        <source>Allow the service at least 65536 open files (with systemd: LimitNOFILE), and restart the node.</source>
+        <translation>Autorisez au moins 65536 fichiers ouverts pour le service (avec systemd : LimitNOFILE), puis redémarrez le nœud.</translation>
+    </message>
+    <message>
+        <source>Allow the service at least 8192 processes (with systemd: LimitNPROC), and restart the node.</source>
+        <translation>Autorisez au moins 8192 processus pour le service (avec systemd : LimitNPROC), puis redémarrez le nœud.</translation>
+    </message>
+    <message>
+        <source>Put the recommended values into a file in /etc/sysctl.d, and run sudo sysctl --system.</source>
+        <translation>Placez les valeurs recommandées dans un fichier de /etc/sysctl.d, puis exécutez sudo sysctl --system.</translation>
+    </message>
+    <message>
+        <source>Put net.ipv4.ip_local_reserved_ports = 8065,8067,8074 into a file in /etc/sysctl.d, and run sudo sysctl --system.</source>
+        <translation>Placez net.ipv4.ip_local_reserved_ports = 8065,8067,8074 dans un fichier de /etc/sysctl.d, puis exécutez sudo sysctl --system.</translation>
+    </message>
+    <message>
+        <source>Turn time synchronisation on: sudo timedatectl set-ntp true.</source>
+        <translation>Activez la synchronisation de l’heure : sudo timedatectl set-ntp true.</translation>
+    </message>
+    <message>
+        <source>Free some space, or enlarge the disk; df -P shows which one it is.</source>
+        <translation>Libérez de l’espace ou agrandissez le disque ; df -P indique lequel.</translation>
+    </message>
+    <message>
+        <source>Run sudo setcap cap_net_bind_service=+ep on the server&apos;s program, and again after each upgrade.</source>
+        <translation>Exécutez sudo setcap cap_net_bind_service=+ep sur le programme du serveur, et de nouveau après chaque mise à niveau.</translation>
+    </message>
+    <message>
+        <source>Correct the server lines of the upstream block, then reload nginx.</source>
+        <translation>Corrigez les lignes server du bloc upstream, puis rechargez nginx.</translation>
+    </message>
+    <message>
+        <source>Add the missing lines to that location, then reload nginx.</source>
+        <translation>Ajoutez les lignes manquantes à ce bloc location, puis rechargez nginx.</translation>
+    </message>
+    <message>
+        <source>Correct max_fails or the path of the health checks, then reload nginx.</source>
+        <translation>Corrigez max_fails ou le chemin des contrôles de santé, puis rechargez nginx.</translation>
+    </message>
+    <message>
+        <source>Raise client_max_body_size to Mattermost&apos;s maximum file size, then reload nginx.</source>
+        <translation>Portez client_max_body_size à la taille de fichier maximale de Mattermost, puis rechargez nginx.</translation>
+    </message>
+    <message>
+        <source>Move the nodes to different machines.</source>
+        <translation>Placez les nœuds sur des machines différentes.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -9157,6 +9157,90 @@ Any status: the gateway works, so look at the network or a firewall; 000: it han
         <source>Then choose Probe Now, or start Rollcall again. It holds a refused password back, because repeating it would lock the account.</source>
         <translation>その後「今すぐチェック」を選ぶか、Rollcallを再起動します。繰り返すとアカウントがロックされるため、拒否されたパスワードの再送は控えます。</translation>
     </message>
+    <message>
+        <source>Set ClusterSettings.ClusterName to the same value on all nodes, and restart them.</source>
+        <translation>すべてのノードで ClusterSettings.ClusterName を同じ値に設定し、再起動してください。</translation>
+    </message>
+    <message>
+        <source>See on the node whether the server listens: sudo ss -Hltun &apos;sport = :8074&apos;.</source>
+        <translation>ノード上で sudo ss -Hltun &apos;sport = :8074&apos; を実行し、サーバーが待ち受けているか確認してください。</translation>
+    </message>
+    <message>
+        <source>Set ClusterSettings.EnableGossipEncryption to the same value everywhere: stop all nodes first, then start them.</source>
+        <translation>ClusterSettings.EnableGossipEncryption をすべて同じ値に設定してください。先に全ノードを停止してから起動します。</translation>
+    </message>
+    <message>
+        <source>Set ClusterSettings.ReadOnlyConfig to true, or store the configuration in the database.</source>
+        <translation>ClusterSettings.ReadOnlyConfig を true にするか、設定をデータベースに保存してください。</translation>
+    </message>
+    <message>
+        <source>Mount the same shared storage on all nodes or use S3, and copy the files that are on local disks.</source>
+        <translation>すべてのノードに同じ共有ストレージをマウントするか S3 を使用し、ローカルディスク上のファイルをコピーしてください。</translation>
+    </message>
+    <message>
+        <source>Migrate to PostgreSQL before the upgrade to Mattermost 11.</source>
+        <translation>Mattermost 11 にアップグレードする前に PostgreSQL へ移行してください。</translation>
+    </message>
+    <message>
+        <source>Set JobSettings.RunScheduler to true on all nodes.</source>
+        <translation>すべてのノードで JobSettings.RunScheduler を true に設定してください。</translation>
+    </message>
+    <message>
+        <source>Set JobSettings.RunJobs to true on all nodes.</source>
+        <translation>すべてのノードで JobSettings.RunJobs を true に設定してください。</translation>
+    </message>
+    <message>
+        <source>Make sure that the service runs and starts at boot (with systemd: systemctl enable --now).</source>
+        <translation>サービスを実行し、起動時に自動で開始されるようにしてください（systemd では systemctl enable --now）。</translation>
+    </message>
+    <message>
+        <source>Allow the service at least 65536 open files (with systemd: LimitNOFILE), and restart the node.</source>
+        <translation>サービスのオープンファイル数の上限を 65536 以上にして（systemd では LimitNOFILE）、ノードを再起動してください。</translation>
+    </message>
+    <message>
+        <source>Allow the service at least 8192 processes (with systemd: LimitNPROC), and restart the node.</source>
+        <translation>サービスのプロセス数の上限を 8192 以上にして（systemd では LimitNPROC）、ノードを再起動してください。</translation>
+    </message>
+    <message>
+        <source>Put the recommended values into a file in /etc/sysctl.d, and run sudo sysctl --system.</source>
+        <translation>推奨値を /etc/sysctl.d 内のファイルに記述し、sudo sysctl --system を実行してください。</translation>
+    </message>
+    <message>
+        <source>Put net.ipv4.ip_local_reserved_ports = 8065,8067,8074 into a file in /etc/sysctl.d, and run sudo sysctl --system.</source>
+        <translation>net.ipv4.ip_local_reserved_ports = 8065,8067,8074 を /etc/sysctl.d 内のファイルに記述し、sudo sysctl --system を実行してください。</translation>
+    </message>
+    <message>
+        <source>Turn time synchronisation on: sudo timedatectl set-ntp true.</source>
+        <translation>sudo timedatectl set-ntp true で時刻同期を有効にしてください。</translation>
+    </message>
+    <message>
+        <source>Free some space, or enlarge the disk; df -P shows which one it is.</source>
+        <translation>空き容量を増やすか、ディスクを拡張してください。対象のディスクは df -P で確認できます。</translation>
+    </message>
+    <message>
+        <source>Run sudo setcap cap_net_bind_service=+ep on the server&apos;s program, and again after each upgrade.</source>
+        <translation>サーバーのプログラムに sudo setcap cap_net_bind_service=+ep を実行してください。アップグレードのたびに必要です。</translation>
+    </message>
+    <message>
+        <source>Correct the server lines of the upstream block, then reload nginx.</source>
+        <translation>upstream ブロックの server 行を修正し、nginx を再読み込みしてください。</translation>
+    </message>
+    <message>
+        <source>Add the missing lines to that location, then reload nginx.</source>
+        <translation>その location に不足している行を追加し、nginx を再読み込みしてください。</translation>
+    </message>
+    <message>
+        <source>Correct max_fails or the path of the health checks, then reload nginx.</source>
+        <translation>max_fails またはヘルスチェックのパスを修正し、nginx を再読み込みしてください。</translation>
+    </message>
+    <message>
+        <source>Raise client_max_body_size to Mattermost&apos;s maximum file size, then reload nginx.</source>
+        <translation>client_max_body_size を Mattermost の最大ファイルサイズまで引き上げ、nginx を再読み込みしてください。</translation>
+    </message>
+    <message>
+        <source>Move the nodes to different machines.</source>
+        <translation>ノードを別々のマシンに移してください。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -38,6 +38,9 @@ std::vector<Check> judge(const ClusterState &state, const HostAnswers &answers, 
                 check.source =
                     u"%1: %2"_s.arg(QString::fromUtf8(row.source.page), QString::fromUtf8(row.source.heading));
             check.isBlocking = (row.blocks & blocks) != 0;
+            check.isOffline = row.isOffline;
+            if (row.remedy.one && check.result >= Check::Result::Warn)
+                check.remedy = input.phrases().say(row.remedy, {});
             checks.push_back(std::move(check));
         }
     }
@@ -128,6 +131,7 @@ QJsonObject auditReport(const ClusterState &state, const std::vector<Check> &che
         rows.append(QJsonObject{{u"id"_s, check.id},
                                 {u"result"_s, checkResultName(check.result)},
                                 {u"message"_s, check.message},
+                                {u"remedy"_s, check.remedy},
                                 {u"evidence"_s, check.evidence},
                                 {u"source"_s, check.source}});
     QJsonArray questions;

@@ -126,6 +126,8 @@ struct AuditRow
     unsigned matters = 0;       ///< procedures whose pre-flight includes it
     unsigned blocks = 0;        ///< procedures that its failure blocks
     bool isOfMattermost = true; ///< otherwise it applies to every product
+    bool isOffline = false;     ///< see Check::isOffline
+    Text remedy = {};           ///< a whole sentence; required if `isOffline`
 };
 
 // One function per file in `checks/`.

@@ -20,6 +20,9 @@ struct Check
     QString source;       ///< the document that asks for it, and its heading; may be empty
     /// With a failure of this the procedure is refused.
     bool isBlocking = false;
+    /// It can be judged from configuration and host output alone, as in a bundle.
+    bool isOffline = false;
+    QString remedy = {}; ///< what to do about a warning or failure; may be empty
 
     bool operator==(const Check &) const = default;
 };

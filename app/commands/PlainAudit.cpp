@@ -38,9 +38,11 @@ QString group(const std::vector<Check> &checks, Check::Result result, const QStr
         text += u"  "_s + output.coloured(stateOf(result), check.id) + u'\n';
         // Several checks may be unknown for the same reason.
         if (const auto next = std::next(each);
-            next != checks.end() && next->result == result && next->message == check.message)
+            next != checks.end() && next->result == result && next->message == check.message && check.remedy.isEmpty())
             continue;
         text += wrapped(check.message, QString(Indent, u' '));
+        if (!check.remedy.isEmpty())
+            text += wrapped(check.remedy, QString(Indent, u' '));
         if (result >= Check::Result::Warn && !check.source.isEmpty())
             text += wrapped(u"see "_s + check.source, QString(Indent, u' '));
     }

@@ -207,6 +207,8 @@ private:
                     {.mark = markOf(result),
                      .text = shown(check.message),
                      .details = result >= Check::Result::Warn ? sourceLine(check.source) : QStringList()});
+                if (!check.remedy.isEmpty())
+                    section.rows.back().details.prepend(check.remedy);
             }
         }
         open.heading = GuideSections::tr("Checks that did not pass (%1)").arg(open.rows.size());

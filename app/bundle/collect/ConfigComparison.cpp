@@ -62,7 +62,8 @@ QJsonObject compareConfigurations(const std::map<QString, QJsonObject> &nodes)
             const auto value = own.find(key);
             values.insert(node, value == own.end() ? QJsonValue() : value->second);
         }
-        differences.append(QJsonObject{{u"key"_s, key}, {u"values"_s, values}, {u"expected"_s, difference.own.contains(key)}});
+        differences.append(
+            QJsonObject{{u"key"_s, key}, {u"values"_s, values}, {u"expected"_s, difference.own.contains(key)}});
     }
     return {{u"compared"_s, compared}, {u"keys"_s, int(keys.size())}, {u"differences"_s, differences}};
 }

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/HistoryFiles.h"
 
+#include "base/JournalEnding.h"
 #include "base/Spreadsheet.h"
 #include "base/Utc.h"
 #include "bundle/archive/PrivateFolder.h"
-#include "base/JournalEnding.h"
 #include "history/StoredHistory.h"
 #include "history/incidents/IncidentJson.h"
 #include "history/recording/RecordingExport.h"

@@ -30,7 +30,5 @@ std::vector<Judged> judgeLogs(const BundleFacts &facts);
 std::vector<Judged> judgeNodes(const BundleFacts &facts);
 /// What the audit warns of as far as configuration and host output show it. Only checks that failed.
 std::vector<Check> judgeReadiness(const BundleFacts &facts);
-/// What to do about a failed check; empty if its message says it.
-QString readinessStep(const QString &check);
 
 } // namespace rollcall

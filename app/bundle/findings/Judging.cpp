@@ -177,7 +177,7 @@ private:
                 if (check.message.contains(QRegularExpression(u"(?<![\\w.-])%1(?![\\w-])"_s.arg(name))))
                     nodes.append(node.name);
             }
-            const QJsonObject step{{u"text"_s, readinessStep(check.id)},
+            const QJsonObject step{{u"text"_s, check.remedy},
                                    {u"command"_s, QJsonValue::Null},
                                    {u"host"_s, QJsonValue::Null},
                                    {u"source"_s, check.source.isEmpty() ? QJsonValue() : QJsonValue(check.source)}};

@@ -121,8 +121,9 @@ TEST(ConfigComparisonTest, MarksEachNodesOwnFolderAsExpected)
         return QJsonObject{{u"FileSettings"_s, QJsonObject{{u"Directory"_s, folder}}},
                            {u"LogSettings"_s, QJsonObject{{u"FileLocation"_s, folder}}}};
     };
-    const QJsonArray differences =
-        compareConfigurations({{u"east"_s, configOf(u"/srv/east"_s)}, {u"west"_s, configOf(u"/srv/west"_s)}})["differences"_L1].toArray();
+    const QJsonArray differences = compareConfigurations({{u"east"_s, configOf(u"/srv/east"_s)},
+                                                          {u"west"_s, configOf(u"/srv/west"_s)}})["differences"_L1]
+                                       .toArray();
     ASSERT_EQ(differences.size(), 2);
     EXPECT_EQ(differences[0]["expected"_L1], false) << "the file store is shared";
     EXPECT_EQ(differences[1]["expected"_L1], true);

@@ -236,6 +236,8 @@ TEST_P(AuditFixtures, TellsWhatIsSpoiled)
     EXPECT_EQ(check.result, GetParam().spoiled) << check.message.toStdString();
     EXPECT_THAT(check.message.toStdString(), testing::EndsWith("."));
     EXPECT_FALSE(check.message.contains(u'{')) << check.message.toStdString();
+    if (check.isOffline)
+        EXPECT_THAT(check.remedy.toStdString(), testing::EndsWith(".")) << "bundles show it as the advice";
 }
 
 TEST_P(AuditFixtures, UnknownIsNeverGo)
@@ -246,6 +248,7 @@ TEST_P(AuditFixtures, UnknownIsNeverGo)
     EXPECT_EQ(check.result, Check::Result::Unknown) << check.message.toStdString();
     EXPECT_TRUE(check.evidence.contains(u"needs"_s)) << bytes(check.evidence).toStdString();
     EXPECT_FALSE(check.message.contains(u'{')) << check.message.toStdString();
+    EXPECT_TRUE(check.remedy.isEmpty());
 }
 
 INSTANTIATE_TEST_SUITE_P(Checks, AuditFixtures, testing::ValuesIn(fixtures), [](const auto &info) {
