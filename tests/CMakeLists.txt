@@ -117,6 +117,8 @@ endforeach()
 if(TARGET live_commands)
   target_link_libraries(live_commands PRIVATE rollcall_test_stored)
 endif()
+# The guide of the command beside that of the window.
+target_link_libraries(live_guide PRIVATE rollcall_commands rollcall_models)
 if(TARGET live_secrets)
   # They fill and lock the keychain that the store under test reads.
   target_link_libraries(live_secrets PRIVATE Qt6::DBus qt6keychain)

@@ -1,0 +1,170 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The command and the window give the same steps for the same cluster file.
+#include "commands/Command.h"
+#include "commands/CommandWatch.h"
+#include "live/commands/PingCluster.h"
+#include "live/commands/Program.h"
+#include "support/PrintTo.h"
+#include "ui/models/GuideDraft.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QTemporaryFile>
+#include <gmock/gmock.h>
+#include <set>
+
+namespace rollcall::test {
+namespace {
+
+/// The same request, as typed and as chosen in the form.
+struct FrontEndRequest
+{
+    QString arguments;
+    ProcedureRequest form;
+};
+
+std::vector<FrontEndRequest> frontEndRequests()
+{
+    using namespace Qt::StringLiterals;
+    const QString key = u"TeamSettings.MaxUsersPerTeam"_s;
+    const QString to = u"11.7.9"_s;
+    return {
+        {u"upgrade --to "_s + to, {.procedure = u"upgrade"_s, .to = to}},
+        {u"upgrade --strategy all-but-one --to "_s + to,
+         {.procedure = u"upgrade"_s, .strategy = u"all-but-one"_s, .to = to}},
+        {u"upgrade-with-downtime --to "_s + to, {.procedure = u"upgrade-with-downtime"_s, .to = to}},
+        {u"config-change "_s + key, {.procedure = u"config-change"_s, .keys = {key}}},
+        {u"config-change --config-in-database "_s + key,
+         {.procedure = u"config-change"_s, .keys = {key}, .isConfigInDatabase = true}},
+        {u"add-node app3=http://127.0.0.1"_s, {.procedure = u"add-node"_s, .node = u"app3"_s}},
+        {u"remove-node app3"_s, {.procedure = u"remove-node"_s, .node = u"app3"_s}},
+        {u"restart"_s, {.procedure = u"restart"_s}},
+        {u"capture"_s, {.procedure = u"capture"_s}},
+    };
+}
+
+struct FrontEndAnswer
+{
+    QStringList steps; ///< of each step: id, title, commands and gates
+    QString refusal;
+};
+
+/// The parameters are the kinds of proxy and installation.
+class SameSteps : public testing::TestWithParam<std::tuple<std::string, std::string>>
+{
+protected:
+    void SetUp() override
+    {
+        using namespace Qt::StringLiterals;
+        QFile file(m_cluster.path());
+        ASSERT_TRUE(file.open(QFile::ReadWrite));
+        QJsonObject json = QJsonDocument::fromJson(file.readAll()).object();
+        QJsonArray nodes = json.value(u"nodes").toArray();
+        json.insert(u"publicUrl", nodes.takeAt(3).toObject().value(u"url"));
+        json.insert(u"nodes", nodes);
+        json.insert(u"install", QJsonObject{{u"kind"_s, installation()}, {u"service"_s, u"mm"_s}});
+        ASSERT_TRUE(file.resize(0));
+        file.write(QJsonDocument(json).toJson());
+        file.close();
+
+        Watch::Options options;
+        options.isOneRound = true;
+        auto made = CommandWatch::make(invocation(u"restart"_s), options);
+        ASSERT_TRUE(made.ok()) << made.error().message.toStdString();
+        Watch &watch = made.value()->watch();
+        QObject::connect(&watch, &Watch::finished, &watch, [this, &watch] { m_state = watch.state(); });
+        watch.start();
+        ASSERT_TRUE(waitUntil([this] { return m_state != nullptr; }));
+    }
+
+    static QString proxy() { return QString::fromStdString(std::get<0>(GetParam())); }
+    static QString installation() { return QString::fromStdString(std::get<1>(GetParam())); }
+
+    FrontEndAnswer fromCommand(const QString &arguments) const
+    {
+        QTemporaryFile printed;
+        QTemporaryFile complaints;
+        EXPECT_TRUE(printed.open() && complaints.open());
+        Output out(printed.handle());
+        Output errors(complaints.handle());
+        bool isOver = false;
+        const std::unique_ptr<Command> command = makeCommand(invocation(arguments), {out, errors});
+        QObject::connect(command.get(), &Command::finished, command.get(), [&isOver] { isOver = true; });
+        EXPECT_TRUE(command->start().ok() && waitUntil([&isOver] { return isOver; }));
+        EXPECT_TRUE(printed.seek(0) && complaints.seek(0));
+
+        FrontEndAnswer answer{{}, QString::fromUtf8(complaints.readAll())};
+        const QJsonArray steps = QJsonDocument::fromJson(printed.readAll()).object().value(u"steps").toArray();
+        for (const auto &step : steps) {
+            for (const char *key : {"id", "title", "commands", "entry", "exit"})
+                answer.steps += step.toObject().value(QLatin1StringView(key)).toVariant().toStringList();
+        }
+        return answer;
+    }
+
+    FrontEndAnswer fromWindow(const ProcedureRequest &form) const
+    {
+        GuideDraft draft;
+        draft.setState(ClusterKey{1}, m_state);
+        draft.setProcedure(form.procedure);
+        if (!form.strategy.isEmpty())
+            draft.setStrategy(form.strategy);
+        if (draft.isUpgrade())
+            draft.setVersion(form.to);
+        if (draft.needsNode())
+            draft.setNode(form.node);
+        if (draft.needsKeys())
+            draft.setKeys(form.keys);
+        if (form.isConfigInDatabase)
+            draft.setConfigInDatabase(true);
+
+        FrontEndAnswer answer{{}, draft.objection()};
+        if (!answer.refusal.isEmpty())
+            return answer;
+        for (const ProcedureStep &step : draft.steps()->steps) {
+            answer.steps << step.id << step.title.english();
+            for (const ProcedureCommand &command : step.commands)
+                answer.steps << command.run;
+            for (const std::vector<Gate> *gates : {&step.entry, &step.exit}) {
+                for (const Gate &gate : *gates)
+                    answer.steps << gate.id;
+            }
+        }
+        return answer;
+    }
+
+private:
+    Invocation invocation(const QString &arguments) const
+    {
+        const QStringList start{QStringLiteral("guide"), m_cluster.path(), QStringLiteral("--json")};
+        return readCommandLine(start + arguments.split(u' ')).value();
+    }
+
+    PingCluster m_cluster{"10.11.15", 4}; ///< the last server plays the proxy
+    ClusterStatePtr m_state;
+};
+
+TEST_P(SameSteps, FromCommandAndWindow)
+{
+    std::set<QString> procedures;
+    for (const FrontEndRequest &request : frontEndRequests()) {
+        SCOPED_TRACE(request.arguments.toStdString());
+        procedures.insert(request.form.procedure);
+        const FrontEndAnswer command = fromCommand(request.arguments);
+        const FrontEndAnswer window = fromWindow(request.form);
+        EXPECT_EQ(command.steps, window.steps);
+        EXPECT_THAT(command.refusal.toStdString(), testing::HasSubstr(window.refusal.toStdString()));
+        if (installation() != u"docker" || request.form.procedure == u"restart")
+            EXPECT_FALSE(window.steps.isEmpty()) << window.refusal.toStdString();
+    }
+    const QStringList known = ProcedureBook::builtIn(QStringLiteral("mattermost")).value().procedures();
+    EXPECT_EQ(procedures, std::set<QString>(known.begin(), known.end()));
+}
+
+INSTANTIATE_TEST_SUITE_P(Guide, SameSteps,
+                         testing::Combine(testing::Values("nginx"), testing::Values("tarball", "package", "docker")),
+                         [](const auto &each) { return std::get<0>(each.param) + '_' + std::get<1>(each.param); });
+
+} // namespace
+} // namespace rollcall::test
