@@ -162,6 +162,10 @@ bool GuideFollow::begin()
     RolloutEvent first;
     first.kind = m_options.session.plan ? Kind::Started : Kind::TakenOver;
     first.utc = m_clock.utc();
+    if (known.changedAt == known.step && !known.isOver()) {
+        first.evidence = changedStepsNotice();
+        say(first.evidence.english());
+    }
     if (m_options.isJson)
         happened(first);
     if (known.isOver()) {

@@ -75,7 +75,7 @@ void addRuns(std::vector<GuideSection> &sections, const GuideSession &session, s
             continue;
         if (last && !last->hasSucceeded())
             transcript += guide_words::text(outcomeText(*last)) + u'\n';
-        transcript += run.login + u"$ "_s + shown.commands[run.command].run + u'\n' + run.output;
+        transcript += run.login + u"$ "_s + run.commandIn(shown) + u'\n' + run.output;
         last = &run;
     }
     GuideRow row{.id = u"ssh"_s};

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/CommandRun.h"
 
+#include "guide/procedure/Procedure.h"
 #include "base/PlainText.h"
 #include "guide/rollout/OutputFilter.h"
 
@@ -10,6 +11,11 @@
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
+
+QString CommandRun::commandIn(const ProcedureStep &ownStep) const
+{
+    return formerCommand.value_or(command < ownStep.commands.size() ? ownStep.commands[command].run : QString());
+}
 
 QJsonObject CommandRun::toJson() const
 {

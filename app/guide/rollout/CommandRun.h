@@ -8,6 +8,8 @@
 
 namespace rollcall {
 
+struct ProcedureStep;
+
 /// A command of a step that the program ran for a person, as the journal has it.
 struct CommandRun
 {
@@ -20,7 +22,11 @@ struct CommandRun
     int exitStatus = 0;
     QString output = {}; ///< whole lines, without secrets or control characters; in an event, only the new ones
     qint64 bytes = 0;    ///< how much of the raw output that covers
+    /// What the journal says was run, if the step has other commands now. Only a record: never offered or run.
+    std::optional<QString> formerCommand = {};
 
+    /// The text of the command, for a transcript.
+    QString commandIn(const ProcedureStep &ownStep) const;
     bool hasSucceeded() const { return status == RunStatus::Exited && exitStatus == 0; }
     QJsonObject toJson() const;
     /// Nothing if it is malformed.

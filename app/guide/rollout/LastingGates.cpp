@@ -63,11 +63,15 @@ std::vector<Gate> RolloutState::lastingGates() const
     std::set<std::pair<GateKind, QString>> known;
     std::set<QString> running; // by what was seen of them after they were stopped, if they were
     std::set<QString> down;
-    if (const ProcedureStep *in = current(); in && phase != RolloutPhase::Entering) {
+    if (const ProcedureStep *in = current(); in && times[step].begunAt.isValid()) {
         for (const Gate &gate : in->exit) {
             for (const QString &node : gate.nodes)
                 known.emplace(gate.kind, node);
         }
+    }
+    for (const QString &node : plan->nodes) {
+        if (phase == RolloutPhase::Entering && isBeingWorkedOn(node)) // entered again after the steps changed
+            down.insert(node);
     }
     for (std::size_t i = step; i-- > 0;) {
         const std::vector<Gate> &exits = plan->steps[i].exit;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/OwnPlan.h"
 
+#include <set>
 #include <algorithm>
 
 namespace rollcall {
@@ -18,7 +19,92 @@ bool areSameGates(const std::vector<Gate> &a, const std::vector<Gate> &b)
     });
 }
 
-/// Whether the same is done and asked for in both; how it is worded does not matter.
+Error foreign(const QString &why)
+{
+    return {u"journal.foreign_plan"_s, u"the journal's steps are not those that this program makes for this cluster "
+                                       "and request, so it is not followed: %1"_s.arg(why)};
+}
+
+/// A step that is only looked back on. Its way back is today's, and it has no commands unless they are today's too.
+ProcedureStep pastStep(const ProcedureStep &recorded, const ProcedureStep *own)
+{
+    ProcedureStep step = own ? *own : recorded;
+    if (!own || own->commands != recorded.commands)
+        step.commands.clear();
+    if (!own && recorded.back != WayBack()) {
+        step.back = {{.text = QString::fromUtf8(QT_TRANSLATE_NOOP(
+                          "Wording", "Undo the step {step} by hand. Rollcall no longer has commands for it.")),
+                      .values = {{u"step"_s, Wording::plain(recorded.id)}}}};
+    }
+    step.drained = recorded.drained;
+    step.worked = recorded.worked;
+    step.isMixed = recorded.isMixed;
+    // The report lists what was checked at the time.
+    for (const auto list : {&ProcedureStep::entry, &ProcedureStep::exit}) {
+        for (const Gate &gate : recorded.*list) {
+            if (std::ranges::count(step.*list, gate.id, &Gate::id) == 0)
+                (step.*list).push_back(gate);
+        }
+    }
+    return step;
+}
+
+bool startsNewVersion(const ProcedureStep &step)
+{
+    return std::ranges::count(step.exit, GateKind::Migrations, &Gate::kind) > 0;
+}
+
+bool backsUpDatabase(const ProcedureStep &step)
+{
+    return std::ranges::any_of(step.exit, [](const Gate &gate) {
+        return gate.kind == GateKind::Proved && gate.proof == ProofKind::DatabaseBackup;
+    });
+}
+
+/// The steps of `own` that are not proven, and for which it is not too late.
+std::vector<ProcedureStep> stepsLeft(const RolloutState &journal, const ProcedurePlan &own)
+{
+    std::set<QString> begun;
+    std::set<QString> done;
+    std::set<int> finishedRounds;
+    bool hasMigrationBegun = false;
+    for (std::size_t i = 0; i < journal.plan->steps.size(); ++i) {
+        const ProcedureStep &step = journal.plan->steps[i];
+        if (journal.times[i].begunAt.isValid()) {
+            begun.insert(step.id);
+            hasMigrationBegun = hasMigrationBegun || startsNewVersion(step);
+        }
+        if (i < journal.step) {
+            done.insert(step.id);
+            finishedRounds.insert(step.round);
+        } else {
+            finishedRounds.erase(step.round);
+        }
+    }
+
+    std::vector<ProcedureStep> left;
+    for (const ProcedureStep &step : own.steps) {
+        const bool isBegun = begun.contains(step.id);
+        const bool isNodeFinished = step.round != 0 && finishedRounds.contains(step.round);
+        // What belongs before a node's start or its return to the proxy must not happen to a node that serves.
+        if (isNodeFinished || (isBegun && !step.settles.isEmpty()))
+            left.clear();
+        if (isBegun) {
+            for (ProcedureStep &late : left) { // made up for while the cluster is already this far
+                late.drained = step.drained;
+                late.worked = step.worked;
+                late.isMixed = step.isMixed;
+            }
+        }
+        // Another backup would replace the only one that has the old schema.
+        if (!isNodeFinished && !done.contains(step.id) && !(hasMigrationBegun && backsUpDatabase(step)))
+            left.push_back(step);
+    }
+    return left;
+}
+
+} // namespace
+
 bool isSameWork(const ProcedureStep &a, const ProcedureStep &b)
 {
     return a.id == b.id && a.nodes == b.nodes && a.round == b.round && a.by == b.by && a.commands == b.commands &&
@@ -27,29 +113,31 @@ bool isSameWork(const ProcedureStep &a, const ProcedureStep &b)
            a.isMixed == b.isMixed;
 }
 
-Error foreign(const QString &why)
+bool isSameWork(const ProcedurePlan &a, const ProcedurePlan &b)
 {
-    return {u"journal.foreign_plan"_s, u"the journal's steps are not those that this program makes for this cluster "
-                                       "and request, so it is not followed: %1"_s.arg(why)};
+    return std::ranges::equal(a.steps, b.steps, [](const auto &one, const auto &other) { return isSameWork(one, other); });
 }
 
-} // namespace
-
-Result<ProcedurePlan> ownPlanFor(const ProcedurePlan &journal, const ClusterFile &file)
+Result<ProcedurePlan> ownPlanFor(const RolloutState &journal, const ClusterFile &file)
 {
-    const Result<ProcedureBook> book = ProcedureBook::builtIn(journal.product);
-    if (!book)
-        return foreign(Wording::plain(book.error().message));
-    Result<ProcedurePlan> own = book.value().plan(file, journal.request);
-    if (!own)
+    const ProcedurePlan &recorded = *journal.plan;
+    const Result<ProcedureBook> book = ProcedureBook::builtIn(recorded.product);
+    Result<ProcedurePlan> own = book ? book.value().plan(file, recorded.request) : book.error();
+    if (own && isSameWork(own.value(), recorded))
+        return own;
+    // Staging and production may well call their nodes the same.
+    if (own && (own.value().cluster != recorded.cluster || own.value().nodes != recorded.nodes))
+        own = Error{{}, u"it was written for %1 with the nodes %2"_s.arg(recorded.cluster, recorded.nodes.join(u", "_s))};
+    if (!own && !journal.isOver())
         return foreign(Wording::plain(own.error().message));
-    const std::vector<ProcedureStep> &made = own.value().steps;
-    const auto [here, there] =
-        std::mismatch(made.begin(), made.end(), journal.steps.begin(), journal.steps.end(), isSameWork);
-    if (here != made.end() || there != journal.steps.end())
-        return foreign(
-            u"the first step that differs is %1"_s.arg(Wording::plain(here != made.end() ? here->id : there->id)));
-    return own;
+
+    ProcedurePlan plan = own ? own.value() : recorded;
+    plan.steps.clear();
+    for (const ProcedureStep &step : std::span(recorded.steps).first(journal.isOver() ? recorded.steps.size() : journal.step))
+        plan.steps.push_back(pastStep(step, own ? own.value().step(step.id) : nullptr));
+    if (!journal.isOver())
+        std::ranges::move(stepsLeft(journal, own.value()), std::back_inserter(plan.steps));
+    return plan;
 }
 
 } // namespace rollcall

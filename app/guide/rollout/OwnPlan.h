@@ -2,13 +2,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "guide/procedure/Procedure.h"
+#include "guide/rollout/RolloutState.h"
 
 namespace rollcall {
 
-/// The plan that this program makes for `file` and the request of a journal's plan. Whoever writes a journal could put
-/// any command into it, so only the plan made here is shown and followed. Texts may differ, as between versions of this
-/// program. `journal.foreign_plan`: commands, hosts, gates or their order differ; the message names the first step.
-Result<ProcedurePlan> ownPlanFor(const ProcedurePlan &journal, const ClusterFile &file);
+/// The plan with which a journal goes on: its finished steps, then what this program's procedure still has to do for
+/// `file`, matched by step id. Whoever writes a journal could put any command into it, so all commands are made here.
+/// A rollout that is over keeps its steps and is never refused. `journal.foreign_plan`: the procedure cannot be planned
+/// for `file`, or the file describes another cluster.
+Result<ProcedurePlan> ownPlanFor(const RolloutState &journal, const ClusterFile &file);
+
+/// Whether the same is done and asked for in both; how it is worded does not matter.
+bool isSameWork(const ProcedureStep &a, const ProcedureStep &b);
+bool isSameWork(const ProcedurePlan &a, const ProcedurePlan &b);
 
 } // namespace rollcall

@@ -82,29 +82,25 @@ Result<std::unique_ptr<Rollout>> Rollout::continueFrom(const QString &path, cons
     if (!journal)
         return journal.error();
     std::unique_ptr<Rollout> rollout(new Rollout(std::move(journal).value(), clock, options));
-    const std::vector<QJsonObject> &entries = rollout->m_journal.entries();
-    // The steps first: what happened to others than this program's own does not matter.
-    const Result<RolloutEvent> first = entries.empty() ? Error{} : RolloutEvent::fromJson(entries.front());
-    std::shared_ptr<const ProcedurePlan> plan;
-    if (first && first.value().plan) {
-        if (const std::optional<Error> error = missingNode(*first.value().plan, file))
-            return *error;
-        Result<ProcedurePlan> own = ownPlanFor(*first.value().plan, file);
-        if (!own)
-            return own.error();
-        plan = std::make_shared<const ProcedurePlan>(std::move(own).value());
-    }
-    Result<RolloutState> state = rolloutFrom(entries);
-    if (!state)
-        return state.error();
-    rollout->m_state = std::move(state).value();
-    rollout->m_state.plan = std::move(plan);
-    if (!rollout->m_state.isOver()) {
+    Result<RolloutState> recorded = rolloutFrom(rollout->m_journal.entries());
+    if (!recorded)
+        return recorded.error();
+    RolloutState &state = rollout->m_state = std::move(recorded).value();
+    if (const std::optional<Error> error = missingNode(*state.plan, file); error && !state.isOver())
+        return *error;
+    Result<ProcedurePlan> own = ownPlanFor(state, file);
+    if (!own)
+        return own.error();
+    const auto plan = std::make_shared<const ProcedurePlan>(std::move(own).value());
+    if (!state.isOver()) {
         RolloutEvent taken = rollout->newEvent(Kind::TakenOver);
         taken.by = rollout->m_options.person;
-        if (const Result<void> recorded = rollout->record(taken); !recorded)
-            return recorded.error();
+        if (!isSameWork(*plan, *state.plan))
+            taken.plan = plan;
+        if (const Result<void> written = rollout->record(taken); !written)
+            return written.error();
     }
+    state.adopt(plan);
     return rollout;
 }
 
@@ -130,7 +126,7 @@ Result<void> Rollout::record(const RolloutEvent &event)
     }
     m_trouble.clear();
     m_state = std::move(next).value();
-    if (event.kind == Kind::Begun)
+    if (event.kind == Kind::Begun && m_state.times[m_state.step].begunAt == event.utc)
         m_begun.insert_or_assign(event.step, m_clock.now());
     Q_EMIT happened(event);
     return {};

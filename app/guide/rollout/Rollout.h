@@ -54,7 +54,7 @@ public:
     static Result<std::unique_ptr<Rollout>> start(ProcedurePlan plan, const ClusterState &state, const QString &path,
                                                   Clock &clock, const Options &options);
     /// Goes on with a journal, of this computer or another. A rollout that is over can be looked at, too.
-    /// The steps are made anew, from `file` and the journal's request: `journal.foreign_plan` if they are not the same.
+    /// The steps are made anew, from `file` and the journal's request; see ownPlanFor() and its error.
     /// `rollout.other_cluster`: `file` lacks a node. Besides: the errors of Journal::open(), `journal.malformed`.
     static Result<std::unique_ptr<Rollout>> continueFrom(const QString &path, const ClusterFile &file, Clock &clock,
                                                          const Options &options);

@@ -140,13 +140,16 @@ QJsonObject RolloutEvent::toJson() const
     case Kind::Run:
         object.insert(u"run"_s, run.toJson());
         break;
+    case Kind::TakenOver:
+        if (plan)
+            object.insert(u"plan"_s, plan->toJson());
+        break;
     case Kind::Begun:
     case Kind::Overridden:
     case Kind::Soaking:
     case Kind::Disturbed:
     case Kind::Paused:
     case Kind::Resumed:
-    case Kind::TakenOver:
     case Kind::Aborted:
     case Kind::Completed:
         break;
@@ -180,8 +183,8 @@ Result<RolloutEvent> RolloutEvent::fromJson(const QJsonObject &object)
     event.by = Wording::plain(object.value("by"_L1).toString(), LongestText);
     event.reason = Wording::plain(object.value("reason"_L1).toString(), LongestText);
     event.evidence = GuideText::fromJson(object.value("evidence"_L1).toObject());
-    if (event.kind == Kind::Started) {
-        if (object.value("schema"_L1) != Schema)
+    if (event.kind == Kind::Started || (event.kind == Kind::TakenOver && object.contains("plan"_L1))) {
+        if (event.kind == Kind::Started && object.value("schema"_L1) != Schema)
             return malformed(u"its schema"_s);
         Result<ProcedurePlan> plan = ProcedurePlan::fromJson(object.value("plan"_L1).toObject());
         if (!plan)
@@ -227,7 +230,7 @@ bool RolloutState::operator==(const RolloutState &other) const
            pauseReason == other.pauseReason && soak == other.soak && before == other.before &&
            startedAt == other.startedAt && endedAt == other.endedAt && calmSince == other.calmSince &&
            abortReason == other.abortReason && people == other.people && times == other.times && gates == other.gates &&
-           statements == other.statements && overrides == other.overrides && runs == other.runs;
+           statements == other.statements && overrides == other.overrides && runs == other.runs && changedAt == other.changedAt;
 }
 
 } // namespace rollcall

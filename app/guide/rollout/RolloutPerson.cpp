@@ -166,14 +166,11 @@ QDateTime Rollout::since(const std::function<bool(const ProcedureStep &)> &isSo)
 {
     const auto &steps = m_state.plan->steps;
     // While its entry gates are awaited nothing of this step is done yet: what the one before had goes on.
-    const bool isEntering = m_state.phase == Phase::Entering;
     if (!m_state.current() || !isSo(steps[m_state.step]))
         return {};
     std::size_t first = m_state.step;
     while (first > 0 && isSo(steps[first - 1]))
         --first;
-    if (isEntering && first == m_state.step)
-        return {};
     return m_state.times[first].begunAt;
 }
 

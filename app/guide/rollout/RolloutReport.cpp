@@ -97,7 +97,7 @@ QJsonArray runsJson(const RolloutState &state, const ProcedureStep &step)
         if (run.step != step.id)
             continue;
         QJsonObject object = run.toJson();
-        object.insert(u"command"_s, step.commands[run.command].run);
+        object.insert(u"command"_s, run.commandIn(step));
         runs.append(object);
     }
     return runs;
@@ -223,7 +223,7 @@ private:
             for (const CommandRun &run : m_state.runs) {
                 if (run.step != step.id)
                     continue;
-                add(u"pre", run.login + u"$ "_s + step.commands[run.command].run + u'\n' + run.output);
+                add(u"pre", run.login + u"$ "_s + run.commandIn(step) + u'\n' + run.output);
                 add(u"p", outcomeText(run).in(m_language) + u" ("_s + run.by + u')', !run.hasSucceeded());
             }
         }

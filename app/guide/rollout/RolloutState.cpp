@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/RolloutState.h"
 
+#include "guide/rollout/OwnPlan.h"
+
 #include <algorithm>
 #include <array>
 
@@ -188,10 +190,15 @@ std::optional<Error> RolloutState::objection(const RolloutEvent &event) const
         return step < plan->steps.size() ? std::optional(notAllowed(u"there are steps left"_s)) : std::nullopt;
     case Kind::Resumed:
         return isPaused ? std::nullopt : std::optional(notAllowed(u"the rollout is not paused"_s));
+    case Kind::TakenOver:
+        for (std::size_t i = 0; event.plan && i < step; ++i) {
+            if (i >= event.plan->steps.size() || event.plan->steps[i].id != plan->steps[i].id)
+                return notAllowed(u"the new plan lacks a step that is done"_s);
+        }
+        return {};
     case Kind::Started:
     case Kind::Disturbed:
     case Kind::Paused:
-    case Kind::TakenOver:
     case Kind::Aborted:
         return {};
     }
@@ -239,11 +246,72 @@ Result<RolloutState> rolloutFrom(const std::vector<QJsonObject> &entries)
     return state;
 }
 
+bool RolloutState::isBeingWorkedOn(const QString &node) const
+{
+    for (std::size_t i = step; i < times.size(); ++i) {
+        if (times[i].begunAt.isValid() && plan->steps[i].worked.contains(node))
+            return true;
+    }
+    return false;
+}
+
+void RolloutState::adopt(std::shared_ptr<const ProcedurePlan> other)
+{
+    for (CommandRun &run : runs) {
+        if (run.formerCommand)
+            continue;
+        const ProcedureStep *was = plan->step(run.step);
+        const ProcedureStep *is = other->step(run.step);
+        if (!is || is->commands != was->commands)
+            run.formerCommand = Wording::plain(run.commandIn(*was), 4000);
+    }
+    std::map<QString, StepTimes> byId;
+    for (std::size_t i = 0; i < times.size(); ++i)
+        byId[plan->steps[i].id] = times[i];
+    plan = std::move(other);
+    times.clear();
+    for (const ProcedureStep &each : plan->steps)
+        times.push_back(byId[each.id]);
+}
+
+void RolloutState::goOnWith(const RolloutEvent &takenOver)
+{
+    const ProcedureStep was = current() ? *current() : ProcedureStep();
+    const StepTimes wasTimes = current() ? times[step] : StepTimes();
+    adopt(takenOver.plan);
+    changedAt = step;
+    if (openRun() && current() && isSameWork(was, *current()))
+        return; // its command is still awaited; StepRunner checks the entry gates before it offers another
+    if (openRun())
+        runs.back().status = RunStatus::Abandoned;
+    phase = Phase::Entering;
+    if (!current())
+        return;
+    if (!plan->step(was.id) && current()->nodes == was.nodes)
+        times[step] = wasTimes; // its successor finds the work half done
+    if (!times[step].enteredAt.isValid())
+        times[step].enteredAt = takenOver.utc;
+    for (std::size_t i = step; i < plan->steps.size(); ++i) {
+        for (const Gate &gate : plan->steps[i].entry) {
+            gates.erase(gate.id);
+            statements.erase(gate.id);
+        }
+    }
+}
+
+GuideText changedStepsNotice()
+{
+    return {.text = QString::fromUtf8(QT_TRANSLATE_NOOP(
+                "Wording", "The steps or their commands have changed since this procedure was interrupted. Rollcall "
+                           "checks again that it is safe to continue. Read the commands before you run them."))};
+}
+
 void RolloutState::take(const RolloutEvent &event)
 {
     switch (event.kind) {
     case Kind::Begun:
-        times[step].begunAt = event.utc;
+        if (!times[step].begunAt.isValid()) // entered again: a restart since the first time still counts
+            times[step].begunAt = event.utc;
         break;
     case Kind::Gate:
         gates[event.gate] = {event.verdict, event.evidence, event.utc, event.seenAt, event.isProven};
@@ -289,8 +357,11 @@ void RolloutState::take(const RolloutEvent &event)
     case Kind::Completed:
         endedAt = event.utc;
         break;
-    case Kind::Started:
     case Kind::TakenOver:
+        if (event.plan)
+            goOnWith(event);
+        break;
+    case Kind::Started:
         break;
     }
 }

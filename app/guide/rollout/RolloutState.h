@@ -53,7 +53,7 @@ struct RolloutEvent
     Statement statement = {};                                   ///< Stated
     QString by = {};                                            ///< who; empty: the program
     QString reason = {};                                        ///< Overridden, Paused, Aborted
-    std::shared_ptr<const ProcedurePlan> plan = {};             ///< Started
+    std::shared_ptr<const ProcedurePlan> plan = {}; ///< Started; TakenOver, if the steps have changed
     Baseline before = {};                                       ///< Started
     Milliseconds soak{0};                                       ///< Started: how long it is to be quiet
     Milliseconds calm{0};                                       ///< Done: how long it was, by a clock nobody sets
@@ -101,6 +101,7 @@ struct RolloutState
     QDateTime endedAt;   ///< invalid: it goes on
     QDateTime calmSince; ///< Soaking: nothing was red since
     QString abortReason;
+    std::optional<std::size_t> changedAt; ///< the step at which it last went on with changed steps
     QStringList people; ///< who took part, in order
 
     struct StepTimes
@@ -139,6 +140,11 @@ struct RolloutState
     /// The step in hand if it has the gate; otherwise the one that is done and has it as a lasting one. Null: none.
     const ProcedureStep *stepWith(const QString &gate) const;
 
+    /// Whether a step that is not done may already have stopped the node.
+    bool isBeingWorkedOn(const QString &node) const;
+    /// Puts another plan in place, which begins with the same finished steps. Times and runs follow their step's id.
+    void adopt(std::shared_ptr<const ProcedurePlan> other);
+
     /// The state after the event. `rollout.not_allowed`: the table or a gate forbids it; nothing has changed then.
     Result<RolloutState> after(const RolloutEvent &event) const;
     bool operator==(const RolloutState &other) const;
@@ -146,7 +152,11 @@ struct RolloutState
 private:
     std::optional<Error> objection(const RolloutEvent &event) const;
     void take(const RolloutEvent &event);
+    void goOnWith(const RolloutEvent &takenOver);
 };
+
+/// What a person is told at RolloutState::changedAt.
+GuideText changedStepsNotice();
 
 /// The state that the entries of a journal make. `journal.malformed`: the message names the entry.
 Result<RolloutState> rolloutFrom(const std::vector<QJsonObject> &entries);

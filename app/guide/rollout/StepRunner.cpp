@@ -24,7 +24,7 @@ std::map<std::size_t, const CommandRun *> successes(const RolloutState &state)
 {
     std::map<std::size_t, const CommandRun *> found;
     for (const CommandRun &run : state.runs) {
-        if (run.step != state.current()->id)
+        if (run.step != state.current()->id || run.formerCommand)
             continue;
         found.erase(found.lower_bound(run.command), found.end());
         if (run.hasSucceeded())
