@@ -139,7 +139,7 @@ struct Application::Private
     WatchedClusters clusters{watches};
     SavedSession session{clusters, settings};
     GuideSessions guide{clusters, clock, GuideSessions::Places::usual(), administration()};
-    SshAccess hosts{clock, [this](const HostMachine &machine) { return agreements.covers(agreementOn(machine)); }};
+    SshAccess hosts{clock, agreedCommands(agreements)};
     BundleSessions bundles{clusters,
                            [this](ClusterKey key, const BundleOptions &options) { return makeBundle(key, options); },
                            openBundle};

@@ -130,10 +130,8 @@ void AuditCommand::take(const QString &name, const QString &source, const QByteA
 void AuditCommand::ask()
 {
     std::vector<Agreement> awaited = m_engine->awaited();
-    for (Agreement &agreement : hostAgreementsFor(m_engine->watch().file())) {
-        if (!m_engine->agreements().covers(agreement))
-            awaited.push_back(std::move(agreement));
-    }
+    for (Agreement &agreement : awaitedHostAgreements(m_engine->watch().file(), m_engine->agreements()))
+        awaited.push_back(std::move(agreement));
     m_question =
         TrustQuestion::ask(awaited, m_engine->agreements(), m_invocation, m_terminal, [this](bool) { begin(); });
     if (!m_question)
@@ -163,8 +161,7 @@ void AuditCommand::fetchFromHosts()
     if (m_fetch || m_isFinished)
         return;
     m_limit.stop();
-    m_hosts = std::make_unique<SshAccess>(
-        m_clock, [this](const HostMachine &machine) { return m_engine->agreements().covers(agreementOn(machine)); });
+    m_hosts = std::make_unique<SshAccess>(m_clock, agreedCommands(m_engine->agreements()));
     m_fetch = std::make_unique<HostFetch>(*m_hosts, *m_engine->watch().state(), m_answers);
     connect(m_fetch.get(), &HostFetch::finished, this, &AuditCommand::finish);
     m_fetch->start();

@@ -101,10 +101,8 @@ Result<void> BundleCommand::startCollecting()
         return {};
     }
     std::vector<Agreement> awaited = m_engine->awaited();
-    for (Agreement &agreement : hostAgreementsFor(m_engine->watch().file())) {
-        if (!m_engine->agreements().covers(agreement))
-            awaited.push_back(std::move(agreement));
-    }
+    for (Agreement &agreement : awaitedHostAgreements(m_engine->watch().file(), m_engine->agreements()))
+        awaited.push_back(std::move(agreement));
     m_question =
         TrustQuestion::ask(awaited, m_engine->agreements(), m_invocation, m_terminal, [this](bool) { begin(); });
     if (!m_question)
@@ -127,8 +125,7 @@ void BundleCommand::begin()
     means.history = historyOf(m_invocation.file, m_engine->watch().file());
     if (!m_invocation.isDemo)
         means.journals = journals::usualFolder();
-    m_hosts = std::make_unique<SshAccess>(
-        m_clock, [this](const HostMachine &machine) { return m_engine->agreements().covers(agreementOn(machine)); });
+    m_hosts = std::make_unique<SshAccess>(m_clock, agreedCommands(m_engine->agreements()));
     means.hosts = m_hosts.get();
     m_job = std::make_unique<CollectJob>(m_engine->watch().bundleSource(), options, means);
     connect(m_job.get(), &BundleJob::changed, this, &BundleCommand::proceed);

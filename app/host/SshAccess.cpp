@@ -8,13 +8,11 @@
 
 namespace rollcall {
 
-SshAccess::SshAccess(Clock &clock, std::function<bool(const HostMachine &)> isAgreed, Options options)
+SshAccess::SshAccess(Clock &clock, IsAgreed isAgreed, Options options)
     : m_clock(clock), m_isAgreed(std::move(isAgreed)), m_options(std::move(options))
 {}
 
-SshAccess::SshAccess(Clock &clock, std::function<bool(const HostMachine &)> isAgreed)
-    : SshAccess(clock, std::move(isAgreed), Options())
-{}
+SshAccess::SshAccess(Clock &clock, IsAgreed isAgreed) : SshAccess(clock, std::move(isAgreed), Options()) {}
 
 std::unique_ptr<HostCollection> SshAccess::collect(const HostMachine &machine, const QStringList &names)
 {

@@ -26,9 +26,11 @@ public:
         int most = 6;             ///< to all machines: a jump host's sshd turns away many logins at once
     };
 
-    /// `isAgreed`: whether a person agreed to hostCommands() on this machine.
-    SshAccess(Clock &clock, std::function<bool(const HostMachine &)> isAgreed, Options options);
-    SshAccess(Clock &clock, std::function<bool(const HostMachine &)> isAgreed);
+    /// Whether a person agreed to this command on this machine.
+    using IsAgreed = std::function<bool(const HostMachine &, const HostCommand &)>;
+
+    SshAccess(Clock &clock, IsAgreed isAgreed, Options options);
+    SshAccess(Clock &clock, IsAgreed isAgreed);
 
     std::unique_ptr<HostCollection> collect(const HostMachine &machine, const QStringList &names = {}) override;
 
@@ -40,7 +42,7 @@ private:
     void launchWaiting();
 
     Clock &m_clock;
-    std::function<bool(const HostMachine &)> m_isAgreed;
+    IsAgreed m_isAgreed;
     Options m_options;
     std::vector<SshCollection *> m_waiting;
     std::vector<SshCollection *> m_connected;

@@ -76,8 +76,8 @@ void SshCollection::start()
             finishAll(Status::Ok, {});
         else if (!isJumpHost(m_machine.login) || (!m_machine.jumpHost.isEmpty() && !isJumpHost(m_machine.jumpHost)))
             finishAll(Status::Missing, u"the cluster file does not allow ssh to this node"_s);
-        else if (!m_access.m_isAgreed(m_machine))
-            finishAll(Status::Missing, u"nobody has agreed yet to run these commands there; see rollcall trust"_s);
+        else if (!skipToAgreed())
+            finishAll(Status::Ok, {});
         else
             m_access.enter(this);
     });
@@ -219,7 +219,7 @@ void SshCollection::commandEnded()
         outcome.reason = said.isEmpty() ? u"it printed nothing"_s : said;
     }
     end(outcome);
-    if (m_current < m_commands.size())
+    if (skipToAgreed())
         run(false);
     else
         finishAll(Status::Ok, {});
@@ -257,12 +257,20 @@ void SshCollection::lost(const QString &why)
 {
     disconnectHost();
     end({.status = m_bytes > 0 ? Status::Partial : Status::Missing, .reason = why});
-    if (m_current >= m_commands.size() || ++m_lostConnections >= MostConnections) {
+    if (!skipToAgreed() || ++m_lostConnections >= MostConnections) {
         finishAll(Status::Missing, why);
         return;
     }
     m_state = State::Waiting;
     m_access.enter(this);
+}
+
+/// Ends the next commands that nobody agreed to. Returns whether one is left to run.
+bool SshCollection::skipToAgreed()
+{
+    while (m_current < m_commands.size() && !m_access.m_isAgreed(m_machine, m_commands[m_current]))
+        end({.reason = u"nobody has agreed yet to run these commands there; see rollcall trust"_s});
+    return m_current < m_commands.size();
 }
 
 void SshCollection::end(const HostOutcome &outcome)

@@ -42,6 +42,7 @@ private:
     void processEnded(int status);
     void timedOut();
     void lost(const QString &why);
+    bool skipToAgreed();
     void end(const HostOutcome &outcome);
     void finishAll(Status status, const QString &why);
     void disconnectHost();

@@ -242,6 +242,18 @@ void Agreements::refresh()
 
 bool Agreements::covers(const Agreement &agreement) const
 {
+    if (agreement.kind == Agreement::Kind::Commands) {
+        QStringList waiting = agreement.name.split(u'\n');
+        for (const std::set<Agreement> *agreed : {&m_kept, &m_ofThisRun}) {
+            for (const Agreement &each : *agreed) {
+                if (each.kind != agreement.kind || each.to != agreement.to)
+                    continue;
+                for (const QString &command : each.name.split(u'\n'))
+                    waiting.removeAll(command);
+            }
+        }
+        return waiting.isEmpty();
+    }
     const bool isOwnVariable = m_hasOwnVariables && agreement.kind == Agreement::Kind::Environment &&
                                agreement.name.startsWith("ROLLCALL_"_L1);
     return isOwnVariable || m_kept.contains(agreement) || m_ofThisRun.contains(agreement) ||

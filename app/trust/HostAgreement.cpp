@@ -10,18 +10,34 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-Agreement agreementOn(const HostMachine &machine)
+namespace {
+
+Destination destinationOf(const HostMachine &machine)
 {
-    QStringList lines;
-    for (const HostCommand &command : hostCommands(machine))
-        lines.append(command.shown);
     Destination to{.scheme = u"ssh"_s, .jumpHost = machine.jumpHost};
     if (const auto login = readJumpHost(machine.login)) {
         to.host = login->destination.section(u'@', -1);
         to.port = login->port.toInt();
         to.user = login->destination.section(u'@', 0, -2);
     }
-    return {Agreement::Kind::Commands, lines.join(u'\n'), std::move(to)};
+    return to;
+}
+
+} // namespace
+
+SshAccess::IsAgreed agreedCommands(const Agreements &agreements)
+{
+    return [&agreements](const HostMachine &machine, const HostCommand &command) {
+        return agreements.covers({Agreement::Kind::Commands, command.shown, destinationOf(machine)});
+    };
+}
+
+Agreement agreementOn(const HostMachine &machine)
+{
+    QStringList lines;
+    for (const HostCommand &command : hostCommands(machine))
+        lines.append(command.shown);
+    return {Agreement::Kind::Commands, lines.join(u'\n'), destinationOf(machine)};
 }
 
 std::vector<Agreement> hostAgreementsFor(const ClusterFile &file)
@@ -37,6 +53,18 @@ std::vector<Agreement> hostAgreementsFor(const ClusterFile &file)
             agreements.push_back(*agreement);
     }
     return agreements;
+}
+
+std::vector<Agreement> awaitedHostAgreements(const ClusterFile &file, const Agreements &agreed)
+{
+    std::vector<Agreement> awaited;
+    for (const Agreement &all : hostAgreementsFor(file)) {
+        QStringList commands = all.name.split(u'\n');
+        commands.removeIf([&](const QString &command) { return agreed.covers({all.kind, command, all.to}); });
+        if (!commands.isEmpty())
+            awaited.push_back({all.kind, commands.join(u'\n'), all.to});
+    }
+    return awaited;
 }
 
 } // namespace rollcall

@@ -2,18 +2,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "host/HostCommand.h"
-#include "trust/Agreement.h"
+#include "host/SshAccess.h"
+#include "trust/Agreements.h"
 
 #include <vector>
 
 namespace rollcall {
 
-/// What a person agrees to before anything runs on this machine: exactly these commands, as this user, on this way. A
-/// change of any of them asks again.
+/// What a person agrees to before anything runs on this machine: exactly these commands, as this user, on this way.
+/// A new or changed command asks again; the others stay agreed.
 Agreement agreementOn(const HostMachine &machine);
+
+/// For SshAccess. `agreements` must outlive the result.
+SshAccess::IsAgreed agreedCommands(const Agreements &agreements);
 
 /// The agreements for all nodes to which the file allows ssh, without duplicates and in file order.
 std::vector<Agreement> hostAgreementsFor(const ClusterFile &file);
+/// The same, with only the commands that still wait for consent.
+std::vector<Agreement> awaitedHostAgreements(const ClusterFile &file, const Agreements &agreed);
 
 } // namespace rollcall

@@ -175,8 +175,7 @@ AgreementRequest Watches::awaitedForHosts(int index) const
     AgreementRequest request;
     if (!d->agreements)
         return request;
-    request.agreements = hostAgreementsFor(at(index).watch->file());
-    std::erase_if(request.agreements, [this](const Agreement &each) { return d->agreements->covers(each); });
+    request.agreements = awaitedHostAgreements(at(index).watch->file(), *d->agreements);
     request.groups = d->agreements->grouped(request.agreements);
     return request;
 }

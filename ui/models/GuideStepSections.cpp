@@ -102,7 +102,8 @@ public:
             why.details << GuideSections::tr("See %1").arg(Wording::plain(m_step.source, 400));
         add({.id = u"why"_s, .heading = guide_words::text(m_step.title), .rows = {why}});
         if (m_isCurrent && m_state.changedAt == m_state.step)
-            add({.id = u"changed"_s, .rows = {{.mark = GuideMark::Warning, .text = guide_words::text(changedStepsNotice())}}});
+            add({.id = u"changed"_s,
+                 .rows = {{.mark = GuideMark::Warning, .text = guide_words::text(changedStepsNotice())}}});
         add({.id = u"lasting"_s,
              .heading = GuideSections::tr("Conditions from earlier steps that no longer hold"),
              .rows = m_isCurrent ? gates(broken(), m_isEntering) : std::vector<GuideRow>()});

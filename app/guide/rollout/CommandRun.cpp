@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/CommandRun.h"
 
-#include "guide/procedure/Procedure.h"
 #include "base/PlainText.h"
+#include "guide/procedure/Procedure.h"
 #include "guide/rollout/OutputFilter.h"
 
 #include <QRegularExpression>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/OwnPlan.h"
 
-#include <set>
 #include <algorithm>
+#include <set>
 
 namespace rollcall {
 
@@ -115,7 +115,8 @@ bool isSameWork(const ProcedureStep &a, const ProcedureStep &b)
 
 bool isSameWork(const ProcedurePlan &a, const ProcedurePlan &b)
 {
-    return std::ranges::equal(a.steps, b.steps, [](const auto &one, const auto &other) { return isSameWork(one, other); });
+    return std::ranges::equal(a.steps, b.steps,
+                              [](const auto &one, const auto &other) { return isSameWork(one, other); });
 }
 
 Result<ProcedurePlan> ownPlanFor(const RolloutState &journal, const ClusterFile &file)
@@ -127,13 +128,15 @@ Result<ProcedurePlan> ownPlanFor(const RolloutState &journal, const ClusterFile 
         return own;
     // Staging and production may well call their nodes the same.
     if (own && (own.value().cluster != recorded.cluster || own.value().nodes != recorded.nodes))
-        own = Error{{}, u"it was written for %1 with the nodes %2"_s.arg(recorded.cluster, recorded.nodes.join(u", "_s))};
+        own =
+            Error{{}, u"it was written for %1 with the nodes %2"_s.arg(recorded.cluster, recorded.nodes.join(u", "_s))};
     if (!own && !journal.isOver())
         return foreign(Wording::plain(own.error().message));
 
     ProcedurePlan plan = own ? own.value() : recorded;
     plan.steps.clear();
-    for (const ProcedureStep &step : std::span(recorded.steps).first(journal.isOver() ? recorded.steps.size() : journal.step))
+    for (const ProcedureStep &step :
+         std::span(recorded.steps).first(journal.isOver() ? recorded.steps.size() : journal.step))
         plan.steps.push_back(pastStep(step, own ? own.value().step(step.id) : nullptr));
     if (!journal.isOver())
         std::ranges::move(stepsLeft(journal, own.value()), std::back_inserter(plan.steps));

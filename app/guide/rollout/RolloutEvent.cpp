@@ -230,7 +230,8 @@ bool RolloutState::operator==(const RolloutState &other) const
            pauseReason == other.pauseReason && soak == other.soak && before == other.before &&
            startedAt == other.startedAt && endedAt == other.endedAt && calmSince == other.calmSince &&
            abortReason == other.abortReason && people == other.people && times == other.times && gates == other.gates &&
-           statements == other.statements && overrides == other.overrides && runs == other.runs && changedAt == other.changedAt;
+           statements == other.statements && overrides == other.overrides && runs == other.runs &&
+           changedAt == other.changedAt;
 }
 
 } // namespace rollcall

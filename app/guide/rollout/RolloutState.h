@@ -53,7 +53,7 @@ struct RolloutEvent
     Statement statement = {};                                   ///< Stated
     QString by = {};                                            ///< who; empty: the program
     QString reason = {};                                        ///< Overridden, Paused, Aborted
-    std::shared_ptr<const ProcedurePlan> plan = {}; ///< Started; TakenOver, if the steps have changed
+    std::shared_ptr<const ProcedurePlan> plan = {};             ///< Started; TakenOver, if the steps have changed
     Baseline before = {};                                       ///< Started
     Milliseconds soak{0};                                       ///< Started: how long it is to be quiet
     Milliseconds calm{0};                                       ///< Done: how long it was, by a clock nobody sets
@@ -102,7 +102,7 @@ struct RolloutState
     QDateTime calmSince; ///< Soaking: nothing was red since
     QString abortReason;
     std::optional<std::size_t> changedAt; ///< the step at which it last went on with changed steps
-    QStringList people; ///< who took part, in order
+    QStringList people;                   ///< who took part, in order
 
     struct StepTimes
     {

@@ -54,7 +54,11 @@ protected:
     {
         m_collection.reset();
         m_access = std::make_unique<SshAccess>(
-            m_clock, [this](const HostMachine &) { return m_isAgreed; }, m_options);
+            m_clock,
+            [this](const HostMachine &, const HostCommand &command) {
+                return m_isAgreed && command.name != m_notAgreed;
+            },
+            m_options);
         m_collection = m_access->collect(m_machine, names);
         ASSERT_EQ(m_collection->commands().size(), static_cast<std::size_t>(names.size()));
         QObject::connect(
@@ -102,6 +106,7 @@ protected:
     FakeClock m_clock; // no time passes by itself
     SshAccess::Options m_options;
     HostMachine m_machine;
+    QString m_notAgreed;
     bool m_isAgreed = true;
     std::unique_ptr<SshAccess> m_access;
     std::unique_ptr<HostCollection> m_collection;
@@ -139,6 +144,16 @@ TEST_F(SshAccessTest, RunsNothingWithoutAnAgreement)
     m_options.program = m_sshd.wrapper("touch " + m_sshd.path(u"started"_s).toUtf8());
     EXPECT_THAT(failure(), HasSubstr("nobody has agreed"));
     EXPECT_FALSE(QFile::exists(m_sshd.path(u"started"_s)));
+}
+
+TEST_F(SshAccessTest, LeavesOutOnlyWhatIsNotAgreed)
+{
+    m_notAgreed = u"load"_s;
+    writeTool(u"sysctl"_s, "echo value");
+    collect({u"kernel"_s, u"load"_s});
+    EXPECT_EQ(m_outcomes[u"kernel"_s].status, Status::Ok);
+    EXPECT_THAT(reason(u"load"_s), HasSubstr("nobody has agreed"));
+    EXPECT_FALSE(m_outputs.contains(u"load"_s));
 }
 
 TEST_F(SshAccessTest, TellsWhyThereIsNoLogin)

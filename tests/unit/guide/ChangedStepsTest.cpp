@@ -25,7 +25,10 @@ struct FormerUpgrade : RolloutBench
     {
         ASSERT_EQ(std::erase_if(former.steps, [&id](const ProcedureStep &step) { return step.id == id; }), 1U);
     }
-    void rename(const QString &id, const QString &to) { std::ranges::find(former.steps, id, &ProcedureStep::id)->id = to; }
+    void rename(const QString &id, const QString &to)
+    {
+        std::ranges::find(former.steps, id, &ProcedureStep::id)->id = to;
+    }
     /// Until the step has begun, or the first one after it that has to wait.
     void runUntil(const QString &id)
     {

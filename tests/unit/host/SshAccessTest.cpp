@@ -30,7 +30,7 @@ protected:
         SshAccess::Options options;
         options.program = script.fileName();
         m_access = std::make_unique<SshAccess>(
-            m_clock, [](const HostMachine &) { return true; }, options);
+            m_clock, [](const HostMachine &, const HostCommand &) { return true; }, options);
     }
     QStringList started() const
     {

@@ -54,6 +54,25 @@ TEST(HostAgreement, BindsTheWayAndEveryCommand)
     }
 }
 
+TEST(HostAgreement, OnlyANewOrChangedCommandWaits)
+{
+    const HostMachine machine = machineOf(fileWith(R"("ssh": "mm@app1")").settings(TargetId{0}), {});
+    Agreement former = agreementOn(machine);
+    former.name.replace(u"journalctl"_s, u"journalctl --former"_s);
+    Agreements agreements;
+    agreements.agreeForThisRun({former});
+    EXPECT_FALSE(agreements.covers(agreementOn(machine)));
+    const std::vector<Agreement> awaited = awaitedHostAgreements(fileWith(R"("ssh": "mm@app1")"), agreements);
+    ASSERT_THAT(awaited, SizeIs(1));
+    EXPECT_TRUE(awaited[0].name.contains(u"journalctl") && !awaited[0].name.contains(u'\n'));
+    HostMachine other = machine;
+    other.login = u"root@app1"_s;
+    for (const HostCommand &command : hostCommands(machine)) {
+        EXPECT_EQ(agreedCommands(agreements)(machine, command), command.name != u"journal");
+        EXPECT_FALSE(agreedCommands(agreements)(other, command));
+    }
+}
+
 TEST(HostAgreement, IsOnlyNeededWhereTheFileAllowsSsh)
 {
     EXPECT_THAT(hostAgreementsFor(fileWith(R"("ssh": false)")), IsEmpty());
