@@ -7,6 +7,7 @@ set(ROLLCALL_UNITY_SIZE 20)
 set(ROLLCALL_COMPILED_ALONE
     app/commands/ReplayCommand.cpp
     app/health/state/Coverage.cpp
+    tests/live/commands/TypedInputTest.cpp
     tests/unit/demo/MessagingTest.cpp
     tests/unit/products/GitLabReportTest.cpp
     tests/unit/products/GitLabTest.cpp
