@@ -4,6 +4,9 @@
 rollcall_room(base base DEPENDS Qt6::Core)
 rollcall_room(redaction redaction DEPENDS rollcall_base)
 rollcall_room(cluster cluster DEPENDS rollcall_base Qt6::Network)
+set(resources ${CMAKE_SOURCE_DIR}/resources)
+file(GLOB knowledge CONFIGURE_DEPENDS ${resources}/products/*.json)
+qt_add_resources(rollcall_cluster knowledge PREFIX / BASE ${resources} FILES ${knowledge})
 rollcall_room(secrets secrets DEPENDS rollcall_base)
 if(ROLLCALL_FUZZ)
   # No fuzz target reads a secret: that build needs neither the desktop's bus nor its keychain.
@@ -42,7 +45,7 @@ find_package(PkgConfig REQUIRED)
 pkg_check_modules(ROLLCALL_ZIP REQUIRED IMPORTED_TARGET libzip)
 pkg_check_modules(ROLLCALL_GPGME REQUIRED IMPORTED_TARGET gpgme)
 target_link_libraries(rollcall_bundle PRIVATE PkgConfig::ROLLCALL_ZIP PkgConfig::ROLLCALL_GPGME ZLIB::ZLIB)
-rollcall_room(products products DEPENDS rollcall_health rollcall_bundle)
+rollcall_room(products products DEPENDS rollcall_health)
 rollcall_room(trust trust DEPENDS rollcall_products rollcall_host rollcall_secrets)
 rollcall_room(watch watch DEPENDS rollcall_trust rollcall_history rollcall_guide rollcall_bundle)
 

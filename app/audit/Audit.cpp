@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/Audit.h"
 
+#include "cluster/ProductProfile.h"
 #include "audit/AuditInput.h"
 
 #include <QJsonArray>
@@ -20,12 +21,12 @@ std::vector<Check> judge(const ClusterState &state, const HostAnswers &answers, 
                          unsigned matters, unsigned blocks)
 {
     const AuditInput input(state, answers, wording);
-    const bool isMattermost = input.file().product == "mattermost"_L1;
+    const bool hasSettingsAudit = profileOf(input.file().product).hasSettingsAudit;
     std::vector<Check> checks;
     for (const auto rows :
          {nodeChecks(), clusterChecks(), samenessChecks(), dataChecks(), proxyChecks(), nginxChecks(), hostChecks()}) {
         for (const AuditRow &row : rows) {
-            if ((row.isOfMattermost && !isMattermost) || (matters != 0 && (row.matters & matters) == 0))
+            if ((row.isOfMattermost && !hasSettingsAudit) || (matters != 0 && (row.matters & matters) == 0))
                 continue;
             Verdict verdict = row.judge(input);
             Check check;
@@ -34,7 +35,7 @@ std::vector<Check> judge(const ClusterState &state, const HostAnswers &answers, 
             check.message = std::move(verdict.message);
             check.evidence = std::move(verdict.evidence);
             // The sources are Mattermost's documents and mean nothing for other products.
-            if (isMattermost)
+            if (hasSettingsAudit)
                 check.source =
                     u"%1: %2"_s.arg(QString::fromUtf8(row.source.page), QString::fromUtf8(row.source.heading));
             check.isBlocking = (row.blocks & blocks) != 0;

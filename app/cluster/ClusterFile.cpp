@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/ClusterFile.h"
 
+#include "cluster/ProductProfile.h"
 #include "base/NamedFile.h"
 #include "base/SavedFile.h"
 #include "base/TypedText.h"
@@ -159,35 +160,11 @@ TlsSettings folded(TlsSettings tls, const TlsSettings &own)
     return tls;
 }
 
-std::chrono::milliseconds startupGraceOf(const QString &product)
-{
-    return product.startsWith("wso2-"_L1) ? 120s : 0s;
-}
-
 /// The node's value, else the cluster's, else the product's documented default. The cluster's value only applies to
 /// nodes of the cluster's own product.
 InstallSettings installOf(const ClusterFile &file, const QString &product, const std::optional<InstallSettings> &own)
 {
-    using Kind = InstallSettings::Kind;
-    struct Row
-    {
-        QLatin1StringView product;
-        Kind kind;
-        QLatin1StringView path;
-        QLatin1StringView service;
-    };
-    static constexpr Row rows[] = {
-        {"mattermost"_L1, Kind::Tarball, "/opt/mattermost"_L1, "mattermost"_L1},
-        {"gitlab"_L1, Kind::Package, "/opt/gitlab"_L1, "gitlab-runsvdir"_L1},
-        {"portus"_L1, Kind::Docker, "/srv/Portus"_L1, "portus"_L1},
-        {"wso2-apim"_L1, Kind::Tarball, "/opt/wso2am"_L1, "wso2am"_L1},
-        {"wso2-mi"_L1, Kind::Tarball, "/opt/wso2mi"_L1, "wso2mi"_L1},
-    };
-    InstallSettings install{Kind::Package, u"/opt"_s, product};
-    for (const Row &row : rows) {
-        if (product == row.product)
-            install = {row.kind, row.path, row.service};
-    }
+    InstallSettings install = profileOf(product).install;
     const auto take = [&install](const std::optional<InstallSettings> &written) {
         if (!written)
             return;
@@ -224,7 +201,7 @@ TargetSettings ClusterFile::settings(TargetId id) const
     if (isProxy(id)) {
         folding.isProxy = true;
         folding.url = publicUrl;
-        folding.startupGrace = startupGrace.value_or(startupGraceOf(product));
+        folding.startupGrace = startupGrace.value_or(profileOf(product).startupGrace);
         folding.install = {InstallSettings::Kind::Package, u"/etc/nginx"_s, u"nginx"_s};
         return folding;
     }
@@ -234,8 +211,9 @@ TargetSettings ClusterFile::settings(TargetId id) const
     folding.url = node.url;
     if (!node.product.isEmpty())
         folding.product = node.product;
+    const ProductProfile &profile = profileOf(folding.product);
     folding.role = node.role;
-    folding.portOffset = node.portOffset.value_or(folding.product == "wso2-mi"_L1 ? 10 : 0);
+    folding.portOffset = node.portOffset.value_or(profile.portOffset.value_or(0));
     folding.connectTo = node.connectTo;
     if (node.token)
         folding.token = node.token;
@@ -247,19 +225,18 @@ TargetSettings ClusterFile::settings(TargetId id) const
     folding.interval = node.interval.value_or(interval);
     folding.timeout = node.timeout.value_or(timeout);
     const auto grace = node.startupGrace ? node.startupGrace : startupGrace;
-    folding.startupGrace = grace.value_or(startupGraceOf(folding.product));
+    folding.startupGrace = grace.value_or(profile.startupGrace);
 
     folding.install = installOf(*this, folding.product, node.install);
     if (node.ssh)
         folding.ssh = node.ssh->isEmpty() ? sshHostOf(node.url, node.connectTo) : *node.ssh;
 
-    const bool isMattermost = folding.product == "mattermost"_L1;
     // The cluster's values only apply to its own product: a load balancer among the nodes has no gossip port.
     const bool inherits = folding.product == product;
     const auto metricsWritten = node.metrics || !inherits ? node.metrics : metrics;
     const auto gossipWritten = node.gossip || !inherits ? node.gossip : gossip;
-    folding.metrics = metricsWritten || !isMattermost ? enabled(metricsWritten) : MetricsSettings{};
-    folding.gossip = gossipWritten || !isMattermost ? enabled(gossipWritten) : GossipSettings{};
+    folding.metrics = metricsWritten || !profile.hasMetrics ? enabled(metricsWritten) : MetricsSettings{};
+    folding.gossip = gossipWritten || !profile.hasGossip ? enabled(gossipWritten) : GossipSettings{};
     folding.gossipIsWritten = gossipWritten.has_value();
     if (folding.gossip && !folding.gossip->key && inherits && gossip)
         folding.gossip->key = gossip->key;

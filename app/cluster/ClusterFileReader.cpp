@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/ProductProfile.h"
 #include "cluster/ClusterReading.h"
 #include "cluster/FieldForms.h"
 #include "cluster/FileText.h"
@@ -258,7 +259,7 @@ Node readNode(FaultList &faults, const JsonAt &at, const ClusterFile &file)
     const QString product = node.product.isEmpty() ? file.product : node.product;
     assign(node.url, readUrlAt(object, "url"_L1, product));
     assign(node.role, object.word("role"_L1, roleWords()));
-    if (!node.role.isEmpty() && product != "wso2-apim"_L1)
+    if (!node.role.isEmpty() && !profileOf(product).hasRoles)
         object.fault("role"_L1, FileText::tr("expected no role: only nodes of the product wso2-apim have one"));
     // WSO2's default ports, the only ones that are shifted, are below 10000; the sum must be a valid port.
     assign(node.portOffset, object.integer("portOffset"_L1, 0, 55000));
@@ -461,7 +462,7 @@ QString faultLines(const QString &fileName, const std::vector<FileFault> &faults
 
 std::optional<QUrl> readUrlAt(const ObjectReading &object, QLatin1StringView key, const QString &product)
 {
-    const bool isGeneric = product == "generic"_L1;
+    const bool isGeneric = profileOf(product).isAnyServer;
     const auto text = object.text(key, nullptr, FileText::tr("a URL"));
     if (!text)
         return {};

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/ClusterKeys.h"
 
+#include "cluster/ProductProfile.h"
 #include "cluster/ClusterFile.h"
 
 #include <array>
@@ -13,8 +14,12 @@ using namespace Qt::StringLiterals;
 
 const QStringList &ClusterFile::products()
 {
-    static const QStringList words{u"mattermost"_s, u"gitlab"_s,  u"portus"_s,
-                                   u"wso2-apim"_s,  u"wso2-mi"_s, u"generic"_s};
+    static const QStringList words = [] {
+        QStringList names;
+        for (const ProductProfile &profile : productProfiles())
+            names.append(profile.name);
+        return names;
+    }();
     return words;
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/NodeAddress.h"
 
+#include "cluster/ProductProfile.h"
 #include "cluster/ClusterFile.h"
 
 #include <QHostAddress>
@@ -33,9 +34,8 @@ QString addressKey(const ClusterFile &file, const Node &node)
     const QString server = hostAndPort(url);
     const QString connectTo = node.connectTo.isEmpty() ? server : hostAndPort(QUrl(u"http://"_s + node.connectTo));
     const QString path = url.path() == "/"_L1 ? QString() : url.path();
-    // Only the ports of WSO2's products are shifted.
-    const int standard = product == "wso2-mi"_L1 ? 10 : 0;
-    const int offset = product.startsWith("wso2-"_L1) ? node.portOffset.value_or(standard) : 0;
+    const std::optional<int> standard = profileOf(product).portOffset;
+    const int offset = standard ? node.portOffset.value_or(*standard) : 0;
     return QStringList{url.scheme(), server, connectTo, path, url.query(), QString::number(offset)}.join(u'\n');
 }
 

@@ -369,7 +369,7 @@ Result<Invocation> readCommand(Invocation invocation, const QString &name, const
         if (invocation.kind != Invocation::Kind::Demo && !parser.isSet(u"demo"_s))
             return usage(u"--product goes with --demo; a cluster file says its product itself"_s, name);
     }
-    const bool hasMattermost = invocation.product == "mattermost"_L1 || invocation.product == "mixed"_L1;
+    const bool hasMattermost = DemoCluster::hasMattermost(invocation.product);
     if (invocation.kind != Invocation::Kind::Window && parser.isSet(u"gossip"_s)) {
         invocation.gossip = parser.value(u"gossip"_s);
         if (!DemoCluster::gossipModes().contains(invocation.gossip))

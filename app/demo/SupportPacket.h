@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "cluster/ProductProfile.h"
+
 #include <QByteArray>
 #include <utility>
 #include <vector>

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "host/HostCommand.h"
 
+#include "cluster/ProductProfile.h"
 #include "base/ShellQuoting.h"
 
 #include <QStringList>
@@ -129,16 +130,15 @@ void addMachine(CommandList &list, const HostMachine &machine, bool isContainer)
                      u"ss -Hltun \"%1\" && echo \"PortsAsked=%2\""_s.arg(filter.join(u" or "_s), ports.join(u' ')));
 }
 
-void addGitLab(CommandList &list)
+void addOwnServices(CommandList &list, const ProductProfile &profile)
 {
     // Without root it prints warnings instead of states.
-    HostCommand &status = list.add(u"gitlab-status"_s, u"state of GitLab's services"_s, u"{sudo}gitlab-ctl status"_s);
+    HostCommand &status = list.add(profile.name + u"-status"_s, u"state of %1's services"_s.arg(profile.displayName), u"{sudo}"_s + profile.host.status);
     status.shell = u"[ \"$(id -u)\" = 0 ] && "_s + status.shell;
-    for (const QString &log : {u"gitlab-rails/exceptions_json.log"_s, u"puma/puma_stderr.log"_s, u"sidekiq/current"_s,
-                               u"gitlab-workhorse/current"_s, u"nginx/gitlab_error.log"_s}) {
+    for (const QString &log : profile.host.logs) {
         const QString part = log.section(u'/', 0, 0);
         list.addLog(part, part + u".log"_s, u"newest part of the log of "_s + part,
-                    u"{sudo}tail -c %1 /var/log/gitlab/"_s + log);
+                    u"{sudo}tail -c %1 "_s + profile.host.logFolder + u'/' + log);
     }
 }
 
@@ -153,7 +153,7 @@ HostMachine machineOf(const TargetSettings &settings, const QString &jumpHost)
                         .install = settings.install,
                         .ports = {settings.url.port(settings.url.scheme() == "https"_L1 ? 443 : 80)},
                         .dataFolder = settings.install.path + u"/data"_s};
-    if (settings.gossip || settings.product == "mattermost"_L1)
+    if (settings.gossip || profileOf(settings.product).hasGossip)
         machine.ports.push_back(settings.gossip ? settings.gossip->port : GossipSettings{}.port);
     return machine;
 }
@@ -162,28 +162,26 @@ std::vector<HostCommand> hostCommands(const HostMachine &machine)
 {
     const bool isContainer = machine.install.kind == InstallSettings::Kind::Docker;
     // The default of a generic node names no real service.
-    const bool hasService = machine.product != "generic"_L1 || machine.install.service != machine.product;
+    const bool hasService = !profileOf(machine.product).isAnyServer || machine.install.service != machine.product;
     CommandList list(machine);
     if (hasService && isContainer)
         addContainer(list);
     else if (hasService)
         addService(list);
     addMachine(list, machine, isContainer);
-    if (machine.product == "mattermost"_L1) {
-        const QString program = isContainer ? u"/proc/$({sudo}docker inspect -f \"{{.State.Pid}}\" {service})/root"_s
-                                              "{path}/bin/mattermost"_s
-                                            : u"{path}/bin/mattermost"_s;
+    const ProductProfile &profile = profileOf(machine.product);
+    const ProductProfile::Host &host = profile.host;
+    if (!host.program.isEmpty()) {
+        const QString root = isContainer ? u"/proc/$({sudo}docker inspect -f \"{{.State.Pid}}\" {service})/root"_s : QString();
         list.addForAudit(u"capabilities"_s, u"whether the server may use ports below 1024"_s,
-                         u"test -e %1 && c=$(getcap %1) && echo \"Capabilities=$c\""_s.arg(program));
-        list.addLog(u"log"_s, u"mattermost.log"_s, u"newest part of the server's log"_s,
-                    isContainer ? u"{sudo}docker cp {service}:{path}/logs/mattermost.log - | tar -xOf - | tail -c %1"_s
-                                : u"{sudo}tail -c %1 {path}/logs/mattermost.log"_s);
-    } else if (machine.product.startsWith("wso2-"_L1) && !isContainer) {
-        list.addLog(u"log"_s, u"wso2carbon.log"_s, u"newest part of the server's log"_s,
-                    u"{sudo}tail -c %1 {path}/repository/logs/wso2carbon.log"_s);
-    } else if (machine.product == "gitlab"_L1 && !isContainer) {
-        addGitLab(list);
+                         u"test -e %1 && c=$(getcap %1) && echo \"Capabilities=$c\""_s.arg(root + u"{path}"_s + host.program));
     }
+    if (!host.log.isEmpty() && (!isContainer || host.isLogInContainer)) {
+        QString tail = isContainer ? u"{sudo}docker cp {service}:{file} - | tar -xOf - | tail -c %1"_s : u"{sudo}tail -c %1 {file}"_s;
+        list.addLog(u"log"_s, host.log.section(u'/', -1), u"newest part of the server's log"_s, tail.replace("{file}"_L1, u"{path}"_s + host.log));
+    }
+    if (!host.status.isEmpty() && !isContainer)
+        addOwnServices(list, profile);
     return list.take();
 }
 

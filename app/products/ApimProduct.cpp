@@ -221,6 +221,11 @@ void readDatasources(const HttpResult &http, Observation &observation)
 class ApimProduct final : public Product
 {
 public:
+    bool recognises(const HttpResult &answer, const QJsonObject &) const override
+    {
+        return answer.body.contains("return>WSO2 API Manager");
+    }
+
     QStringList remarks(const TargetSettings &settings) const override
     {
         QStringList lines;

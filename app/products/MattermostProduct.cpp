@@ -9,6 +9,11 @@ namespace {
 class MattermostProduct final : public Product
 {
 public:
+    bool recognises(const HttpResult &answer, const QJsonObject &json) const override
+    {
+        return json.contains(u"status") && !answer.header("X-Version-Id").isEmpty();
+    }
+
     bool wanted(const ProbeSpec &probe, const ClusterFile &file,
                 const std::vector<const TargetFacts *> &all) const override
     {

@@ -225,6 +225,13 @@ std::optional<Secret> tokenOf(const HttpResult &login)
 
 class MicroIntegratorProduct final : public Product
 {
+public:
+    bool recognises(const HttpResult &, const QJsonObject &json) const override
+    {
+        return json.contains(u"update_level") || json.contains(u"Faulty CAPPs") ||
+        (json.size() == 2 && json[u"status"].toString() == u"ready" && json[u"version"].toString() == u"4.0.0");
+    }
+
 private:
     /// What the node's URL points to, judging by its port.
     enum class Url { Internal, Traffic, Management };

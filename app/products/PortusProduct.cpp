@@ -165,6 +165,13 @@ void readVersion(const HttpResult &http, Observation &observation)
 
 class PortusProduct final : public Product
 {
+public:
+    bool recognises(const HttpResult &answer, const QJsonObject &) const override
+    {
+        return answer.header("Access-Control-Allow-Headers").toLower().contains("portus-auth");
+    }
+
+private:
     std::vector<ProbeSpecPtr> ownProbes(const ClusterFile &file, TargetId id,
                                         const Credentials &credentials) const override
     {

@@ -2,13 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "probe/ProbeResult.h"
+#include "probe/CollectOffer.h"
 #include "base/Secret.h"
-#include "bundle/collect/BundleSource.h"
 #include "cluster/ClusterFile.h"
 #include "health/state/Observation.h"
 #include "health/state/TargetFacts.h"
 #include "probe/ProbeSpec.h"
 
+#include <QJsonObject>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -47,6 +49,9 @@ public:
     /// The probes of one target: the product's own and the matching ones of `probes[]`. The target may be the proxy;
     /// see `settings.isProxy`.
     std::vector<ProbeSpecPtr> probes(const ClusterFile &file, TargetId target, const Credentials &credentials) const;
+
+    /// Whether only this product gives such an answer, to any path. `json` is its body, if that is an object.
+    virtual bool recognises(const HttpResult &answer, const QJsonObject &json) const;
 
     /// Interprets an answer. Accepts any input.
     Observation read(const Answer &answer) const;

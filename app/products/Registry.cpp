@@ -9,7 +9,8 @@ using namespace Qt::StringLiterals;
 
 namespace rollcall {
 
-// A product is one source file without a header, which ends with its accessor function, and one line here.
+// A product is one source file without a header, which ends with its accessor function, its profile in
+// resources/products, and one line here.
 #define ROLLCALL_PRODUCTS(PRODUCT)                                                                                     \
     PRODUCT("mattermost", mattermostProduct)                                                                           \
     PRODUCT("gitlab", gitLabProduct)                                                                                   \
@@ -79,6 +80,11 @@ std::vector<CollectRequest> Product::ownCollection(const ClusterFile &, TargetId
 Observation Product::read(const Answer &answer) const
 {
     return answer.spec->expectation ? expectations::read(answer) : readOwn(answer);
+}
+
+bool Product::recognises(const HttpResult &, const QJsonObject &) const
+{
+    return false;
 }
 
 bool Product::wanted(const ProbeSpec &, const ClusterFile &, const std::vector<const TargetFacts *> &) const

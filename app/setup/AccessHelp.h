@@ -16,6 +16,7 @@ struct AccessHelp
     QString commands;
     QString grant; ///< what to do if the credential lacks a right
     QString grantCommand;
+    QString notAllowed; ///< what to do about a 404 from its health check; empty: it answers any address
 
     static AccessHelp of(const QString &product);
     /// What a probe reads with a credential. Empty if its answer proves nothing about the credential.

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "setup/ConnectionReport.h"
 
+#include "cluster/ProductProfile.h"
+#include "setup/AccessHelp.h"
 #include "base/PlainText.h"
 #include "net/HttpClient.h"
 #include "setup/Recognition.h"
@@ -149,16 +151,17 @@ void ConnectionReport::addAnswer(const TargetSettings &target, const HttpResult 
     }
     const bool isProduct = recognisedProduct(result) == target.product;
     const QString status = tr("Answers with status %1").arg(result.status);
-    if (target.product == u"gitlab" && result.status == 404) {
+    const QString notAllowed = AccessHelp::of(target.product).notAllowed;
+    if (!notAllowed.isEmpty() && result.status == 404) {
         add(Step::Http, status, Mark::Warning);
-        advice = tr("Add this computer's address to gitlab_rails['monitoring_whitelist'] in gitlab.rb.");
+        advice = notAllowed;
     } else if (isProduct && result.status >= 400) {
         add(Step::Http, status, Mark::Warning);
     } else if (result.status >= 400) {
         fail(Step::Http, status, tr("Check the port, and that the service is running."));
-    } else if (isProduct || target.product == u"generic") {
+    } else if (isProduct || profileOf(target.product).isAnyServer) {
         add(Step::Http, tr("Answers in %1 ms").arg(result.timings.total.count() / 1000 + 1));
-    } else if (target.product == u"mattermost" || result.status >= 300) {
+    } else if (profileOf(target.product).hasOwnHeaders || result.status >= 300) {
         fail(Step::Http, tr("Answers, but not like the expected product"), tr("Check the address and the product."));
     } else {
         add(Step::Http, status);

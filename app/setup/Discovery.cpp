@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "setup/Discovery.h"
 
+#include "cluster/ProductProfile.h"
+#include "setup/AccessHelp.h"
 #include "cluster/FieldForms.h"
 #include "gossip/MembershipQuery.h"
 #include "net/SystemProxy.h"
@@ -51,7 +53,7 @@ struct Discovery::Entry : FoundServer
     std::unique_ptr<TcpConnect> gossip;
     std::unique_ptr<ConnectionTest> test;
 
-    bool isRecognised() const { return !node.product.isEmpty() && node.product != u"generic"; }
+    bool isRecognised() const { return !node.product.isEmpty() && !profileOf(node.product).isAnyServer; }
     bool lists(const Entry &other) const
     {
         return other.namedBy == this || std::ranges::find(members, &other) != members.end();
@@ -221,7 +223,7 @@ void Discovery::answered(Entry &entry, const HttpResult &result)
     if (!recognised.isEmpty())
         entry.node.product = recognised;
     const bool isReadiness =
-        entry.node.product == u"gitlab" && entry.paths.value(0).startsWith(u"/-/") && result.answered();
+        !AccessHelp::of(entry.node.product).notAllowed.isEmpty() && entry.paths.value(0) == profileOf(entry.node.product).recognitionPath && result.answered();
     const bool isKnown = isReadiness || (!recognised.isEmpty() && result.status != 404);
     if (!isKnown && result.status > 0 && !entry.paths.isEmpty()) {
         entry.paths.removeFirst();
@@ -277,7 +279,7 @@ bool Discovery::useSiteName(Entry &entry, const HttpResult &result)
 
 void Discovery::identify(Entry &entry, const HttpResult &result)
 {
-    if (entry.node.product != u"mattermost")
+    if (!profileOf(entry.node.product).hasClientConfig)
         return explore(entry, result);
     auto request = std::make_shared<HttpRequest>(requestTo(entry, u"/api/v4/config/client"_s));
     request->url.setQuery(u"format=old"_s);
@@ -296,7 +298,7 @@ void Discovery::explore(Entry &entry, const HttpResult &result)
         entry.isBalancer = true;
         follow(entry, nodesBehind(result), Source::Balancer);
         sampleBalancer(entry, BalancerSamples);
-    } else if (entry.node.product == u"mattermost" && !entry.hasListed && entry.source != Source::Gossip &&
+    } else if (profileOf(entry.node.product).hasGossip && !entry.hasListed && entry.source != Source::Gossip &&
                entry.source != Source::MemberList) {
         askGossip(entry);
     } else {
@@ -481,8 +483,8 @@ void Discovery::tryCredential(const TypedCredential &credential)
     if (isBusy())
         return;
     keepCluster();
-    const bool isMattermost = product() == u"mattermost";
-    const bool isSession = isMattermost && !credential.user.isEmpty();
+    const bool hasMemberList = profileOf(product()).hasMemberList;
+    const bool isSession = hasMemberList && !credential.user.isEmpty();
     ClusterFile single = m_shared;
     single.product = product();
     setKeychainCredential(single, u"typed"_s, credential.user);
@@ -494,7 +496,7 @@ void Discovery::tryCredential(const TypedCredential &credential)
         Entry *entry = each.get();
         if (!entry->isChosen || !entry->isRecognised() || entry->node.product != single.product)
             continue;
-        if (!asked && entry->node.product == u"mattermost")
+        if (!asked)
             asked = entry;
         // A wrong password that is tried on every node locks the account.
         if (isSession || entry->isBalancer || (!credential.user.isEmpty() && std::exchange(hasTried, true)))
@@ -508,7 +510,7 @@ void Discovery::tryCredential(const TypedCredential &credential)
             Q_EMIT changed();
         });
     }
-    if (isMattermost && asked) {
+    if (hasMemberList && asked) {
         m_lookup = std::make_unique<MemberLookup>(
             m_means.http, requestTo(*asked), credential, [this, asked](const MemberLookup::Found &found) {
                 if (!found.members.empty())

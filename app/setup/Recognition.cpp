@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "setup/Recognition.h"
 
+#include "cluster/ProductProfile.h"
+#include "products/Product.h"
+
 #include <QHostAddress>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -50,9 +53,11 @@ QList<QUrl> urlsToTry(const PastedNode &node, const QUrl &sibling)
 
 QStringList recognitionPaths(int port)
 {
-    QStringList paths{u"/api/v4/system/ping"_s, u"/-/readiness"_s, u"/api/v1/_ping"_s, u"/services/Version"_s,
-                      u"/healthz"_s};
-    paths.move(port == 3000 ? 2 : port == 9443 || port == 9763 ? 3 : port == 9201 || port == 9191 ? 4 : 0, 0);
+    QStringList paths;
+    for (const ProductProfile &profile : productProfiles()) {
+        if (!profile.recognitionPath.isEmpty())
+            paths.insert(profile.recognitionPorts.contains(port) ? 0 : paths.size(), profile.recognitionPath);
+    }
     return paths;
 }
 
@@ -60,18 +65,10 @@ QString recognisedProduct(const HttpResult &answer)
 {
     const QByteArray body = answer.body.left(qsizetype{64} * 1024);
     const QJsonObject json = QJsonDocument::fromJson(body).object();
-    if (json.contains(u"status") && !answer.header("X-Version-Id").isEmpty())
-        return u"mattermost"_s;
-    if (!answer.header("X-Gitlab-Meta").isEmpty() || json.contains(u"master_check") || json.contains(u"db_check") ||
-        json == QJsonObject{{u"error"_s, u"404 Not Found"_s}})
-        return u"gitlab"_s;
-    if (answer.header("Access-Control-Allow-Headers").toLower().contains("portus-auth"))
-        return u"portus"_s;
-    if (body.contains("return>WSO2 API Manager"))
-        return u"wso2-apim"_s;
-    if (json.contains(u"update_level") || json.contains(u"Faulty CAPPs") ||
-        (json.size() == 2 && json[u"status"].toString() == u"ready" && json[u"version"].toString() == u"4.0.0"))
-        return u"wso2-mi"_s;
+    for (const QString &name : ClusterFile::products()) {
+        if (const Product *product = productNamed(name); product && product->recognises(answer, json))
+            return name;
+    }
     return {};
 }
 
@@ -84,7 +81,7 @@ bool showsBalancer(const HttpResult &answer, bool isProxied)
         return true;
     const QString product = recognisedProduct(answer);
     // Mattermost itself sends no Server header, whereas GitLab brings its own nginx.
-    if (product == u"mattermost" && !answer.header("Server").isEmpty())
+    if (profileOf(product).hasOwnHeaders && !answer.header("Server").isEmpty())
         return true;
     if (isProxied)
         return false;

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/Words.h"
 
+#include "cluster/ProductProfile.h"
+
 #include <QCoreApplication>
 #include <QLocale>
 
@@ -134,19 +136,10 @@ QString plannedWord()
 
 QString product(const QString &name)
 {
-    if (name == u"mattermost")
-        return QStringLiteral("Mattermost");
-    if (name == u"gitlab")
-        return QStringLiteral("GitLab");
-    if (name == u"portus")
-        return QStringLiteral("Portus");
-    if (name == u"wso2-apim")
-        return QStringLiteral("WSO2 API Manager");
-    if (name == u"wso2-mi")
-        return QStringLiteral("WSO2 Micro Integrator");
-    if (name == u"generic")
+    const ProductProfile &profile = profileOf(name);
+    if (profile.isAnyServer)
         return Words::tr("Generic");
-    return name;
+    return profile.displayName.isEmpty() ? name : profile.displayName;
 }
 
 QString role(const QString &name)

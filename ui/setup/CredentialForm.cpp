@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/setup/CredentialForm.h"
 
+#include "cluster/ProductProfile.h"
 #include "secrets/TypedSecret.h"
 #include "ui/setup/ConnectionReportView.h"
 #include "ui/widgets/Speech.h"
@@ -49,7 +50,7 @@ CredentialForm::CredentialForm(const Theme &theme, Discovery &discovery)
     row->addWidget(m_once);
     row->addStretch();
     m_once->setObjectName(u"once"_s);
-    m_once->setVisible(m_product == u"mattermost");
+    m_once->setVisible(profileOf(m_product).hasMemberList);
     QWidgetList help{paragraph(m_help.steps)};
     if (!m_help.commands.isEmpty())
         help += command(theme, m_help.commands);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/setup/FoundServersView.h"
 
+#include "cluster/ProductProfile.h"
 #include "cluster/FieldForms.h"
 #include "ui/models/Words.h"
 #include "ui/setup/ConnectionReportView.h"
@@ -159,7 +160,7 @@ QString FoundServersView::doubtAbout(const FoundServer &server)
     case FoundServer::Doubt::None:
         break;
     case FoundServer::Doubt::OtherProduct:
-        return server.node.product == u"generic" ? tr("Answers, but no product was recognised")
+        return profileOf(server.node.product).isAnyServer ? tr("Answers, but no product was recognised")
                                                  : tr("Another product: %1").arg(words::product(server.node.product));
     case FoundServer::Doubt::OtherCluster:
         return tr("Belongs to another cluster");

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/setup/SetupDialog.h"
 
+#include "cluster/ProductProfile.h"
 #include "base/TypedText.h"
 #include "secrets/SecretVault.h"
 #include "ui/help/Help.h"
@@ -247,7 +248,7 @@ void SetupDialog::refresh()
     m_next->setText(m_step == Step::Save ? tr("&Save and Watch") : tr("&Next"));
     const bool hasAccess = m_access && !m_access->isIncomplete();
     // Mattermost lists its nodes to a token, so its load balancer is enough to go on.
-    const bool isComplete = m_step == Step::Nodes    ? !file.nodes.empty() || file.product == u"mattermost"
+    const bool isComplete = m_step == Step::Nodes    ? !file.nodes.empty() || profileOf(file.product).hasMemberList
                             : m_step == Step::Access ? !file.nodes.empty() && hasAccess
                                                      : !file.nodes.empty() && !m_name->text().trimmed().isEmpty();
     m_next->setEnabled(isComplete && hasAnswer(m_discovery) && !m_isSaving && !m_discovery.isBusy());
@@ -264,7 +265,7 @@ QString SetupDialog::summary(const ClusterFile &file) const
     if (m_discovery.isBusy())
         return tr("Asking…");
     if (file.nodes.empty() && hasBalancer(m_discovery))
-        return file.product == u"mattermost"
+        return profileOf(file.product).hasMemberList
                    ? tr("This looks like a load balancer. Paste the nodes behind it, or use a token to list them.")
                    : tr("This looks like a load balancer. Paste the nodes behind it.");
     if (!hasAnswer(m_discovery))
@@ -272,7 +273,7 @@ QString SetupDialog::summary(const ClusterFile &file) const
     if (file.nodes.empty())
         return tr("Tick the nodes that you want to watch.");
     const int nodes = static_cast<int>(file.nodes.size());
-    QStringList sentences{file.product == u"generic"
+    QStringList sentences{profileOf(file.product).isAnyServer
                               ? tr("No product was recognised. Rollcall will only check that these addresses answer.")
                           : nodes == 1 ? tr("%1 with one node.").arg(words::product(file.product))
                                        : tr("%1 with %2 nodes.").arg(words::product(file.product)).arg(nodes)};

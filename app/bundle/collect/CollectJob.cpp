@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/CollectJob.h"
 
+#include "cluster/ProductProfile.h"
 #include "base/BackgroundTask.h"
 #include "bundle/collect/ClusterNames.h"
 #include "bundle/collect/HistoryCollector.h"
@@ -49,7 +50,7 @@ void addStateGaps(const ClusterState &state, Staging &staging, std::vector<Bundl
                                          : u"what needs the secret %1, which may not be sent yet"_s.arg(secret.name)});
             list(BundleFile::Status::Missing, gaps.back().reason);
         }
-        if (!settings.isProxy && !settings.token && !settings.login && settings.product != "generic"_L1)
+        if (!settings.isProxy && !settings.token && !settings.login && !profileOf(settings.product).isAnyServer)
             list(BundleFile::Status::Skipped,
                  u"the cluster file has no token or login, which logs and settings need"_s);
         if (!target->facts.reachability.isLive() &&

@@ -3,6 +3,8 @@
 // What is asked of one node by itself: whether it stopped, came back, is well, and runs what it should.
 #include "guide/gates/Judging.h"
 
+#include "cluster/ProductProfile.h"
+
 #include <QCoreApplication>
 #include <algorithm>
 
@@ -233,7 +235,7 @@ NodeResult healthy(const Judging &judging, const TargetState &node)
         return judgeHealth(*plain);
     // Of a generic node nobody knows a question for its parts.
     const Known<HealthFact> *deep = judging.fresh(node, facts.deepHealth);
-    if (!deep && node.settings.product == "generic"_L1)
+    if (!deep && profileOf(node.settings.product).isAnyServer)
         deep = plain;
     if (!deep)
         return {Verdict::Unknown,

@@ -117,7 +117,7 @@ public:
     };
     static Steps otherProductAdvice(const AdviceContext &s)
     {
-        return s.product() == "gitlab"_L1 ? Steps(rejectedByGitLab) : otherLogin;
+        return s.byProduct({{"gitlab", rejectedByGitLab}}, otherLogin);
     }
     static constexpr StepText rejectedPassword[] = {
         {QT_TR_NOOP("Correct the password that the cluster file refers to. If the account is locked, have it unlocked "
@@ -129,9 +129,8 @@ public:
     {
         if (isOfCanaryLogin(s.evidence()))
             return rejectedPassword;
-        if (!s.isAboutMattermost())
-            return otherProductAdvice(s);
-        return s.nodes().size() == 1 && s.hasPeer() ? Steps(rejectedByOne) : rejectedByAll;
+        const Steps own = s.nodes().size() == 1 && s.hasPeer() ? Steps(rejectedByOne) : rejectedByAll;
+return s.byProduct({{"mattermost", own}}, otherProductAdvice(s));
     }
 
     static constexpr StepText forbiddenAdvice[] = {
@@ -160,11 +159,8 @@ public:
     };
     static Steps forbiddenSteps(const AdviceContext &s)
     {
-        if (!s.isAboutMattermost())
-            return otherProductAdvice(s);
-        if (s.evidence().contains("setting"_L1))
-            return restrictedAdvice;
-        return lacksSecondFactor(s.evidence()) ? Steps(factorAdvice) : forbiddenAdvice;
+        const Steps own = s.has(u"setting") ? Steps(restrictedAdvice) : lacksSecondFactor(s.evidence()) ? Steps(factorAdvice) : forbiddenAdvice;
+return s.byProduct({{"mattermost", own}}, otherProductAdvice(s));
     }
 
     static constexpr StepText unlisted[] = {
@@ -190,7 +186,7 @@ public:
     };
     static Steps notAllowedAdvice(const AdviceContext &s)
     {
-        return s.product() == "gitlab"_L1 ? Steps(unlisted) : unpublished;
+        return s.byProduct({{"gitlab", unlisted}}, unpublished);
     }
 
     static constexpr Entry entries[] = {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/catalogue/AdviceContext.h"
 
+#include "cluster/ProductProfile.h"
 #include "base/ShellQuoting.h"
 #include "cluster/NodeAddress.h"
 #include "health/ConfigDifference.h"
@@ -50,24 +51,9 @@ QString urlOf(const TargetSettings &settings)
 
 QString healthPathOf(const TargetSettings &settings)
 {
-    const QString &product = settings.product;
-    if (product == "mattermost"_L1)
-        return u"/api/v4/system/ping"_s;
-    if (product == "gitlab"_L1)
-        return u"/-/health"_s;
-    if (product == "portus"_L1)
-        return u"/api/v1/_ping"_s;
-    if (product == "wso2-apim"_L1)
-        return u"/services/Version"_s;
-    if (product == "wso2-mi"_L1)
-        return u"/liveness"_s;
+    if (const QString &path = profileOf(settings.product).healthPath; !path.isEmpty())
+        return path;
     return settings.url.path().isEmpty() ? u"/"_s : settings.url.path(QUrl::FullyEncoded);
-}
-
-QString logOf(const TargetSettings &settings)
-{
-    return settings.install.path +
-           (settings.product.startsWith("wso2-"_L1) ? "/repository/logs/wso2carbon.log"_L1 : "/logs/mattermost.log"_L1);
 }
 
 /// Replaces systemd commands with their container equivalents.
@@ -179,7 +165,7 @@ QString AdviceContext::ofNode(QStringView name) const
     if (name == u"config")
         return m_node.install.path + u"/config/config.json"_s;
     if (name == u"log")
-        return logOf(m_node);
+        return m_node.install.path + profileOf(m_node.product).host.log;
     if (name == u"gossipPort")
         return QString::number(m_node.gossip ? m_node.gossip->port : GossipSettings{}.port);
     if (name == u"metrics")
@@ -225,9 +211,18 @@ QString AdviceContext::value(QStringView name) const
     return known.isString() ? known.toString() : QString();
 }
 
-bool AdviceContext::isAboutMattermost() const
+const ProductProfile &AdviceContext::profile() const
 {
-    return (m_finding.targets.empty() ? m_phrases.file()->product : m_node.product) == "mattermost"_L1;
+    return profileOf(m_finding.targets.empty() ? m_phrases.file()->product : m_node.product);
+}
+
+Steps AdviceContext::byProduct(std::initializer_list<std::pair<const char *, Steps>> listed, Steps others) const
+{
+    for (const auto &[name, steps] : listed) {
+        if (profile().name == QLatin1StringView(name) || profile().family == QLatin1StringView(name))
+            return steps;
+    }
+    return others;
 }
 
 Step AdviceContext::step(const StepText &shared) const
@@ -244,7 +239,7 @@ Step AdviceContext::step(const StepText &shared) const
         QString command = QString::fromUtf8(step.command);
         if (isContainer())
             command = forContainer(command);
-        if (m_node.product == "mattermost"_L1)
+        if (profileOf(m_node.product).logsDataSource)
             command = withLogFilter(command);
         result.command = filledCommand(command, [this](QStringView name) { return value(name); });
     }
@@ -265,7 +260,8 @@ Step AdviceContext::step(const StepText &shared) const
         break;
     }
     // Steps that suit any server cite Mattermost's pages, which do not help the users of another product.
-    if (step.source.page && (isAboutMattermost() || !QLatin1StringView(step.source.page).startsWith("Mattermost"_L1)))
+    const QLatin1StringView page(step.source.page);
+    if (!page.isEmpty() && (page.startsWith(profile().displayName) || !page.startsWith("Mattermost"_L1)))
         result.source = u"%1: %2"_s.arg(QString::fromUtf8(step.source.page), QString::fromUtf8(step.source.heading));
     return result;
 }

@@ -8,6 +8,8 @@
 
 namespace rollcall {
 
+struct ProductProfile;
+
 /// The context for advice: the finding and the setup of its nodes. Fills in the placeholders of the steps.
 class AdviceContext
 {
@@ -19,9 +21,8 @@ public:
     QString word(QStringView key) const { return m_finding.evidence.value(key).toString(); }
     bool has(QStringView key) const { return m_finding.evidence.contains(key); }
     const std::vector<TargetId> &nodes() const { return m_finding.targets; }
-    const QString &product() const { return m_node.product; }
-    bool isAboutMattermost() const;
-    bool isWso2() const { return m_node.product.startsWith(u"wso2-"); }
+    /// The steps listed for the finding's product or its family, or else `others`.
+    Steps byProduct(std::initializer_list<std::pair<const char *, Steps>> listed, Steps others) const;
     bool isContainer() const { return m_node.install.kind == InstallSettings::Kind::Docker; }
     /// The finding names all nodes of this product, and there are several: they share the cause.
     bool isEveryone() const;
@@ -33,6 +34,7 @@ public:
     Step step(const StepText &step) const;
 
 private:
+    const ProductProfile &profile() const;
     QString value(QStringView name) const;
     QString ofNode(QStringView name) const;
     QString ofProbe(QStringView name) const;

@@ -259,24 +259,12 @@ public:
     static Steps failedAdvice(const AdviceContext &s)
     {
         const QString part = s.word(u"component");
-        if (s.product() == "mattermost"_L1)
-            return mattermostAdvice(s, part);
-        if (s.product() == "gitlab"_L1)
-            return part == "database"_L1 ? Steps(gitlabDatabase)
-                   : part == "gitaly"_L1 ? Steps(gitlabGitaly)
-                                         : gitlabRedis;
-        if (s.product() == "portus"_L1)
-            return part == "database"_L1   ? Steps(portusDatabase)
-                   : part == "registry"_L1 ? Steps(portusRegistry)
-                                           : portusSide;
-        if (s.isWso2() && part.endsWith(".car"_L1))
-            return capp;
-        if (const QString reason = trafficReason(s.evidence());
-            reason == apiTraffic::Hangs || reason == "no answer in time"_L1)
-            return Wso2Steps::silentTraffic;
-        if (s.isWso2())
-            return part.startsWith("port "_L1) ? Steps(wso2Port) : wso2Store;
-        return otherPart;
+        const Steps gitlab = part == "database"_L1 ? Steps(gitlabDatabase) : part == "gitaly"_L1 ? Steps(gitlabGitaly) : gitlabRedis;
+const Steps portus = part == "database"_L1 ? Steps(portusDatabase) : part == "registry"_L1 ? Steps(portusRegistry) : portusSide;
+const QString reason = trafficReason(s.evidence());
+const bool isSilent = reason == apiTraffic::Hangs || reason == "no answer in time"_L1;
+const Steps wso2 = part.endsWith(".car"_L1) ? Steps(capp) : isSilent ? Steps(Wso2Steps::silentTraffic) : part.startsWith("port "_L1) ? Steps(wso2Port) : wso2Store;
+return s.byProduct({{"mattermost", mattermostAdvice(s, part)}, {"gitlab", gitlab}, {"portus", portus}, {"wso2", wso2}}, isSilent ? Steps(Wso2Steps::silentTraffic) : otherPart);
     }
 
     static constexpr StepText askedProbe[] = {

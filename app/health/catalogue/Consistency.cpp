@@ -344,9 +344,7 @@ public:
             return halfUpgraded;
         if (s.isContainer())
             return oldImage;
-        if (s.product() == "mattermost"_L1)
-            return oldVersion;
-        return s.product() == "gitlab"_L1 ? Steps(oldGitLab) : oldPack;
+        return s.byProduct({{"mattermost", oldVersion}, {"gitlab", oldGitLab}}, oldPack);
     }
 
     static constexpr StepText reload{
@@ -470,9 +468,8 @@ public:
     {
         if (s.word(u"setting") == "licence"_L1)
             return otherLicence;
-        if (s.product() != "mattermost"_L1)
-            return s.product() == "wso2-mi"_L1 ? Steps(otherCapps) : versionAdvice(s);
-        return s.word(u"setting").startsWith("FileSettings."_L1) ? Steps(otherStore) : otherSetting;
+        const Steps own = s.word(u"setting").startsWith("FileSettings."_L1) ? Steps(otherStore) : otherSetting;
+return s.byProduct({{"mattermost", own}, {"wso2-mi", otherCapps}}, versionAdvice(s));
     }
 
     static constexpr StepText upgradeAdvice[] = {

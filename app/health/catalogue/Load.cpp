@@ -126,7 +126,7 @@ public:
     };
     static Steps unmeasuredAdvice(const AdviceContext &s)
     {
-        return s.isAboutMattermost() ? Steps(unmeasured) : unmeasuredElsewhere;
+        return s.byProduct({{"mattermost", unmeasured}}, unmeasuredElsewhere);
     }
 
     static constexpr Entry entries[] = {

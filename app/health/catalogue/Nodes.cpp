@@ -162,17 +162,9 @@ public:
         if (kind == "reset"_L1 || kind == "closed"_L1)
             return cutOff;
         if (kind == "timeout"_L1)
-            return s.isEveryone()                   ? Steps(allSilent)
-                   : s.product() == "mattermost"_L1 ? Steps(silentMattermost)
-                   : s.isWso2()                     ? Steps(silentWso2)
-                                                    : silent;
-        if (s.product() == "wso2-mi"_L1 && s.has(u"answersOn"))
-            return unpublished;
-        if (s.isContainer())
-            return refusedByContainer;
-        if (s.product() == "gitlab"_L1)
-            return refusedByGitLab;
-        return s.product().startsWith("wso2-"_L1) ? Steps(refusedByWso2) : refused;
+            return s.isEveryone() ? Steps(allSilent) : s.byProduct({{"mattermost", silentMattermost}, {"wso2", silentWso2}}, silent);
+const Steps closed = s.isContainer() ? Steps(refusedByContainer) : s.byProduct({{"gitlab", refusedByGitLab}, {"wso2", refusedByWso2}}, refused);
+return s.has(u"answersOn") ? s.byProduct({{"wso2-mi", unpublished}}, closed) : closed;
     }
 
     static constexpr StepText migrating[] = {
@@ -200,9 +192,7 @@ public:
     };
     static Steps startingAdvice(const AdviceContext &s)
     {
-        return s.product() == "mattermost"_L1  ? Steps(migrating)
-               : s.product() == "wso2-apim"_L1 ? Steps(deploying)
-                                               : booting;
+        return s.byProduct({{"mattermost", migrating}, {"wso2-apim", deploying}}, booting);
     }
 
     static constexpr StepText draining[] = {
@@ -257,11 +247,7 @@ public:
             return refusedUrl;
         if (s.isContainer())
             return unhealthyContainer;
-        if (s.isWso2())
-            return unhealthyWso2;
-        if (s.product() == "mattermost"_L1)
-            return unhealthyMattermost;
-        return s.product() == "gitlab"_L1 ? Steps(unhealthyGitLab) : unhealthyOther;
+        return s.byProduct({{"mattermost", unhealthyMattermost}, {"gitlab", unhealthyGitLab}, {"wso2", unhealthyWso2}}, unhealthyOther);
     }
 
     static constexpr StepText restarting[] = {

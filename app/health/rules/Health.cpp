@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/rules/Rules.h"
 
+#include "cluster/ProductProfile.h"
+
 #include <algorithm>
 #include <array>
 
@@ -74,7 +76,7 @@ bool isOverThreshold(const TargetInput &target, const Rules &rules)
     if (threshold && goroutines && *goroutines > *threshold)
         return true;
     // Mattermost only reports itself unhealthy because of its database, its file store or its goroutines.
-    if (target.settings->product != "mattermost"_L1)
+    if (!profileOf(target.settings->product).hasEnhancedPing)
         return false;
     const HealthFact *health = healthOf(*target.facts);
     return health && health->healthy == false && areComponentsFine(*target.facts);
@@ -129,7 +131,7 @@ const Outcome *serverErrorOf(const TargetFacts &facts)
 int genericErrorOf(const TargetInput &target)
 {
     const auto outcome = target.facts->outcomes.find(u"http"_s);
-    const bool isKnown = target.settings->product == "generic"_L1 && outcome != target.facts->outcomes.end();
+    const bool isKnown = profileOf(target.settings->product).isAnyServer && outcome != target.facts->outcomes.end();
     return isKnown && outcome->second.status >= 400 ? outcome->second.status : 0;
 }
 
@@ -151,7 +153,7 @@ struct HangingCheck
 /// version, which the server has to query, clears the database.
 std::optional<HangingCheck> hangingCheckOf(const TargetInput &target)
 {
-    if (!target.isLive() || target.settings->product != "mattermost"_L1)
+    if (!target.isLive() || !profileOf(target.settings->product).hasEnhancedPing)
         return std::nullopt;
     const TargetFacts &facts = *target.facts;
     using Part = HangingCheck::Part;

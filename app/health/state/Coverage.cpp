@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/state/Coverage.h"
 
+#include "cluster/ProductProfile.h"
+
 #include <algorithm>
 #include <array>
 
@@ -11,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-enum class Needs { Nothing, Token, Login, TokenOrLogin };
+using Needs = ProductProfile::Needs;
 
 /// The probe that tells of one aspect of a product.
 struct Source
@@ -24,27 +26,18 @@ struct Source
 /// Besides its health and its proxy, which every product has.
 const std::vector<Source> &sourcesOf(const QString &product)
 {
-    static const std::map<QString, std::vector<Source>> products{
-        {u"mattermost"_s,
-         {{Aspect::Version, u"ping.enhanced"_s},
-          {Aspect::Membership, u"cluster.status"_s, Needs::Token},
-          {Aspect::Configuration, u"cluster.status"_s, Needs::Token},
-          {Aspect::Metrics, u"metrics"_s},
-          {Aspect::Database, u"ping.enhanced"_s},
-          {Aspect::Logs}}},
-        {u"gitlab"_s,
-         {{Aspect::Version, u"version"_s, Needs::Token},
-          {Aspect::Metrics, u"metrics"_s},
-          {Aspect::Database, u"readiness.all"_s},
-          {Aspect::Logs}}},
-        {u"portus"_s,
-         {{Aspect::Version, u"version"_s, Needs::TokenOrLogin}, {Aspect::Database, u"health"_s}, {Aspect::Logs}}},
-        {u"wso2-apim"_s, {{Aspect::Version, u"version"_s}, {Aspect::Database, u"datasources"_s}, {Aspect::Logs}}},
-        {u"wso2-mi"_s,
-         {{Aspect::Version, u"management"_s},
-          {Aspect::Configuration, u"applications"_s, Needs::Login},
-          {Aspect::Metrics, u"metrics"_s},
-          {Aspect::Logs}}}};
+    static const auto products = [] {
+        std::map<QString, std::vector<Source>> all;
+        for (const ProductProfile &profile : productProfiles()) {
+            for (const ProductProfile::AspectProbe &row : profile.coverage) {
+                for (int i = 0; i <= static_cast<int>(Aspect::Logs); ++i) {
+                    if (aspectName(static_cast<Aspect>(i)) == row.aspect)
+                        all[profile.name].push_back({static_cast<Aspect>(i), row.probe, row.needs});
+                }
+            }
+        }
+        return all;
+    }();
     static const std::vector<Source> none;
     const auto found = products.find(product);
     return found == products.end() ? none : found->second;

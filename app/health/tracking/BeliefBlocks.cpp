@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/tracking/BeliefBlocks.h"
 
+#include "cluster/ProductProfile.h"
+
 #include <algorithm>
 
 namespace rollcall {
@@ -44,7 +46,7 @@ BeliefGap gapOf(const Outcome &outcome)
 
 bool hasApiList(const TargetState &target)
 {
-    return target.settings.product == "mattermost"_L1 || target.facts.specs.contains(QString(ApiProbe));
+    return profileOf(target.settings.product).hasMemberList || target.facts.specs.contains(QString(ApiProbe));
 }
 
 BeliefGap apiGap(const TargetState &target)

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/wording/Phrases.h"
 
+#include "cluster/ProductProfile.h"
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -117,13 +119,13 @@ void SourceView::sayCuts()
     // A single node that is still seen in one direction is covered by sayLinks().
     if (loose.islands.size() < 2 && groups < 2)
         return;
-    const bool isMattermost = m_block.product == "mattermost"_L1;
+    const bool electsLeader = profileOf(m_block.product).electsLeader;
     if (shape.islands.size() == 2 && m_viewers.size() > 2 && loose.islands.size() == 2 && groups == 1) {
         const TargetId loner =
             shape.islands.front().size() == 1 ? shape.islands.front().front() : shape.islands.back().front();
         say(State::Critical,
             {tell({QT_TRANSLATE_NOOP("Wording", "{node} sees nobody and nobody sees it")}, {{"node", name(loner)}}),
-             isMattermost ? m_phrases.text({QT_TRANSLATE_NOOP("Wording", "it elects itself leader and runs the "
+             electsLeader ? m_phrases.text({QT_TRANSLATE_NOOP("Wording", "it elects itself leader and runs the "
                                                                          "scheduled jobs a second time")})
                           : QString()});
         std::erase_if(m_links, [loner](const MissingLink &link) { return link.from == loner || link.to == loner; });
@@ -147,7 +149,7 @@ void SourceView::sayCuts()
             {{"count", m_phrases.number(static_cast<int>(shape.islands.size()))}, {"islands", islands.join(u" | "_s)}});
     }
     say(State::Critical,
-        {clause, isMattermost ? m_phrases.text({QT_TRANSLATE_NOOP("Wording", "each elects its own leader "
+        {clause, electsLeader ? m_phrases.text({QT_TRANSLATE_NOOP("Wording", "each elects its own leader "
                                                                              "and runs the scheduled jobs")})
                               : QString()});
     std::map<TargetId, std::size_t> islandOf;

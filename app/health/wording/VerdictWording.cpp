@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/ProductProfile.h"
 #include "health/Causes.h"
 #include "health/Healthy.h"
 #include "health/catalogue/Entry.h"
@@ -494,7 +495,7 @@ void Verdict::sayWithoutToken()
     for (const TargetStatePtr &target : m_state.targets) {
         if (target->settings.isProxy)
             continue;
-        isTokenMissing = isTokenMissing || (target->settings.product == "mattermost"_L1 && !target->settings.token);
+        isTokenMissing = isTokenMissing || (profileOf(target->settings.product).hasMemberList && !target->settings.token);
         areListsKnown = areListsKnown && target->held && target->held->isCurrent;
     }
     if (isTokenMissing)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/wording/Wording.h"
 
+#include "cluster/ProductProfile.h"
 #include "base/PlainText.h"
 #include "health/catalogue/Entry.h"
 #include "health/wording/Phrases.h"
@@ -78,16 +79,8 @@ QString Wording::values(const ClusterFile &file, const DifferentSetting &setting
 /// What stays unknown about a node without credentials; null if they are configured or not needed.
 static const char *unknownWithoutCredentials(const TargetSettings &settings)
 {
-    if (settings.product == "mattermost"_L1 && !settings.token)
-        return QT_TRANSLATE_NOOP("Wording", "Without a token the member list, the configuration hash, the schema "
-                                            "version and the plugins are unknown.");
-    if (settings.product == "gitlab"_L1 && !settings.token)
-        return QT_TRANSLATE_NOOP("Wording", "Without a token the version is unknown.");
-    if (settings.product == "portus"_L1 && !settings.token && !settings.login)
-        return QT_TRANSLATE_NOOP("Wording", "Without a login the version is unknown.");
-    if (settings.product == "wso2-mi"_L1 && !settings.login)
-        return QT_TRANSLATE_NOOP("Wording", "Without a login the set of CApps is unknown.");
-    return nullptr;
+    const ProductProfile &profile = profileOf(settings.product);
+    return profile.lacksCredential(settings) ? profile.withoutCredential.constData() : nullptr;
 }
 
 QStringList Wording::unknowns(const ClusterState &state, TargetId target) const

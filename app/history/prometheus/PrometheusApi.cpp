@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/prometheus/PrometheusApi.h"
 
+#include "cluster/ProductProfile.h"
 #include "base/PlainText.h"
 
 #include <QHostAddress>
@@ -82,7 +83,7 @@ Match matchOf(const TargetSettings &node, const QUrl &address, const Instance &i
     if (instance.host == host && instance.port == port)
         return Match::Address;
     // Every Go program on that machine has go_goroutines, so anything less needs proof that it is the server.
-    if (node.product != "mattermost"_L1 || instance.serverJobs.empty())
+    if (!profileOf(node.product).hasMetrics || instance.serverJobs.empty())
         return Match::None;
     // A port of its own suggests several servers on that machine.
     if (instance.host == host)
@@ -152,7 +153,7 @@ Result<Inventory> readInventory(const QByteArray &body, const ClusterFile &file)
         const TargetSettings node = file.settings(TargetId{i});
         const QUrl address = node.connectTo.isEmpty() ? node.url : QUrl(u"//"_s + node.connectTo);
         const QString &configured = file.nodes[std::size_t(i)].instance;
-        if (node.product == "mattermost"_L1 || node.metrics || !configured.isEmpty())
+        if (profileOf(node.product).hasMetrics || node.metrics || !configured.isEmpty())
             missing << node.name;
         for (const auto &[label, instance] : instances) {
             const Match match = configured.isEmpty()  ? matchOf(node, address, instance)

@@ -1,0 +1,108 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/ProductProfile.h"
+
+#include "cluster/BuiltInData.h"
+#include "cluster/ClusterKeys.h"
+
+#include <QJsonArray>
+#include <algorithm>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// `words` are in the order of the enumeration.
+template <class Enum>
+Enum profileWord(const QJsonValue &value, const QStringList &words)
+{
+    const qsizetype index = words.indexOf(value.toString());
+    if (index < 0)
+        qFatal("a product's profile has the unknown word '%s'", qPrintable(value.toString()));
+    return static_cast<Enum>(index);
+}
+
+ProductProfile::Needs needsIn(const QJsonValue &object)
+{
+    return profileWord<ProductProfile::Needs>(object[u"needs"], {{}, u"token"_s, u"login"_s, u"tokenOrLogin"_s});
+}
+
+void readCapabilities(QStringList names, ProductProfile &profile)
+{
+    profile.hasGossip = names.removeOne(u"gossip"_s);
+    profile.hasMetrics = names.removeOne(u"metrics"_s);
+    profile.hasMemberList = names.removeOne(u"memberList"_s);
+    profile.electsLeader = names.removeOne(u"leaderElection"_s);
+    profile.hasEnhancedPing = names.removeOne(u"enhancedPing"_s);
+    profile.hasClientConfig = names.removeOne(u"clientConfig"_s);
+    profile.hasSettingsAudit = names.removeOne(u"settingsAudit"_s);
+    profile.hasOwnHeaders = names.removeOne(u"ownHeaders"_s);
+    profile.logsDataSource = names.removeOne(u"logsDataSource"_s);
+    profile.hasRoles = names.removeOne(u"roles"_s);
+    profile.isAnyServer = names.removeOne(u"anyServer"_s);
+    if (!names.isEmpty())
+        qFatal("%s has the unknown capability '%s'", qPrintable(profile.name), qPrintable(names.front()));
+}
+
+ProductProfile readProfile(const QString &name, const QJsonObject &json)
+{
+    ProductProfile profile;
+    profile.name = name;
+    profile.displayName = json[u"displayName"].toString(name);
+    profile.family = json[u"family"].toString();
+    const QJsonValue install = json[u"install"];
+    profile.install = {profileWord<InstallSettings::Kind>(install[u"kind"], installKindWords()),
+                       install[u"path"].toString(), install[u"service"].toString()};
+    profile.startupGrace = std::chrono::seconds(json[u"startupSeconds"].toInt());
+    if (json.contains(u"portOffset"))
+        profile.portOffset = json[u"portOffset"].toInt();
+    profile.healthPath = json[u"healthPath"].toString();
+    profile.recognitionPath = json[u"recognition"][u"path"].toString();
+    for (const auto port : json[u"recognition"][u"ports"].toArray())
+        profile.recognitionPorts.append(port.toInt());
+    const QJsonValue host = json[u"host"];
+    profile.host = {.user = host[u"user"].toString(),
+                    .program = host[u"program"].toString(),
+                    .log = host[u"log"].toString(),
+                    .isLogInContainer = host[u"isLogInContainer"].toBool(),
+                    .status = host[u"status"].toString(),
+                    .logFolder = host[u"logFolder"].toString(),
+                    .logs = host[u"logs"].toVariant().toStringList()};
+    for (const QJsonValue row : json[u"coverage"].toArray())
+        profile.coverage.push_back({row[u"aspect"].toString(), row[u"probe"].toString(), needsIn(row)});
+    profile.credential = needsIn(json[u"credential"]);
+    profile.withoutCredential = json[u"credential"][u"without"].toString().toUtf8();
+    profile.access = json[u"access"].toObject();
+    readCapabilities(json[u"capabilities"].toVariant().toStringList(), profile);
+    return profile;
+}
+
+} // namespace
+
+bool ProductProfile::lacksCredential(const TargetSettings &settings) const
+{
+    return credential != Needs::Nothing && !(settings.token && credential != Needs::Login) &&
+           !(settings.login && credential != Needs::Token);
+}
+
+const std::vector<ProductProfile> &productProfiles()
+{
+    static const std::vector<ProductProfile> profiles = [] {
+        std::vector<ProductProfile> all;
+        for (const auto &[name, json] : builtInData(u"products"_s))
+            all.push_back(readProfile(name, json));
+        return all;
+    }();
+    return profiles;
+}
+
+const ProductProfile &profileOf(const QString &product)
+{
+    static const ProductProfile none;
+    const auto found = std::ranges::find(productProfiles(), product, &ProductProfile::name);
+    return found == productProfiles().end() ? none : *found;
+}
+
+} // namespace rollcall

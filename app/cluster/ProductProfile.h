@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cluster/ClusterFile.h"
+
+#include <QJsonObject>
+#include <vector>
+
+namespace rollcall {
+
+/// What rooms below `products` need to know about a product, from `resources/products/NAME.json`.
+struct ProductProfile
+{
+    enum class Needs { Nothing, Token, Login, TokenOrLogin };
+    /// The probe that tells of one aspect of the coverage.
+    struct AspectProbe
+    {
+        QString aspect;
+        QString probe;
+        Needs needs = Needs::Nothing;
+    };
+    /// What can be found on a node's machine. Empty: it has none.
+    struct Host
+    {
+        QString user;
+        QString program; ///< below the installation's path, as is the log
+        QString log;
+        bool isLogInContainer = false; ///< the vendor's image writes it too
+        QString status;                ///< a command that lists the product's own services, as root
+        QString logFolder;
+        QStringList logs; ///< of those services, as `SERVICE/FILE` in that folder
+    };
+
+    QString name;
+    QString displayName;
+    QString family; ///< shared by products that get the same advice; may be empty
+    InstallSettings install;
+    std::chrono::seconds startupGrace{0};
+    std::optional<int> portOffset; ///< the default; absent: its ports cannot be shifted
+    QString healthPath;            ///< empty: the path of the node's URL
+    QString recognitionPath;       ///< answers without credentials; see Product::recognises()
+    QList<int> recognitionPorts;   ///< on these, that path is asked first
+    Host host;
+    std::vector<AspectProbe> coverage; ///< besides its health and its proxy, which every product has
+    Needs credential = Needs::Nothing;
+    QByteArray withoutCredential; ///< what stays unknown; translated in the context `Wording`
+    QJsonObject access;           ///< the texts of AccessHelp
+
+    bool hasGossip = false; ///< its gossip port is asked by default
+    bool hasMetrics = false; ///< its metrics are read by default, and recognised in Prometheus
+    bool hasMemberList = false; ///< its API lists the nodes to a token or a session
+    bool electsLeader = false; ///< which runs the scheduled jobs
+    bool hasEnhancedPing = false; ///< unhealthy only for its database, file store or goroutines
+    bool hasClientConfig = false; ///< tells anybody which installation it belongs to
+    bool hasSettingsAudit = false; ///< the audit knows its settings
+    bool hasOwnHeaders = false; ///< always recognised by its headers, and sends no `Server`
+    bool logsDataSource = false; ///< so commands that print its log have to filter it
+    bool hasRoles = false; ///< nodes may have a `role`
+    bool isAnyServer = false; ///< nothing is known of it but its URL
+
+    bool lacksCredential(const TargetSettings &settings) const;
+};
+
+/// In documented order.
+const std::vector<ProductProfile> &productProfiles();
+/// An empty profile if there is no such product.
+const ProductProfile &profileOf(const QString &product);
+
+} // namespace rollcall
