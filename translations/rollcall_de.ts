@@ -81,6 +81,10 @@ Oder nach mmctl auth login:</translation>
         <source>Add this to conf/deployment.toml and restart. A list of users replaces the built-in admin, so the first entry keeps an administrator; leave it out if the file already lists one. Older versions ignore the last setting and let every user write.</source>
         <translation>Tragen Sie dies in conf/deployment.toml ein und starten Sie neu. Eine Benutzerliste ersetzt den eingebauten admin, daher erhält der erste Eintrag einen Administrator; lassen Sie ihn weg, wenn die Datei schon einen nennt. Ältere Versionen ignorieren die letzte Einstellung und lassen jeden Benutzer schreiben.</translation>
     </message>
+    <message>
+        <source>Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
+        <translation>Tragen Sie die Adresse dieses Rechners in gitlab.rb unter gitlab_rails[&apos;monitoring_whitelist&apos;] ein.</translation>
+    </message>
 </context>
 <context>
     <name>Accessibility</name>
@@ -781,6 +785,18 @@ Oder nach mmctl auth login:</translation>
         <source>Further warnings about the cluster file: %1.</source>
         <translation>Weitere Warnungen zur Clusterdatei: %1.</translation>
     </message>
+    <message>
+        <source>1 to 300 characters without a semicolon</source>
+        <translation>1 bis 300 Zeichen ohne Semikolon</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;kind&quot;: &quot;haproxy&quot; }</source>
+        <translation>ein Objekt wie { "kind": "haproxy" }</translation>
+    </message>
+    <message>
+        <source>%1 has no such setting; check proxy.kind</source>
+        <translation>%1 hat keine solche Einstellung; prüfen Sie proxy.kind</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -1416,10 +1432,6 @@ Oder nach mmctl auth login:</translation>
     <message>
         <source>Answers with status %1</source>
         <translation>Antwortet mit Status %1</translation>
-    </message>
-    <message>
-        <source>Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
-        <translation>Tragen Sie die Adresse dieses Rechners in gitlab.rb unter gitlab_rails[&apos;monitoring_whitelist&apos;] ein.</translation>
     </message>
     <message>
         <source>Answers in %1 ms</source>
@@ -9432,6 +9444,30 @@ Irgendein Status: das Gateway arbeitet, prüfen Sie also Netz und Firewall; 000:
         <source>Move the nodes to different machines.</source>
         <translation>Verteilen Sie die Knoten auf verschiedene Maschinen.</translation>
     </message>
+    <message>
+        <source>Undo the step {step} by hand. Rollcall no longer has commands for it.</source>
+        <translation>Machen Sie den Schritt {step} von Hand rückgängig. Rollcall hat dafür keine Befehle mehr.</translation>
+    </message>
+    <message>
+        <source>The steps or their commands have changed since this procedure was interrupted. Rollcall checks again that it is safe to continue. Read the commands before you run them.</source>
+        <translation>Die Schritte oder ihre Befehle haben sich seit der Unterbrechung geändert. Rollcall prüft erneut, ob es sicher weitergehen kann. Lesen Sie die Befehle, bevor Sie sie ausführen.</translation>
+    </message>
+    <message>
+        <source>AWS load balancer</source>
+        <translation>AWS-Load-Balancer</translation>
+    </message>
+    <message>
+        <source>Docker prints the container&apos;s name.</source>
+        <translation>Docker gibt den Namen des Containers aus.</translation>
+    </message>
+    <message>
+        <source>HAProxy</source>
+        <translation>HAProxy</translation>
+    </message>
+    <message>
+        <source>nginx</source>
+        <translation>nginx</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -11483,10 +11519,6 @@ Irgendein Status: das Gateway arbeitet, prüfen Sie also Netz und Firewall; 000:
     <message>
         <source>Pro&amp;xy:</source>
         <translation>&amp;Proxy:</translation>
-    </message>
-    <message>
-        <source>AWS load balancer</source>
-        <translation>AWS-Load-Balancer</translation>
     </message>
     <message>
         <source>&amp;Installed from:</source>

@@ -81,6 +81,10 @@ O bien, después de mmctl auth login:</translation>
         <source>Add this to conf/deployment.toml and restart. A list of users replaces the built-in admin, so the first entry keeps an administrator; leave it out if the file already lists one. Older versions ignore the last setting and let every user write.</source>
         <translation>Añada esto a conf/deployment.toml y reinicie. Una lista de usuarios sustituye al admin integrado, por lo que la primera entrada conserva un administrador; omítala si el archivo ya incluye uno. Las versiones antiguas ignoran el último ajuste y permiten escribir a todos los usuarios.</translation>
     </message>
+    <message>
+        <source>Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
+        <translation>Añada la dirección de este equipo a gitlab_rails[&apos;monitoring_whitelist&apos;] en gitlab.rb.</translation>
+    </message>
 </context>
 <context>
     <name>Accessibility</name>
@@ -781,6 +785,18 @@ O bien, después de mmctl auth login:</translation>
         <source>Further warnings about the cluster file: %1.</source>
         <translation>Más advertencias sobre el archivo del clúster: %1.</translation>
     </message>
+    <message>
+        <source>1 to 300 characters without a semicolon</source>
+        <translation>de 1 a 300 caracteres sin punto y coma</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;kind&quot;: &quot;haproxy&quot; }</source>
+        <translation>un objeto como { "kind": "haproxy" }</translation>
+    </message>
+    <message>
+        <source>%1 has no such setting; check proxy.kind</source>
+        <translation>%1 no tiene ese ajuste; compruebe proxy.kind</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -1416,10 +1432,6 @@ O bien, después de mmctl auth login:</translation>
     <message>
         <source>Answers with status %1</source>
         <translation>Responde con el estado %1</translation>
-    </message>
-    <message>
-        <source>Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
-        <translation>Añada la dirección de este equipo a gitlab_rails[&apos;monitoring_whitelist&apos;] en gitlab.rb.</translation>
     </message>
     <message>
         <source>Answers in %1 ms</source>
@@ -9432,6 +9444,30 @@ Cualquier estado: el gateway funciona, así que revise la red o un firewall; 000
         <source>Move the nodes to different machines.</source>
         <translation>Traslade los nodos a máquinas distintas.</translation>
     </message>
+    <message>
+        <source>Undo the step {step} by hand. Rollcall no longer has commands for it.</source>
+        <translation>Deshaga el paso {step} a mano. Rollcall ya no tiene comandos para ello.</translation>
+    </message>
+    <message>
+        <source>The steps or their commands have changed since this procedure was interrupted. Rollcall checks again that it is safe to continue. Read the commands before you run them.</source>
+        <translation>Los pasos o sus comandos han cambiado desde que se interrumpió este procedimiento. Rollcall vuelve a comprobar que es seguro continuar. Lea los comandos antes de ejecutarlos.</translation>
+    </message>
+    <message>
+        <source>AWS load balancer</source>
+        <translation>Balanceador de AWS</translation>
+    </message>
+    <message>
+        <source>Docker prints the container&apos;s name.</source>
+        <translation>Docker muestra el nombre del contenedor.</translation>
+    </message>
+    <message>
+        <source>HAProxy</source>
+        <translation>HAProxy</translation>
+    </message>
+    <message>
+        <source>nginx</source>
+        <translation>nginx</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -11483,10 +11519,6 @@ Cualquier estado: el gateway funciona, así que revise la red o un firewall; 000
     <message>
         <source>Pro&amp;xy:</source>
         <translation>Pro&amp;xy:</translation>
-    </message>
-    <message>
-        <source>AWS load balancer</source>
-        <translation>Balanceador de AWS</translation>
     </message>
     <message>
         <source>&amp;Installed from:</source>

@@ -81,6 +81,10 @@ Ou, après mmctl auth login&#xa0;:</translation>
         <source>Add this to conf/deployment.toml and restart. A list of users replaces the built-in admin, so the first entry keeps an administrator; leave it out if the file already lists one. Older versions ignore the last setting and let every user write.</source>
         <translation>Ajoutez ceci à conf/deployment.toml et redémarrez. Une liste d’utilisateurs remplace le compte admin intégré&#xa0;; la première entrée conserve donc un administrateur. Omettez-la si le fichier en contient déjà un. Les anciennes versions ignorent le dernier paramètre et laissent tout utilisateur écrire.</translation>
     </message>
+    <message>
+        <source>Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
+        <translation>Ajoutez l’adresse de cet ordinateur à gitlab_rails[&apos;monitoring_whitelist&apos;] dans gitlab.rb.</translation>
+    </message>
 </context>
 <context>
     <name>Accessibility</name>
@@ -781,6 +785,18 @@ Ou, après mmctl auth login&#xa0;:</translation>
         <source>Further warnings about the cluster file: %1.</source>
         <translation>Autres avertissements sur le fichier de cluster&#xa0;: %1.</translation>
     </message>
+    <message>
+        <source>1 to 300 characters without a semicolon</source>
+        <translation>1 à 300 caractères sans point-virgule</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;kind&quot;: &quot;haproxy&quot; }</source>
+        <translation>un objet tel que { "kind": "haproxy" }</translation>
+    </message>
+    <message>
+        <source>%1 has no such setting; check proxy.kind</source>
+        <translation>%1 n’a pas ce paramètre ; vérifiez proxy.kind</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -1416,10 +1432,6 @@ Ou, après mmctl auth login&#xa0;:</translation>
     <message>
         <source>Answers with status %1</source>
         <translation>Répond avec le statut %1</translation>
-    </message>
-    <message>
-        <source>Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
-        <translation>Ajoutez l’adresse de cet ordinateur à gitlab_rails[&apos;monitoring_whitelist&apos;] dans gitlab.rb.</translation>
     </message>
     <message>
         <source>Answers in %1 ms</source>
@@ -9354,11 +9366,11 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
     </message>
     <message>
         <source>See on the node whether the server listens: sudo ss -Hltun &apos;sport = :8074&apos;.</source>
-        <translation>Vérifiez sur le nœud que le serveur écoute : sudo ss -Hltun &apos;sport = :8074&apos;.</translation>
+        <translation>Vérifiez sur le nœud que le serveur écoute&#xa0;: sudo ss -Hltun &apos;sport = :8074&apos;.</translation>
     </message>
     <message>
         <source>Set ClusterSettings.EnableGossipEncryption to the same value everywhere: stop all nodes first, then start them.</source>
-        <translation>Donnez partout la même valeur à ClusterSettings.EnableGossipEncryption : arrêtez d’abord tous les nœuds, puis démarrez-les.</translation>
+        <translation>Donnez partout la même valeur à ClusterSettings.EnableGossipEncryption&#xa0;: arrêtez d’abord tous les nœuds, puis démarrez-les.</translation>
     </message>
     <message>
         <source>Set ClusterSettings.ReadOnlyConfig to true, or store the configuration in the database.</source>
@@ -9382,15 +9394,15 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
     </message>
     <message>
         <source>Make sure that the service runs and starts at boot (with systemd: systemctl enable --now).</source>
-        <translation>Assurez-vous que le service fonctionne et se lance au démarrage (avec systemd : systemctl enable --now).</translation>
+        <translation>Assurez-vous que le service fonctionne et se lance au démarrage (avec systemd&#xa0;: systemctl enable --now).</translation>
     </message>
     <message>
         <source>Allow the service at least 65536 open files (with systemd: LimitNOFILE), and restart the node.</source>
-        <translation>Autorisez au moins 65536 fichiers ouverts pour le service (avec systemd : LimitNOFILE), puis redémarrez le nœud.</translation>
+        <translation>Autorisez au moins 65536 fichiers ouverts pour le service (avec systemd&#xa0;: LimitNOFILE), puis redémarrez le nœud.</translation>
     </message>
     <message>
         <source>Allow the service at least 8192 processes (with systemd: LimitNPROC), and restart the node.</source>
-        <translation>Autorisez au moins 8192 processus pour le service (avec systemd : LimitNPROC), puis redémarrez le nœud.</translation>
+        <translation>Autorisez au moins 8192 processus pour le service (avec systemd&#xa0;: LimitNPROC), puis redémarrez le nœud.</translation>
     </message>
     <message>
         <source>Put the recommended values into a file in /etc/sysctl.d, and run sudo sysctl --system.</source>
@@ -9402,11 +9414,11 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
     </message>
     <message>
         <source>Turn time synchronisation on: sudo timedatectl set-ntp true.</source>
-        <translation>Activez la synchronisation de l’heure : sudo timedatectl set-ntp true.</translation>
+        <translation>Activez la synchronisation de l’heure&#xa0;: sudo timedatectl set-ntp true.</translation>
     </message>
     <message>
         <source>Free some space, or enlarge the disk; df -P shows which one it is.</source>
-        <translation>Libérez de l’espace ou agrandissez le disque ; df -P indique lequel.</translation>
+        <translation>Libérez de l’espace ou agrandissez le disque&#xa0;; df -P indique lequel.</translation>
     </message>
     <message>
         <source>Run sudo setcap cap_net_bind_service=+ep on the server&apos;s program, and again after each upgrade.</source>
@@ -9431,6 +9443,30 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
     <message>
         <source>Move the nodes to different machines.</source>
         <translation>Placez les nœuds sur des machines différentes.</translation>
+    </message>
+    <message>
+        <source>Undo the step {step} by hand. Rollcall no longer has commands for it.</source>
+        <translation>Annulez l’étape {step} à la main. Rollcall n’a plus de commandes pour cela.</translation>
+    </message>
+    <message>
+        <source>The steps or their commands have changed since this procedure was interrupted. Rollcall checks again that it is safe to continue. Read the commands before you run them.</source>
+        <translation>Les étapes ou leurs commandes ont changé depuis l’interruption de cette procédure. Rollcall vérifie de nouveau que l’on peut continuer sans risque. Lisez les commandes avant de les exécuter.</translation>
+    </message>
+    <message>
+        <source>AWS load balancer</source>
+        <translation>Répartiteur AWS</translation>
+    </message>
+    <message>
+        <source>Docker prints the container&apos;s name.</source>
+        <translation>Docker affiche le nom du conteneur.</translation>
+    </message>
+    <message>
+        <source>HAProxy</source>
+        <translation>HAProxy</translation>
+    </message>
+    <message>
+        <source>nginx</source>
+        <translation>nginx</translation>
     </message>
 </context>
 <context>
@@ -11483,10 +11519,6 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
     <message>
         <source>Pro&amp;xy:</source>
         <translation>Prox&amp;y&#xa0;:</translation>
-    </message>
-    <message>
-        <source>AWS load balancer</source>
-        <translation>Répartiteur AWS</translation>
     </message>
     <message>
         <source>&amp;Installed from:</source>

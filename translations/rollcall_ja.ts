@@ -81,6 +81,10 @@ Or, after mmctl auth login:</source>
         <source>Add this to conf/deployment.toml and restart. A list of users replaces the built-in admin, so the first entry keeps an administrator; leave it out if the file already lists one. Older versions ignore the last setting and let every user write.</source>
         <translation>次の内容をconf/deployment.tomlに追加して再起動します。ユーザーの一覧は組み込みのadminを置き換えるため、最初の項目で管理者を残します。すでに管理者が記載されている場合は省いてください。古いバージョンでは最後の設定が無視され、全ユーザーに書き込みが許可されます。</translation>
     </message>
+    <message>
+        <source>Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
+        <translation>gitlab.rbのgitlab_rails[&apos;monitoring_whitelist&apos;]にこの端末のアドレスを追加してください。</translation>
+    </message>
 </context>
 <context>
     <name>Accessibility</name>
@@ -781,6 +785,18 @@ Or, after mmctl auth login:</source>
         <source>Further warnings about the cluster file: %1.</source>
         <translation>クラスターファイルに関する警告がほかに%1件あります。</translation>
     </message>
+    <message>
+        <source>1 to 300 characters without a semicolon</source>
+        <translation>セミコロンを含まない 1～300 文字</translation>
+    </message>
+    <message>
+        <source>an object such as { &quot;kind&quot;: &quot;haproxy&quot; }</source>
+        <translation>{ "kind": "haproxy" } のようなオブジェクト</translation>
+    </message>
+    <message>
+        <source>%1 has no such setting; check proxy.kind</source>
+        <translation>%1 にこの設定はありません。proxy.kind を確認してください</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -1415,10 +1431,6 @@ Or, after mmctl auth login:</source>
     <message>
         <source>Answers with status %1</source>
         <translation>ステータス%1で応答</translation>
-    </message>
-    <message>
-        <source>Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
-        <translation>gitlab.rbのgitlab_rails[&apos;monitoring_whitelist&apos;]にこの端末のアドレスを追加してください。</translation>
     </message>
     <message>
         <source>Answers in %1 ms</source>
@@ -9241,6 +9253,30 @@ Any status: the gateway works, so look at the network or a firewall; 000: it han
         <source>Move the nodes to different machines.</source>
         <translation>ノードを別々のマシンに移してください。</translation>
     </message>
+    <message>
+        <source>Undo the step {step} by hand. Rollcall no longer has commands for it.</source>
+        <translation>ステップ {step} は手動で元に戻してください。Rollcall にはそのためのコマンドがもうありません。</translation>
+    </message>
+    <message>
+        <source>The steps or their commands have changed since this procedure was interrupted. Rollcall checks again that it is safe to continue. Read the commands before you run them.</source>
+        <translation>この手順の中断後に、ステップまたはコマンドが変更されました。Rollcall は安全に続行できるかを再確認します。実行する前にコマンドを確認してください。</translation>
+    </message>
+    <message>
+        <source>AWS load balancer</source>
+        <translation>AWSロードバランサー</translation>
+    </message>
+    <message>
+        <source>Docker prints the container&apos;s name.</source>
+        <translation>Docker がコンテナー名を表示します。</translation>
+    </message>
+    <message>
+        <source>HAProxy</source>
+        <translation>HAProxy</translation>
+    </message>
+    <message>
+        <source>nginx</source>
+        <translation>nginx</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -11279,10 +11315,6 @@ Any status: the gateway works, so look at the network or a firewall; 000: it han
     <message>
         <source>Pro&amp;xy:</source>
         <translation>プロキシ(&amp;X):</translation>
-    </message>
-    <message>
-        <source>AWS load balancer</source>
-        <translation>AWSロードバランサー</translation>
     </message>
     <message>
         <source>&amp;Installed from:</source>

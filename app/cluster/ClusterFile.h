@@ -75,6 +75,14 @@ struct InstallSettings
     bool operator==(const InstallSettings &) const = default;
 };
 
+/// `proxy`: what stands in front of the nodes, for the guide's commands. See Operations.
+struct ProxySettings
+{
+    QString kind = {}; ///< empty: the default
+    QMap<QString, QString> values = {};
+    bool operator==(const ProxySettings &) const = default;
+};
+
 /// `prometheus`: a server that has the past of these nodes. It shares no credentials or certificates with them.
 struct PrometheusSettings
 {
@@ -204,6 +212,7 @@ struct Node
     std::optional<InstallSettings> install;
     std::optional<QString> ssh; ///< `user@host`; empty: the host that `url` leads to (`true` in the file)
     QString instance = {};      ///< its `instance` label in Prometheus; empty: matched by address or name
+    QString proxyName = {};     ///< its server name or target id in the proxy
     bool operator==(const Node &) const = default;
 };
 
@@ -282,6 +291,7 @@ public:
     Rules rules;
     std::optional<Canary> canary;
     std::optional<InstallSettings> install;
+    ProxySettings proxy;
     OtherMachines ssh;
     std::optional<PrometheusSettings> prometheus;
     std::vector<Node> nodes;

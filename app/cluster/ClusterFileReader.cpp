@@ -1,10 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cluster/ProductProfile.h"
 #include "cluster/ClusterReading.h"
 #include "cluster/FieldForms.h"
 #include "cluster/FileText.h"
 #include "cluster/NodeAddress.h"
+#include "cluster/Operations.h"
+#include "cluster/ProductProfile.h"
 #include "cluster/TypedJson.h"
 
 #include <QJsonDocument>
@@ -224,6 +225,37 @@ std::optional<PrometheusSettings> readPrometheus(const ObjectReading &owner)
     return prometheus;
 }
 
+/// In HAProxy's runtime API, a semicolon begins another command.
+std::optional<QString> readProxyValue(const ObjectReading &object, const QString &key)
+{
+    const auto fits = [](QStringView text) {
+        return !text.isEmpty() && text.size() <= 300 && text == text.trimmed() && !text.contains(u';');
+    };
+    return object.text(QLatin1StringView(key.toLatin1()), fits,
+                       FileText::tr("1 to 300 characters without a semicolon"));
+}
+
+void readProxy(const ObjectReading &owner, ProxySettings &proxy)
+{
+    const JsonAt *at = owner.find("proxy"_L1);
+    if (!at)
+        return;
+    const ObjectReading object(owner.faults(), *at, FileSection::Proxy,
+                               FileText::tr("an object such as { \"kind\": \"haproxy\" }"));
+    assign(proxy.kind, object.word("kind"_L1, Operations::proxyKinds()));
+    if (proxy.kind.isEmpty() && object.has("kind"_L1))
+        return;
+    const Operations &own = Operations::ofProxy(proxy.kind);
+    for (const QString &key : knownKeys(FileSection::Proxy).sliced(1)) {
+        const std::optional<QString> value = readProxyValue(object, key);
+        if (value && own.values.contains(key))
+            proxy.values.insert(key, *value);
+        else if (value)
+            object.fault(QLatin1StringView(key.toLatin1()),
+                         FileText::tr("%1 has no such setting; check proxy.kind").arg(own.name));
+    }
+}
+
 void readOtherMachines(const ObjectReading &owner, OtherMachines &machines)
 {
     const JsonAt *at = owner.find("ssh"_L1);
@@ -278,6 +310,7 @@ Node readNode(FaultList &faults, const JsonAt &at, const ClusterFile &file)
     assign(node.startupGrace, object.duration("startupGrace"_L1, 0ms, OneDay));
     assign(node.install, readInstall(object));
     assign(node.ssh, readSsh(object, node));
+    assign(node.proxyName, readProxyValue(object, u"proxyName"_s));
     assign(node.instance, object.text("instance"_L1, isName, FileText::tr("the node's instance label in Prometheus")));
     return node;
 }
@@ -389,6 +422,7 @@ void readCluster(FaultList &faults, const JsonAt &root, ClusterFile &file)
     readRules(object, file.rules);
     readCanary(object, file);
     assign(file.install, readInstall(object));
+    readProxy(object, file.proxy);
     readOtherMachines(object, file.ssh);
     assign(file.prometheus, readPrometheus(object));
     readNodes(object, file);

@@ -119,6 +119,12 @@ public:
             json.add(u"canary"_s, canary);
         }
         addInstall(json, m_file.install);
+        OrderedJson proxy(Shape::InlineObject);
+        proxy.addIfSet(u"kind"_s, m_file.proxy.kind);
+        for (auto it = m_file.proxy.values.begin(); it != m_file.proxy.values.end(); ++it)
+            proxy.addIfSet(it.key(), it.value());
+        if (!proxy.isEmpty())
+            json.add(u"proxy"_s, proxy);
         OrderedJson ssh(Shape::InlineObject);
         ssh.addIfSet(u"proxy"_s, m_file.ssh.proxy);
         ssh.addIfSet(u"database"_s, m_file.ssh.database);
@@ -324,6 +330,7 @@ private:
         if (node.ssh)
             json.add(u"ssh"_s, node.ssh->isEmpty() ? QJsonValue(true) : QJsonValue(*node.ssh));
         json.addIfSet(u"instance"_s, node.instance);
+        json.addIfSet(u"proxyName"_s, node.proxyName);
         return json;
     }
 

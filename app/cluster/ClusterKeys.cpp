@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/ClusterKeys.h"
 
-#include "cluster/ProductProfile.h"
 #include "cluster/ClusterFile.h"
+#include "cluster/Operations.h"
+#include "cluster/ProductProfile.h"
 
 #include <array>
 #include <vector>
@@ -29,12 +30,19 @@ const QStringList &knownKeys(FileSection section)
         u"$schema"_s,  u"schema"_s,  u"name"_s,       u"group"_s,        u"environment"_s, u"product"_s, u"publicUrl"_s,
         u"interval"_s, u"timeout"_s, u"retryAfter"_s, u"token"_s,        u"login"_s,       u"tls"_s,     u"httpProxy"_s,
         u"jumpHost"_s, u"metrics"_s, u"gossip"_s,     u"startupGrace"_s, u"retention"_s,   u"rules"_s,   u"canary"_s,
-        u"install"_s,  u"ssh"_s,     u"prometheus"_s, u"nodes"_s,        u"probes"_s};
+        u"install"_s,  u"proxy"_s,   u"ssh"_s,        u"prometheus"_s,   u"nodes"_s,       u"probes"_s};
     static const QStringList login{u"user"_s, u"password"_s};
     static const QStringList tls{u"caFile"_s, u"pin"_s, u"clientCertificate"_s, u"clientKey"_s};
     static const QStringList metrics{u"port"_s, u"path"_s};
     static const QStringList gossip{u"port"_s, u"key"_s, u"label"_s};
     static const QStringList install{u"kind"_s, u"path"_s, u"service"_s};
+    static const QStringList proxy = [] {
+        QStringList keys{u"kind"_s};
+        for (const Operations &each : Operations::proxies())
+            keys += each.values.keys();
+        keys.removeDuplicates();
+        return keys;
+    }();
     static const QStringList ssh{u"proxy"_s, u"database"_s};
     static const QStringList prometheus{u"url"_s, u"token"_s, u"login"_s, u"tls"_s};
     static const QStringList retention{u"raw"_s, u"minute"_s, u"hour"_s};
@@ -43,10 +51,10 @@ const QStringList &knownKeys(FileSection section)
                                    u"upgradeLimit"_s, u"severity"_s};
     static const QStringList canary{u"team"_s, u"channel"_s, u"interval"_s, u"users"_s, u"channels"_s};
     static const QStringList canarySearch{u"term"_s, u"minimum"_s};
-    static const QStringList node{u"name"_s,      u"url"_s,    u"product"_s,     u"role"_s,    u"portOffset"_s,
-                                  u"connectTo"_s, u"token"_s,  u"healthToken"_s, u"login"_s,   u"tls"_s,
-                                  u"metrics"_s,   u"gossip"_s, u"interval"_s,    u"timeout"_s, u"startupGrace"_s,
-                                  u"install"_s,   u"ssh"_s,    u"instance"_s};
+    static const QStringList node{u"name"_s,      u"url"_s,    u"product"_s,     u"role"_s,     u"portOffset"_s,
+                                  u"connectTo"_s, u"token"_s,  u"healthToken"_s, u"login"_s,    u"tls"_s,
+                                  u"metrics"_s,   u"gossip"_s, u"interval"_s,    u"timeout"_s,  u"startupGrace"_s,
+                                  u"install"_s,   u"ssh"_s,    u"instance"_s,    u"proxyName"_s};
     static const QStringList probe{
         u"name"_s,       u"node"_s,       u"url"_s,        u"kind"_s,   u"port"_s,         u"method"_s,
         u"path"_s,       u"fallback"_s,   u"headers"_s,    u"auth"_s,   u"expectStatus"_s, u"expectType"_s,
@@ -67,6 +75,8 @@ const QStringList &knownKeys(FileSection section)
         return install;
     case FileSection::Ssh:
         return ssh;
+    case FileSection::Proxy:
+        return proxy;
     case FileSection::Prometheus:
         return prometheus;
     case FileSection::Retention:
@@ -106,6 +116,7 @@ QStringList requiredKeys(FileSection section)
     case FileSection::Metrics:
     case FileSection::Gossip:
     case FileSection::Install:
+    case FileSection::Proxy:
     case FileSection::Ssh:
     case FileSection::Retention:
     case FileSection::Rules:

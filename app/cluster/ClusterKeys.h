@@ -15,6 +15,7 @@ enum class FileSection {
     Metrics,
     Gossip,
     Install,
+    Proxy,
     Ssh,
     Prometheus,
     Retention,

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a Mattermost node gives to whoever looks for a fault: logs, profiles, its environment, the support packet.
-#include "cluster/ProductProfile.h"
 #include "demo/DemoNode.h"
 #include "demo/NodeLog.h"
 #include "demo/SupportPacket.h"

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "demo/SupportPacket.h"
 
-#include "cluster/ProductProfile.h"
-
 #include <QString>
 #include <zip.h>
 #include <zlib.h>

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cluster/ProductProfile.h"
-
 #include <QByteArray>
 #include <utility>
 #include <vector>

@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "host/HostCommand.h"
 
-#include "cluster/ProductProfile.h"
 #include "base/ShellQuoting.h"
+#include "cluster/Operations.h"
+#include "cluster/ProductProfile.h"
 
 #include <QStringList>
 
@@ -71,38 +72,14 @@ private:
     std::vector<HostCommand> m_commands;
 };
 
-void addService(CommandList &list)
+void addService(CommandList &list, const Operations &service)
 {
-    constexpr auto Process = "/proc/$(systemctl show {service} -p MainPID --value)"_L1;
-    list.addForAudit(u"unit"_s, u"state of the service"_s,
-                     u"systemctl show {service} -p LoadState,ActiveState,SubState,Result,ExecMainStatus,"
-                     "ExecMainStartTimestamp,NRestarts,UnitFileState,AmbientCapabilities"_s);
-    list.addForAudit(u"limits"_s, u"limits of the server's process"_s, u"cat "_s + Process + u"/limits"_s);
-    list.addForAudit(u"open-files"_s, u"number of its open files"_s,
-                     u"f=$({sudo}ls "_s + Process + u"/fd) && echo \"OpenFiles=$(echo \"$f\" | wc -l)\""_s);
-    list.addLog(u"journal"_s, u"journal.txt"_s, u"newest part of the service's journal"_s,
-                u"{sudo}journalctl -u {service} -n 20000 -q --no-pager -o short-iso | tail -c %1"_s);
-}
-
-void addContainer(CommandList &list)
-{
-    constexpr auto Process = "/proc/$({sudo}docker inspect -f \"{{.State.Pid}}\" {service})"_L1;
-    list.addForAudit(u"unit"_s, u"state of the container"_s,
-                     u"{sudo}docker inspect -f \"ActiveState={{.State.Status}}{{println}}NRestarts={{.RestartCount}}"
-                     "{{println}}UnitFileState={{.HostConfig.RestartPolicy.Name}}{{println}}"
-                     "ExitCode={{.State.ExitCode}}{{println}}OOMKilled={{.State.OOMKilled}}{{println}}"
-                     "FinishedAt={{.State.FinishedAt}}\" {service}"_s);
-    list.addForAudit(u"limits"_s, u"limits of the server's process"_s, u"cat "_s + Process + u"/limits"_s);
-    list.addForAudit(u"open-files"_s, u"number of its open files"_s,
-                     u"f=$({sudo}ls "_s + Process + u"/fd) && echo \"OpenFiles=$(echo \"$f\" | wc -l)\""_s);
-    // A container prints to both streams. The first command tells a missing permission from output.
-    list.addLog(u"journal"_s, u"journal.txt"_s, u"newest output of the container"_s,
-                u"{sudo}docker inspect -f \"{{.Name}}\" {service} && "
-                "{sudo}docker logs --tail 20000 {service} 2>&1 | tail -c %1"_s);
-    list.addForAudit(u"container-disks"_s, u"free space where the container writes"_s,
-                     u"r="_s + Process +
-                         u"/root; {sudo}df -BM --output=source,fstype,size,avail,pcent,file \"$r\"{path} \"$r\"{data}; "
-                         "{sudo}df --output=source,ipcent,file \"$r\"{path} \"$r\"{data}"_s);
+    for (const Operations::Collected &each : service.collected) {
+        if (each.log.isEmpty())
+            list.addForAudit(each.name, each.purpose, each.run);
+        else
+            list.addLog(each.name, each.log, each.purpose, each.run);
+    }
 }
 
 void addMachine(CommandList &list, const HostMachine &machine, bool isContainer)
@@ -133,7 +110,8 @@ void addMachine(CommandList &list, const HostMachine &machine, bool isContainer)
 void addOwnServices(CommandList &list, const ProductProfile &profile)
 {
     // Without root it prints warnings instead of states.
-    HostCommand &status = list.add(profile.name + u"-status"_s, u"state of %1's services"_s.arg(profile.displayName), u"{sudo}"_s + profile.host.status);
+    HostCommand &status = list.add(profile.name + u"-status"_s, u"state of %1's services"_s.arg(profile.displayName),
+                                   u"{sudo}"_s + profile.host.status);
     status.shell = u"[ \"$(id -u)\" = 0 ] && "_s + status.shell;
     for (const QString &log : profile.host.logs) {
         const QString part = log.section(u'/', 0, 0);
@@ -164,21 +142,22 @@ std::vector<HostCommand> hostCommands(const HostMachine &machine)
     // The default of a generic node names no real service.
     const bool hasService = !profileOf(machine.product).isAnyServer || machine.install.service != machine.product;
     CommandList list(machine);
-    if (hasService && isContainer)
-        addContainer(list);
-    else if (hasService)
-        addService(list);
+    const Operations &service = Operations::ofService(machine.install);
+    if (hasService)
+        addService(list, service);
     addMachine(list, machine, isContainer);
     const ProductProfile &profile = profileOf(machine.product);
     const ProductProfile::Host &host = profile.host;
     if (!host.program.isEmpty()) {
-        const QString root = isContainer ? u"/proc/$({sudo}docker inspect -f \"{{.State.Pid}}\" {service})/root"_s : QString();
-        list.addForAudit(u"capabilities"_s, u"whether the server may use ports below 1024"_s,
-                         u"test -e %1 && c=$(getcap %1) && echo \"Capabilities=$c\""_s.arg(root + u"{path}"_s + host.program));
+        const QString root = service.reading.value(u"root"_s);
+        list.addForAudit(
+            u"capabilities"_s, u"whether the server may use ports below 1024"_s,
+            u"test -e %1 && c=$(getcap %1) && echo \"Capabilities=$c\""_s.arg(root + u"{path}"_s + host.program));
     }
     if (!host.log.isEmpty() && (!isContainer || host.isLogInContainer)) {
-        QString tail = isContainer ? u"{sudo}docker cp {service}:{file} - | tar -xOf - | tail -c %1"_s : u"{sudo}tail -c %1 {file}"_s;
-        list.addLog(u"log"_s, host.log.section(u'/', -1), u"newest part of the server's log"_s, tail.replace("{file}"_L1, u"{path}"_s + host.log));
+        QString tail = service.reading.value(u"tail"_s);
+        list.addLog(u"log"_s, host.log.section(u'/', -1), u"newest part of the server's log"_s,
+                    tail.replace("{file}"_L1, u"{path}"_s + host.log));
     }
     if (!host.status.isEmpty() && !isContainer)
         addOwnServices(list, profile);

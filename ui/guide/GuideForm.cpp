@@ -68,7 +68,6 @@ GuideForm::GuideForm(GuideDraft &draft, const Theme &theme, QWidget *parent)
     m_inDatabase->setObjectName(u"guideInDatabase"_s);
     m_layout->addWidget(m_inDatabase);
     m_proxy = addChoice(tr("Pro&xy:"), "guideProxy");
-    fill(*m_proxy, {{{}, u"nginx"_s}, {u"haproxy"_s, u"HAProxy"_s}, {u"aws"_s, tr("AWS load balancer")}}, {});
     m_install = addChoice(tr("&Installed from:"), "guideInstall");
     m_install->addItem(tr("Choose…"));
     m_install->addItem(tr("Tarball"), static_cast<int>(InstallSettings::Kind::Tarball));
@@ -173,7 +172,8 @@ void GuideForm::refresh()
     m_node->parentWidget()->setVisible(m_draft.needsNode());
     m_keys->parentWidget()->setVisible(m_draft.needsKeys());
     m_inDatabase->setVisible(m_draft.needsKeys());
-    m_proxy->parentWidget()->setVisible(m_draft.steps() != nullptr);
+    fill(*m_proxy, GuideDraft::proxies(), m_draft.proxy());
+    m_proxy->parentWidget()->setVisible(m_draft.steps() != nullptr || m_draft.isProxyChosen());
     m_soak->parentWidget()->setVisible(m_draft.steps() != nullptr);
 }
 

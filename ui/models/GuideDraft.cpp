@@ -4,6 +4,7 @@
 
 #include "base/BackgroundTask.h"
 #include "base/TypedText.h"
+#include "cluster/Operations.h"
 #include "ui/models/GuideWords.h"
 #include "ui/models/Words.h"
 
@@ -173,6 +174,26 @@ void GuideDraft::setValue(const QString &name, const QString &value)
     else
         m_request.choices.values.insert(name, value);
     revise();
+}
+
+std::vector<GuideDraft::Choice> GuideDraft::proxies()
+{
+    std::vector<Choice> choices;
+    for (const Operations &each : Operations::proxies())
+        choices.push_back({each.name, QCoreApplication::translate("Wording", qUtf8Printable(each.title))});
+    return choices;
+}
+
+QString GuideDraft::proxy() const
+{
+    return Operations::ofProxy(
+               m_request.choices.values.value(u"proxy"_s, state() ? state()->file->proxy.kind : QString()))
+        .name;
+}
+
+bool GuideDraft::isProxyChosen() const
+{
+    return !isAudit() && m_request.choices.values.contains(u"proxy"_s);
 }
 
 bool GuideDraft::isUpgrade() const

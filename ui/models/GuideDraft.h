@@ -54,6 +54,10 @@ public:
     void setConfigInDatabase(bool isInDatabase);
     /// A value that the commands need; see ProcedureRequest::values. Empty: the usual one.
     void setValue(const QString &name, const QString &value);
+    static std::vector<Choice> proxies();
+    /// The kind chosen as the value `proxy`, or else the cluster file's.
+    QString proxy() const;
+    bool isProxyChosen() const;
 
     bool isUpgrade() const;
     bool isAudit() const { return request().procedure == Audit; }

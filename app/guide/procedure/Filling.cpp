@@ -2,9 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // From templates to the steps of one cluster: whom each is about, and every value in its place.
 #include "base/ShellQuoting.h"
+#include "cluster/Operations.h"
+#include "guide/procedure/PlanValues.h"
 #include "guide/procedure/Templates.h"
 
-#include <QHostAddress>
 #include <QRegularExpression>
 #include <algorithm>
 #include <set>
@@ -15,58 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int DeepestValue = 4; // values that name other values
 constexpr std::size_t MostSteps = 20'000;
-
-QString withoutBrackets(QString host)
-{
-    return host.remove(u'[').remove(u']');
-}
-
-/// Where a node is reached, as `host` and port.
-std::pair<QString, int> placeOf(const TargetSettings &settings)
-{
-    const qsizetype colon = settings.connectTo.lastIndexOf(u':');
-    if (colon > 0)
-        return {withoutBrackets(settings.connectTo.first(colon)), settings.connectTo.sliced(colon + 1).toInt()};
-    return {withoutBrackets(settings.url.host()), settings.url.port(settings.url.scheme() == "https"_L1 ? 443 : 80)};
-}
-
-QString bracketed(const QString &host)
-{
-    return host.contains(u':') ? QString(u'[' + host + u']') : host;
-}
-
-/// For sed -E. The dots of an IPv4 address need no care: no other address fits the pattern.
-QString patternOf(const QString &host)
-{
-    QHostAddress address;
-    if (address.setAddress(host) && address.protocol() == QAbstractSocket::IPv4Protocol)
-        return host;
-    QString pattern;
-    for (const QChar c : bracketed(host)) {
-        if (c == u'.')
-            pattern += u"[.]"_s;
-        else if (c == u'[' || c == u']')
-            pattern += QString(u'\\') + c;
-        else
-            pattern += c;
-    }
-    return pattern;
-}
-
-QString kindName(const InstallSettings &install)
-{
-    switch (install.kind.value_or(InstallSettings::Kind::Tarball)) {
-    case InstallSettings::Kind::Tarball:
-        return u"tarball"_s;
-    case InstallSettings::Kind::Package:
-        return u"package"_s;
-    case InstallSettings::Kind::Docker:
-        return u"docker"_s;
-    }
-    return {};
-}
 
 class Filling
 {
@@ -140,6 +90,7 @@ private:
             m_order.removeAll(m_kept);
             m_order.append(m_kept);
         }
+        m_values.emplace(m_book, m_file, m_request, m_settings, m_order, m_kept);
         return checkNeeds();
     }
 
@@ -241,7 +192,7 @@ private:
         step.by = from.by;
         step.title = text(from.title, nodes);
         step.why = text(from.why, nodes);
-        step.expected = text(from.expected, nodes);
+        step.expected = text(expectedOf(from, touched.front()), nodes);
         step.commands = commands(from.commands, nodes);
         step.entry = gates(from.entry, step.id + u".before"_s, nodes);
         step.exit = gates(from.exit, step.id, nodes);
@@ -346,7 +297,7 @@ private:
                     continue; // nobody is left whom it could be about
             }
             const QString first = nodes.isEmpty() ? m_order.front() : nodes.front();
-            gate.expected = filledText(each.expected, first, 0);
+            gate.expected = m_values->filledText(each.expected, first);
             gate.proof = each.proof;
             gate.question = text(each.question, nodes);
             gate.sinceStep = each.since.isEmpty() ? QString() : lastOf(each.since, nodes);
@@ -371,23 +322,59 @@ private:
         return {};
     }
 
+    /// The command itself, or the lines of its operation for this node. A missing operation refuses the plan.
+    std::vector<Operations::Line> linesOf(const CommandTemplate &command, const QString &node)
+    {
+        if (!isMeant(command.when, node))
+            return {};
+        if (command.operation.isEmpty())
+            return {{command.on, command.run}};
+        const Operations &of = command.operation.startsWith("proxy."_L1)
+                                   ? m_values->proxy()
+                                   : Operations::ofService(m_settings[node].install);
+        if (const auto found = of.changing.find(command.operation.section(u'.', 1)); found != of.changing.end())
+            return found->second;
+        fault("procedure.install", u"%1: this procedure cannot be done with %2 yet: there is no command for %3"_s.arg(
+                                       node, of.name.isEmpty() ? u"this proxy"_s : of.name, command.operation));
+        return {};
+    }
+
+    QString expectedOf(const StepTemplate &step, const QString &node)
+    {
+        for (const CommandTemplate &command : step.commands) {
+            for (const Operations::Line &line : linesOf(command, node)) {
+                if (!line.expected.isEmpty())
+                    return line.expected;
+            }
+        }
+        return step.expected;
+    }
+
+    static bool isOfNode(const Operations::Line &line)
+    {
+        return line.on == "node"_L1 || std::ranges::any_of(placeholdersIn(line.run), [](const QString &name) {
+                   return nodePlaceholders().contains(name);
+               });
+    }
+
     std::vector<ProcedureCommand> commands(const std::vector<CommandTemplate> &from, const QStringList &nodes)
     {
         std::vector<ProcedureCommand> made;
         for (const CommandTemplate &each : from) {
-            const QStringList names = placeholdersIn(each.run);
-            const bool isOfNode = each.on == "node"_L1 || std::any_of(names.begin(), names.end(), [](const auto &name) {
-                                      return nodePlaceholders().contains(name);
-                                  });
-            QStringList about = within(each.each, nodes);
-            if (!isOfNode)
-                about = about.mid(0, 1);
-            for (const QString &node : std::as_const(about)) {
-                if (!isMeant(each.when, node))
-                    continue;
-                if (const QString run = filled(each, node); !run.isEmpty())
-                    made.push_back({hostOf(each.on, node), run});
+            // Line by line, so that the proxy is reloaded once, after all nodes are marked.
+            std::multimap<std::size_t, ProcedureCommand> byLine;
+            const QStringList about = within(each.each, nodes);
+            for (const QString &node : about) {
+                const std::vector<Operations::Line> lines = linesOf(each, node);
+                for (std::size_t i = 0; i < lines.size(); ++i) {
+                    if (node != about.front() && !isOfNode(lines[i]))
+                        continue;
+                    if (const QString run = filled(lines[i].run, each.isOptional, node); !run.isEmpty())
+                        byLine.insert({i, {hostOf(lines[i].on, node), run}});
+                }
             }
+            for (const auto &[line, command] : byLine)
+                made.push_back(command);
         }
         return made;
     }
@@ -397,43 +384,40 @@ private:
         if (on == "node"_L1)
             return node;
         if (on == "source"_L1)
-            return sourceFor(node);
+            return m_values->sourceFor(node);
         return on == "here"_L1 ? QString() : on;
     }
-
-    /// Whose configuration a node gets: that of the one where it is edited; a new one, that of any other.
-    QString sourceFor(const QString &node) const { return m_kept == node ? value(u"peer"_s, node, 0) : m_kept; }
 
     bool isMeant(const QMap<QString, QStringList> &when, const QString &node) const
     {
         for (auto it = when.begin(); it != when.end(); ++it) {
-            if (!it->contains(value(it.key(), node, 0)))
+            if (!it->contains(m_values->value(it.key(), node)))
                 return false;
         }
         return true;
     }
 
-    /// Empty: a value is missing.
-    QString filled(const CommandTemplate &command, const QString &node)
+    QString missingValue(const QString &name, const QString &node) const
     {
-        for (const QString &name : placeholdersIn(command.run)) {
-            // Empty is a value for those that may be a part of a word; a missing one is null.
-            if (!value(name, node, 0).isNull())
-                continue;
-            if (!command.isOptional)
-                fault("procedure.value", u"a command needs {%1}, which is not known"_s.arg(name));
-            return {};
-        }
-        return filledCommand(command.run, [&](QStringView name) { return value(name.toString(), node, 0); });
+        if (m_values->proxy().values.contains(name))
+            return u"set proxy.kind to %1 and proxy.%2 in the cluster file"_s.arg(m_values->proxy().name, name);
+        if (name == "proxyName"_L1)
+            return u"set proxyName for %1 in the cluster file"_s.arg(node);
+        return u"a command needs {%1}, which is not known"_s.arg(name);
     }
 
-    /// Values within a text, as they are.
-    QString filledText(const QString &text, const QString &node, int depth) const
+    /// Empty: a value is missing.
+    QString filled(const QString &run, bool isOptional, const QString &node)
     {
-        QString result = text;
-        for (const QString &name : placeholdersIn(text))
-            result.replace(u'{' + name + u'}', value(name, node, depth + 1));
-        return result;
+        for (const QString &name : placeholdersIn(run)) {
+            // Empty is a value for those that may be a part of a word; a missing one is null.
+            if (!m_values->value(name, node).isNull())
+                continue;
+            if (!isOptional)
+                fault("procedure.value", missingValue(name, node));
+            return {};
+        }
+        return filledCommand(run, [&](QStringView name) { return m_values->value(name.toString(), node); });
     }
 
     GuideText text(const QString &from, const QStringList &nodes) const
@@ -450,87 +434,9 @@ private:
             else if (name == "keys"_L1)
                 made.values.insert(name, namesValue(m_request.keys));
             else
-                made.values.insert(name, value(name, first, 0));
+                made.values.insert(name, m_values->value(name, first));
         }
         return made;
-    }
-
-    /// Null: not known.
-    QString value(const QString &name, const QString &node, int depth) const
-    {
-        for (const QString &key : {QString(node + u'.' + name), name}) {
-            if (const auto own = m_request.values.find(key); own != m_request.values.end())
-                return own->isNull() ? u""_s : *own;
-        }
-        if (QString own = ofNode(name, m_settings.value(node)); !own.isNull())
-            return own;
-        if (QString own = ofRequest(name, node); !own.isNull())
-            return own;
-        const auto usual = m_book.values.find(name);
-        if (usual == m_book.values.end() || usual->isNull() || depth > DeepestValue)
-            return {};
-        return usual->isEmpty() ? u""_s : filledText(*usual, node, depth);
-    }
-
-    QString ofNode(const QString &name, const TargetSettings &node) const
-    {
-        const auto [host, port] = placeOf(node);
-        if (name == "node"_L1)
-            return node.name;
-        if (name == "host"_L1)
-            return host;
-        // What the proxy's configuration calls it, unless it was said otherwise.
-        if (name == "ip"_L1)
-            return bracketed(m_request.values.value(node.name + u".ip"_s, host));
-        if (name == "ipPattern"_L1)
-            return patternOf(m_request.values.value(node.name + u".ip"_s, host));
-        if (name == "port"_L1)
-            return QString::number(port);
-        if (name == "lowPort"_L1)
-            return port < 1024 ? u"yes"_s : u"no"_s;
-        if (name == "url"_L1)
-            return node.url.toString(QUrl::RemoveUserInfo | QUrl::StripTrailingSlash);
-        if (name == "service"_L1)
-            return node.install.service;
-        if (name == "installPath"_L1)
-            return node.install.path;
-        if (name == "parent"_L1)
-            return node.install.path.section(u'/', 0, -2).isEmpty() ? u"/"_s : node.install.path.section(u'/', 0, -2);
-        if (name == "install"_L1)
-            return kindName(node.install);
-        return {};
-    }
-
-    QString ofRequest(const QString &name, const QString &node) const
-    {
-        const auto known = [](const QString &text) { return text.isEmpty() ? QString() : text; };
-        if (name == "from"_L1)
-            return known(m_request.from);
-        if (name == "to"_L1)
-            return known(m_request.to);
-        if (name == "key"_L1)
-            return known(m_request.keys.value(0));
-        if (name == "cluster"_L1)
-            return m_file.name;
-        if (name == "publicUrl"_L1)
-            return known(m_file.publicUrl.toString(QUrl::RemoveUserInfo | QUrl::StripTrailingSlash));
-        if (name == "configIn"_L1)
-            return m_request.isConfigInDatabase ? u"database"_s : u"file"_s;
-        // The hash by which servers compare their configurations leaves out this section.
-        if (name == "isHashed"_L1)
-            return std::all_of(
-                       m_request.keys.begin(), m_request.keys.end(),
-                       [](const QString &key) { return key.startsWith("ClusterSettings."_L1, Qt::CaseInsensitive); })
-                       ? u"no"_s
-                       : u"yes"_s;
-        if (name == "sourcePath"_L1)
-            return value(u"installPath"_s, sourceFor(node), 0);
-        if (name == "peer"_L1) {
-            const auto peer =
-                std::find_if(m_order.begin(), m_order.end(), [&node](const QString &other) { return other != node; });
-            return peer == m_order.end() ? QString() : *peer;
-        }
-        return {};
     }
 
     const Book &m_book;
@@ -540,6 +446,7 @@ private:
     QMap<QString, TargetSettings> m_settings; ///< by name
     QStringList m_order;
     QString m_kept;
+    std::optional<PlanValues> m_values; ///< once the order is known
     std::vector<ProcedureStep> m_steps;
     QStringList m_names; ///< of their templates
     std::set<QString> m_ids;

@@ -3,6 +3,7 @@
 #include "guide/procedure/Templates.h"
 
 #include "base/JsonReading.h"
+#include "cluster/Operations.h"
 
 #include <QJsonArray>
 #include <QRegularExpression>
@@ -139,6 +140,15 @@ constexpr std::array<std::pair<QLatin1StringView, Part::For>, 9> Fors{{{"cluster
 constexpr std::array<std::pair<QLatin1StringView, ProcedureStep::Performer>, 2> Performers{
     {{"person"_L1, ProcedureStep::Performer::Person}, {"program"_L1, ProcedureStep::Performer::Program}}};
 
+bool isKnownOperation(const QString &operation)
+{
+    const auto has = [&operation](const Operations &each) {
+        return each.changing.contains(operation.section(u'.', 1));
+    };
+    return (operation.startsWith("service."_L1) && std::ranges::any_of(Operations::services(), has)) ||
+           (operation.startsWith("proxy."_L1) && std::ranges::any_of(Operations::proxies(), has));
+}
+
 class BookReader
 {
 public:
@@ -227,10 +237,15 @@ private:
         for (qsizetype i = 0; i < list.size(); ++i) {
             Object each(m_reader, list[i], u"%1[%2]"_s.arg(object.at(key)).arg(i));
             CommandTemplate command;
-            command.on = each.text("on", true);
-            if (!QStringList{u"node"_s, u"source"_s, u"proxy"_s, u"database"_s, u"here"_s}.contains(command.on))
-                each.fault("on", u"expected node, source, proxy, database or here"_s);
-            command.run = templateText(each, "run", true);
+            command.operation = each.text("do");
+            if (command.operation.isEmpty()) {
+                command.on = each.text("on", true);
+                if (!QStringList{u"node"_s, u"source"_s, u"proxy"_s, u"database"_s, u"here"_s}.contains(command.on))
+                    each.fault("on", u"expected node, source, proxy, database or here"_s);
+                command.run = templateText(each, "run", true);
+            } else if (!isKnownOperation(command.operation)) {
+                each.fault("do", u"no service or proxy has this operation"_s);
+            }
             command.each = each.word("each", Scopes, std::optional(Scope::Own));
             command.isOptional = each.flag("optional");
             command.when = readWhen(each);
@@ -387,9 +402,9 @@ QStringList placeholdersIn(const QString &text)
 
 const QStringList &nodePlaceholders()
 {
-    static const QStringList names{u"node"_s,   u"host"_s,    u"ip"_s,      u"ipPattern"_s,
-                                   u"port"_s,   u"url"_s,     u"service"_s, u"installPath"_s,
-                                   u"parent"_s, u"install"_s, u"lowPort"_s, u"sourcePath"_s};
+    static const QStringList names{u"node"_s,    u"host"_s,       u"ip"_s,          u"ipPattern"_s, u"port"_s,
+                                   u"url"_s,     u"service"_s,    u"installPath"_s, u"parent"_s,    u"install"_s,
+                                   u"lowPort"_s, u"sourcePath"_s, u"server"_s,      u"proxyName"_s};
     return names;
 }
 

@@ -2,9 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/catalogue/AdviceContext.h"
 
-#include "cluster/ProductProfile.h"
 #include "base/ShellQuoting.h"
 #include "cluster/NodeAddress.h"
+#include "cluster/Operations.h"
+#include "cluster/ProductProfile.h"
 #include "health/ConfigDifference.h"
 #include "health/catalogue/SafeCommands.h"
 #include "health/catalogue/Wso2Steps.h"
@@ -54,21 +55,6 @@ QString healthPathOf(const TargetSettings &settings)
     if (const QString &path = profileOf(settings.product).healthPath; !path.isEmpty())
         return path;
     return settings.url.path().isEmpty() ? u"/"_s : settings.url.path(QUrl::FullyEncoded);
-}
-
-/// Replaces systemd commands with their container equivalents.
-QString forContainer(QString command)
-{
-    static const std::array<std::pair<QString, QString>, 5> rows{{
-        {u"sudo systemctl restart {service}"_s, u"docker restart {service}"_s},
-        {u"systemctl show {service} -p MainPID --value"_s, u"docker inspect -f '{{.State.Pid}}' {service}"_s},
-        {u"sudo journalctl -u {service} -n 40 --no-pager -o cat"_s, u"docker logs --tail 40 {service}"_s},
-        {u"sudo journalctl -u {service} -n 500 --no-pager -o cat"_s, u"docker logs --tail 500 {service} 2>&1"_s},
-        {u"cd {installPath} && sudo -u mattermost "_s, u"docker exec {service} "_s},
-    }};
-    for (const auto &[unit, container] : rows)
-        command.replace(unit, container);
-    return command;
 }
 
 const StepText &forContainer(const StepText &step)
@@ -160,6 +146,9 @@ QString AdviceContext::ofNode(QStringView name) const
         return healthPathOf(m_node);
     if (name == u"service")
         return m_node.install.service;
+    if (name == u"serviceUser")
+        return profileOf(m_node.product).host.user.isEmpty() ? m_node.install.service
+                                                             : profileOf(m_node.product).host.user;
     if (name == u"installPath")
         return m_node.install.path;
     if (name == u"config")
@@ -236,9 +225,7 @@ Step AdviceContext::step(const StepText &shared) const
     result.text = text.section(u'\n', 0, 0);
     result.results = text.section(u'\n', 1);
     if (step.command) {
-        QString command = QString::fromUtf8(step.command);
-        if (isContainer())
-            command = forContainer(command);
+        QString command = Operations::ofService(m_node.install).expanded(QString::fromUtf8(step.command));
         if (profileOf(m_node.product).logsDataSource)
             command = withLogFilter(command);
         result.command = filledCommand(command, [this](QStringView name) { return value(name); });

@@ -243,7 +243,7 @@ public:
     };
     static constexpr StepText otherPart[] = {
         {QT_TR_NOOP("The node's log says what it tried and how that failed."),
-         "sudo journalctl -u {service} -n 500 --no-pager -o cat | grep -iF {component} | tail -n 10", Where::Node},
+         "{service.longLog} | grep -iF {component} | tail -n 10", Where::Node},
         SharedSteps::Journal,
     };
     static Steps mattermostAdvice(const AdviceContext &s, const QString &part)
@@ -259,12 +259,21 @@ public:
     static Steps failedAdvice(const AdviceContext &s)
     {
         const QString part = s.word(u"component");
-        const Steps gitlab = part == "database"_L1 ? Steps(gitlabDatabase) : part == "gitaly"_L1 ? Steps(gitlabGitaly) : gitlabRedis;
-const Steps portus = part == "database"_L1 ? Steps(portusDatabase) : part == "registry"_L1 ? Steps(portusRegistry) : portusSide;
-const QString reason = trafficReason(s.evidence());
-const bool isSilent = reason == apiTraffic::Hangs || reason == "no answer in time"_L1;
-const Steps wso2 = part.endsWith(".car"_L1) ? Steps(capp) : isSilent ? Steps(Wso2Steps::silentTraffic) : part.startsWith("port "_L1) ? Steps(wso2Port) : wso2Store;
-return s.byProduct({{"mattermost", mattermostAdvice(s, part)}, {"gitlab", gitlab}, {"portus", portus}, {"wso2", wso2}}, isSilent ? Steps(Wso2Steps::silentTraffic) : otherPart);
+        const Steps gitlab = part == "database"_L1 ? Steps(gitlabDatabase)
+                             : part == "gitaly"_L1 ? Steps(gitlabGitaly)
+                                                   : gitlabRedis;
+        const Steps portus = part == "database"_L1   ? Steps(portusDatabase)
+                             : part == "registry"_L1 ? Steps(portusRegistry)
+                                                     : portusSide;
+        const QString reason = trafficReason(s.evidence());
+        const bool isSilent = reason == apiTraffic::Hangs || reason == "no answer in time"_L1;
+        const Steps wso2 = part.endsWith(".car"_L1)      ? Steps(capp)
+                           : isSilent                    ? Steps(Wso2Steps::silentTraffic)
+                           : part.startsWith("port "_L1) ? Steps(wso2Port)
+                                                         : wso2Store;
+        return s.byProduct(
+            {{"mattermost", mattermostAdvice(s, part)}, {"gitlab", gitlab}, {"portus", portus}, {"wso2", wso2}},
+            isSilent ? Steps(Wso2Steps::silentTraffic) : otherPart);
     }
 
     static constexpr StepText askedProbe[] = {

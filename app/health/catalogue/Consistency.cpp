@@ -312,11 +312,10 @@ public:
     static constexpr StepText oldVersion[] = {
         {QT_TR_NOOP("See whether the old program still runs.\nIt ends in (deleted): the new files are there, so "
                     "restart {node}, which cuts its users off; it does not: upgrade {node}."),
-         "sudo readlink /proc/$(systemctl show {service} -p MainPID --value)/exe",
+         "sudo readlink /proc/$({service.pid})/exe",
          Where::Node,
          {docs::Availability, "Update the Server version while operating continuously"}},
-        {QT_TR_NOOP("See which version is installed."), "cd {installPath} && sudo -u mattermost bin/mattermost version",
-         Where::Node},
+        {QT_TR_NOOP("See which version is installed."), "{service.exec} bin/mattermost version", Where::Node},
     };
     static constexpr StepText oldGitLab[] = {
         {QT_TR_NOOP("See which version is installed.\nThe new one: restart GitLab on {node}, which interrupts it; the "
@@ -350,7 +349,7 @@ public:
     static constexpr StepText reload{
         QT_TR_NOOP(
             "Load it into the running server: since 5.38 a changed file is not read by itself. Or restart the node."),
-        "cd {installPath} && sudo -u mattermost bin/mmctl --local config reload",
+        "{service.exec} bin/mmctl --local config reload",
         Where::Node,
         {docs::Availability, "Update configuration changes while operating continuously"}};
     static constexpr StepText otherFile[] = {
@@ -369,7 +368,7 @@ public:
         reload,
         {QT_TR_NOOP("If the files are equal, an environment variable of one node may say otherwise. This lists their "
                     "names alone."),
-         "sudo cat /proc/$(systemctl show {service} -p MainPID --value)/environ | tr '\\0' '\\n' | grep -o "
+         "sudo cat /proc/$({service.pid})/environ | tr '\\0' '\\n' | grep -o "
          "'^MM_[A-Z0-9_]*' | sort",
          Where::Node,
          {docs::DatabaseConfig, "Modify the Mattermost systemd file"}},
@@ -401,7 +400,7 @@ public:
         otherFile[0],
         {QT_TR_NOOP("If nothing differs, the hash is probably left from a node's start, which does no harm. To be "
                     "sure, restart the nodes one after the other: the hashes are then equal."),
-         "sudo systemctl restart {service}", Where::Node},
+         "{service.restart}", Where::Node},
     };
     static Steps configAdvice(const AdviceContext &s)
     {
@@ -433,7 +432,7 @@ public:
         {QT_TR_NOOP("Its log names the reason: a signature, no space, or the rights."),
          "sudo tail -n 20000 {log} | grep -F {plugin} | grep -iE 'error|warn' | tail -n 3", Where::Node},
         {QT_TR_NOOP("Restart {node}: it fetches its plugins when it starts, and cuts its users off."),
-         "sudo systemctl restart {service}", Where::Node},
+         "{service.restart}", Where::Node},
     };
     static constexpr StepText crashingPlugin[] = {
         {QT_TR_NOOP("Its log says why it does not run there."), otherPlugin[1].command, Where::Node},
@@ -462,14 +461,14 @@ public:
          "curl -s '{url}/api/v4/license/client?format=old' | jq -r .IsLicensed", Where::Here},
         {QT_TR_NOOP("Restart {node}: it reads the licence when it starts, and its users reconnect elsewhere.\nStill "
                     "none: the others have theirs from a file or an environment variable, so copy it."),
-         "sudo systemctl restart {service}", Where::Node},
+         "{service.restart}", Where::Node},
     };
     static Steps settingAdvice(const AdviceContext &s)
     {
         if (s.word(u"setting") == "licence"_L1)
             return otherLicence;
         const Steps own = s.word(u"setting").startsWith("FileSettings."_L1) ? Steps(otherStore) : otherSetting;
-return s.byProduct({{"mattermost", own}, {"wso2-mi", otherCapps}}, versionAdvice(s));
+        return s.byProduct({{"mattermost", own}, {"wso2-mi", otherCapps}}, versionAdvice(s));
     }
 
     static constexpr StepText upgradeAdvice[] = {

@@ -89,7 +89,7 @@ public:
          {docs::Environment, "Goroutine health threshold"}},
         SharedSteps::Goroutines,
         {QT_TR_NOOP("Take the node out of the proxy, then restart it: its users reconnect elsewhere."),
-         "sudo systemctl restart {service}", Where::Node},
+         "{service.restart}", Where::Node},
     };
     static constexpr StepText leaking[] = {SharedSteps::Goroutines, overloaded[2]};
     static constexpr StepText stuck[] = {

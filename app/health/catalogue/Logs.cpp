@@ -102,7 +102,7 @@ public:
     static constexpr StepText files[] = {
         {QT_TR_NOOP("See how many files the server may open.\nBelow 65536: raise LimitNOFILE with systemctl edit, and "
                     "restart it; enough: it leaks connections, so look at its goroutines."),
-         "grep 'open files' /proc/$(systemctl show {service} -p MainPID --value)/limits",
+         "grep 'open files' /proc/$({service.pid})/limits",
          Where::Node,
          {docs::Availability, "Mattermost servers"}},
     };
@@ -153,7 +153,7 @@ public:
     };
     static constexpr StepText changedConfig[] = {
         {QT_TR_NOOP("Restart the nodes one at a time, so that all of them use the new settings."),
-         "sudo systemctl restart {service}",
+         "{service.restart}",
          Where::Node,
          {docs::Availability, "Update configuration changes while operating continuously"}},
     };

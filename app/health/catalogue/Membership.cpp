@@ -203,7 +203,7 @@ public:
          {docs::Environment, "Gossip port"}},
         SharedSteps::Discovery,
         {QT_TR_NOOP("If all that is well, restart the nodes of the smaller side, one after the other: they join anew."),
-         "sudo systemctl restart {service}",
+         "{service.restart}",
          Where::Node,
          {docs::Availability, "Red server status"}},
     };
@@ -224,7 +224,7 @@ public:
         SharedSteps::Discovery,
         SharedSteps::GossipFromPeer,
         {QT_TR_NOOP("If both are well, restart this node alone: it joins anew, and its users reconnect elsewhere."),
-         "sudo systemctl restart {service}",
+         "{service.restart}",
          Where::Node,
          {docs::Availability, "Cluster discovery"}},
     };

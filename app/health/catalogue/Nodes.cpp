@@ -122,7 +122,7 @@ public:
          {docs::Availability, "Red server status"}},
         {QT_TR_NOOP("If the process hangs, take the node out of the proxy, which goes on sending to it, and restart "
                     "it. This cuts its users off."),
-         "sudo systemctl restart {service}", Where::Node},
+         "{service.restart}", Where::Node},
     };
     static constexpr StepText silentMattermost[] = {silent[0], silent[1], SharedSteps::Goroutines};
     static constexpr StepText silentWso2[] = {silent[0], silent[1], Wso2Steps::ThreadDump};
@@ -162,9 +162,12 @@ public:
         if (kind == "reset"_L1 || kind == "closed"_L1)
             return cutOff;
         if (kind == "timeout"_L1)
-            return s.isEveryone() ? Steps(allSilent) : s.byProduct({{"mattermost", silentMattermost}, {"wso2", silentWso2}}, silent);
-const Steps closed = s.isContainer() ? Steps(refusedByContainer) : s.byProduct({{"gitlab", refusedByGitLab}, {"wso2", refusedByWso2}}, refused);
-return s.has(u"answersOn") ? s.byProduct({{"wso2-mi", unpublished}}, closed) : closed;
+            return s.isEveryone() ? Steps(allSilent)
+                                  : s.byProduct({{"mattermost", silentMattermost}, {"wso2", silentWso2}}, silent);
+        const Steps closed = s.isContainer()
+                                 ? Steps(refusedByContainer)
+                                 : s.byProduct({{"gitlab", refusedByGitLab}, {"wso2", refusedByWso2}}, refused);
+        return s.has(u"answersOn") ? s.byProduct({{"wso2-mi", unpublished}}, closed) : closed;
     }
 
     static constexpr StepText migrating[] = {
@@ -247,7 +250,8 @@ return s.has(u"answersOn") ? s.byProduct({{"wso2-mi", unpublished}}, closed) : c
             return refusedUrl;
         if (s.isContainer())
             return unhealthyContainer;
-        return s.byProduct({{"mattermost", unhealthyMattermost}, {"gitlab", unhealthyGitLab}, {"wso2", unhealthyWso2}}, unhealthyOther);
+        return s.byProduct({{"mattermost", unhealthyMattermost}, {"gitlab", unhealthyGitLab}, {"wso2", unhealthyWso2}},
+                           unhealthyOther);
     }
 
     static constexpr StepText restarting[] = {

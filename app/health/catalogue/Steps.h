@@ -72,11 +72,11 @@ struct SharedSteps
 public:
     static constexpr StepText Unit{QT_TR_NOOP("See how the service ended.\ninactive: somebody stopped it; failed or "
                                               "auto-restart: it crashes; activating: it still starts."),
-                                   "systemctl show {service} -p ActiveState,SubState,Result,ExecMainStatus,NRestarts",
+                                   "{service.status}",
                                    Where::Node,
                                    {docs::Availability, "Red server status"}};
     static constexpr StepText Journal{QT_TR_NOOP("If it crashes, the last lines of its journal name the reason."),
-                                      "sudo journalctl -u {service} -n 40 --no-pager -o cat",
+                                      "{service.log}",
                                       Where::Node,
                                       {docs::Troubleshooting, "Review Mattermost logs"}};
     static constexpr StepText Listening{
@@ -88,9 +88,9 @@ public:
     static constexpr StepText Container{
         QT_TR_NOOP("See what became of the container.\nExited (137): it was killed, often for memory; Restarting: it "
                    "crashes; Up without a port: the port is not published."),
-        "docker ps -a --filter name={service} --format '{{.Names}} {{.Status}} {{.Ports}}'", Where::Node};
-    static constexpr StepText ContainerLog{QT_TR_NOOP("The last lines of its log name the reason."),
-                                           "docker logs --tail 40 {service}", Where::Node};
+        "{service.status}", Where::Node};
+    static constexpr StepText ContainerLog{QT_TR_NOOP("The last lines of its log name the reason."), "{service.log}",
+                                           Where::Node};
     static constexpr StepText Stages{
         QT_TR_NOOP("See how far a request gets: the first 0 after dns is the stage that fails.\ntcp above 0: the port "
                    "is open and the process hangs; tcp 0: packets are lost on the way."),
@@ -104,7 +104,7 @@ public:
     static constexpr StepText Process{
         QT_TR_NOOP("See what the process does.\nT: it was stopped by a signal; D: it waits for a disk or NFS; a high "
                    "share of the processor: it is busy."),
-        "ps -o stat,wchan:20,etime,pcpu -p $(systemctl show {service} -p MainPID --value)", Where::Node};
+        "ps -o stat,wchan:20,etime,pcpu -p $({service.pid})", Where::Node};
     static constexpr StepText Goroutines{
         QT_TR_NOOP("Keep what it waits for before any restart, because that is lost with the process.\nThe largest "
                    "group in the file comes first: its functions tell (database/sql, Hub, plugin)."),

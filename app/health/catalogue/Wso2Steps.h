@@ -28,8 +28,8 @@ public:
         Where::Node,
         {docs::ApimHealth, "API-M runtime health checks"}};
     static constexpr StepText Restart{
-        QT_TR_NOOP("If it hangs, take the gateway out of the load balancer and restart it."),
-        "sudo systemctl restart {service}", Where::Node};
+        QT_TR_NOOP("If it hangs, take the gateway out of the load balancer and restart it."), "{service.restart}",
+        Where::Node};
 
     static constexpr StepText silentTraffic[] = {TrafficPort, ThreadDump, Restart};
 };

@@ -27,13 +27,16 @@ struct Source
 const std::vector<Source> &sourcesOf(const QString &product)
 {
     static const auto products = [] {
+        const std::map<QString, Aspect> aspects{{u"version"_s, Aspect::Version},
+                                                {u"membership"_s, Aspect::Membership},
+                                                {u"configuration"_s, Aspect::Configuration},
+                                                {u"metrics"_s, Aspect::Metrics},
+                                                {u"database"_s, Aspect::Database},
+                                                {u"logs"_s, Aspect::Logs}};
         std::map<QString, std::vector<Source>> all;
         for (const ProductProfile &profile : productProfiles()) {
             for (const ProductProfile::AspectProbe &row : profile.coverage) {
-                for (int i = 0; i <= static_cast<int>(Aspect::Logs); ++i) {
-                    if (aspectName(static_cast<Aspect>(i)) == row.aspect)
-                        all[profile.name].push_back({static_cast<Aspect>(i), row.probe, row.needs});
-                }
+                all[profile.name].push_back({aspects.at(row.aspect), row.probe, row.needs});
             }
         }
         return all;

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The command and the window give the same steps for the same cluster file.
+#include "cluster/Operations.h"
 #include "commands/Command.h"
 #include "commands/CommandWatch.h"
 #include "live/commands/PingCluster.h"
@@ -62,7 +63,16 @@ protected:
         QJsonObject json = QJsonDocument::fromJson(file.readAll()).object();
         QJsonArray nodes = json.value(u"nodes").toArray();
         json.insert(u"publicUrl", nodes.takeAt(3).toObject().value(u"url"));
+        for (QJsonValueRef each : nodes) {
+            QJsonObject node = each.toObject();
+            node.insert(u"proxyName", QString(u"id-"_s + node.value(u"name").toString()));
+            each = node;
+        }
         json.insert(u"nodes", nodes);
+        QJsonObject balancer{{u"kind"_s, proxy()}};
+        for (const QString &key : Operations::ofProxy(proxy()).values.keys())
+            balancer.insert(key, u"our-own"_s);
+        json.insert(u"proxy", balancer);
         json.insert(u"install", QJsonObject{{u"kind"_s, installation()}, {u"service"_s, u"mm"_s}});
         ASSERT_TRUE(file.resize(0));
         file.write(QJsonDocument(json).toJson());
@@ -155,6 +165,14 @@ TEST_P(SameSteps, FromCommandAndWindow)
         const FrontEndAnswer window = fromWindow(request.form);
         EXPECT_EQ(command.steps, window.steps);
         EXPECT_THAT(command.refusal.toStdString(), testing::HasSubstr(window.refusal.toStdString()));
+        const QString all = command.steps.join(u'\n');
+        EXPECT_TRUE(proxy() == u"nginx" || !all.contains(u"nginx"));
+        if (installation() == u"docker")
+            EXPECT_THAT(all.toStdString(), testing::Not(testing::ContainsRegex("(system|journal)ctl[a-z -]* mm")));
+        if (request.form.procedure == u"restart")
+            EXPECT_TRUE(all.contains(u"our-own"));
+        if (request.form.strategy == u"all-but-one" && proxy() != u"nginx" && !all.isEmpty())
+            EXPECT_TRUE(all.contains(u"id-app2")) << "each node of a group is drained";
         if (installation() != u"docker" || request.form.procedure == u"restart")
             EXPECT_FALSE(window.steps.isEmpty()) << window.refusal.toStdString();
     }
@@ -163,7 +181,8 @@ TEST_P(SameSteps, FromCommandAndWindow)
 }
 
 INSTANTIATE_TEST_SUITE_P(Guide, SameSteps,
-                         testing::Combine(testing::Values("nginx"), testing::Values("tarball", "package", "docker")),
+                         testing::Combine(testing::Values("nginx", "haproxy", "aws"),
+                                          testing::Values("tarball", "package", "docker")),
                          [](const auto &each) { return std::get<0>(each.param) + '_' + std::get<1>(each.param); });
 
 } // namespace

@@ -49,7 +49,7 @@ ProcedureRequest request(const QString &procedure, const QString &strategy = {})
     request.to = u"10.12.0"_s;
     request.node = u"app2"_s;
     request.keys = {u"TeamSettings.MaxUsersPerTeam"_s, u"EmailSettings.SMTPPort"_s};
-    request.values = {{u"targetGroup"_s, u"arn:aws:elb"_s}, {u"instance"_s, u"i-0123"_s}};
+    request.values = {{u"targetGroup"_s, u"arn:aws:elb"_s}, {u"proxyName"_s, u"i-0123"_s}};
     return request;
 }
 

@@ -178,7 +178,7 @@ TEST(Advice, GoesByTheWayOfInstallation)
     EXPECT_EQ(commandsOf(Code::ConfigMismatch, 1, keys).front(),
               u"sudo jq --arg k SqlSettings.DriverName 'getpath(paths|select(join(\".\")==$k))' "
               "/srv/mm/config/config.json"_s);
-    EXPECT_EQ(commandsOf(Code::ClusterAlone, 0, {}).back(), u"docker restart mm-1"_s);
+    EXPECT_EQ(commandsOf(Code::ClusterAlone, 0, {}).back(), u"sudo docker restart -t 90 mm-1"_s);
 }
 
 TEST(Advice, ForOtherProductsSaysNothingOfMattermost)

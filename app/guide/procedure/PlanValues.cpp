@@ -1,0 +1,170 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/procedure/PlanValues.h"
+
+#include "cluster/ClusterKeys.h"
+
+#include <QHostAddress>
+#include <algorithm>
+
+namespace rollcall::procedures {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int DeepestValue = 4; // values that name other values
+
+QString withoutBrackets(QString host)
+{
+    return host.remove(u'[').remove(u']');
+}
+
+/// Where a node is reached, as `host` and port.
+std::pair<QString, int> placeOf(const TargetSettings &settings)
+{
+    const qsizetype colon = settings.connectTo.lastIndexOf(u':');
+    if (colon > 0)
+        return {withoutBrackets(settings.connectTo.first(colon)), settings.connectTo.sliced(colon + 1).toInt()};
+    return {withoutBrackets(settings.url.host()), settings.url.port(settings.url.scheme() == "https"_L1 ? 443 : 80)};
+}
+
+QString bracketed(const QString &host)
+{
+    return host.contains(u':') ? QString(u'[' + host + u']') : host;
+}
+
+/// For sed -E. The dots of an IPv4 address need no care: no other address fits the pattern.
+QString patternOf(const QString &host)
+{
+    QHostAddress address;
+    if (address.setAddress(host) && address.protocol() == QAbstractSocket::IPv4Protocol)
+        return host;
+    QString pattern;
+    for (const QChar c : bracketed(host)) {
+        if (c == u'.')
+            pattern += u"[.]"_s;
+        else if (c == u'[' || c == u']')
+            pattern += QString(u'\\') + c;
+        else
+            pattern += c;
+    }
+    return pattern;
+}
+
+} // namespace
+
+PlanValues::PlanValues(const Book &book, const ClusterFile &file, const ProcedureRequest &request,
+                       QMap<QString, TargetSettings> settings, QStringList order, QString kept)
+    : m_book(book),
+      m_file(file),
+      m_request(request),
+      m_settings(std::move(settings)),
+      m_order(std::move(order)),
+      m_kept(std::move(kept))
+{}
+
+const Operations &PlanValues::proxy() const
+{
+    return Operations::ofProxy(m_request.values.value(u"proxy"_s, m_file.proxy.kind));
+}
+
+QString PlanValues::sourceFor(const QString &node) const
+{
+    return m_kept == node ? value(u"peer"_s, node, 0) : m_kept;
+}
+
+QString PlanValues::filledText(const QString &text, const QString &node, int depth) const
+{
+    QString result = text;
+    for (const QString &name : placeholdersIn(text))
+        result.replace(u'{' + name + u'}', value(name, node, depth + 1));
+    return result;
+}
+
+QString PlanValues::value(const QString &name, const QString &node, int depth) const
+{
+    for (const QString &key : {QString(node + u'.' + name), name}) {
+        if (const auto own = m_request.values.find(key); own != m_request.values.end())
+            return own->isNull() ? u""_s : *own;
+    }
+    if (QString own = ofNode(name, m_settings.value(node)); !own.isNull())
+        return own;
+    if (QString own = ofRequest(name, node); !own.isNull())
+        return own;
+    if (proxy().values.contains(name))
+        return m_file.proxy.values.value(name, proxy().values.value(name));
+    const auto usual = m_book.values.find(name);
+    if (usual == m_book.values.end() || usual->isNull() || depth > DeepestValue)
+        return {};
+    return usual->isEmpty() ? u""_s : filledText(*usual, node, depth);
+}
+
+QString PlanValues::ofNode(const QString &name, const TargetSettings &node) const
+{
+    const auto [host, port] = placeOf(node);
+    if (name == "node"_L1)
+        return node.name;
+    if (name == "proxyName"_L1 || name == "server"_L1) {
+        const auto written = std::ranges::find(m_file.nodes, node.name, &Node::name);
+        if (written != m_file.nodes.end() && !written->proxyName.isEmpty())
+            return written->proxyName;
+        return name == "server"_L1 ? node.name : QString();
+    }
+    if (name == "host"_L1)
+        return host;
+    // What the proxy's configuration calls it, unless it was said otherwise.
+    if (name == "ip"_L1)
+        return bracketed(m_request.values.value(node.name + u".ip"_s, host));
+    if (name == "ipPattern"_L1)
+        return patternOf(m_request.values.value(node.name + u".ip"_s, host));
+    if (name == "port"_L1)
+        return QString::number(port);
+    if (name == "lowPort"_L1)
+        return port < 1024 ? u"yes"_s : u"no"_s;
+    if (name == "url"_L1)
+        return node.url.toString(QUrl::RemoveUserInfo | QUrl::StripTrailingSlash);
+    if (name == "service"_L1)
+        return node.install.service;
+    if (name == "installPath"_L1)
+        return node.install.path;
+    if (name == "parent"_L1)
+        return node.install.path.section(u'/', 0, -2).isEmpty() ? u"/"_s : node.install.path.section(u'/', 0, -2);
+    if (name == "install"_L1)
+        return installKindWords().value(static_cast<int>(node.install.kind.value_or(InstallSettings::Kind::Tarball)));
+    return {};
+}
+
+QString PlanValues::ofRequest(const QString &name, const QString &node) const
+{
+    const auto known = [](const QString &text) { return text.isEmpty() ? QString() : text; };
+    if (name == "from"_L1)
+        return known(m_request.from);
+    if (name == "to"_L1)
+        return known(m_request.to);
+    if (name == "key"_L1)
+        return known(m_request.keys.value(0));
+    if (name == "cluster"_L1)
+        return m_file.name;
+    if (name == "publicUrl"_L1)
+        return known(m_file.publicUrl.toString(QUrl::RemoveUserInfo | QUrl::StripTrailingSlash));
+    if (name == "configIn"_L1)
+        return m_request.isConfigInDatabase ? u"database"_s : u"file"_s;
+    // The hash by which servers compare their configurations leaves out this section.
+    if (name == "isHashed"_L1)
+        return std::all_of(
+                   m_request.keys.begin(), m_request.keys.end(),
+                   [](const QString &key) { return key.startsWith("ClusterSettings."_L1, Qt::CaseInsensitive); })
+                   ? u"no"_s
+                   : u"yes"_s;
+    if (name == "sourcePath"_L1)
+        return value(u"installPath"_s, sourceFor(node), 0);
+    if (name == "peer"_L1) {
+        const auto peer =
+            std::find_if(m_order.begin(), m_order.end(), [&node](const QString &other) { return other != node; });
+        return peer == m_order.end() ? QString() : *peer;
+    }
+    return {};
+}
+
+} // namespace rollcall::procedures

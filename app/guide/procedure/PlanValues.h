@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cluster/Operations.h"
+#include "guide/procedure/Templates.h"
+
+namespace rollcall::procedures {
+
+/// What the names in braces stand for in one plan: the request's value, else the cluster file's, else the usual one.
+class PlanValues
+{
+public:
+    /// The references must outlive this object. `settings` are by name, `kept` is the node that goes on serving.
+    PlanValues(const Book &book, const ClusterFile &file, const ProcedureRequest &request,
+               QMap<QString, TargetSettings> settings, QStringList order, QString kept);
+
+    /// Null: not known.
+    QString value(const QString &name, const QString &node, int depth = 0) const;
+    /// Values within a text, unquoted.
+    QString filledText(const QString &text, const QString &node, int depth = 0) const;
+    /// Whose configuration a node gets: that of the one where it is edited; a new one, that of any other.
+    QString sourceFor(const QString &node) const;
+    const Operations &proxy() const;
+
+private:
+    QString ofNode(const QString &name, const TargetSettings &node) const;
+    QString ofRequest(const QString &name, const QString &node) const;
+
+    const Book &m_book;
+    const ClusterFile &m_file;
+    const ProcedureRequest &m_request;
+    QMap<QString, TargetSettings> m_settings;
+    QStringList m_order;
+    QString m_kept;
+};
+
+} // namespace rollcall::procedures
