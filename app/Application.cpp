@@ -2,20 +2,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Application.h"
 
-#include "base/BackgroundTask.h"
-#include "base/NamedFile.h"
-#include "base/ProcessPrivacy.h"
 #include "bundle/archive/ArchiveReader.h"
 #include "bundle/collect/CollectJob.h"
 #include "bundle/findings/Judging.h"
 #include "commands/Command.h"
 #include "commands/DemoConsole.h"
-#include "commands/Interrupt.h"
 #include "commands/SingleInstance.h"
 #include "demo/DemoCluster.h"
 #include "demo/FaultGroups.h"
 #include "guide/rollout/JournalFolder.h"
 #include "host/SshAccess.h"
+#include "platform/BackgroundTask.h"
+#include "platform/Interrupt.h"
+#include "platform/NamedFile.h"
+#include "platform/ProcessPrivacy.h"
+#include "platform/Streams.h"
+#include "platform/SystemClock.h"
 #include "secrets/SecretVault.h"
 #include "setup/SetupMeans.h"
 #include "trust/HostAgreement.h"
@@ -41,7 +43,7 @@
 #include <QIcon>
 #include <QLoggingCategory>
 #include <QStandardPaths>
-#include <unistd.h>
+#include <cstdlib>
 
 namespace rollcall {
 
@@ -54,7 +56,7 @@ const QString RehearsalKey = u"session/rehearsal"_s;
 
 void sayNoDisplay(const char *what)
 {
-    Output errors(STDERR_FILENO);
+    Output errors(streams::Errors);
     complain(errors,
              QString::fromLatin1(what) +
                  u": use \"rollcall check FILE\" or \"rollcall watch FILE\", which need none, or set DISPLAY or "
@@ -67,7 +69,7 @@ void onMessageWhileStarting(QtMsgType type, const QMessageLogContext &, const QS
     if (type != QtFatalMsg)
         return;
     sayNoDisplay("the display cannot be used");
-    _exit(ExitUnknown);
+    std::_Exit(ExitUnknown);
 }
 
 /// Qt calls exit() when the display goes away, which would destroy static objects under the threads that still use
@@ -79,7 +81,7 @@ struct ExitGuard
     ~ExitGuard()
     {
         if (isArmed)
-            _exit(ExitUnknown);
+            std::_Exit(ExitUnknown);
     }
 };
 

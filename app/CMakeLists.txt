@@ -2,12 +2,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The order is the direction of includes: a room links only rooms above it in this list.
 rollcall_room(base base DEPENDS Qt6::Core)
+rollcall_room(platform platform DEPENDS rollcall_base)
 rollcall_room(redaction redaction DEPENDS rollcall_base)
-rollcall_room(cluster cluster DEPENDS rollcall_base Qt6::Network)
+rollcall_room(cluster cluster DEPENDS rollcall_platform Qt6::Network)
 set(resources ${CMAKE_SOURCE_DIR}/resources)
 file(GLOB knowledge CONFIGURE_DEPENDS ${resources}/products/*.json ${resources}/proxies/*.json ${resources}/services/*.json)
 qt_add_resources(rollcall_cluster knowledge PREFIX / BASE ${resources} FILES ${knowledge})
-rollcall_room(secrets secrets DEPENDS rollcall_base)
+rollcall_room(secrets secrets DEPENDS rollcall_platform)
 if(ROLLCALL_FUZZ)
   # No fuzz target reads a secret: that build needs neither the desktop's bus nor its keychain.
   set_source_files_properties(secrets/KeychainStore.cpp PROPERTIES HEADER_FILE_ONLY ON)
@@ -59,7 +60,7 @@ target_include_directories(rollcall_setup SYSTEM PRIVATE ${ROLLCALL_YAML_INCLUDE
 target_link_libraries(rollcall_setup PRIVATE ${ROLLCALL_YAML})
 
 if(NOT ROLLCALL_FUZZ)
-  rollcall_room(demo demo DEPENDS rollcall_base Qt6::Network OpenSSL::SSL)
+  rollcall_room(demo demo DEPENDS rollcall_platform Qt6::Network OpenSSL::SSL)
   target_link_libraries(rollcall_demo PRIVATE PkgConfig::ROLLCALL_ZIP ZLIB::ZLIB)
   target_sources(rollcall_demo PRIVATE demo/answers.qrc)
   rollcall_room(commands commands DEPENDS rollcall_core rollcall_demo)

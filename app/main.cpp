@@ -1,34 +1,18 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Application.h"
-#include "base/CrashReport.h"
 #include "base/OwnLog.h"
-#include "base/ProcessPrivacy.h"
 #include "commands/Command.h"
-
-#include <fcntl.h>
-#include <unistd.h>
+#include "platform/CrashReport.h"
+#include "platform/ProcessPrivacy.h"
+#include "platform/Streams.h"
 
 using namespace rollcall;
-
-namespace {
-
-/// A closed standard stream would be taken by the next file or socket that is opened, and written to. What takes its
-/// place cannot be written, so that the loss of an answer is noticed.
-void occupyStandardStreams()
-{
-    for (const int descriptor : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
-        if (fcntl(descriptor, F_GETFD) == -1)
-            open("/dev/null", O_RDONLY); // the lowest free number: this one
-    }
-}
-
-} // namespace
 
 int main(int argc, char **argv)
 {
     keepProcessPrivate();
-    occupyStandardStreams();
+    streams::occupyClosed();
     ownlog::keep();
     CrashReport::install();
     QStringList arguments;
@@ -37,8 +21,8 @@ int main(int argc, char **argv)
     if (arguments.size() == 2 && arguments.first() == u"-session") // from the session manager; Qt reads it
         arguments.clear();
     const Result<Invocation> invocation = readCommandLine(arguments);
-    Output out(STDOUT_FILENO);
-    Output errors(STDERR_FILENO);
+    Output out(streams::Out);
+    Output errors(streams::Errors);
     if (!invocation.ok()) {
         complain(errors, invocation.error().message);
         return ExitUnknown;

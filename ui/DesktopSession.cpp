@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/DesktopSession.h"
 
-#include "base/CrashReport.h"
+#include "platform/CrashReport.h"
 #include "ui/MainWindow.h"
 #include "ui/WindowActions.h"
 #include "ui/dialogs/ClusterEditor.h"

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "platform/SystemClock.h"
 #include "ui/ExtraMenu.h"
 #include "ui/Page.h"
 #include "ui/Prompts.h"

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Everything the window opens: cluster files, recordings and recent files.
-#include "base/BackgroundTask.h"
-#include "base/NamedFile.h"
+#include "platform/BackgroundTask.h"
+#include "platform/NamedFile.h"
 #include "ui/MainWindow.h"
 #include "ui/WindowActions.h"
 #include "ui/dialogs/ClusterEditor.h"

@@ -39,14 +39,4 @@ public:
     virtual std::unique_ptr<Timer> makeTimer(std::function<void()> fired) = 0;
 };
 
-/// The real clock: CLOCK_MONOTONIC for now(), the difference to CLOCK_BOOTTIME for suspended(), QTimer for timers.
-class SystemClock final : public Clock
-{
-public:
-    TimePoint now() const override;
-    QDateTime utc() const override;
-    Milliseconds suspended() const override;
-    std::unique_ptr<Timer> makeTimer(std::function<void()> fired) override;
-};
-
 } // namespace rollcall

@@ -3,9 +3,9 @@
 #include "bundle/Staging.h"
 
 #include "bundle/archive/ContentDevice.h"
-#include "bundle/archive/PrivateFolder.h"
 #include "bundle/archive/SafePath.h"
 #include "bundle/archive/StagedBytes.h"
+#include "platform/PrivateFolder.h"
 #include "redaction/BinaryFormat.h"
 #include "redaction/Pseudonyms.h"
 #include "redaction/SettingValues.h"

@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/ClusterFile.h"
 
-#include "cluster/ProductProfile.h"
-#include "base/NamedFile.h"
-#include "base/SavedFile.h"
 #include "base/TypedText.h"
 #include "cluster/ClusterReading.h"
 #include "cluster/FieldForms.h"
 #include "cluster/FileText.h"
+#include "cluster/ProductProfile.h"
+#include "platform/NamedFile.h"
+#include "platform/SavedFile.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/PipedClusterFile.h"
 
-#include "base/PipedFile.h"
 #include "cluster/ClusterReading.h"
+#include "platform/PipedFile.h"
 
 #include <QDir>
 

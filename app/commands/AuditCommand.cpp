@@ -2,9 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/AuditCommand.h"
 
-#include "base/NamedFile.h"
 #include "base/TypedText.h"
 #include "health/wording/Wording.h"
+#include "platform/NamedFile.h"
+#include "platform/Streams.h"
 #include "trust/HostAgreement.h"
 
 #include <QJsonDocument>
@@ -12,7 +13,6 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <unistd.h>
 
 namespace rollcall {
 
@@ -69,7 +69,7 @@ Result<void> AuditCommand::readFiles()
             if (m_notifier)
                 return Error{u"usage"_s, u"standard input can be read only once"_s};
             m_inputNode = node;
-            m_notifier = new QSocketNotifier(STDIN_FILENO, QSocketNotifier::Read, this);
+            m_notifier = new QSocketNotifier(streams::In, QSocketNotifier::Read, this);
             connect(m_notifier, &QSocketNotifier::activated, this, &AuditCommand::readInput);
             continue;
         }
@@ -91,13 +91,11 @@ Result<void> AuditCommand::readFiles()
 
 void AuditCommand::readInput()
 {
-    std::array<char, 4096> buffer;
-    const ssize_t count = ::read(STDIN_FILENO, buffer.data(), buffer.size());
-    if (count < 0 && (errno == EINTR || errno == EAGAIN))
+    const std::optional<QByteArray> bytes = streams::readSome(streams::In, 4096);
+    if (!bytes)
         return;
-    if (count > 0)
-        m_input.append(buffer.data(), count);
-    if (count > 0 && m_input.size() < LargestInput)
+    m_input.append(*bytes);
+    if (!bytes->isEmpty() && m_input.size() < LargestInput)
         return;
     m_notifier->setEnabled(false);
     take(m_inputNode, u"standard input"_s, m_input);

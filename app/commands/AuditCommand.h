@@ -8,6 +8,7 @@
 #include "commands/CommandWatch.h"
 #include "commands/TrustQuestion.h"
 #include "host/SshAccess.h"
+#include "platform/SystemClock.h"
 
 #include <QTimer>
 

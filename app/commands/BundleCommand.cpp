@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/BundleCommand.h"
 
-#include "base/BackgroundTask.h"
 #include "bundle/archive/ArchiveReader.h"
 #include "bundle/findings/Judging.h"
 #include "bundle/findings/Readme.h"
@@ -11,6 +10,7 @@
 #include "health/wording/Wording.h"
 #include "history/HistoryFolders.h"
 #include "host/SshAccess.h"
+#include "platform/BackgroundTask.h"
 #include "trust/HostAgreement.h"
 
 #include <QFileInfo>

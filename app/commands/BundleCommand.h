@@ -7,6 +7,7 @@
 #include "commands/CommandWatch.h"
 #include "commands/TrustQuestion.h"
 #include "host/HostAccess.h"
+#include "platform/SystemClock.h"
 
 namespace rollcall {
 

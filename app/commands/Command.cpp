@@ -8,16 +8,16 @@
 #include "commands/DemoCommand.h"
 #include "commands/GossipCommand.h"
 #include "commands/GuideCommand.h"
-#include "commands/Interrupt.h"
 #include "commands/ReplayCommand.h"
 #include "commands/TrustCommand.h"
 #include "commands/WatchCommand.h"
 #include "health/wording/Wording.h"
+#include "platform/Interrupt.h"
+#include "platform/Streams.h"
 
 #include <QCoreApplication>
 #include <QLoggingCategory>
 #include <QTimer>
-#include <unistd.h>
 
 namespace rollcall {
 
@@ -85,8 +85,8 @@ int runCommand(int argc, char **argv, const Invocation &invocation)
     QCoreApplication::setApplicationVersion(QStringLiteral(ROLLCALL_VERSION));
     QLoggingCategory::setFilterRules(logRules(invocation.logLevel));
     Interrupt interrupt;
-    Output out(STDOUT_FILENO, &interrupt);
-    Output errors(STDERR_FILENO, &interrupt);
+    Output out(streams::Out, &interrupt);
+    Output errors(streams::Errors, &interrupt);
 
     const std::unique_ptr<Command> command = makeCommand(invocation, {out, errors});
     QObject::connect(command.get(), &Command::finished, &application,

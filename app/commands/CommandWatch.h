@@ -4,6 +4,7 @@
 
 #include "commands/CommandLine.h"
 #include "demo/DemoCluster.h"
+#include "platform/SystemClock.h"
 #include "trust/Agreements.h"
 #include "watch/Watch.h"
 

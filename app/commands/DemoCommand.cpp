@@ -3,12 +3,12 @@
 #include "commands/DemoCommand.h"
 
 #include "commands/RehearsalServer.h"
+#include "platform/Streams.h"
 #include "trust/TrustPlan.h"
 
 #include <QSocketNotifier>
 #include <array>
 #include <cerrno>
-#include <unistd.h>
 
 namespace rollcall {
 
@@ -96,17 +96,16 @@ void DemoCommand::interrupt()
 
 void DemoCommand::readInput()
 {
-    std::array<char, 4096> buffer;
-    const ssize_t count = read(m_input, buffer.data(), buffer.size());
-    if (count <= 0) {
-        if (count == 0 || (errno != EINTR && errno != EAGAIN)) {
-            m_notifier->setEnabled(false); // end of input: continue until interrupted
-            if (m_rehearsal)
-                m_rehearsal->setOwned(false);
-        }
+    const std::optional<QByteArray> bytes = streams::readSome(m_input, 4096);
+    if (!bytes)
+        return;
+    if (bytes->isEmpty()) {
+        m_notifier->setEnabled(false); // end of input: continue until interrupted
+        if (m_rehearsal)
+            m_rehearsal->setOwned(false);
         return;
     }
-    m_pending.append(buffer.data(), count);
+    m_pending.append(*bytes);
     for (qsizetype end = m_pending.indexOf('\n'); end >= 0; end = m_pending.indexOf('\n')) {
         const QString line = QString::fromUtf8(m_pending.left(end)).trimmed();
         m_pending.remove(0, end + 1);

@@ -5,6 +5,7 @@
 #include "base/Clock.h"
 #include "commands/Command.h"
 #include "commands/DemoConsole.h"
+#include "platform/SystemClock.h"
 #include "trust/Agreements.h"
 
 class QSocketNotifier;

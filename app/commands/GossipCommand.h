@@ -4,6 +4,7 @@
 
 #include "commands/Command.h"
 #include "gossip/MembershipQuery.h"
+#include "platform/SystemClock.h"
 #include "redaction/Redaction.h"
 
 #include <QJsonObject>

@@ -8,6 +8,7 @@
 #include "commands/GuideFollow.h"
 #include "commands/TrustQuestion.h"
 #include "guide/plan/Preparation.h"
+#include "platform/SystemClock.h"
 #include "watch/RehearsalClient.h"
 
 #include <QTimer>

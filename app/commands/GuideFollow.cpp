@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/GuideFollow.h"
 #include "guide/rollout/RolloutReport.h"
+#include "platform/Streams.h"
 
 #include <QJsonDocument>
 #include <QSocketNotifier>
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <unistd.h>
 
 namespace rollcall {
 
@@ -96,7 +96,7 @@ void GuideFollow::start()
 {
     connect(&m_watch, &Watch::stateChanged, this, &GuideFollow::look);
     if (m_options.readsAnswers) {
-        m_input = new QSocketNotifier(STDIN_FILENO, QSocketNotifier::Read, this);
+        m_input = new QSocketNotifier(streams::In, QSocketNotifier::Read, this);
         connect(m_input, &QSocketNotifier::activated, this, &GuideFollow::readInput);
     }
 }
@@ -416,15 +416,14 @@ void GuideFollow::answer(const QString &line)
 
 void GuideFollow::readInput()
 {
-    std::array<char, 4096> buffer;
-    const ssize_t count = ::read(STDIN_FILENO, buffer.data(), buffer.size());
-    if (count < 0 && (errno == EINTR || errno == EAGAIN))
+    const std::optional<QByteArray> bytes = streams::readSome(streams::In, 4096);
+    if (!bytes)
         return;
-    if (count <= 0) {
+    if (bytes->isEmpty()) {
         m_input->setEnabled(false); // nobody types: it goes on by what is seen
         return;
     }
-    m_typed.append(buffer.data(), count);
+    m_typed.append(*bytes);
     for (qsizetype end = m_typed.indexOf('\n'); end >= 0; end = m_typed.indexOf('\n')) {
         const QString line = QString::fromUtf8(m_typed.first(end));
         m_typed.remove(0, end + 1);

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "base/Clock.h"
-#include "base/FileLock.h"
 #include "commands/DemoConsole.h"
+#include "platform/FileLock.h"
 #include "watch/RehearsalPlace.h"
 
 #include <QLocalServer>

@@ -5,7 +5,7 @@
 #include "health/Report.h"
 #include "watch/replay/Replay.h"
 
-#include <unistd.h>
+#include <cstdlib>
 
 namespace rollcall {
 
@@ -25,7 +25,7 @@ ReplayCommand::~ReplayCommand()
 {
     m_isStopped = true;
     if (m_thread && !m_thread->wait(QDeadlineTimer(Patience)))
-        _exit(ExitUnknown); // safe, because this command writes no files
+        std::_Exit(ExitUnknown); // safe, because this command writes no files
 }
 
 Result<void> ReplayCommand::start()

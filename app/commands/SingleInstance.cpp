@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/SingleInstance.h"
 
+#include "platform/OpenFile.h"
+#include "platform/Sockets.h"
+
 #include <QCryptographicHash>
 #include <QDir>
 #include <QJsonArray>
@@ -9,9 +12,6 @@
 #include <QJsonObject>
 #include <cerrno>
 #include <climits>
-#include <sys/file.h>
-#include <sys/socket.h>
-#include <unistd.h>
 
 namespace rollcall {
 
@@ -50,10 +50,7 @@ Invocation decode(const QJsonObject &message)
 /// After a crash, the path in the lock file may have been taken by someone else.
 bool isSameUser(const QLocalSocket &socket)
 {
-    ucred peer{};
-    socklen_t size = sizeof peer;
-    return getsockopt(static_cast<int>(socket.socketDescriptor()), SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 &&
-           peer.uid == geteuid();
+    return isPeerSameUser(static_cast<int>(socket.socketDescriptor()));
 }
 
 } // namespace
@@ -82,7 +79,7 @@ void SingleInstance::start(const Invocation &invocation)
 
 void SingleInstance::attempt()
 {
-    const bool isFirst = flock(m_lock.handle(), LOCK_EX | LOCK_NB) == 0;
+    const bool isFirst = tryLock(m_lock.handle());
     if (!isFirst && errno == EWOULDBLOCK && !m_deadline.hasExpired()) {
         if (m_toFirst.state() == QLocalSocket::UnconnectedState && m_lock.seek(0))
             m_toFirst.connectToServer(QFile::decodeName(m_lock.read(PATH_MAX)));

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "commands/CommandLine.h"
-#include "net/SocketFolder.h"
+#include "platform/SocketFolder.h"
 
 #include <QDeadlineTimer>
 #include <QFile>

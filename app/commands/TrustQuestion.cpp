@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/TrustQuestion.h"
 
+#include "platform/Streams.h"
 #include "trust/AgreementWording.h"
 
 #include <QSocketNotifier>
 #include <array>
 #include <cerrno>
-#include <unistd.h>
 
 namespace rollcall {
 
@@ -24,17 +24,11 @@ bool runsCommands(const AgreementGroup &group)
     return group.things.front().kind == Agreement::Kind::Commands;
 }
 
-/// In the background, reading from the terminal would stop the program.
-bool isInForeground()
-{
-    return ::tcgetpgrp(STDIN_FILENO) == ::getpgrp();
-}
-
 } // namespace
 
 bool hasTerminal()
 {
-    return ::isatty(STDIN_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1;
+    return streams::isTerminal(streams::In) && streams::isTerminal(streams::Errors);
 }
 
 QString trustText(const std::vector<AgreementGroup> &groups)
@@ -79,7 +73,7 @@ std::unique_ptr<TrustQuestion> TrustQuestion::ask(const std::vector<Agreement> &
                                                   const Invocation &invocation, Terminal terminal,
                                                   std::function<void(bool)> answered)
 {
-    if (awaited.empty() || invocation.isJson || !hasTerminal() || !isInForeground())
+    if (awaited.empty() || invocation.isJson || !hasTerminal() || !streams::isInForeground())
         return nullptr;
     return std::unique_ptr<TrustQuestion>(new TrustQuestion(awaited, agreements, terminal, std::move(answered)));
 }
@@ -98,19 +92,17 @@ TrustQuestion::TrustQuestion(std::vector<Agreement> awaited, Agreements &agreeme
         m_terminal.errors.write((runs.isEmpty() ? u"This cluster file sends\n"_s : u"It also sends\n"_s) + sends +
                                 u"Whoever runs these servers can then use it. "_s);
     m_terminal.errors.write(u"Agree? [y/N] "_s);
-    m_notifier = new QSocketNotifier(STDIN_FILENO, QSocketNotifier::Read, this);
+    m_notifier = new QSocketNotifier(streams::In, QSocketNotifier::Read, this);
     connect(m_notifier, &QSocketNotifier::activated, this, &TrustQuestion::read);
 }
 
 void TrustQuestion::read()
 {
-    std::array<char, 256> buffer;
-    const ssize_t count = ::read(STDIN_FILENO, buffer.data(), buffer.size());
-    if (count < 0 && (errno == EINTR || errno == EAGAIN))
+    const std::optional<QByteArray> bytes = streams::readSome(streams::In, 256);
+    if (!bytes)
         return;
-    if (count > 0)
-        m_line.append(buffer.data(), count);
-    if (count > 0 && !m_line.contains('\n') && m_line.size() < LongestLine)
+    m_line.append(*bytes);
+    if (!bytes->isEmpty() && !m_line.contains('\n') && m_line.size() < LongestLine)
         return;
     m_notifier->setEnabled(false); // read only one answer, whatever else was typed
     const QByteArray answer = m_line.left(m_line.indexOf('\n')).trimmed().toLower();

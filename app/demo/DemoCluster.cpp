@@ -4,6 +4,7 @@
 
 #include "demo/DemoProxy.h"
 #include "demo/ProductCluster.h"
+#include "platform/SystemClock.h"
 
 #include <algorithm>
 #include <array>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/Database.h"
 
-#include "base/FileLock.h"
 #include "history/DatabaseGuard.h"
+#include "platform/FileLock.h"
 
 #include <QDir>
 #include <QFile>

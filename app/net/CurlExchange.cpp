@@ -3,10 +3,10 @@
 #include "net/CurlExchange.h"
 
 #include "net/Certificates.h"
-#include "net/LocalAddress.h"
 #include "net/ProxySocket.h"
+#include "platform/LocalAddress.h"
 
-#include "net/SocketPoll.h"
+#include "platform/SocketPoll.h"
 
 #include <QHash>
 #include <cerrno>

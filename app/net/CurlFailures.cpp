@@ -6,28 +6,13 @@
 
 #include "net/Hanging.h"
 #include "net/ProxySocket.h"
+#include "platform/Process.h"
 
 #include <cerrno>
-#include <fcntl.h>
-#include <unistd.h>
 
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-/// curl does not say so when it gets no socket.
-bool hasNoDescriptorLeft()
-{
-    const int descriptor = ::fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0);
-    if (descriptor < 0)
-        return errno == EMFILE || errno == ENFILE;
-    ::close(descriptor);
-    return false;
-}
-
-} // namespace
 
 long CurlExchange::osError() const
 {

@@ -3,7 +3,7 @@
 #include "net/HttpClient.h"
 
 #include "net/CurlExchange.h"
-#include "net/SocketPoll.h"
+#include "platform/SocketPoll.h"
 
 #include <QElapsedTimer>
 #include <QSocketNotifier>

@@ -2,15 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "net/ProxySocket.h"
 
+#include "platform/Sockets.h"
+
 #include <QHostAddress>
 #include <QNetworkProxy>
 #include <QTcpSocket>
 #include <QUrl>
 #include <QtEndian>
 #include <algorithm>
-#include <sys/socket.h>
-#include <sys/un.h>
-#include <unistd.h>
 
 namespace rollcall {
 
@@ -57,18 +56,7 @@ public:
 private:
     bool openPath(OpenMode mode)
     {
-        sockaddr_un address = {};
-        address.sun_family = AF_UNIX;
-        if (m_path.size() >= qsizetype(sizeof(address.sun_path)))
-            return false;
-        std::copy(m_path.begin(), m_path.end(), std::begin(address.sun_path));
-        const int socket = ::socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-        if (socket >= 0 && ::connect(socket, reinterpret_cast<const sockaddr *>(&address), sizeof(address)) == 0 &&
-            setSocketDescriptor(socket, ConnectedState, mode))
-            return true;
-        if (socket >= 0)
-            ::close(socket);
-        return false;
+        return connectLocally(m_path, [&](int socket) { return setSocketDescriptor(socket, ConnectedState, mode); });
     }
 
     void fail(SocketError error, const QString &text)

@@ -4,10 +4,9 @@
 
 #include "base/ChildEnvironment.h"
 #include "cluster/FieldForms.h"
+#include "platform/Process.h"
 
-#include <csignal>
-#include <sys/prctl.h>
-#include <unistd.h>
+#include <QFileInfo>
 
 namespace rollcall {
 
@@ -28,8 +27,8 @@ QString plainLine(const QByteArray &text)
 /// Whether ssh can ask an agent for keys. Without one, a key with a passphrase is of no use.
 bool hasAgent()
 {
-    const QByteArray path = qgetenv("SSH_AUTH_SOCK");
-    return !path.isEmpty() && ::access(path.constData(), R_OK | W_OK) == 0;
+    const QFileInfo socket(qEnvironmentVariable("SSH_AUTH_SOCK"));
+    return socket.isReadable() && socket.isWritable();
 }
 
 } // namespace
@@ -91,12 +90,7 @@ void prepareSsh(QProcess &process, const QString &program)
     // An ssh that it starts for a jump host of the user's configuration does not get our options, and could prompt.
     environment.insert(u"SSH_ASKPASS_REQUIRE"_s, u"never"_s);
     process.setProcessEnvironment(environment);
-    process.setChildProcessModifier([parent = ::getpid()] {
-        ::setsid(); // leaves it no terminal to prompt on
-        ::prctl(PR_SET_PDEATHSIG, SIGTERM);
-        if (::getppid() != parent)
-            ::_exit(1);
-    });
+    tieToThisProcess(process);
 }
 
 SshFailure readSshFailure(const QByteArray &errors)

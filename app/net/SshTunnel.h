@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/Clock.h"
-#include "net/SocketFolder.h"
+#include "platform/SocketFolder.h"
 
 #include <QObject>
 #include <QProcess>

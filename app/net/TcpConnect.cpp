@@ -3,12 +3,12 @@
 #include "net/TcpConnect.h"
 
 #include "net/ProxySocket.h"
+#include "platform/Sockets.h"
 
 #include <QCoreApplication>
 #include <QHostAddress>
 #include <QTcpSocket>
 #include <QTimer>
-#include <sys/socket.h>
 
 namespace rollcall {
 
@@ -32,7 +32,7 @@ void closeCleanly(std::unique_ptr<QTcpSocket> owned, Milliseconds linger = Linge
         return;
     }
     socket->setParent(QCoreApplication::instance()); // deleted at the latest when the program ends
-    ::shutdown(int(socket->socketDescriptor()), SHUT_WR);
+    endSending(int(socket->socketDescriptor()));
     QObject::connect(socket, &QTcpSocket::readyRead, socket, [socket] { socket->skip(socket->bytesAvailable()); });
     QObject::connect(socket, &QTcpSocket::disconnected, socket, &QObject::deleteLater);
     QObject::connect(socket, &QTcpSocket::errorOccurred, socket, &QObject::deleteLater);

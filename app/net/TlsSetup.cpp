@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "net/TlsSetup.h"
 
-#include "base/BackgroundTask.h"
-#include "base/NamedFile.h"
 #include "base/TypedText.h"
 #include "net/Certificates.h"
+#include "platform/BackgroundTask.h"
+#include "platform/NamedFile.h"
 
 #include <QCryptographicHash>
 #include <QDir>

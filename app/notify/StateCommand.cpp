@@ -3,13 +3,12 @@
 #include "notify/StateCommand.h"
 
 #include "base/ChildEnvironment.h"
-#include "base/ProcessPrivacy.h"
 #include "health/Report.h"
 #include "health/wording/Wording.h"
+#include "platform/Process.h"
 
 #include <QJsonDocument>
 #include <QProcess>
-#include <sys/stat.h>
 
 namespace rollcall {
 
@@ -89,7 +88,7 @@ void StateCommand::start(const Run &run)
     m_process->setArguments(m_command.mid(1));
     m_process->setProcessEnvironment(childEnvironment());
     m_process->setStandardOutputFile(QProcess::nullDevice());
-    m_process->setChildProcessModifier([mask = inheritedMask()] { ::umask(mask); });
+    giveInheritedMask(*m_process);
     connect(m_process, &QProcess::readyReadStandardError, this, [this] {
         m_errors += m_process->readAllStandardError();
         m_errors = m_errors.right(mostErrors);

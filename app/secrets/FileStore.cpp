@@ -2,16 +2,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "secrets/SecretStore.h"
 
-#include "base/BackgroundTask.h"
-#include "base/NamedFile.h"
 #include "base/TypedText.h"
+#include "platform/BackgroundTask.h"
+#include "platform/NamedFile.h"
+#include "platform/OpenFile.h"
 #include "secrets/SecretText.h"
 
 #include <QDir>
 #include <QFile>
 #include <QObject>
 #include <algorithm>
-#include <unistd.h>
 
 namespace rollcall {
 
@@ -54,16 +54,15 @@ bool looksLikeSecret(QByteArrayView content)
 /// have to read it, as in /etc.
 bool isOfTheirHome(const NamedFile &file)
 {
-    const QString path = QFile::symLinkTarget(u"/proc/self/fd/%1"_s.arg(file.descriptor()));
+    const QString path = QFile::symLinkTarget(pathOfDescriptor(file.descriptor()));
     const QString home = QDir(QDir::homePath()).canonicalPath();
-    struct stat status = {};
     return home.size() > 1 && path.startsWith(QString(home + u'/')) &&
-           ::stat(QFile::encodeName(home).constData(), &status) == 0 && status.st_uid == ::geteuid();
+           fileStatus(home, Links::Followed).value_or(FileStatus()).isOwn;
 }
 
 QString exposure(const NamedFile &file, QByteArrayView content, const QString &path)
 {
-    const QString mode = QString::number(file.status().st_mode & 07777, 8);
+    const QString mode = QString::number(file.status().permissions, 8);
     if (!looksLikeSecret(content))
         return SecretText::tr("the secret file %1 has mode 0%2, so that others may read it, and does not look like a "
                               "secret: is it the right file?")
@@ -82,7 +81,7 @@ Result<Secret> readFile(const QString &path)
     if (!opened)
         return fault(opened.error(), path);
     NamedFile &file = opened.value();
-    if (file.status().st_uid != ::geteuid())
+    if (!file.status().isOwn)
         return Error{u"secret.foreign"_s, SecretText::tr("the secret file %1 belongs to another user; it must belong "
                                                          "to the one who runs this program")
                                               .arg(path)};
@@ -97,7 +96,7 @@ Result<Secret> readFile(const QString &path)
         --length;
     Secret secret(QByteArray(read.value().constData(), length));
     const Secret whole(std::move(read).value()); // takes over the buffer and overwrites it when destroyed
-    if ((file.status().st_mode & 07777 & ~0600) != 0)
+    if ((file.status().permissions & ~0600) != 0)
         return Error{u"secret.exposed"_s, exposure(file, asUtf8(whole.reveal()), path)};
     if (secret.isEmpty())
         return Error{u"secret.empty"_s, SecretText::tr("the secret file %1 is empty").arg(path)};

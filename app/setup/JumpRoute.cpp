@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "setup/JumpRoute.h"
 
-#include "base/NamedFile.h"
 #include "base/PlainText.h"
 #include "base/TypedText.h"
 #include "cluster/FieldForms.h"
 #include "net/Ssh.h"
 #include "net/SshTunnel.h"
 #include "net/SystemProxy.h"
+#include "platform/NamedFile.h"
 
 #include <QCryptographicHash>
 #include <QRegularExpression>

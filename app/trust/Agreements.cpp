@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trust/Agreements.h"
 
-#include "base/FileLock.h"
 #include "base/JsonReading.h"
+#include "platform/FileLock.h"
+#include "platform/OpenFile.h"
+#include "platform/Process.h"
 #include "trust/TrustPlan.h"
 
 #include <QDir>
@@ -15,12 +17,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <chrono>
-#include <fcntl.h>
 #include <map>
-#include <pwd.h>
-#include <sys/file.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 namespace rollcall {
 
@@ -36,18 +33,6 @@ constexpr std::size_t MostKept = 50'000;
 constexpr std::chrono::seconds LongestWaitForLock{10};
 const QString DemoFile = u"agreements.json"_s;
 const QString DemoFolder = u"rollcall-demo-"_s;
-
-QString homeOfUser()
-{
-    // Under sudo, HOME may still be another user's folder, where no files should be left.
-    QString home = qEnvironmentVariable("HOME");
-    struct stat status = {};
-    if (QDir::isAbsolutePath(home) && ::stat(QFile::encodeName(home).constData(), &status) == 0 &&
-        status.st_uid == ::geteuid())
-        return home;
-    const struct passwd *user = ::getpwuid(::geteuid());
-    return user && user->pw_dir ? QFile::decodeName(user->pw_dir) : QDir::rootPath();
-}
 
 struct Content
 {
@@ -130,12 +115,12 @@ QByteArray toBytes(const std::vector<Agreement> &agreements)
 /// Reads an open file completely. Only this user may have write access to it.
 Content readOpen(int file)
 {
-    struct stat status = {};
-    if (::fstat(file, &status) != 0 || !S_ISREG(status.st_mode))
+    const std::optional<FileStatus> status = fileStatus(file);
+    if (!status || !status->isRegular)
         return {{}, u"it is not a regular file"_s};
-    if (status.st_uid != ::geteuid() || (status.st_mode & 022) != 0)
+    if (status->canOthersWrite())
         return {{}, u"other users can write it"_s};
-    if (status.st_size > LargestFile)
+    if (status->size > LargestFile)
         return {{}, u"it is too large"_s};
     QFile reader;
     if (!reader.open(file, QFile::ReadOnly, QFile::DontCloseHandle))
@@ -149,12 +134,10 @@ Content readOpen(int file)
 /// A missing file counts as empty.
 Content readFile(const QString &path)
 {
-    const int file = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_NONBLOCK | O_CLOEXEC);
-    if (file < 0)
+    const OpenFile file = OpenFile::forReading(path);
+    if (!file)
         return errno == ENOENT || errno == ENOTDIR ? Content{} : Content{{}, qt_error_string(errno)};
-    Content content = readOpen(file);
-    ::close(file);
-    return content;
+    return readOpen(file.descriptor());
 }
 
 Result<void> writeFile(const QString &path, const QByteArray &bytes)
@@ -339,19 +322,18 @@ void Agreements::agreeToRunningDemo(const std::vector<Agreement> &wanted)
     m_ofDemo.clear();
     for (const QString &folder : demoFolders(wanted)) {
         const QString path = folder + u'/' + DemoFile;
-        const int file = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC);
-        if (file < 0)
+        const OpenFile file = OpenFile::forReading(path, Links::Refused);
+        if (!file)
             continue;
         // If the lock is free, the demonstration has ended.
-        if (::flock(file, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
-            for (Agreement &agreement : readOpen(file).agreements) {
+        if (isLockedElsewhere(file.descriptor())) {
+            for (Agreement &agreement : readOpen(file.descriptor()).agreements) {
                 // A demonstration may only agree for its own secrets, whoever wrote the file. It runs no commands.
                 if (agreement.kind != Agreement::Kind::Commands &&
                     (!agreement.isSecret() || demoFolders({agreement}).contains(folder)))
                     m_ofDemo.insert(std::move(agreement));
             }
         }
-        ::close(file);
     }
 }
 
@@ -381,27 +363,17 @@ Result<std::unique_ptr<DemoAgreements>> DemoAgreements::publish(const std::vecto
 {
     const std::set<QString> folders = demoFolders(agreements);
     if (folders.empty())
-        return std::unique_ptr<DemoAgreements>(new DemoAgreements(-1));
+        return std::unique_ptr<DemoAgreements>(new DemoAgreements(OpenFile()));
     const QString path = *folders.begin() + u'/' + DemoFile;
     const auto failed = [&path] {
         return Error{u"demo.no_folder"_s, u"%1 cannot be written: %2"_s.arg(path, qt_error_string(errno))};
     };
-    const int file =
-        ::open(QFile::encodeName(path).constData(), O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);
-    if (file < 0)
+    OpenFile file = OpenFile::createPrivate(path);
+    if (!file)
         return failed();
-    std::unique_ptr<DemoAgreements> made(new DemoAgreements(file));
-    const QByteArray bytes = toBytes(agreements);
-    if (::write(file, bytes.constData(), static_cast<std::size_t>(bytes.size())) != bytes.size() ||
-        ::flock(file, LOCK_EX | LOCK_NB) != 0)
+    if (!file.writeAll(toBytes(agreements)) || !tryLock(file.descriptor()))
         return failed();
-    return made;
-}
-
-DemoAgreements::~DemoAgreements()
-{
-    if (m_file >= 0)
-        ::close(m_file);
+    return std::unique_ptr<DemoAgreements>(new DemoAgreements(std::move(file)));
 }
 
 } // namespace rollcall

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "base/Result.h"
+#include "platform/OpenFile.h"
 #include "trust/Agreement.h"
 
 #include <QString>
@@ -65,13 +66,10 @@ class DemoAgreements
 public:
     /// Publishes nothing if none of the secrets is in a file.
     static Result<std::unique_ptr<DemoAgreements>> publish(const std::vector<Agreement> &agreements);
-    ~DemoAgreements();
-    DemoAgreements(const DemoAgreements &) = delete;
-    DemoAgreements &operator=(const DemoAgreements &) = delete;
 
 private:
-    explicit DemoAgreements(int file) : m_file(file) {}
-    int m_file; ///< -1: nothing was published
+    explicit DemoAgreements(OpenFile file) : m_file(std::move(file)) {}
+    OpenFile m_file; ///< not open: nothing was published
 };
 
 } // namespace rollcall

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/Watches.h"
 
-#include "base/BackgroundTask.h"
 #include "history/HistoryFolders.h"
 #include "history/prometheus/BackfilledSeries.h"
 #include "history/prometheus/PrometheusSource.h"
+#include "platform/BackgroundTask.h"
 #include "trust/HostAgreement.h"
 #include "watch/GoroutineBaseline.h"
 

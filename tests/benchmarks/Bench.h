@@ -3,6 +3,7 @@
 #pragma once
 
 #include "Nginx.h"
+#include "platform/SystemClock.h"
 #include "watch/Watch.h"
 
 #include <memory>

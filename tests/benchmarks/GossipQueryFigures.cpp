@@ -4,6 +4,7 @@
 #include "gossip/MembershipQuery.h"
 #include "gossip/Requests.h"
 #include "live/gossip/SerfCluster.h"
+#include "platform/SystemClock.h"
 
 #include <QElapsedTimer>
 #include <QEventLoop>

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Figures.h"
-#include "base/SavedFile.h"
 #include "places.h"
+#include "platform/SavedFile.h"
 
 #include <QDir>
 #include <QFile>

@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "WindowFixture.h"
 
-#include "base/NamedFile.h"
-#include "base/SavedFile.h"
+#include "platform/NamedFile.h"
+#include "platform/SavedFile.h"
+#include "platform/SystemClock.h"
 #include "secrets/SecretVault.h"
 #include "support/WaitFor.h"
 #include "ui/dialogs/ClusterEditor.h"

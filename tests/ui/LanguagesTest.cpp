@@ -3,9 +3,9 @@
 #include "ui/Languages.h"
 
 #include "WindowFixture.h"
-#include "base/NamedFile.h"
-#include "base/SavedFile.h"
 #include "places.h"
+#include "platform/NamedFile.h"
+#include "platform/SavedFile.h"
 #include "support/ClippedText.h"
 #include "support/ScriptedBundle.h"
 #include "support/WholeWindow.h"

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dialogs/ClusterEditor.h"
 
-#include "base/NamedFile.h"
-#include "base/SavedFile.h"
 #include "base/TypedText.h"
 #include "cluster/FilePaths.h"
+#include "platform/NamedFile.h"
+#include "platform/SavedFile.h"
 #include "ui/dialogs/ClusterEditorRow.h"
 #include "ui/dialogs/SecretDialog.h"
 #include "ui/help/Help.h"

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the user does on the guide page.
-#include "base/SavedFile.h"
 #include "guide/plan/PlanWording.h"
 #include "guide/rollout/RolloutReport.h"
+#include "platform/SavedFile.h"
 #include "ui/guide/GuideForm.h"
 #include "ui/guide/GuidePage.h"
 #include "ui/guide/GuideSheetView.h"

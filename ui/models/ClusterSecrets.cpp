@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/ClusterSecrets.h"
 
-#include "base/NamedFile.h"
-#include "base/SavedFile.h"
+#include "platform/NamedFile.h"
+#include "platform/SavedFile.h"
 #include "trust/TrustPlan.h"
 #include "ui/models/ClusterDraft.h"
 

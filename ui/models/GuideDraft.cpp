@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/GuideDraft.h"
 
-#include "base/BackgroundTask.h"
 #include "base/TypedText.h"
 #include "cluster/Operations.h"
+#include "platform/BackgroundTask.h"
 #include "ui/models/GuideWords.h"
 #include "ui/models/Words.h"
 

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/GuideSessions.h"
 
-#include "base/BackgroundTask.h"
 #include "guide/procedure/Rehearsal.h"
 #include "guide/rollout/JournalFolder.h"
 #include "guide/rollout/RehearsalSender.h"
+#include "platform/BackgroundTask.h"
 
 #include <QDir>
 #include <QFile>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/SavedSession.h"
 
-#include "base/BackgroundTask.h"
+#include "platform/BackgroundTask.h"
 
 #include <QFile>
 #include <QSettings>

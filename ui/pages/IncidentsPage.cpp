@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/IncidentsPage.h"
 
-#include "base/SavedFile.h"
 #include "health/wording/Wording.h"
 #include "history/ClusterHistory.h"
 #include "history/incidents/IncidentFinding.h"
 #include "history/incidents/IncidentJson.h"
 #include "history/recording/FlightRecorder.h"
+#include "platform/SavedFile.h"
 #include "ui/dialogs/AcknowledgeDialog.h"
 #include "ui/dialogs/MaintenanceDialog.h"
 #include "ui/widgets/ChangesPanel.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/setup/AddressField.h"
 
-#include "base/NamedFile.h"
 #include "base/TypedText.h"
+#include "platform/NamedFile.h"
 #include "setup/PastedNodes.h"
 
 #include <QMimeData>

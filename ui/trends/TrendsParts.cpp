@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The trends page's controls and exports.
-#include "base/SavedFile.h"
+#include "platform/SavedFile.h"
 #include "ui/charts/TimeChart.h"
 #include "ui/models/Words.h"
 #include "ui/trends/TrendsPage.h"

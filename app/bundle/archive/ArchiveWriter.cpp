@@ -4,16 +4,14 @@
 
 #include "bundle/archive/ArchiveProof.h"
 #include "bundle/archive/Encryption.h"
-#include "bundle/archive/PrivateFolder.h"
 #include "bundle/archive/ZipWriter.h"
+#include "platform/OpenFile.h"
+#include "platform/PrivateFolder.h"
 
 #include <QBuffer>
 #include <QFileInfo>
 #include <cerrno>
 #include <cstring>
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 namespace rollcall {
 
@@ -136,21 +134,10 @@ Result<void> ArchiveRun::write(const QString &path)
 /// Puts a finished file in place of whatever is there, so that it survives a power failure.
 Result<void> putInPlace(const QString &file, const QString &path)
 {
-    const QByteArray source = QFile::encodeName(file);
-    const int written = ::open(source.constData(), O_RDONLY | O_CLOEXEC);
-    const bool isOnDisk = written >= 0 && ::fchmod(written, S_IRUSR | S_IWUSR) == 0 && ::fsync(written) == 0;
-    const QString message = isOnDisk ? QString() : systemMessage();
-    if (written >= 0)
-        ::close(written);
-    if (!isOnDisk)
-        return unwritable(path, message);
-    if (::rename(source.constData(), QFile::encodeName(path).constData()) != 0)
+    const OpenFile written = OpenFile::forReading(file);
+    if (!written || !written.restrictToOwner() || !written.sync() || !replaceFile(file, path))
         return unwritable(path, systemMessage());
-    const int folder = ::open(QFile::encodeName(QFileInfo(path).absolutePath()).constData(), O_RDONLY | O_CLOEXEC);
-    if (folder >= 0) {
-        ::fsync(folder);
-        ::close(folder);
-    }
+    syncFolderOf(path);
     return {};
 }
 

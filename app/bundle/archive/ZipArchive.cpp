@@ -3,11 +3,10 @@
 #include "bundle/archive/ZipArchive.h"
 
 #include "bundle/archive/ContentDevice.h"
+#include "platform/OpenFile.h"
 
 #include <QBuffer>
 #include <QFile>
-#include <fcntl.h>
-#include <unistd.h>
 #include <zip.h>
 
 namespace rollcall {
@@ -94,12 +93,11 @@ Result<std::unique_ptr<ZipArchive>> ZipArchive::open(const QString &path)
     archive->m_entries = std::move(entries).value();
 
     // The library needs a place of its own in the file.
-    const QByteArray again = "/proc/self/fd/" + QByteArray::number(archive->m_named->descriptor());
-    const int descriptor = ::open(again.constData(), O_RDONLY | O_CLOEXEC);
+    OpenFile again = OpenFile::forReading(pathOfDescriptor(archive->m_named->descriptor()));
     int error = 0;
-    archive->m_zip = descriptor < 0 ? nullptr : zip_fdopen(descriptor, 0, &error);
-    if (archive->m_zip == nullptr && descriptor >= 0)
-        ::close(descriptor);
+    archive->m_zip = again ? zip_fdopen(again.descriptor(), 0, &error) : nullptr;
+    if (archive->m_zip != nullptr)
+        again.release();
     if (Result<void> compared = archive->compare(); !compared)
         return compared.error();
     return archive;

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/NamedFile.h"
 #include "bundle/archive/ZipDirectory.h"
+#include "platform/NamedFile.h"
 
 #include <atomic>
 #include <memory>

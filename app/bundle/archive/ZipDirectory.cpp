@@ -8,7 +8,6 @@
 #include <QtEndian>
 #include <algorithm>
 #include <set>
-#include <sys/stat.h>
 
 namespace rollcall {
 
@@ -151,8 +150,12 @@ QString faultOf(const Entry &entry)
     const QString name = shown(entry.name);
     if ((entry.flags & Encrypted) != 0)
         return u"%1 is encrypted"_s.arg(name);
-    const quint32 kind = (entry.attributes >> 16) & S_IFMT;
-    if ((entry.system == Unix || entry.system == MacOs) && kind != 0 && kind != S_IFREG && kind != S_IFDIR)
+    // The format has Unix's file types, on any system.
+    constexpr quint32 TypeBits = 0170000;
+    constexpr quint32 RegularType = 0100000;
+    constexpr quint32 FolderType = 0040000;
+    const quint32 kind = (entry.attributes >> 16) & TypeBits;
+    if ((entry.system == Unix || entry.system == MacOs) && kind != 0 && kind != RegularType && kind != FolderType)
         return u"%1 is a link or a device, not a file"_s.arg(name);
     if (entry.method != Stored && entry.method != Deflated)
         return u"%1 is packed in a way that is not supported (method %2)"_s.arg(name).arg(entry.method);

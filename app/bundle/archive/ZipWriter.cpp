@@ -6,7 +6,6 @@
 #include "bundle/archive/Seal.h"
 
 #include <QFile>
-#include <sys/stat.h>
 #include <zip.h>
 
 namespace rollcall {
@@ -99,7 +98,7 @@ bool add(zip_t *archive, const ZipInput &input, const QDateTime &time)
         return false;
     }
     const auto index = static_cast<zip_uint64_t>(added);
-    constexpr zip_uint32_t Attributes = zip_uint32_t{S_IFREG | 0644} << 16;
+    constexpr zip_uint32_t Attributes = zip_uint32_t{0100644} << 16; // a regular file
     constexpr int Level = 6;
     return zip_set_file_compression(archive, index, ZIP_CM_DEFLATE, Level) == 0 &&
            zip_file_set_dostime(archive, index, dosTime(time.time()), dosDate(time.date()), 0) == 0 &&

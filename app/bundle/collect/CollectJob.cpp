@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/CollectJob.h"
 
-#include "cluster/ProductProfile.h"
-#include "base/BackgroundTask.h"
 #include "bundle/collect/ClusterNames.h"
 #include "bundle/collect/HistoryCollector.h"
 #include "bundle/collect/HostCollector.h"
@@ -12,6 +10,8 @@
 #include "bundle/collect/RequestCollector.h"
 #include "bundle/collect/SizeShares.h"
 #include "bundle/collect/StateFiles.h"
+#include "cluster/ProductProfile.h"
+#include "platform/BackgroundTask.h"
 
 #include <QDir>
 #include <algorithm>

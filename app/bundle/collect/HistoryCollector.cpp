@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/HistoryCollector.h"
 
-#include "base/BackgroundTask.h"
 #include "bundle/collect/HistoryFiles.h"
+#include "platform/BackgroundTask.h"
 
 namespace rollcall {
 

@@ -5,11 +5,11 @@
 #include "base/JournalEnding.h"
 #include "base/Spreadsheet.h"
 #include "base/Utc.h"
-#include "bundle/archive/PrivateFolder.h"
 #include "history/StoredHistory.h"
 #include "history/incidents/IncidentJson.h"
 #include "history/recording/RecordingExport.h"
 #include "history/recording/RecordingRedaction.h"
+#include "platform/PrivateFolder.h"
 
 #include <QDir>
 #include <QFile>

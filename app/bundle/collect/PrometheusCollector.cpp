@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/PrometheusCollector.h"
 
-#include "base/BackgroundTask.h"
+#include "platform/BackgroundTask.h"
 
 namespace rollcall {
 

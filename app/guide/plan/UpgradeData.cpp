@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/plan/UpgradeData.h"
 
-#include "base/NamedFile.h"
 #include "cluster/TypedJson.h"
+#include "platform/NamedFile.h"
 
 #include <QFile>
 #include <QStandardPaths>

@@ -3,17 +3,13 @@
 #include "guide/rollout/Journal.h"
 
 #include "base/JsonReading.h"
-#include "base/NamedFile.h"
+#include "platform/NamedFile.h"
 
 #include <QCryptographicHash>
 #include <QFile>
 #include <QFileInfo>
 #include <QJsonDocument>
 #include <cerrno>
-#include <fcntl.h>
-#include <sys/file.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 namespace rollcall {
 
@@ -105,88 +101,40 @@ Error unwritable(const QString &path)
     return {u"journal.unwritable"_s, u"%1 cannot be written: %2"_s.arg(path, qt_error_string(errno))};
 }
 
-bool writeAll(int file, QByteArrayView bytes)
-{
-    while (!bytes.isEmpty()) {
-        const ssize_t written = ::write(file, bytes.data(), static_cast<std::size_t>(bytes.size()));
-        if (written < 0 && errno == EINTR)
-            continue;
-        if (written <= 0)
-            return false;
-        bytes = bytes.sliced(written);
-    }
-    return true;
-}
-
-/// A new file is only there after a crash if its folder is on the disk, too.
-void syncFolder(const QString &path)
-{
-    const int folder = ::open(QFile::encodeName(QFileInfo(path).absolutePath()).constData(), O_RDONLY | O_CLOEXEC);
-    if (folder < 0)
-        return;
-    ::fsync(folder);
-    ::close(folder);
-}
-
 } // namespace
-
-Journal::Journal(Journal &&other) noexcept
-    : m_path(std::move(other.m_path)),
-      m_file(std::exchange(other.m_file, -1)),
-      m_size(other.m_size),
-      m_hash(std::move(other.m_hash)),
-      m_entries(std::move(other.m_entries))
-{}
-
-Journal &Journal::operator=(Journal &&other) noexcept
-{
-    std::swap(m_path, other.m_path);
-    std::swap(m_file, other.m_file);
-    std::swap(m_size, other.m_size);
-    std::swap(m_hash, other.m_hash);
-    std::swap(m_entries, other.m_entries);
-    return *this;
-}
-
-Journal::~Journal()
-{
-    if (m_file >= 0)
-        ::close(m_file);
-}
 
 Result<Journal> Journal::create(const QString &path)
 {
-    const int file =
-        ::open(QFile::encodeName(path).constData(), O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);
-    if (file < 0 && errno == EEXIST)
+    OpenFile file = OpenFile::createPrivate(path);
+    if (!file && errno == EEXIST)
         return Error{u"journal.exists"_s, u"%1 is there already"_s.arg(path)};
-    if (file < 0)
+    if (!file)
         return unwritable(path);
-    Journal journal(path, file);
+    Journal journal(path, std::move(file));
     journal.m_hash = NoHash;
-    if (::flock(file, LOCK_EX | LOCK_NB) != 0)
+    if (!tryLock(journal.m_file.descriptor()))
         return unwritable(path);
-    syncFolder(path);
+    syncFolderOf(path);
     return journal;
 }
 
 Result<Journal> Journal::open(const QString &path)
 {
     // Opened without waiting, and looked at before anything is read: the name may be that of a pipe.
-    const int file = ::open(QFile::encodeName(path).constData(), O_RDWR | O_NONBLOCK | O_CLOEXEC);
-    if (file < 0)
+    OpenFile file = OpenFile::forUpdate(path);
+    if (!file)
         return errno == ENOENT ? Error{u"journal.unreadable"_s, u"there is no journal %1"_s.arg(path)}
                                : unwritable(path);
-    Journal journal(path, file);
-    struct stat status = {};
-    if (::fstat(file, &status) != 0 || !S_ISREG(status.st_mode))
+    Journal journal(path, std::move(file));
+    const std::optional<FileStatus> status = fileStatus(journal.m_file.descriptor());
+    if (!status || !status->isRegular)
         return Error{u"journal.unreadable"_s, u"%1 is not a regular file"_s.arg(path)};
-    if (::flock(file, LOCK_EX | LOCK_NB) != 0)
+    if (!tryLock(journal.m_file.descriptor()))
         return Error{u"journal.in_use"_s, u"another process is working with %1"_s.arg(path)};
-    if (status.st_size > Largest)
+    if (status->size > Largest)
         return Error{u"journal.unreadable"_s, u"%1 is too large to be a journal"_s.arg(path)};
     QFile reader;
-    if (!reader.open(file, QFile::ReadOnly, QFile::DontCloseHandle))
+    if (!reader.open(journal.m_file.descriptor(), QFile::ReadOnly, QFile::DontCloseHandle))
         return Error{u"journal.unreadable"_s, u"%1 cannot be read: %2"_s.arg(path, reader.errorString())};
     Result<Content> content = readLines(reader.read(Largest), path);
     if (!content)
@@ -194,10 +142,10 @@ Result<Journal> Journal::open(const QString &path)
     journal.m_entries = std::move(content.value().entries);
     journal.m_hash = content.value().hash;
     journal.m_size = content.value().size;
-    if (::ftruncate(file, journal.m_size) != 0 || ::lseek(file, journal.m_size, SEEK_SET) < 0)
+    if (!journal.m_file.truncate(journal.m_size))
         return unwritable(path);
     if (content.value().isEndMissing) {
-        if (!writeAll(file, "\n"))
+        if (!journal.m_file.writeAll("\n"))
             return unwritable(path);
         ++journal.m_size;
     }
@@ -225,14 +173,14 @@ Result<void> Journal::append(const QJsonObject &entry)
     const QByteArray line = lineOf(entry, m_hash);
     if (m_size + line.size() + 1 > Largest)
         return Error{u"journal.unwritable"_s, u"%1 is full"_s.arg(m_path)};
-    if (writeAll(m_file, QByteArray(line + '\n')) && ::fdatasync(m_file) == 0) {
+    if (m_file.writeAll(QByteArray(line + '\n')) && m_file.sync()) {
         m_size += line.size() + 1;
         m_hash = line.sliced(line.size() - 2 - HashLength, HashLength);
         return {};
     }
     const Error error = unwritable(m_path);
     // A part of the line may be there, and must not stand before the next one.
-    if (::ftruncate(m_file, m_size) != 0 || ::lseek(m_file, m_size, SEEK_SET) < 0)
+    if (!m_file.truncate(m_size))
         return unwritable(m_path);
     return error;
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "base/Result.h"
+#include "platform/OpenFile.h"
 
 #include <QByteArray>
 #include <QJsonObject>
@@ -30,10 +31,6 @@ public:
     /// The same of a text.
     static Result<std::vector<QJsonObject>> parse(const QByteArray &text, const QString &fileName);
 
-    Journal(Journal &&other) noexcept;
-    Journal &operator=(Journal &&other) noexcept;
-    ~Journal();
-
     const QString &path() const { return m_path; }
     /// As they were when it was opened.
     const std::vector<QJsonObject> &entries() const { return m_entries; }
@@ -42,10 +39,10 @@ public:
     Result<void> append(const QJsonObject &entry);
 
 private:
-    Journal(QString path, int file) : m_path(std::move(path)), m_file(file) {}
+    Journal(QString path, OpenFile file) : m_path(std::move(path)), m_file(std::move(file)) {}
 
     QString m_path;
-    int m_file = -1;
+    OpenFile m_file;
     qint64 m_size = 0; ///< up to the end of the last whole line
     QByteArray m_hash; ///< of that line
     std::vector<QJsonObject> m_entries;

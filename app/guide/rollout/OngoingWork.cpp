@@ -3,8 +3,8 @@
 #include "guide/rollout/OngoingWork.h"
 
 #include "base/JsonReading.h"
-#include "base/NamedFile.h"
 #include "health/state/PlannedWorkJson.h"
+#include "platform/NamedFile.h"
 
 #include <QDir>
 #include <QFile>
@@ -14,10 +14,6 @@
 #include <QStandardPaths>
 #include <QUuid>
 #include <cerrno>
-#include <fcntl.h>
-#include <sys/file.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 namespace rollcall {
 
@@ -69,14 +65,13 @@ bool isOfCluster(const QJsonObject &content, const QMap<QString, QString> &names
 /// Whoever gets the lock has found what an ended process left.
 bool isLeftOver(const NamedFile &file)
 {
-    return ::flock(file.descriptor(), LOCK_SH | LOCK_NB) == 0 || errno != EWOULDBLOCK;
+    return !isLockedElsewhere(file.descriptor());
 }
 
 /// What an open file tells, if it counts: its process lives, or its procedure can still be resumed.
 QJsonObject contentOf(const NamedFile &file)
 {
-    const struct stat &status = file.status();
-    if (status.st_uid != ::geteuid() || (status.st_mode & 022) != 0)
+    if (file.status().canOthersWrite())
         return {};
     QFile reader;
     if (!reader.open(file.descriptor(), QFile::ReadOnly, QFile::DontCloseHandle))
@@ -105,9 +100,8 @@ void removeLeftOvers(const ClusterFile &file, const QString &folder)
     for (const QFileInfo &each : filesIn(folder)) {
         const Result<NamedFile> opened = NamedFile::open(each.filePath(), NamedFile::Links::Refused);
         // A file that was replaced since it was opened has lost its lock, though its process lives.
-        struct stat status = {};
-        if (!opened || !isLeftOver(opened.value()) || ::fstat(opened.value().descriptor(), &status) != 0 ||
-            status.st_nlink == 0)
+        if (!opened || !isLeftOver(opened.value()) ||
+            fileStatus(opened.value().descriptor()).value_or(FileStatus{.isRemoved = true}).isRemoved)
             continue;
         if (const QJsonObject content = contentOf(opened.value()); content.isEmpty() || isOfCluster(content, names))
             QFile::remove(each.filePath());
@@ -139,7 +133,8 @@ QString OngoingWork::usualFolder()
 Result<std::unique_ptr<OngoingWork>> OngoingWork::publish(const ClusterFile &file, const QString &folder,
                                                           const QString &journal)
 {
-    if (!QDir().mkpath(folder) || ::chmod(QFile::encodeName(folder).constData(), 0700) != 0)
+    if (!QDir().mkpath(folder) ||
+        !QFile::setPermissions(folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner))
         return unwritable(folder);
     removeLeftOvers(file, folder);
     std::unique_ptr<OngoingWork> work(
@@ -154,11 +149,8 @@ Result<std::unique_ptr<OngoingWork>> OngoingWork::publish(const ClusterFile &fil
 
 OngoingWork::~OngoingWork()
 {
-    if (m_file < 0)
-        return;
-    if (!m_lasts)
+    if (m_file && !m_lasts)
         QFile::remove(m_path);
-    ::close(m_file);
 }
 
 Result<void> OngoingWork::update(const PlannedWork &expectations)
@@ -172,22 +164,16 @@ Result<void> OngoingWork::update(const PlannedWork &expectations)
     // A new file that is locked before it has the name: who reads meets either the old one or this, each whole.
     const QString draft = m_path + u".new"_s;
     QFile::remove(draft);
-    const int file =
-        ::open(QFile::encodeName(draft).constData(), O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);
-    if (file < 0)
+    OpenFile file = OpenFile::createPrivate(draft);
+    if (!file)
         return unwritable(draft);
     const QByteArray bytes = QJsonDocument(content).toJson(QJsonDocument::Compact);
-    if (::flock(file, LOCK_EX | LOCK_NB) != 0 ||
-        ::write(file, bytes.constData(), static_cast<size_t>(bytes.size())) != bytes.size() ||
-        ::rename(QFile::encodeName(draft).constData(), QFile::encodeName(m_path).constData()) != 0) {
+    if (!tryLock(file.descriptor()) || !file.writeAll(bytes) || !replaceFile(draft, m_path)) {
         const Error error = unwritable(m_path);
-        ::close(file);
         QFile::remove(draft);
         return error;
     }
-    if (m_file >= 0)
-        ::close(m_file);
-    m_file = file;
+    m_file = std::move(file);
     m_lasts = !m_journal.isEmpty() && !expectations.isEmpty();
     return {};
 }

@@ -5,6 +5,7 @@
 #include "base/Result.h"
 #include "cluster/ClusterFile.h"
 #include "health/state/PlannedWork.h"
+#include "platform/OpenFile.h"
 
 #include <QString>
 #include <memory>
@@ -42,7 +43,7 @@ private:
     QString m_path;
     QString m_journal;
     QMap<QString, QString> m_places; ///< where each node is, by its name
-    int m_file = -1;                 ///< locked as long as this object lives
+    OpenFile m_file;                 ///< locked as long as this object lives
     bool m_lasts = false;
 };
 

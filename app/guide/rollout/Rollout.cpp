@@ -4,12 +4,10 @@
 
 #include "base/Utc.h"
 #include "guide/rollout/OwnPlan.h"
+#include "platform/Process.h"
 
 #include <QCoreApplication>
-#include <QSysInfo>
 #include <algorithm>
-#include <pwd.h>
-#include <unistd.h>
 
 namespace rollcall {
 
@@ -21,13 +19,6 @@ using Verdict = GateResult::Verdict;
 namespace {
 
 constexpr std::size_t MostSamples = 64;
-
-QString userOfProcess()
-{
-    const struct passwd *user = ::getpwuid(::geteuid());
-    const QString name = user ? QString::fromLocal8Bit(user->pw_name) : QString::number(::geteuid());
-    return name + u'@' + QSysInfo::machineHostName();
-}
 
 std::optional<Error> missingNode(const ProcedurePlan &plan, const ClusterFile &file)
 {

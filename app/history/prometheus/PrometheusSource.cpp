@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/prometheus/PrometheusSource.h"
 
-#include "base/BackgroundTask.h"
 #include "base/PlainText.h"
+#include "platform/BackgroundTask.h"
 
 #include <QJsonDocument>
 

@@ -2,14 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/recording/RecordingQueries.h"
 
-#include "base/BackgroundTask.h"
-#include "base/NamedFile.h"
 #include "base/Utc.h"
 #include "history/recording/RecordingFile.h"
+#include "platform/BackgroundTask.h"
+#include "platform/NamedFile.h"
+#include "platform/Streams.h"
 
 #include <QSqlQuery>
 #include <QtEndian>
-#include <unistd.h>
 
 namespace rollcall::recording {
 
@@ -25,9 +25,8 @@ bool hasHeader(const QString &path)
     constexpr qint64 PlaceOfId = 68; // offset in SQLite's file header
     const auto head = runWithTimeout<QByteArray>([path] {
         const Result<NamedFile> file = NamedFile::open(path);
-        QByteArray bytes(PlaceOfId + 4, '\0');
-        const auto size = static_cast<std::size_t>(bytes.size());
-        return file && ::read(file.value().descriptor(), bytes.data(), size) == bytes.size() ? bytes : QByteArray();
+        const auto bytes = file ? streams::readSome(file.value().descriptor(), PlaceOfId + 4) : std::nullopt;
+        return bytes && bytes->size() == PlaceOfId + 4 ? *bytes : QByteArray();
     });
     return head && head->startsWith("SQLite format 3") &&
            qFromBigEndian<qint32>(head->constData() + PlaceOfId) == recordingSchema().applicationId;

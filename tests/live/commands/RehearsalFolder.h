@@ -3,6 +3,7 @@
 #pragma once
 
 #include "Program.h"
+#include "platform/SystemClock.h"
 
 #include "watch/RehearsalClient.h"
 

@@ -3,6 +3,7 @@
 // The rehearsal as a process of its own: found, started, killed, and upgraded while another process checks it.
 #include "Program.h"
 #include "RehearsalFolder.h"
+#include "platform/SystemClock.h"
 
 #include "watch/RehearsalClient.h"
 

@@ -7,6 +7,7 @@
 #include "live/commands/Fixture.h"
 #include "live/commands/Program.h"
 #include "live/gossip/SerfCluster.h"
+#include "platform/SystemClock.h"
 #include "support/WaitFor.h"
 
 #include <QMap>

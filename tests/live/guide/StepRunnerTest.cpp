@@ -3,6 +3,7 @@
 // Commands of a step through a real sshd.
 #include "guide/rollout/StepRunner.h"
 
+#include "platform/SystemClock.h"
 #include "support/SshServer.h"
 #include "support/WaitFor.h"
 #include "unit/guide/RolloutBench.h"

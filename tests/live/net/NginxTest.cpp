@@ -3,6 +3,7 @@
 // A real web server: HTTP/2 by ALPN, TLS as it is spoken outside of tests.
 #include "net/HttpClient.h"
 #include "net/WebSocket.h"
+#include "platform/SystemClock.h"
 #include "support/HostileServer.h"
 #include "support/WaitFor.h"
 #include "support/WebSocketAnswer.h"

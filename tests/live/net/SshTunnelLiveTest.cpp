@@ -5,6 +5,7 @@
 #include "net/SshTunnel.h"
 #include "net/TcpConnect.h"
 #include "net/WebSocket.h"
+#include "platform/SystemClock.h"
 #include "support/HostileServer.h"
 #include "support/SshServer.h"
 #include "support/WaitFor.h"

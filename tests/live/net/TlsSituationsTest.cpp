@@ -3,6 +3,7 @@
 // Every way in which TLS fails in the field, at real servers: what is told of it, whether a pin is proposed, and that
 // HTTP and WebSockets tell the same.
 #include "net/WebSocket.h"
+#include "platform/SystemClock.h"
 #include "support/TlsServer.h"
 #include "unit/health/Bench.h"
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "live/gossip/Namespace.h"
+#include "platform/SystemClock.h"
 #include "secrets/SecretVault.h"
 #include "support/WaitFor.h"
 #include "ui/setup/SetupDialog.h"

@@ -5,6 +5,7 @@
 #include "bundle/archive/ArchiveReader.h"
 #include "bundle/collect/CollectJob.h"
 #include "host/HostAccess.h"
+#include "platform/SystemClock.h"
 #include "support/WaitFor.h"
 
 #include <QScopeGuard>

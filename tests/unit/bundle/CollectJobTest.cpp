@@ -4,6 +4,7 @@
 #include "FakeSource.h"
 #include "bundle/archive/ArchiveReader.h"
 #include "bundle/collect/ConfigComparison.h"
+#include "platform/SystemClock.h"
 #include "support/WaitFor.h"
 
 #include <QFile>

@@ -4,6 +4,7 @@
 #include "FakeSource.h"
 #include "base/Utc.h"
 #include "bundle/collect/AnswerFile.h"
+#include "platform/SystemClock.h"
 #include "support/WaitFor.h"
 
 #include <QTemporaryDir>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/Output.h"
 
-#include "commands/Interrupt.h"
+#include "platform/Interrupt.h"
 #include "support/PrintTo.h"
 #include "support/WaitingTime.h"
 

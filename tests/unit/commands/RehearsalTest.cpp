@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A rehearsal and those who take part in it, over the real socket, on a clock that stands still.
 #include "commands/RehearsalServer.h"
+#include "platform/SystemClock.h"
 #include "support/FakeClock.h"
 #include "support/WaitFor.h"
 #include "watch/RehearsalClient.h"

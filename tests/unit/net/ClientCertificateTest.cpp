@@ -3,6 +3,7 @@
 // Client certificates in every form that administrators have them in, by HTTP and by WebSocket.
 #include "Fetch.h"
 #include "net/WebSocket.h"
+#include "platform/SystemClock.h"
 #include "support/WebSocketAnswer.h"
 
 #include <QFile>

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "net/HttpClient.h"
+#include "platform/SystemClock.h"
 #include "support/HostileServer.h"
 #include "support/WaitFor.h"
 

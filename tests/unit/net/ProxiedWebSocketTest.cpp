@@ -3,6 +3,7 @@
 // A WebSocket with `connectTo` behind an HTTP or SOCKS proxy: the relay's socket then owns an inner one.
 #include "net/Relay.h"
 #include "net/WebSocket.h"
+#include "platform/SystemClock.h"
 #include "support/HostileServer.h"
 #include "support/WaitFor.h"
 #include "support/WebSocketAnswer.h"

@@ -3,6 +3,7 @@
 #include "net/TcpConnect.h"
 
 #include "Fetch.h"
+#include "platform/SystemClock.h"
 #include "support/FakeClock.h"
 
 #include <QTcpServer>

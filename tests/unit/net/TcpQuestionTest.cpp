@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Fetch.h"
 #include "net/TcpConnect.h"
+#include "platform/SystemClock.h"
 #include "support/FakeClock.h"
 
 #include <QTcpServer>

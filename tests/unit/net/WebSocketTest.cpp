@@ -3,6 +3,7 @@
 #include "net/WebSocket.h"
 
 #include "Fetch.h"
+#include "platform/SystemClock.h"
 #include "support/WebSocketAnswer.h"
 
 #include <QFile>

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Cluster.h"
 
+#include "platform/SystemClock.h"
 #include "support/WaitFor.h"
 #include "watch/RecentAnswers.h"
 

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "base/Result.h"
+#include "platform/OpenFile.h"
 
 #include <QByteArray>
-#include <sys/stat.h>
 
 namespace rollcall {
 
@@ -18,7 +18,7 @@ namespace rollcall {
 class NamedFile
 {
 public:
-    enum class Links { Followed, Refused };
+    using Links = rollcall::Links;
 
     /// Error messages omit the path, so that callers can put it in front: `file.missing`, `file.unreadable`,
     /// `file.link`, `file.not_regular`.
@@ -29,21 +29,17 @@ public:
     /// (timeout).
     static Result<QByteArray> readPatiently(const QString &path, qint64 largest);
 
-    NamedFile(NamedFile &&other) noexcept;
-    NamedFile &operator=(NamedFile &&other) noexcept;
-    ~NamedFile();
-
     /// The file's status at the time it was opened.
-    const struct stat &status() const { return m_status; }
-    int descriptor() const { return m_descriptor; }
+    const FileStatus &status() const { return m_status; }
+    int descriptor() const { return m_file.descriptor(); }
     /// Errors: `file.too_large`, `file.unreadable`.
     Result<QByteArray> readAll(qint64 largest);
 
 private:
-    explicit NamedFile(int descriptor) : m_descriptor(descriptor) {}
+    NamedFile(OpenFile file, const FileStatus &status) : m_file(std::move(file)), m_status(status) {}
 
-    int m_descriptor;
-    struct stat m_status = {};
+    OpenFile m_file;
+    FileStatus m_status;
 };
 
 } // namespace rollcall

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "commands/Interrupt.h"
+#include "platform/Interrupt.h"
 
-#include "base/BackgroundTask.h"
+#include "platform/BackgroundTask.h"
 
 #include <QSocketNotifier>
 #include <array>

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <sys/types.h>
-
 namespace rollcall {
 
 /// Call first in main(), before the process holds a secret. Disables core dumps, and keeps other programs of the same
@@ -13,7 +11,7 @@ namespace rollcall {
 void keepProcessPrivate();
 
 /// The umask that the process was started with; used for child processes and by saveFile().
-mode_t inheritedMask();
+unsigned inheritedMask();
 
 /// Removes the permissions of group and others from a file or folder that an earlier version created. Does nothing if
 /// it does not exist.

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/SavedFile.h"
+#include "platform/SavedFile.h"
 
-#include "base/ProcessPrivacy.h"
+#include "platform/ProcessPrivacy.h"
 
 #include <QFile>
 #include <QSaveFile>

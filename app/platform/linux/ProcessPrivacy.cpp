@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/ProcessPrivacy.h"
+#include "platform/ProcessPrivacy.h"
 
 #include <cstdlib>
 #include <cstring>
@@ -26,7 +26,7 @@ void keepProcessPrivate()
         ::prctl(PR_SET_DUMPABLE, 0, 0, 0, 0); // the kernel resets this at the next exec
 }
 
-mode_t inheritedMask()
+unsigned inheritedMask()
 {
     if (g_inherited)
         return *g_inherited;

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/PipedFile.h"
+#include "platform/PipedFile.h"
 
-#include "base/BackgroundTask.h"
+#include "platform/BackgroundTask.h"
 
 #include <QDeadlineTimer>
 #include <QFile>

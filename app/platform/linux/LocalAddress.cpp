@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "net/LocalAddress.h"
+#include "platform/LocalAddress.h"
 
 #include <QByteArray>
 #include <arpa/inet.h>

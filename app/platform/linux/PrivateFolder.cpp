@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "bundle/archive/PrivateFolder.h"
+#include "platform/PrivateFolder.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "net/SocketPoll.h"
+#include "platform/SocketPoll.h"
 
 #include <sys/epoll.h>
 #include <sys/resource.h>
