@@ -3,6 +3,7 @@
 #include "watch/WatchPrivate.h"
 
 #include "net/SystemProxy.h"
+#include "probe/Session.h"
 #include "watch/FormerProbes.h"
 
 #include <QPointer>
@@ -19,11 +20,6 @@ constexpr Milliseconds LongestWaitForSecrets{2000};
 // A check must end within 2 × timeout + retryAfter + 1 s. This reserves time for the start and the report.
 constexpr Milliseconds RoundMargin{800};
 
-Evaluator::Options evaluatorOptions(const Watch::Options &options)
-{
-    return {.attempts = options.retries ? 2 : 1, .confirmViews = options.retries, .isOneRound = options.isOneRound};
-}
-
 } // namespace
 
 Watch::Private::Private(Watch &owner, ClusterFile file, Clock &clock, HttpClient &http, SecretStores secrets,
@@ -37,28 +33,24 @@ Watch::Private::Private(Watch &owner, ClusterFile file, Clock &clock, HttpClient
       m_sockets(m_options.sockets ? *m_options.sockets : *m_ownSockets),
       m_file(std::make_shared<const ClusterFile>(std::move(file))),
       m_startedAt(clock.utc()),
-      m_snapshots(std::make_unique<SnapshotBuilder>(m_file, evaluatorOptions(m_options))),
+      m_snapshots(m_file, clock, m_options, m_targets,
+                  {.moment = [this] { return moment(); },
+                   .rulesRan = [this] { takeRechecks(); },
+                   .published = [this] { published(); }}),
       m_canary(clock, http, m_sockets),
-      m_inboxTimer(clock.makeTimer([this] { drainInbox(); })),
-      m_snapshotTimer(clock.makeTimer([this] { makeSnapshot(); })),
+      m_inbox(clock, m_redaction, m_snapshots, m_options.parsesInPlace,
+              {.admit = [this](Answer &answer) { return admit(answer); },
+               .take = [this](const Observation &seen, Answer &&answer) { take(seen, std::move(answer)); },
+               .sliceTaken = [this] { sliceTaken(); }}),
       m_secretTimer(clock.makeTimer([this] {
           m_hasWaited = true;
           beginIfReady();
       })),
       m_endTimer(clock.makeTimer([this] { finish(); })),
-      m_sweepTimer(clock.makeTimer([this] { endFirstSweep(); })),
-      m_snapshotGap(m_options.shortestSnapshot)
+      m_sweepTimer(clock.makeTimer([this] { endFirstSweep(); }))
 {
     makeTargets();
-    m_state = stateAtOnce();
-}
-
-Watch::Private::~Private()
-{
-    if (m_pool) {
-        m_pool->clear();
-        m_pool->waitForDone();
-    }
+    m_snapshots.makeFirstState();
 }
 
 // --- Startup
@@ -68,8 +60,8 @@ void Watch::Private::start()
     if (m_phase != Phase::NotStarted)
         return;
     m_startedAt = m_clock.utc();
-    readOngoingWork();
-    publish(m_snapshots->state(moment(), m_options.isOneRound));
+    m_snapshots.readOngoingWork();
+    m_snapshots.publish(m_snapshots.builder().state(moment(), m_options.isOneRound));
     if (m_options.isOneRound) {
         m_hardEnd = m_clock.now() + longestRound();
         m_endTimer->startAt(m_hardEnd);
@@ -80,25 +72,16 @@ void Watch::Private::start()
 /// Nobody should wait longer for the first result, whatever holds up a target: what is known then counts.
 void Watch::Private::endFirstSweep()
 {
-    for (Target &target : m_targets)
-        target.isAsked = true;
-    if (std::exchange(m_unasked, 0) == 0)
+    if (m_targets.areAllAsked())
         return;
-    m_snapshots->invalidate();
-    requestSnapshot();
+    for (WatchedTarget &target : m_targets)
+        m_targets.markAsked(target);
+    m_snapshots.refresh();
 }
 
 Milliseconds Watch::Private::longestRound() const
 {
-    return 2 * longestTimeout() + m_file->retryAfter + RoundMargin;
-}
-
-Milliseconds Watch::Private::longestTimeout() const
-{
-    Milliseconds longest = m_file->timeout;
-    for (const Target &target : m_targets)
-        longest = std::max(longest, target.settings.timeout);
-    return longest;
+    return 2 * m_targets.longestTimeout(m_file->timeout) + m_file->retryAfter + RoundMargin;
 }
 
 void Watch::Private::readSecrets()
@@ -132,14 +115,14 @@ void Watch::Private::openTunnel()
 
 void Watch::Private::tunnelChanged()
 {
-    m_snapshots->invalidate(); // problems() may have changed
+    m_snapshots.builder().invalidate(); // problems() may have changed
     if (m_phase == Phase::ReadingSecrets) {
         beginIfReady();
     } else if (m_phase == Phase::Asking) {
         makeProbes(); // the route has changed
         if (m_tunnel->state() == SshTunnel::State::Ready)
-            askFirstRound(true);
-        requestSnapshot();
+            m_followUps->askFirstRound(true);
+        m_snapshots.requestSnapshot();
     }
 }
 
@@ -153,7 +136,7 @@ void Watch::Private::beginIfReady()
         begin();
 }
 
-QString Watch::Private::proxyOf(const Target &target) const
+QString Watch::Private::proxyOf(const WatchedTarget &target) const
 {
     if (!m_tunnel || target.settings.isProxy)
         return proxyFor(target.settings.url, m_file->httpProxy);
@@ -169,26 +152,17 @@ void Watch::Private::secretsProgressed()
         beginIfReady();
     } else if (m_phase == Phase::Asking && !m_options.isOneRound) {
         makeProbes();
-        m_snapshots->invalidate();
-        requestSnapshot();
+        m_snapshots.refresh();
     }
 }
 
-void Watch::Private::makeTargets()
+std::vector<TargetId> Watch::Private::makeTargets()
 {
-    std::vector<Target> targets(static_cast<std::size_t>(m_file->targetCount()));
-    m_unasked = 0;
-    for (std::size_t i = 0; i < targets.size(); ++i) {
-        targets[i].settings = m_file->settings(TargetId{static_cast<int>(i)});
-        targets[i].product = productNamed(targets[i].settings.product);
-        targets[i].isAsked = targets[i].product == nullptr;
-        if (!targets[i].isAsked)
-            ++m_unasked;
-    }
-    m_targets = std::move(targets);
     m_redaction.setFile(*m_file);
-    m_concerned.clear();
+    if (m_followUps)
+        m_followUps->targetsChanged();
     m_http.expectTargets(m_file->targetCount());
+    return m_targets.setFile(*m_file);
 }
 
 void Watch::Private::begin()
@@ -210,21 +184,23 @@ void Watch::Private::begin()
         } else {
             options.maxInFlight = std::clamp(count, options.maxInFlight, 2048);
         }
-        m_scheduler = Scheduler::make(m_clock, m_http, m_sockets, options,
-                                      [this](Answer &&answer) { receive(std::move(answer)); });
+        m_scheduler = Scheduler::make(m_clock, m_http, m_sockets, options, [this](Answer &&answer) {
+            learnSession(answer);
+            m_inbox.receive(std::move(answer));
+        });
+        m_followUps.emplace(m_clock, m_options, m_targets, m_snapshots, *m_scheduler);
     }
     makeProbes();
     if (m_options.isOneRound) {
-        askFirstRound(true);
-        m_inboxTimer->startAt(m_clock.now()); // there may be nothing to wait for
+        m_followUps->askFirstRound(true);
+        m_inbox.wake(); // there may be nothing to wait for
     } else {
         if (isReload)
-            askFirstRound(false); // new nodes may have taken the schedule slots of old ones
+            m_followUps->askFirstRound(false); // new nodes may have taken the schedule slots of old ones
         m_scheduler->start();
         if (m_isPaused)
             m_scheduler->pause();
-        m_snapshots->invalidate();
-        requestSnapshot();
+        m_snapshots.refresh();
     }
     Q_EMIT m_owner.begun();
 }
@@ -243,11 +219,11 @@ std::vector<CollectRequest> Watch::Private::collection()
 
 void Watch::Private::makeProbes()
 {
-    completeDraft();
+    m_snapshots.completeDraft();
     std::vector<ProbeSpecPtr> all;
     std::vector<ProbeSpecPtr> renewed;
     for (std::size_t i = 0; i < m_targets.size(); ++i) {
-        Target &target = m_targets[i];
+        WatchedTarget &target = m_targets[i];
         std::vector<ProbeSpecPtr> former = std::exchange(target.formerSpecs, {});
         if (former.empty())
             former = std::move(target.specs);
@@ -260,7 +236,7 @@ void Watch::Private::makeProbes()
             for (ProbeSpecPtr &spec : m_secrets->probes(id, proxy)) {
                 if (spec->target != id || (m_options.filter && !m_options.filter(*spec)))
                     continue;
-                target.hasOnDemand |= isOnDemand(*spec, target);
+                target.hasOnDemand |= target.isOnDemand(*spec);
                 m_redaction.learn(*spec);
                 all.push_back(spec);
                 target.specs.push_back(std::move(spec));
@@ -270,47 +246,19 @@ void Watch::Private::makeProbes()
         if (former.empty())
             continue;
         const FormerProbes before(std::move(former), target.specs, m_file->canary.has_value());
-        m_snapshots->evaluator().endProbes(TargetId{static_cast<int>(i)},
-                                           [&before](const QString &probe) { return before.isEnded(probe); });
+        m_snapshots.builder().evaluator().endProbes(TargetId{static_cast<int>(i)},
+                                                    [&before](const QString &probe) { return before.isEnded(probe); });
         renewed.insert(renewed.end(), before.renewed().begin(), before.renewed().end());
     }
     m_scheduler->setProbes(std::move(all));
     std::erase_if(renewed, [](const ProbeSpecPtr &spec) { return spec->interval == Milliseconds::zero(); });
     m_scheduler->probeNow(renewed);
-    betweenSnapshots([this] {
+    m_snapshots.betweenSnapshots([this] {
         if (m_phase == Phase::Asking)
             tellMissingSecrets();
     });
     startCanary();
     connectPrometheus();
-}
-
-bool Watch::Private::isOnDemand(const ProbeSpec &spec, const Target &target)
-{
-    return spec.interval == Milliseconds::zero() || spec.interval > target.settings.interval;
-}
-
-/// Runs all scheduled probes once, for all targets or only for those without a result.
-void Watch::Private::askFirstRound(bool isOfAll)
-{
-    std::vector<ProbeSpecPtr> round;
-    for (Target &target : m_targets) {
-        if (target.isAsked && !isOfAll)
-            continue;
-        for (std::size_t i = 0; i < target.specs.size(); ++i) {
-            const ProbeSpecPtr &spec = target.specs[i];
-            const bool isOnDemand = spec->interval == Milliseconds::zero() &&
-                                    !(m_options.isOneRound && m_options.alsoAsked.contains(spec->id));
-            // A single round asks for the node's health plainly, too: if the thorough question hangs, there would be no
-            // time left to find out whether the node does.
-            const bool isReplaced = spec->isReplacedInCheck && !(m_options.isOneRound && spec->isPrimary);
-            if (isReplaced || isOnDemand)
-                continue;
-            target.askedAt[i] = m_clock.now();
-            round.push_back(spec);
-        }
-    }
-    m_scheduler->probeNow(round);
 }
 
 // --- Public functions
@@ -323,79 +271,31 @@ void Watch::Private::setPaused(bool isPaused)
     if (m_phase == Phase::Asking) {
         if (isPaused) {
             m_scheduler->pause();
-            dropAnswers();
+            m_inbox.dropAnswers();
         } else {
             m_scheduler->resume();
         }
         m_canary.setPaused(isPaused);
     }
-    m_snapshots->invalidate();
-    requestSnapshot();
+    m_snapshots.refresh();
 }
 
-void Watch::Private::probeNow(TargetId id)
+void Watch::Private::probeNow(TargetId target)
 {
-    if (m_phase != Phase::Asking)
-        return;
-    std::vector<ProbeSpecPtr> probes;
-    for (std::size_t i = 0; i < m_targets.size(); ++i) {
-        if (id.isValid() && id.index() != i)
-            continue;
-        Target &target = m_targets[i];
-        probes.insert(probes.end(), target.specs.begin(), target.specs.end());
-        std::ranges::fill(target.askedAt, m_clock.now());
-    }
-    m_scheduler->probeNow(probes);
-}
-
-void Watch::Private::rememberGoroutines(const QString &node, std::span<const GoroutineTracker::Remembered> values)
-{
-    completeDraft();
-    for (std::size_t i = 0; i < m_targets.size(); ++i) {
-        if (m_targets[i].settings.isProxy || m_targets[i].settings.name != node)
-            continue;
-        m_snapshots->evaluator().rememberGoroutines(TargetId{static_cast<int>(i)}, values);
-        m_targets[i].isPastNew = true;
-    }
+    if (m_phase == Phase::Asking)
+        m_followUps->probeNow(target);
 }
 
 void Watch::Private::setFile(ClusterFile file)
 {
-    completeDraft();
-    if (m_draft) // its rules have run, so a replay needs it
-        publish(std::exchange(m_draft, std::nullopt)->state);
+    m_snapshots.flush();
     m_canary.stop(); // its results refer to the targets of the old file
     const auto old = std::exchange(m_file, std::make_shared<const ClusterFile>(std::move(file)));
-    std::vector<Target> oldTargets = std::move(m_targets);
-    auto oldKeeper = std::exchange(m_snapshots, std::make_unique<SnapshotBuilder>(m_file, evaluatorOptions(m_options)));
-    dropAnswers();
-    makeTargets();
-    m_pastsTold = -1;
-    // State is kept only if name and address match: another machine under an old name starts from scratch.
-    std::vector<TargetId> origins(m_targets.size());
-    for (std::size_t i = 0; i < m_targets.size(); ++i) {
-        const TargetSettings &settings = m_targets[i].settings;
-        const auto same = std::ranges::find_if(oldTargets, [&](const Target &target) {
-            return target.settings.isProxy == settings.isProxy && target.settings.name == settings.name &&
-                   target.settings.url == settings.url && target.settings.product == settings.product;
-        });
-        if (same == oldTargets.end())
-            continue;
-        origins[i] = TargetId{static_cast<int>(same - oldTargets.begin())};
-        m_targets[i].answers = std::move(same->answers);
-        m_targets[i].formerSpecs = same->formerSpecs.empty() ? std::move(same->specs) : std::move(same->formerSpecs);
-        if (same->isAsked && !m_targets[i].isAsked) {
-            m_targets[i].isAsked = true;
-            --m_unasked;
-        }
-    }
-    m_snapshots->evaluator().adopt(oldKeeper->evaluator(), origins);
-    m_snapshotTimer->stop();
-    publish(stateAtOnce());
+    m_inbox.dropAnswers();
+    m_snapshots.setFile(m_file, makeTargets());
     if (m_phase == Phase::Asking || m_phase == Phase::ReadingSecrets)
         readSecrets();
-    m_snapshots->invalidate();
-    requestSnapshot();
+    m_snapshots.refresh();
 }
 
 void Watch::Private::agreementsChanged()
@@ -441,16 +341,14 @@ std::vector<Milliseconds> Watch::Private::takeLateness()
 
 void Watch::Private::maybeFinish()
 {
-    const auto isQuiet = [this] {
-        return m_scheduler->isQuiet() && m_inboxBegin == m_inbox.size() && m_beingRead.empty() && !m_canary.isBusy();
-    };
+    const auto isQuiet = [this] { return m_scheduler->isQuiet() && m_inbox.isIdle() && !m_canary.isBusy(); };
     if (!m_options.isOneRound || m_phase != Phase::Asking || !isQuiet())
         return;
     askWanted(true);
     if (!isQuiet())
         return;
     // Only now: before every target has answered, member lists may seem to differ.
-    m_snapshots->evaluate(m_clock.now(), m_clock.utc(), false);
+    m_snapshots.builder().evaluate(m_clock.now(), m_clock.utc(), false);
     takeRechecks();
     askWanted(true); // the rules may have found something to ask for
     if (m_scheduler->isIdle())
@@ -467,11 +365,224 @@ void Watch::Private::finish()
     if (m_scheduler)
         m_scheduler->pause();
     m_canary.stop();
-    publish(stateAtOnce());
+    m_snapshots.publish(m_snapshots.stateAtOnce());
     const QPointer<Watch> owner(&m_owner);
     Q_EMIT owner->stateChanged();
     if (owner)
         Q_EMIT owner->finished();
+}
+
+// --- Answers
+
+/// Stores the token of a login that preceded the request.
+void Watch::Private::learnSession(const Answer &answer)
+{
+    const std::size_t index = answer.spec->target.index();
+    if (!answer.spec->session || index >= m_targets.size())
+        return;
+    const std::optional<Secret> &token = answer.spec->session->token();
+    if (!token || token == m_targets[index].session)
+        return;
+    m_redaction.learnSession(*token);
+    m_targets[index].session = token;
+}
+
+/// A request can only say that the tunnel is closed; ssh said why.
+void Watch::Private::explainTunnel(Answer &answer) const
+{
+    if (!m_tunnel || m_tunnel->failureText().isEmpty() || m_targets[answer.spec->target.index()].settings.isProxy)
+        return;
+    std::visit(
+        [this](auto &result) {
+            if (result.failure == NetFailure::ProxyFailed)
+                result.detail = m_tunnel->failureText();
+        },
+        answer.result);
+}
+
+const Product *Watch::Private::admit(Answer &answer) const
+{
+    const std::size_t index = answer.spec->target.index();
+    // The request may be from before a change of the file, and its target may have changed since.
+    if (m_phase != Phase::Asking || index >= m_targets.size() || m_targets[index].placeOf(answer.spec) < 0)
+        return nullptr;
+    explainTunnel(answer);
+    return m_targets[index].product;
+}
+
+void Watch::Private::take(const Observation &observation, Answer &&answer)
+{
+    if (m_phase != Phase::Asking)
+        return;
+    m_followUps->observe(observation, answer);
+    WatchedTarget &target = m_targets[observation.spec->target.index()];
+    if (m_options.history)
+        m_options.history->answered(answer, observation, target.settings.name);
+    target.answers.keep(std::move(answer), RecentAnswers::longestBody(m_targets.size()));
+}
+
+void Watch::Private::sliceTaken()
+{
+    takeRechecks();
+    askWanted(false);
+    m_snapshots.requestSnapshot();
+    maybeFinish();
+}
+
+void Watch::Private::takeRechecks()
+{
+    const std::vector<Recheck> rechecks = m_snapshots.builder().evaluator().takeRechecks();
+    if (m_phase == Phase::Asking)
+        m_followUps->askAgain(rechecks, m_hardEnd);
+}
+
+void Watch::Private::askWanted(bool isOfAll)
+{
+    if (m_phase != Phase::Asking || m_isPaused)
+        return;
+    m_followUps->askWanted(*m_file, isOfAll);
+    if (m_followUps->hasMoreToLookAt())
+        m_inbox.wake();
+}
+
+void Watch::Private::published()
+{
+    if (m_inbox.hasWaiting() || (m_followUps && m_followUps->hasMoreToLookAt()))
+        m_inbox.wake();
+    Q_EMIT m_owner.stateChanged();
+}
+
+ClusterMoment Watch::Private::moment() const
+{
+    return {.file = m_file,
+            .isPaused = m_isPaused,
+            .isFirstSweep = !m_targets.areAllAsked(),
+            .plannedWork = m_snapshots.builder().evaluator().plannedWork(),
+            .at = m_clock.now(),
+            .startedAt = m_startedAt,
+            .utc = m_clock.utc()};
+}
+
+// --- What runs beside the probes
+
+void Watch::Private::retryLogins()
+{
+    if (m_phase != Phase::Asking)
+        return;
+    const bool isOfCanary = m_canary.forgetRefusedLogins();
+    if (m_followUps->forgetRefusedPassword() || isOfCanary)
+        readSecrets(); // the password may have been corrected; new probes and a new canary follow
+}
+
+void Watch::Private::resumeAfterSuspend()
+{
+    m_inbox.dropAnswers();
+    m_snapshots.completeDraft();
+    m_snapshots.builder().evaluator().forgetFailures();
+    if (m_phase == Phase::Asking)
+        startCanary();
+    if (m_tunnel) {
+        // The connection did not survive the suspension, and ssh would take almost a minute to notice.
+        m_tunnel->stop();
+        m_tunnel->start();
+    }
+    m_snapshots.refresh();
+}
+
+/// Reports missing secrets as an observation without a request, so that the rules see them and a
+/// recording includes them.
+void Watch::Private::tellMissingSecrets()
+{
+    for (std::size_t i = 0; i < m_targets.size(); ++i) {
+        const TargetId id{static_cast<int>(i)};
+        std::vector<MissingSecret> missing = m_secrets->missing(id);
+        // A pending secret does not count as missing yet, except in a single round, which does not wait for it.
+        if (!m_options.isOneRound)
+            std::erase_if(missing, [](const MissingSecret &secret) { return secret.detail == "pending"_L1; });
+        if (m_snapshots.builder().facts()[i]->missingSecrets == missing)
+            continue;
+        Observation observation;
+        observation.spec = std::make_shared<const ProbeInfo>(
+            ProbeInfo{.id = u"secrets"_s, .target = id, .timeout = m_targets[i].settings.timeout});
+        observation.outcome.at = m_clock.now();
+        observation.outcome.utc = m_clock.utc();
+        observation.facts.emplace_back(SecretsFact{std::move(missing)});
+        m_snapshots.builder().observe(observation);
+        if (m_options.history)
+            m_options.history->observed(observation, m_clock.utc(), m_targets[i].settings.name);
+    }
+}
+
+/// Restarts the canary, because its connections may predate a suspension or use an outdated route.
+void Watch::Private::startCanary()
+{
+    if (!m_file->canary || m_options.filter || !m_secrets->canaryMayRun())
+        return;
+    CanaryRunner::Setting setting;
+    setting.file = m_file;
+    for (std::size_t i = 0; i < m_targets.size(); ++i) {
+        setting.credentials.push_back(
+            m_secrets->canaryCredentials(TargetId{static_cast<int>(i)}, proxyOf(m_targets[i])));
+        const Product *product = m_targets[i].product;
+        if (product && std::ranges::find(setting.products, product) == setting.products.end())
+            setting.products.push_back(product);
+    }
+    setting.learnt = [this](const Secret &token) { m_redaction.learnSession(token); };
+    setting.observed = [this](const Observation &seen) {
+        if (m_phase != Phase::Asking)
+            return;
+        Observation observation = seen;
+        m_redaction.hideIn(observation);
+        m_snapshots.betweenSnapshots([this, observation, generation = m_inbox.generation()] {
+            if (generation != m_inbox.generation())
+                return;
+            m_snapshots.builder().observe(observation);
+            if (m_options.history)
+                m_options.history->observed(observation, m_clock.utc(), m_file->targetName(observation.spec->target));
+            m_snapshots.requestSnapshot();
+        });
+    };
+    setting.takesPart = [this](TargetId id) { return takesPart(id); };
+    setting.isOneRound = m_options.isOneRound;
+    setting.retries = m_options.retries;
+    setting.endBy = m_hardEnd;
+    setting.finished = [this] { m_inbox.wake(); };
+    m_canary.start(std::move(setting));
+    m_canary.setPaused(m_isPaused);
+}
+
+bool Watch::Private::takesPart(TargetId id) const
+{
+    const TargetFacts &facts = *m_snapshots.builder().facts()[id.index()];
+    if (m_clock.now() < m_targets[id.index()].limitedUntil)
+        return false;
+    // A single round does not wait for the first answers; a node that does not respond to the canary is then left out.
+    const bool isUnasked = m_options.isOneRound && facts.reachability.kind == Reachability::Kind::Unknown;
+    if (!facts.reachability.isLive() && !isUnasked)
+        return false;
+    const auto isServing = [](const std::optional<Known<HealthFact>> &health) {
+        const HealthFact *fact = current(health);
+        return !fact || fact->phase == HealthFact::Phase::Serving;
+    };
+    return isServing(facts.health) && isServing(facts.deepHealth);
+}
+
+void Watch::Private::connectPrometheus()
+{
+    if (!m_file->prometheus)
+        return m_prometheus.configure(m_file, Error{});
+    WatchedTarget server; // reached like a node
+    server.settings.url = m_file->prometheus->url;
+    const Result<HttpRequest> access = m_secrets->prometheusAccess(proxyOf(server));
+    if (access) {
+        ProbeSpec spec;
+        spec.request = std::make_shared<const HttpRequest>(access.value());
+        Credentials credentials;
+        credentials.tls = access.value().tls;
+        m_redaction.learn(credentials);
+        m_redaction.learn(spec);
+    }
+    m_prometheus.configure(m_file, access);
 }
 
 } // namespace rollcall

@@ -1,12 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/WatchPrivate.h"
+#include "watch/SnapshotPublisher.h"
 
 #include "guide/rollout/OngoingWork.h"
+#include "watch/TimeSlice.h"
 
 #include <algorithm>
-
-// The part of Watch that turns facts into snapshots.
 
 namespace rollcall {
 
@@ -18,9 +17,49 @@ constexpr int SnapshotShare = 10;
 // has completed its slot by then.
 constexpr qint64 PastDelay = 60'000;
 
+Evaluator::Options evaluatorOptions(const Watch::Options &options)
+{
+    return {.attempts = options.retries ? 2 : 1, .confirmViews = options.retries, .isOneRound = options.isOneRound};
+}
+
 } // namespace
 
-void Watch::Private::requestSnapshot()
+SnapshotPublisher::SnapshotPublisher(std::shared_ptr<const ClusterFile> file, Clock &clock,
+                                     const Watch::Options &options, TargetSet &targets, Calls calls)
+    : m_file(std::move(file)),
+      m_clock(clock),
+      m_options(options),
+      m_targets(targets),
+      m_calls(std::move(calls)),
+      m_snapshots(std::make_unique<SnapshotBuilder>(m_file, evaluatorOptions(options))),
+      m_snapshotTimer(clock.makeTimer([this] { makeSnapshot(); })),
+      m_snapshotGap(options.shortestSnapshot)
+{}
+
+void SnapshotPublisher::flush()
+{
+    completeDraft();
+    if (m_draft) // its rules have run, so a replay needs it
+        publish(std::exchange(m_draft, std::nullopt)->state);
+}
+
+void SnapshotPublisher::setFile(std::shared_ptr<const ClusterFile> file, const std::vector<TargetId> &origins)
+{
+    m_file = std::move(file);
+    const auto old = std::exchange(m_snapshots, std::make_unique<SnapshotBuilder>(m_file, evaluatorOptions(m_options)));
+    m_snapshots->evaluator().adopt(old->evaluator(), origins);
+    m_pastsTold = -1;
+    m_snapshotTimer->stop();
+    publish(stateAtOnce());
+}
+
+void SnapshotPublisher::refresh()
+{
+    m_snapshots->invalidate();
+    requestSnapshot();
+}
+
+void SnapshotPublisher::requestSnapshot()
 {
     if (m_options.isOneRound || m_draft || m_snapshotTimer->isActive() || !m_snapshots->isOutdated())
         return;
@@ -31,7 +70,7 @@ void Watch::Private::requestSnapshot()
 }
 
 /// A cheap snapshot takes one event. An expensive one takes one for each step.
-void Watch::Private::makeSnapshot()
+void SnapshotPublisher::makeSnapshot()
 {
     do {
         if (m_draft && m_draft->state)
@@ -41,12 +80,12 @@ void Watch::Private::makeSnapshot()
     m_snapshotTimer->startAt(m_clock.now());
 }
 
-void Watch::Private::advanceSnapshot()
+void SnapshotPublisher::advanceSnapshot()
 {
     const TimePoint begun = m_clock.now();
     if (!m_draft) {
         readOngoingWork();
-        m_draft = Draft{.moment = moment()};
+        m_draft = Draft{.moment = m_calls.moment()};
     }
     const auto isEnough = [&] { return m_clock.now() - begun >= LongestSlice; };
     using Step = Draft::Step;
@@ -56,12 +95,12 @@ void Watch::Private::advanceSnapshot()
             m_draft->next = Step::Findings;
             break;
         }
-        takeRechecks();
+        m_calls.rulesRan();
         m_draft->next = Step::Targets;
         break;
     case Step::Findings:
         m_snapshots->conclude(false);
-        takeRechecks();
+        m_calls.rulesRan();
         m_draft->next = Step::Targets;
         break;
     case Step::Targets:
@@ -84,13 +123,13 @@ void Watch::Private::advanceSnapshot()
 }
 
 /// For rare changes of the facts that cannot wait.
-void Watch::Private::completeDraft()
+void SnapshotPublisher::completeDraft()
 {
     while (m_draft && !m_draft->state)
         advanceSnapshot();
 }
 
-void Watch::Private::endSnapshot()
+void SnapshotPublisher::endSnapshot()
 {
     const Draft draft = *std::exchange(m_draft, std::nullopt);
     m_snapshotAt = m_clock.now(); // the whole gap is for the answers that have waited
@@ -98,15 +137,13 @@ void Watch::Private::endSnapshot()
     publish(draft.state);
     for (const std::function<void()> &change : draft.postponed)
         change();
-    if (!m_inbox.empty() || !m_concerned.empty())
-        m_inboxTimer->startAt(m_clock.now());
     requestSnapshot();
-    Q_EMIT m_owner.stateChanged(); // must come last, because a receiver may delete this watch
+    m_calls.published(); // must come last, because a receiver may delete this watch
 }
 
 /// Facts stand still while a snapshot is made. Otherwise it would show facts that the rules have not seen, and its
 /// replay would differ.
-void Watch::Private::betweenSnapshots(std::function<void()> change)
+void SnapshotPublisher::betweenSnapshots(std::function<void()> change)
 {
     if (m_draft)
         m_draft->postponed.push_back(std::move(change));
@@ -114,7 +151,7 @@ void Watch::Private::betweenSnapshots(std::function<void()> change)
         change();
 }
 
-void Watch::Private::expect(PlannedWork work)
+void SnapshotPublisher::expect(PlannedWork work)
 {
     m_hasOwnWork = !work.isEmpty();
     if (m_snapshots->evaluator().plannedWork() == work)
@@ -125,7 +162,7 @@ void Watch::Private::expect(PlannedWork work)
     requestSnapshot();
 }
 
-void Watch::Private::readOngoingWork()
+void SnapshotPublisher::readOngoingWork()
 {
     // Sooner if the rules have news, which may be a stop that another process has just announced.
     const Milliseconds interval{m_snapshots->evaluator().isDirty() ? 500 : 5000};
@@ -140,26 +177,15 @@ void Watch::Private::readOngoingWork()
     m_snapshots->invalidate();
 }
 
-ClusterMoment Watch::Private::moment() const
+ClusterStatePtr SnapshotPublisher::stateAtOnce()
 {
-    return {.file = m_file,
-            .isPaused = m_isPaused,
-            .isFirstSweep = m_unasked > 0,
-            .plannedWork = m_snapshots->evaluator().plannedWork(),
-            .at = m_clock.now(),
-            .startedAt = m_startedAt,
-            .utc = m_clock.utc()};
-}
-
-ClusterStatePtr Watch::Private::stateAtOnce()
-{
-    const ClusterMoment now = moment();
+    const ClusterMoment now = m_calls.moment();
     m_snapshots->evaluate(now.at, now.utc, true);
     m_snapshots->build([] { return false; });
     return m_snapshots->state(now, m_options.isOneRound);
 }
 
-void Watch::Private::publish(ClusterStatePtr state)
+void SnapshotPublisher::publish(ClusterStatePtr state)
 {
     m_state = std::move(state);
     if (m_options.history)
@@ -169,7 +195,7 @@ void Watch::Private::publish(ClusterStatePtr state)
 
 /// Sends the goroutine histories every ten minutes, and with the next snapshot after stored values were added. So a
 /// replay that starts at any moment soon gets one and continues from what this watch knew.
-void Watch::Private::tellPasts()
+void SnapshotPublisher::tellPasts()
 {
     if (!m_options.history)
         return;
@@ -180,6 +206,17 @@ void Watch::Private::tellPasts()
         const GoroutineTracker *past = m_snapshots->evaluator().goroutines(TargetId{static_cast<int>(i)});
         if ((isDue || isNew) && past)
             m_options.history->remembered(*past, m_state->utc, m_targets[i].settings.name);
+    }
+}
+
+void SnapshotPublisher::rememberGoroutines(const QString &node, std::span<const GoroutineTracker::Remembered> values)
+{
+    completeDraft();
+    for (std::size_t i = 0; i < m_targets.size(); ++i) {
+        if (m_targets[i].settings.isProxy || m_targets[i].settings.name != node)
+            continue;
+        m_snapshots->evaluator().rememberGoroutines(TargetId{static_cast<int>(i)}, values);
+        m_targets[i].isPastNew = true;
     }
 }
 

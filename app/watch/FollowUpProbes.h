@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "probe/Scheduler.h"
+#include "watch/SnapshotPublisher.h"
+#include "watch/TargetSet.h"
+
+namespace rollcall {
+
+/// Decides what is probed besides the schedule, and what has to rest.
+class FollowUpProbes
+{
+public:
+    FollowUpProbes(Clock &clock, const Watch::Options &options, TargetSet &targets, SnapshotPublisher &snapshots,
+                   Scheduler &scheduler)
+        : m_clock(clock), m_options(options), m_targets(targets), m_snapshots(snapshots), m_scheduler(scheduler)
+    {}
+
+    /// Adds the observation to the facts, and asks what their change calls for.
+    void observe(const Observation &observation, const Answer &answer);
+    void askAgain(const std::vector<Recheck> &rechecks, TimePoint endOfRound);
+    void askWanted(const ClusterFile &file, bool isOfAll);
+    bool hasMoreToLookAt() const { return !m_concerned.empty(); }
+    /// For all targets if `id` is invalid.
+    void probeNow(TargetId id);
+    void askFirstRound(bool isOfAll);
+    void targetsChanged() { m_concerned.clear(); }
+    /// Returns whether there was one.
+    bool forgetRefusedPassword() { return std::exchange(m_hasRefusedPassword, false); }
+
+private:
+    void askAfterRestart(const WatchedTarget &target);
+    void askAboutFaults(const WatchedTarget &target, const ProbeSpecPtr &answered, bool wasFaulty);
+    void askOtherPorts(const WatchedTarget &target, const TargetFacts &facts);
+    void tellHealth(const Observation &observation);
+    void askAgainAfterReturn(WatchedTarget &target);
+
+    Clock &m_clock;
+    const Watch::Options &m_options;
+    TargetSet &m_targets;
+    SnapshotPublisher &m_snapshots;
+    Scheduler &m_scheduler;
+    std::vector<std::size_t> m_concerned;
+    bool m_hasRefusedPassword = false; ///< of a probe; the canary keeps its own
+};
+
+} // namespace rollcall

@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/TargetSet.h"
+
+#include <algorithm>
+
+namespace rollcall {
+
+int WatchedTarget::placeOf(const ProbeSpecPtr &spec) const
+{
+    const auto it = std::ranges::find(specs, spec);
+    return it == specs.end() ? -1 : static_cast<int>(it - specs.begin());
+}
+
+std::vector<TargetId> TargetSet::setFile(const ClusterFile &file)
+{
+    m_unasked = file.targetCount();
+    std::vector<WatchedTarget> oldTargets =
+        std::exchange(m_targets, std::vector<WatchedTarget>(static_cast<std::size_t>(m_unasked)));
+    // State is kept only if name and address match: another machine under an old name starts from scratch.
+    std::vector<TargetId> origins(m_targets.size());
+    for (std::size_t i = 0; i < m_targets.size(); ++i) {
+        const TargetSettings &settings = m_targets[i].settings = file.settings(TargetId{static_cast<int>(i)});
+        m_targets[i].product = productNamed(settings.product);
+        if (!m_targets[i].product)
+            markAsked(m_targets[i]);
+        const auto same = std::ranges::find_if(oldTargets, [&](const WatchedTarget &target) {
+            return target.settings.isProxy == settings.isProxy && target.settings.name == settings.name &&
+                   target.settings.url == settings.url && target.settings.product == settings.product;
+        });
+        if (same == oldTargets.end())
+            continue;
+        origins[i] = TargetId{static_cast<int>(same - oldTargets.begin())};
+        m_targets[i].answers = std::move(same->answers);
+        m_targets[i].formerSpecs = same->formerSpecs.empty() ? std::move(same->specs) : std::move(same->formerSpecs);
+        if (same->isAsked)
+            markAsked(m_targets[i]);
+    }
+    return origins;
+}
+
+Milliseconds TargetSet::longestTimeout(Milliseconds least) const
+{
+    Milliseconds longest = least;
+    for (const WatchedTarget &target : m_targets)
+        longest = std::max(longest, target.settings.timeout);
+    return longest;
+}
+
+} // namespace rollcall
