@@ -19,8 +19,6 @@ namespace rollcall {
 namespace {
 
 constexpr std::size_t MostPassing = 4096;
-constexpr QByteArrayView MarkBegin = "«hidden:";
-constexpr QByteArrayView MarkEnd = "»";
 constexpr qsizetype MarkDigits = 8;
 
 bool isMark(QByteArrayView value)

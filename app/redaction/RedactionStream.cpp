@@ -158,7 +158,7 @@ void RedactionStream::Private::count(HiddenBy by)
 }
 
 RedactionStream::RedactionStream(const Redaction &redaction, Pseudonyms *pseudonyms)
-    : d(std::make_unique<Private>(Private{redaction, pseudonyms, {}, {}, {}, 0, {}, {}}))
+    : d(new Private{redaction, pseudonyms, {}, {}, {}, 0, {}, {}})
 {}
 
 RedactionStream::~RedactionStream() = default;

@@ -48,8 +48,6 @@ void sortAndJoin(std::vector<HiddenRange> &ranges)
 namespace {
 
 // As written by Redaction.
-constexpr QByteArrayView MarkBegin = "«hidden:";
-constexpr char MarkEnd[] = "»";
 
 bool isDataSourceScheme(QByteArrayView scheme)
 {
@@ -57,7 +55,7 @@ bool isDataSourceScheme(QByteArrayView scheme)
                             "amqps", "sqlserver", "clickhouse", "ldap", "ldaps", "smtp", "smtps"});
 }
 
-/// A quick check that rules out most names. It must accept everything that takeNamed() acts on.
+/// A quick check that rules out most names. It must accept everything that m_values.takeNamed() acts on.
 Q_ALWAYS_INLINE bool mayMatter(QByteArrayView name)
 {
     static const LastLetters endings =
@@ -112,38 +110,21 @@ int hexNumber(QByteArrayView text, qsizetype at, qsizetype digits)
     return number;
 }
 
-/// Whether a word of a tag's name starts at `at`: `name` does in `<name>` and `<param-name>`, but not in `<username>`.
-bool startsWordOfTag(QByteArrayView text, qsizetype at)
-{
-    const auto opensTag = [&](const AngleBrackets &brackets) { return text.first(at).endsWith(brackets.opening); };
-    return QByteArrayView("-_.:").contains(charIn(text, at - 1)) || std::ranges::any_of(BracketNotations, opensTag);
-}
-
-/// Whether a tag's name ends at `end` and the text after it names a secret, as in `<name>password`.
-bool isBeforeSecretName(QByteArrayView text, qsizetype end, uint open)
-{
-    const qsizetype content = endOfClosingBracket(text, end);
-    if (content < 0)
-        return false;
-    const qsizetype name = endOfEscapedBlanks(text, content, open);
-    return namesSecret(text.sliced(name, endOf(Word, text, name) - name));
-}
-
 } // namespace
 
 void SecretScan::run(QByteArrayView text, qsizetype limit, bool isLast, std::vector<HiddenRange> &found)
 {
-    m_text = text;
-    m_isLast = isLast;
-    m_found = &found;
-    if (m_hiding != Hiding::Nothing)
-        continueHiding();
-    while (m_at < limit) {
-        if (m_depth > 0) {
-            takeContained();
+    m_cursor.text = text;
+    m_cursor.isLast = isLast;
+    m_cursor.found = &found;
+    if (m_hider.isHiding())
+        m_hider.continueHiding();
+    while (m_cursor.at < limit) {
+        if (m_values.isInBrackets()) {
+            m_values.takeContained();
             continue;
         }
-        const qsizetype begin = m_at;
+        const qsizetype begin = m_cursor.at;
         if (text[begin] == '"') { // the most frequent sign by far
             takeQuote(text);
         } else if (is(text[begin], Word)) {
@@ -156,13 +137,13 @@ void SecretScan::run(QByteArrayView text, qsizetype limit, bool isLast, std::vec
 
 void SecretScan::move(qsizetype size)
 {
-    m_at -= size;
+    m_cursor.at -= size;
     const auto moved = [size](qsizetype at) { return at >= size ? at - size : -1; };
-    m_login = moved(m_login);
-    m_password = moved(m_password);
-    m_name = {std::max<qsizetype>(0, m_name.begin - size), m_name.end - size};
-    m_isNamed = m_isNamed && m_name.end > 0;
-    m_value = m_value.begin >= size ? TextRange{m_value.begin - size, m_value.end - size} : TextRange();
+    m_cursor.login = moved(m_cursor.login);
+    m_cursor.password = moved(m_cursor.password);
+    m_cursor.name = {std::max<qsizetype>(0, m_cursor.name.begin - size), m_cursor.name.end - size};
+    m_cursor.isNamed = m_cursor.isNamed && m_cursor.name.end > 0;
+    m_values.move(size);
 }
 
 // --- Words
@@ -176,111 +157,116 @@ Q_ALWAYS_INLINE void SecretScan::takeWord(QByteArrayView text, qsizetype begin)
         end = quickEndOf<Word>(text, end + 1);
         next = charIn(text, end);
     }
-    m_at = end;
+    m_cursor.at = end;
     const char before = charIn(text, begin - 1);
     if ((before == '\\' || before == '%') && takeEscape(begin))
         return;
-    m_name = {begin, end};
-    m_isNamed = true;
-    m_hasEscapes = false;
+    m_cursor.name = {begin, end};
+    m_cursor.isNamed = true;
+    m_cursor.hasEscapes = false;
     const QByteArrayView word = text.sliced(begin, end - begin);
     const qsizetype token = word.size() >= ShortestToken ? tokenIn(word) : -1;
     if (token > 0) // the word may still be a name or contain an identity
-        hide(begin + token, m_at, HiddenBy::Pattern);
+        m_hider.hide(begin + token, m_cursor.at, HiddenBy::Pattern);
     if (token == 0) {
-        hideFrom(begin, Hiding::Token, HiddenBy::Pattern);
-    } else if (const qsizetype netrc = equals(word, "password") ? netrcPasswordAfter(m_text, begin, m_at) : -1;
+        m_hider.hideFrom(begin, Hiding::Token, HiddenBy::Pattern);
+    } else if (const qsizetype netrc =
+                   equals(word, "password") ? netrcPasswordAfter(m_cursor.text, begin, m_cursor.at) : -1;
                netrc >= 0) {
-        m_isNamed = false;
-        takeValue(netrc, false, Hiding::ToBlank);
-    } else if (m_names != nullptr && (m_isInHost || mayContainIdentity(text, {begin, end}, labelEnd, *m_names)) &&
+        m_cursor.isNamed = false;
+        m_values.takeValue(netrc, false, Hiding::ToBlank);
+    } else if (m_cursor.names != nullptr &&
+               (m_isInHost || mayContainIdentity(text, {begin, end}, labelEnd, *m_cursor.names)) &&
                takeIdentities(begin)) {
         return;
     } else if (next == ' ') {
         if (word.back() == 'N' && word.endsWith("-----BEGIN"))
-            takeKey(m_at - QByteArrayView("-----BEGIN").size());
-        else if (!mayPrecedeQuotedText(word, charIn(text, end + 1)) || !hideQuoted(quotedByParseError(text, m_name)))
+            m_hider.takeKey(m_cursor.at - QByteArrayView("-----BEGIN").size());
+        else if (!mayPrecedeQuotedText(word, charIn(text, end + 1)) ||
+                 !m_hider.hideQuoted(quotedByParseError(text, m_cursor.name)))
             takeCommandLine(word);
     } else if (before == '/' && (next == '/' || next == '\\')) {
-        const qsizetype secret = hookSecretIn(word, m_text.sliced(m_at));
+        const qsizetype secret = hookSecretIn(word, m_cursor.text.sliced(m_cursor.at));
         if (secret >= 0)
-            hideFrom(m_at + secret, Hiding::ToBlank, HiddenBy::Pattern);
+            m_hider.hideFrom(m_cursor.at + secret, Hiding::ToBlank, HiddenBy::Pattern);
     } else if (beginsWith(word, "--") && is(next, Quote) && namesSecret(word, NamePlace::Text)) {
         // ["--password", "…"]
-        const qsizetype comma = endOf(Quote, m_text, m_at);
-        const TextRange value = charAt(comma) == ',' ? stringAt(endOf(Blank, m_text, comma + 1)) : TextRange();
-        if (charAt(value.begin) != '-')
-            hide(value.begin, value.end, HiddenBy::Name);
+        const qsizetype comma = endOf(Quote, m_cursor.text, m_cursor.at);
+        const TextRange value =
+            m_cursor.charAt(comma) == ',' ? m_cursor.stringAt(endOf(Blank, m_cursor.text, comma + 1)) : TextRange();
+        if (m_cursor.charAt(value.begin) != '-')
+            m_hider.hide(value.begin, value.end, HiddenBy::Name);
     } else if (m_isClient && word.size() > 2 && beginsWith(word, "-p")) {
-        hideFrom(begin + 2, Hiding::ToBlank, HiddenBy::Pattern);
+        m_hider.hideFrom(begin + 2, Hiding::ToBlank, HiddenBy::Pattern);
     }
 }
 
 /// Returns whether an identity reaches beyond the word.
 bool SecretScan::takeIdentities(qsizetype begin)
 {
-    IdentityPlace place = m_login >= 0 ? IdentityPlace::Login : IdentityPlace::Text;
-    if (m_isInHost && (begin == m_login || charAt(begin - 1) == '@'))
+    IdentityPlace place = m_cursor.login >= 0 ? IdentityPlace::Login : IdentityPlace::Text;
+    if (m_isInHost && (begin == m_cursor.login || m_cursor.charAt(begin - 1) == '@'))
         place = IdentityPlace::Host;
-    while (begin < m_at) {
-        const std::optional<Identity> identity = identityIn(m_text, begin, m_at, place, *m_names);
+    while (begin < m_cursor.at) {
+        const std::optional<Identity> identity = identityIn(m_cursor.text, begin, m_cursor.at, place, *m_cursor.names);
         if (!identity)
             return false;
         begin = identity->range.end;
-        m_found->push_back({identity->range.begin, begin, HiddenBy::Identity});
-        m_found->back().kind = identity->kind;
+        m_cursor.found->push_back({identity->range.begin, begin, HiddenBy::Identity});
+        m_cursor.found->back().kind = identity->kind;
     }
-    m_isNamed = m_isNamed && begin == m_at;
-    return std::exchange(m_at, begin) < begin;
+    m_cursor.isNamed = m_cursor.isNamed && begin == m_cursor.at;
+    return std::exchange(m_cursor.at, begin) < begin;
 }
 
 /// Handles words whose secret follows after a space.
 void SecretScan::takeCommandLine(QByteArrayView word)
 {
-    const qsizetype from = endOf(Blank, m_text, m_at);
+    const qsizetype from = endOf(Blank, m_cursor.text, m_cursor.at);
     const char first = word.front();
     if (first == '-' && word.size() > 1) {
         if (m_isClient && beginsWith(word, "-p")) { // the password follows the letter, or comes next
-            hideFrom(word.size() > 2 ? m_at - word.size() + 2 : from, Hiding::ToBlank, HiddenBy::Pattern);
+            m_hider.hideFrom(word.size() > 2 ? m_cursor.at - word.size() + 2 : from, Hiding::ToBlank,
+                             HiddenBy::Pattern);
         } else if (equals(word, "-u") || equals(word, "--user")) {
-            const qsizetype end = endBefore(Blank, m_text, from);
-            const QByteArrayView login = between(from, end);
+            const qsizetype end = endBefore(Blank, m_cursor.text, from);
+            const QByteArrayView login = m_cursor.between(from, end);
             const qsizetype colon = login.indexOf(':');
             const bool isOfNumbers =
                 std::all_of(login.begin(), login.end(), [](char c) { return is(c, Digit) || c == ':'; });
             if (colon > 0 && !isOfNumbers) // those of a user and a group
-                hideFrom(from + colon + 1, Hiding::ToBlank, HiddenBy::Pattern);
-        } else if (charAt(from) != '-' && namesSecret(word, NamePlace::Text)) {
-            m_isNamed = false;
-            takeValue(from, false, Hiding::ToBlank);
+                m_hider.hideFrom(from + colon + 1, Hiding::ToBlank, HiddenBy::Pattern);
+        } else if (m_cursor.charAt(from) != '-' && namesSecret(word, NamePlace::Text)) {
+            m_cursor.isNamed = false;
+            m_values.takeValue(from, false, Hiding::ToBlank);
         }
         return;
     }
     if ((first | 0x20) == 'b' && isAnyOf(word, {"bearer", "basic"})) {
-        if (isCredential(between(from, endOf(Word | Base64, m_text, from))))
-            hideFrom(from, Hiding::Token, HiddenBy::Pattern);
+        if (isCredential(m_cursor.between(from, endOf(Word | Base64, m_cursor.text, from))))
+            m_hider.hideFrom(from, Hiding::Token, HiddenBy::Pattern);
     } else if (equals(word, "requirepass") || equals(word, "masterauth")) { // of Redis
-        hideFrom(from, Hiding::ToBlank, HiddenBy::Name);
+        m_hider.hideFrom(from, Hiding::ToBlank, HiddenBy::Name);
         return;
     } else if (equals(word, "redis-cli") || equals(word, "ldapsearch") || equals(word, "docker")) {
         const QByteArrayView option = first == 'r' ? " -a " : first == 'l' ? " -w " : " -p ";
-        if (first != 'd' || stands("login ", from)) {
-            const TextRange value = valueOfOption(m_text, m_at, option);
-            hide(value.begin, value.end, HiddenBy::Pattern);
+        if (first != 'd' || m_cursor.stands("login ", from)) {
+            const TextRange value = valueOfOption(m_cursor.text, m_cursor.at, option);
+            m_hider.hide(value.begin, value.end, HiddenBy::Pattern);
         }
     } else if (first == 'm' || first == 's') {
         m_isClient = m_isClient || equals(word, "mysql") || equals(word, "mysqldump") || equals(word, "mariadb") ||
                      equals(word, "sshpass");
     }
     // PASSWORD 'x' and IDENTIFIED BY 'x' in SQL; `invalid token "x"`
-    const qsizetype quote = endOf(Quote, m_text, from);
-    if (quote > from && from == m_at + 1 && !is(charAt(quote), Quote)) {
+    const qsizetype quote = endOf(Quote, m_cursor.text, from);
+    if (quote > from && from == m_cursor.at + 1 && !is(m_cursor.charAt(quote), Quote)) {
         constexpr qsizetype Shortest = 6;
-        const qsizetype end = endBefore(Quote | Blank, m_text, quote);
-        const bool isShort = end - quote < Shortest || !is(charAt(end), Quote);
+        const qsizetype end = endBefore(Quote | Blank, m_cursor.text, quote);
+        const bool isShort = end - quote < Shortest || !is(m_cursor.charAt(end), Quote);
         if (!isShort && (namesSecret(word, NamePlace::Text) || isAnyOf(word, {"by"}))) {
-            m_isNamed = false;
-            takeValue(from, false, Hiding::Bare);
+            m_cursor.isNamed = false;
+            m_values.takeValue(from, false, Hiding::Bare);
         }
     }
 }
@@ -290,20 +276,20 @@ bool SecretScan::takeEscape(qsizetype begin)
 {
     int code = -1;
     qsizetype size = 0;
-    if (m_text[begin - 1] == '%') {
-        code = hexNumber(m_text, begin, size = 2);
-        while (code == '%' && hexNumber(m_text, begin + size, 2) >= 0) { // escaped twice
-            code = hexNumber(m_text, begin + size, 2);
+    if (m_cursor.text[begin - 1] == '%') {
+        code = hexNumber(m_cursor.text, begin, size = 2);
+        while (code == '%' && hexNumber(m_cursor.text, begin + size, 2) >= 0) { // escaped twice
+            code = hexNumber(m_cursor.text, begin + size, 2);
             size += 2;
         }
     } else {
-        switch (m_text[begin]) {
+        switch (m_cursor.text[begin]) {
         case 'u':
-            code = hexNumber(m_text, begin + 1, 4);
+            code = hexNumber(m_cursor.text, begin + 1, 4);
             size = 5;
             break;
         case 'x':
-            code = hexNumber(m_text, begin + 1, 2);
+            code = hexNumber(m_cursor.text, begin + 1, 2);
             size = 3;
             break;
         case 'n':
@@ -321,7 +307,7 @@ bool SecretScan::takeEscape(qsizetype begin)
     }
     if (code < 0)
         return false;
-    m_at = begin + size;
+    m_cursor.at = begin + size;
     takeEscaped(code < 0x80 ? static_cast<char>(code) : '\0', begin - 1);
     return true;
 }
@@ -329,13 +315,13 @@ bool SecretScan::takeEscape(qsizetype begin)
 void SecretScan::takeEscaped(char sign, qsizetype escape)
 {
     if (is(sign, Word)) { // a name may be escaped, too
-        escape -= backslashesBefore(escape);
-        const bool isJoined = m_isNamed && m_name.end == escape;
-        const qsizetype rest = std::exchange(m_at, endOf(Word, m_text, m_at));
-        if (const qsizetype token = tokenIn(between(rest, m_at)); token >= 0)
-            hide(rest + token, m_at, HiddenBy::Pattern);
-        m_name = {isJoined ? m_name.begin : escape, m_at};
-        m_isNamed = m_hasEscapes = true;
+        escape -= m_cursor.backslashesBefore(escape);
+        const bool isJoined = m_cursor.isNamed && m_cursor.name.end == escape;
+        const qsizetype rest = std::exchange(m_cursor.at, endOf(Word, m_cursor.text, m_cursor.at));
+        if (const qsizetype token = tokenIn(m_cursor.between(rest, m_cursor.at)); token >= 0)
+            m_hider.hide(rest + token, m_cursor.at, HiddenBy::Pattern);
+        m_cursor.name = {isJoined ? m_cursor.name.begin : escape, m_cursor.at};
+        m_cursor.isNamed = m_cursor.hasEscapes = true;
         return;
     }
     switch (sign) {
@@ -344,22 +330,22 @@ void SecretScan::takeEscaped(char sign, qsizetype escape)
         takeSeparator(sign);
         break;
     case '<':
-        takeTag();
+        m_xml.takeTag();
         break;
     case '>':
-        takeTagEnd();
+        m_xml.takeTagEnd();
         break;
     case ' ':
-        if (charAt(escape) != '%')
-            endRun();
+        if (m_cursor.charAt(escape) != '%')
+            m_cursor.endRun();
         break;
     case '"':
     case '\'':
         break;
     default: // a login goes on, because its signs have to be escaped
-        m_isNamed = false;
+        m_cursor.isNamed = false;
         if (sign == '\n')
-            endRun();
+            m_cursor.endRun();
         break;
     }
 }
@@ -368,122 +354,99 @@ void SecretScan::takeEscaped(char sign, qsizetype escape)
 
 Q_ALWAYS_INLINE void SecretScan::takeSign()
 {
-    const char sign = m_text[m_at];
+    const char sign = m_cursor.text[m_cursor.at];
     switch (sign) {
     case ' ':
     case '\'':
-        if (sign == ' ' || !(isInWord(m_at, m_at + 1) || (m_isDataSource && m_login >= 0)))
-            endRun();
-        ++m_at;
+        if (sign == ' ' ||
+            !(m_cursor.isInWord(m_cursor.at, m_cursor.at + 1) || (m_isDataSource && m_cursor.login >= 0)))
+            m_cursor.endRun();
+        ++m_cursor.at;
         return;
     case '\\':
-        m_at = endOfBackslashes(m_text, m_at);
+        m_cursor.at = endOfBackslashes(m_cursor.text, m_cursor.at);
         return;
     case ':':
     case '=':
-        ++m_at;
+        ++m_cursor.at;
         takeSeparator(sign);
         return;
     case ']': // config['password'] = …
-        ++m_at;
+        ++m_cursor.at;
         return;
     case '&':
         takeEntity();
         return;
     case '%':
-        if (hexNumber(m_text, m_at + 1, 2) < 0)
+        if (hexNumber(m_cursor.text, m_cursor.at + 1, 2) < 0)
             break;
-        ++m_at; // see takeEscape()
+        ++m_cursor.at; // see takeEscape()
         return;
     case '\n':
         // A string in JSON contains no line breaks; whatever was open was no string.
-        m_open = 0;
+        m_cursor.open = 0;
         m_isClient = false;
         m_isInHost = false;
-        endRun();
+        m_cursor.endRun();
         break;
     case '\t':
-        endRun();
-        ++m_at;
+        m_cursor.endRun();
+        ++m_cursor.at;
         return;
     case '\r':
-        endRun();
+        m_cursor.endRun();
         break;
     case '/':
     case '?':
     case '#':
-        if (m_isInHost && m_login >= 0 && endsInPassword(between(m_login, m_at)))
+        if (m_isInHost && m_cursor.login >= 0 && endsInPassword(m_cursor.between(m_cursor.login, m_cursor.at)))
             m_isDataSource = true;
         m_isInHost = false;
         if (!m_isDataSource)
-            m_login = -1;
+            m_cursor.login = -1;
         break;
     case '<':
-        ++m_at;
-        takeTag();
+        ++m_cursor.at;
+        m_xml.takeTag();
         return;
     case '>':
-        ++m_at;
-        takeTagEnd();
+        ++m_cursor.at;
+        m_xml.takeTagEnd();
         return;
     case '{':
     case '}':
-        m_isPair = false;
-        m_value = {};
+        m_cursor.isPair = false;
+        m_values.forgetValue();
         break;
     case '@':
         takeLogin();
         break;
-    case MarkEnd[0]:
-        if (takeMark())
+    case MarkEnd.data()[0]:
+        if (m_cursor.takeMark())
             return;
         break;
     default:
         break;
     }
-    m_isNamed = false;
-    ++m_at;
-}
-
-/// Makes a name of the mark that ends here: what was hidden before may have been a name that means a secret.
-bool SecretScan::takeMark()
-{
-    const qsizetype begin = m_name.begin - MarkBegin.size();
-    if (!m_isNamed || begin < 0 || !stands(MarkEnd, m_at) || !m_text.sliced(begin).startsWith(MarkBegin))
-        return false;
-    m_at += QByteArrayView(MarkEnd).size();
-    m_name = {begin, m_at};
-    return true;
-}
-
-/// The number of backslashes that end there.
-qsizetype SecretScan::backslashesBefore(qsizetype at) const
-{
-    qsizetype begin = at;
-    while (begin > 0 && m_text[begin - 1] == '\\')
-        --begin;
-    return at - begin;
-}
-
-inline bool SecretScan::isInWord(qsizetype begin, qsizetype end) const
-{
-    return isQuoteInWord(m_text, begin, end);
+    m_cursor.isNamed = false;
+    ++m_cursor.at;
 }
 
 Q_ALWAYS_INLINE void SecretScan::takeQuote(QByteArrayView text)
 {
-    const char before = charIn(text, m_at - 1);
+    const char before = charIn(text, m_cursor.at - 1);
     qsizetype backslashes = 0;
     uint bit = 1;
     if (Q_UNLIKELY(before == '\\')) {
-        backslashes = backslashesBefore(m_at);
+        backslashes = m_cursor.backslashesBefore(m_cursor.at);
         bit <<= layerOf(backslashes);
     }
-    m_open = (m_open ^ bit) & (bit | (bit - 1)); // inner strings end with this one
+    m_cursor.open = (m_cursor.open ^ bit) & (bit | (bit - 1)); // inner strings end with this one
     // After a colon, the most frequent case, a quote is never in a word.
-    if ((m_login >= 0 || m_password >= 0) && (before == ':' || !isInWord(m_at - backslashes, m_at + 1)))
-        endRun();
-    ++m_at;
+    if ((m_cursor.login >= 0 || m_cursor.password >= 0) &&
+        (before == ':' || !m_cursor.isInWord(m_cursor.at - backslashes, m_cursor.at + 1)))
+        m_cursor.endRun();
+    ++m_cursor.at;
 }
 
 void SecretScan::takeEntity()
@@ -496,97 +459,64 @@ void SecretScan::takeEntity()
     static constexpr std::array Entities{Entity{"&quot;", '"'}, Entity{"&#34;", '"'}, Entity{"&#39;", '\''},
                                          Entity{"&lt;", '<'},   Entity{"&gt;", '>'},  Entity{"&#61;", '='}};
     const auto entity = std::find_if(Entities.begin(), Entities.end(), [this](const Entity &e) {
-        return charAt(m_at + 1) == e.text[1] && beginsWith(m_text.sliced(m_at), e.text);
+        return m_cursor.charAt(m_cursor.at + 1) == e.text[1] && beginsWith(m_cursor.text.sliced(m_cursor.at), e.text);
     });
     if (entity == Entities.end()) {
-        m_isNamed = false;
-        ++m_at;
+        m_cursor.isNamed = false;
+        ++m_cursor.at;
         return;
     }
-    m_at += static_cast<qsizetype>(entity->text.size());
-    takeEscaped(entity->sign, m_at);
+    m_cursor.at += static_cast<qsizetype>(entity->text.size());
+    takeEscaped(entity->sign, m_cursor.at);
 }
 
 Q_ALWAYS_INLINE void SecretScan::takeSeparator(char sign)
 {
     if (sign == ':') {
-        if (const qsizetype host = behindSlashes(m_at)) {
-            m_isDataSource = m_isNamed && isDataSourceScheme(between(m_name.begin, m_name.end));
+        if (const qsizetype host = behindSlashes(m_cursor.at)) {
+            m_isDataSource =
+                m_cursor.isNamed && isDataSourceScheme(m_cursor.between(m_cursor.name.begin, m_cursor.name.end));
             if (m_isDataSource)
-                hide(host, endOfBrokenLogin(m_text, host), HiddenBy::Pattern);
-            m_login = m_at = host;
+                m_hider.hide(host, endOfBrokenLogin(m_cursor.text, host), HiddenBy::Pattern);
+            m_cursor.login = m_cursor.at = host;
             m_isInHost = true;
-            m_isNamed = false;
+            m_cursor.isNamed = false;
             return;
         }
     }
     // Only a colon in a login or before a port is no separator. A URL need not have a path that ends its host.
-    if (m_isNamed && (!m_isInHost || sign == '=' || m_login < 0) &&
-        (m_hasEscapes || mayMatter(between(m_name.begin, m_name.end))))
-        takeNamed(sign);
-    m_isNamed = false;
-    if (sign == ':' && m_password < 0)
-        m_password = m_at;
+    if (m_cursor.isNamed && (!m_isInHost || sign == '=' || m_cursor.login < 0) &&
+        (m_cursor.hasEscapes || mayMatter(m_cursor.between(m_cursor.name.begin, m_cursor.name.end))))
+        m_values.takeNamed(sign);
+    m_cursor.isNamed = false;
+    if (sign == ':' && m_cursor.password < 0)
+        m_cursor.password = m_cursor.at;
 }
 
 /// The start of a URL's host after the colon, even if JSON escapes the slashes; 0: no URL.
 inline qsizetype SecretScan::behindSlashes(qsizetype at) const
 {
     for (int slashes = 0; slashes < 2; ++slashes) {
-        while (charAt(at) == '\\')
+        while (m_cursor.charAt(at) == '\\')
             ++at;
-        if (charAt(at++) != '/')
+        if (m_cursor.charAt(at++) != '/')
             return 0;
     }
     return at;
 }
 
-void SecretScan::takeTag()
-{
-    m_isNamed = false;
-    const QByteArrayView tag = tagNameAt(m_text, m_at);
-    const qsizetype end = m_at + tag.size();
-    m_isSecretTag = !tag.isEmpty() && namesSecret(tag);
-    // <name>password</name><value>…</value>
-    const QByteArrayView localName = tag.sliced(tag.indexOf(':') + 1);
-    if (isAnyOf(localName, {"name", "key", "param-name", "env-entry-name"}) && endOfClosingBracket(m_text, end) >= 0)
-        m_isPair = isBeforeSecretName(m_text, end, m_open);
-    else if (m_isPair && isAnyOf(localName, {"value", "string", "param-value", "env-entry-value"}))
-        m_isSecretTag = true;
-}
-
-void SecretScan::takeTagEnd()
-{
-    // <password>…</password>, <property name="password">…</property>
-    const AngleBrackets *brackets = bracketsClosedAt(m_text, m_at);
-    const qsizetype bracket = m_at - (brackets != nullptr ? brackets->closing.size() : 1);
-    const char before = charAt(bracket - backslashesBefore(bracket) - 1);
-    const bool isSecret = (m_isSecretTag || (m_isPair && is(before, Quote))) && before != '/';
-    const bool isKey = std::exchange(m_isNamed, false) && isAnyOf(between(m_name.begin, m_name.end), {"key"});
-    if (isSecret) {
-        const std::size_t found = m_found->size();
-        const qsizetype content = m_at;
-        takeElement();
-        // The value is still to come in <property name="password"><value>… and <key>password</key><value>…
-        m_isPair = (m_isPair && m_found->size() == found) || (isKey && mentionsSecret(between(content, m_at)));
-        for (qsizetype at = content; at < m_at && !m_isPair; ++at) // a `<name>` among the hidden children
-            m_isPair = (stands("name", at) || stands("Name", at)) && startsWordOfTag(m_text, at) &&
-                       isBeforeSecretName(m_text, at + 4, m_open);
-    }
-    m_isSecretTag = false;
-}
-
 /// Handles an `@` after `scheme://user:password`, or in `user:password@tcp(host)`.
 void SecretScan::takeLogin()
 {
-    if (m_login >= 0) {
-        hide(m_login, m_at, HiddenBy::Pattern);
-    } else if (m_password >= 0 && stands("oracle:", m_password)) { // jdbc:oracle:thin:user/password@host
-        hide(m_password + QByteArrayView("oracle:").size(), m_at, HiddenBy::Pattern);
-    } else if (isDataSourceAddress(m_text, m_at)) {
-        for (const qsizetype password : {dataSourcePasswordBefore(m_text, m_at), m_password}) {
+    if (m_cursor.login >= 0) {
+        m_hider.hide(m_cursor.login, m_cursor.at, HiddenBy::Pattern);
+    } else if (m_cursor.password >= 0 &&
+               m_cursor.stands("oracle:", m_cursor.password)) { // jdbc:oracle:thin:user/password@host
+        m_hider.hide(m_cursor.password + QByteArrayView("oracle:").size(), m_cursor.at, HiddenBy::Pattern);
+    } else if (isDataSourceAddress(m_cursor.text, m_cursor.at)) {
+        for (const qsizetype password : {dataSourcePasswordBefore(m_cursor.text, m_cursor.at), m_cursor.password}) {
             if (password >= 0)
-                hide(password, m_at, HiddenBy::Pattern);
+                m_hider.hide(password, m_cursor.at, HiddenBy::Pattern);
         }
     }
 }

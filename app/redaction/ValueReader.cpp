@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The part of SecretScan that handles the values of names that mean a secret.
+#include "redaction/ValueReader.h"
+
 #include "redaction/AngleBrackets.h"
 #include "redaction/DataSourceErrors.h"
 #include "redaction/JsonLayers.h"
 #include "redaction/Logins.h"
 #include "redaction/SecretNames.h"
-#include "redaction/SecretScan.h"
 #include "redaction/SecretTokens.h"
 #include "redaction/SettingValues.h"
 #include "redaction/TextKinds.h"
@@ -155,231 +155,199 @@ qsizetype firstHalfOfPassword(QByteArrayView text, qsizetype value, qsizetype ad
 // --- What belongs to a name
 
 // A new rule or header must also pass mayMatter().
-void SecretScan::takeNamed(char sign)
+void ValueReader::takeNamed(char sign)
 {
-    const bool isKey = is(charAt(m_name.end), Quote);
-    QByteArrayView name = between(m_name.begin, m_name.end);
+    const bool isKey = is(m_cursor.charAt(m_cursor.name.end), Quote);
+    QByteArrayView name = m_cursor.between(m_cursor.name.begin, m_cursor.name.end);
     QByteArray plain;
     constexpr qsizetype LongestName = 256; // its end says what it means
     constexpr int MostLayers = 8;          // each layer of JSON doubles the backslashes
-    for (int layer = 0; m_hasEscapes && layer < MostLayers; ++layer) {
+    for (int layer = 0; m_cursor.hasEscapes && layer < MostLayers; ++layer) {
         const QByteArray next = unescaped(name.last(std::min(LongestName, name.size())));
-        m_hasEscapes = !next.isNull();
-        if (m_hasEscapes)
+        m_cursor.hasEscapes = !next.isNull();
+        if (m_cursor.hasEscapes)
             name = plain = next;
     }
-    m_hasEscapes = false;
-    const bool isNamedKey = !isKey && isAnyOf(name, {"key"}) && saysKindOfKey(m_text.first(m_name.begin));
+    m_cursor.hasEscapes = false;
+    const bool isNamedKey = !isKey && isAnyOf(name, {"key"}) && saysKindOfKey(m_cursor.text.first(m_cursor.name.begin));
     if (!isNamedKey && takePair(name, sign))
         return;
     // The field of a log in text format. The server's own masking misses what a broken URL has after its host.
-    if (sign == '=' && endsInWord(name, "datasource") && hideQuoted(quotedAt(m_text, m_at)))
+    if (sign == '=' && endsInWord(name, "datasource") && m_hider.hideQuoted(quotedAt(m_cursor.text, m_cursor.at)))
         return;
     if (isKey && endsInWord(name, "connectionurl")) {
-        const TextRange value = stringAt(endOfSpaces(m_text, m_at));
-        if (isOriginOnly(between(value.begin, value.end)))
+        const TextRange value = m_cursor.stringAt(endOfSpaces(m_cursor.text, m_cursor.at));
+        if (isOriginOnly(m_cursor.between(value.begin, value.end)))
             return;
     }
     const bool isOfHeader = sign == ':' && !isKey && isHeader(name);
-    const bool isMark = isKey && name.back() == '\xbb'; // see takeMark()
+    const bool isMark = isKey && name.back() == '\xbb'; // see m_cursor.takeMark()
     if (!isOfHeader && !isMark && !isNamedKey && !namesSecret(name, isKey ? NamePlace::Key : NamePlace::Text)) {
-        const auto kind = m_names != nullptr ? identityNamed(name) : std::nullopt;
+        const auto kind = m_cursor.names != nullptr ? identityNamed(name) : std::nullopt;
         if (kind)
             takeIdentity(*kind);
         return;
     }
     if (name.size() >= 4 && isAnyOf(name.last(4), {"auth"})) { // often only the kind of it
-        const qsizetype value = endOf(Quote | Blank, m_text, m_at);
-        if (!isCredential(between(value, endOf(Word | Base64, m_text, value))))
+        const qsizetype value = endOf(Quote | Blank, m_cursor.text, m_cursor.at);
+        if (!isCredential(m_cursor.between(value, endOf(Word | Base64, m_cursor.text, value))))
             return;
     }
-    const bool hasBlank = sign == ':' || charAt(m_at - 2) == ' ';
-    qsizetype from = m_at;
-    if (charAt(from) == '=') // :=, ==
+    const bool hasBlank = sign == ':' || m_cursor.charAt(m_cursor.at - 2) == ' ';
+    qsizetype from = m_cursor.at;
+    if (m_cursor.charAt(from) == '=') // :=, ==
         ++from;
     else if (sign == '=') // =>
-        from = std::max(from, endOfClosingBracket(m_text, from));
+        from = std::max(from, endOfClosingBracket(m_cursor.text, from));
     if (isKey)
-        from = startOfValue(m_text, from, m_open);
+        from = startOfValue(m_cursor.text, from, m_cursor.open);
     else if (hasBlank)
-        from = endOfSpaces(m_text, from);
+        from = endOfSpaces(m_cursor.text, from);
     if (!isKey)
-        from = startOfDetached(m_text, from);
-    const bool isLine = !isKey && isAtLineStart(m_name.begin);
-    if (isOfHeader && charAt(m_name.begin - 1) == '\'')
-        m_quote = '\''; // as in: curl -H 'Authorization: …'
+        from = startOfDetached(m_cursor.text, from);
+    const bool isLine = !isKey && m_cursor.isAtLineStart(m_cursor.name.begin);
+    if (isOfHeader && m_cursor.charAt(m_cursor.name.begin - 1) == '\'')
+        m_hider.endAtQuote('\''); // as in: curl -H 'Authorization: …'
     takeValue(from, isKey, isOfHeader || (isLine && hasBlank) ? Hiding::Line : isLine ? Hiding::ToBlank : Hiding::Bare);
-    if (m_hiding == Hiding::Nothing)
-        m_quote = 0;
+    if (!m_hider.isHiding())
+        m_hider.endAtQuote(0);
 }
 
 /// Handles `{"name": "DB_PASSWORD", "value": …}` in any notation and order. Returns whether the value of this name
 /// needs no further look.
-bool SecretScan::takePair(QByteArrayView name, char sign)
+bool ValueReader::takePair(QByteArrayView name, char sign)
 {
     constexpr QByteArrayView Value = "value";
     if (name.size() == Value.size() && isAnyOf(name, {"value"})) {
-        const bool isKey = is(charAt(m_name.end), Quote);
-        const qsizetype from = isKey ? startOfValue(m_text, m_at, m_open) : endOfSpaces(m_text, m_at);
-        if (std::exchange(m_isPair, false)) {
-            takeValue(from, isKey, isAtLineStart(m_name.begin) ? Hiding::Line : Hiding::Bare);
+        const bool isKey = is(m_cursor.charAt(m_cursor.name.end), Quote);
+        const qsizetype from =
+            isKey ? startOfValue(m_cursor.text, m_cursor.at, m_cursor.open) : endOfSpaces(m_cursor.text, m_cursor.at);
+        if (std::exchange(m_cursor.isPair, false)) {
+            takeValue(from, isKey, m_cursor.isAtLineStart(m_cursor.name.begin) ? Hiding::Line : Hiding::Bare);
             return true;
         }
-        m_value = stringAt(from);
+        m_value = m_cursor.stringAt(from);
         return false;
     }
     const bool isKeyWord = isAnyOf(name, {"key"});
     if (!isKeyWord && !isAnyOf(name, {"name"}))
         return false;
     constexpr qsizetype LongestName = 256;
-    const qsizetype begin = endOf(Quote | Blank, m_text, endOfEscapedBlanks(m_text, m_at, m_open));
-    const qsizetype end = endBefore(Quote | EndsRun, m_text.first(std::min(begin + LongestName, m_text.size())), begin);
+    const qsizetype begin =
+        endOf(Quote | Blank, m_cursor.text, endOfEscapedBlanks(m_cursor.text, m_cursor.at, m_cursor.open));
+    const qsizetype end =
+        endBefore(Quote | EndsRun, m_cursor.text.first(std::min(begin + LongestName, m_cursor.text.size())), begin);
     if (isKeyWord && sign == ':') { // otherwise the key may be a secret itself
-        qsizetype next = endOf(Quote | Blank, m_text, end);
-        next = endOf(Quote | Blank, m_text, endOfEscapedBlanks(m_text, charAt(next) == ',' ? next + 1 : next, m_open));
-        if (!isAnyOf(m_text.sliced(next).first(std::min(Value.size(), m_text.size() - next)), {"value"}))
+        qsizetype next = endOf(Quote | Blank, m_cursor.text, end);
+        next = endOf(Quote | Blank, m_cursor.text,
+                     endOfEscapedBlanks(m_cursor.text, m_cursor.charAt(next) == ',' ? next + 1 : next, m_cursor.open));
+        if (!isAnyOf(m_cursor.text.sliced(next).first(std::min(Value.size(), m_cursor.text.size() - next)), {"value"}))
             return false;
     }
-    m_isPair = end > begin && namesSecret(between(begin, end));
-    if (m_isPair && m_value.end > m_value.begin) {
-        hide(m_value.begin, m_value.end, HiddenBy::Name);
-        m_isPair = false;
+    m_cursor.isPair = end > begin && namesSecret(m_cursor.between(begin, end));
+    if (m_cursor.isPair && m_value.end > m_value.begin) {
+        m_hider.hide(m_value.begin, m_value.end, HiddenBy::Name);
+        m_cursor.isPair = false;
     }
     m_value = {};
-    return m_isPair || isKeyWord;
+    return m_cursor.isPair || isKeyWord;
 }
 
-/// The inside of the quoted string that starts there.
-TextRange SecretScan::stringAt(qsizetype at) const
+void ValueReader::takeValue(qsizetype from, bool isKey, Hiding bare)
 {
-    const qsizetype quote = endOfBackslashes(m_text, at);
-    if (charAt(quote) != '"' && charAt(quote) != '\'')
-        return {};
-    return {quote + 1, endOfString(quote + 1, charAt(quote), layerOf(quote - at))};
-}
-
-/// Whether only blanks and the signs of a list stand before this position in its line or string.
-bool SecretScan::isAtLineStart(qsizetype at) const
-{
-    constexpr qsizetype Most = 64;
-    const qsizetype first = std::max<qsizetype>(0, at - Most);
-    while (at > first && QByteArrayView(" \t-#;").contains(m_text[at - 1]))
-        --at;
-    const char before = charAt(at - 1);
-    return at == 0 || before == '\n' || before == '"' || (charAt(at - 2) == '\\' && (before == 'n' || before == 'r'));
-}
-
-/// Whether this quote, in an open string of its own layer, ends it and begins no other.
-bool SecretScan::endsString(qsizetype quote) const
-{
-    const int layer = layerOf(backslashesBefore(quote));
-    const char next = charAt(quote + 1);
-    return (m_open >> layer & 1U) != 0 &&
-           (next == '\0' || is(next, Blank | Quote) || QByteArrayView(",:}];)&<").contains(next));
-}
-
-void SecretScan::takeValue(qsizetype from, bool isKey, Hiding bare)
-{
-    m_at = from;
-    const qsizetype quote = endOfBackslashes(m_text, from);
-    const char sign = charAt(quote);
-    const QByteArrayView opening = is(sign, Quote) ? between(from, quote + 1) : QByteArrayView();
-    if (!opening.isEmpty() && m_text.sliced(quote + 1).startsWith(opening) &&
-        m_text.sliced(quote + 1 + opening.size()).startsWith(opening)) { // three quotes, as in TOML
-        m_quote = sign;
-        m_layer = layerOf(quote - from);
-        hideFrom(from + 3 * opening.size(), Hiding::Quoted, HiddenBy::Name);
+    m_cursor.at = from;
+    const qsizetype quote = endOfBackslashes(m_cursor.text, from);
+    const char sign = m_cursor.charAt(quote);
+    const QByteArrayView opening = is(sign, Quote) ? m_cursor.between(from, quote + 1) : QByteArrayView();
+    if (!opening.isEmpty() && m_cursor.text.sliced(quote + 1).startsWith(opening) &&
+        m_cursor.text.sliced(quote + 1 + opening.size()).startsWith(opening)) { // three quotes, as in TOML
+        m_hider.hideString(from + 3 * opening.size(), sign, layerOf(quote - from));
     } else if (sign == '"' || sign == '\'' || (sign == '`' && quote == from)) {
         // A key in PEM format may continue in the next lines; its title tells what it is.
-        if ((sign == '"' && endsString(quote)) || stands("-----BEGIN", quote + 1))
+        if ((sign == '"' && m_cursor.endsString(quote)) || m_cursor.stands("-----BEGIN", quote + 1))
             return;
-        const qsizetype end = sign == '`' ? quote : endBefore(Quote | Blank, m_text, quote + 1);
-        if (is(charAt(end), Quote) && isConstant(between(quote + 1, end)))
+        const qsizetype end = sign == '`' ? quote : endBefore(Quote | Blank, m_cursor.text, quote + 1);
+        if (is(m_cursor.charAt(end), Quote) && isConstant(m_cursor.between(quote + 1, end)))
             return;
-        m_quote = sign;
-        m_layer = layerOf(quote - from);
-        hideFrom(quote + 1, Hiding::Quoted, HiddenBy::Name);
+        m_hider.hideString(quote + 1, sign, layerOf(quote - from));
     } else if (isKey && (sign == '{' || sign == '[')) {
-        const qsizetype end = endOfBackslashes(m_text, m_name.end);
-        m_bracketQuote = charAt(end);
-        m_bracketLayer = layerOf(end - m_name.end);
-        m_hasLines = charAt(endOfSpaces(m_text, from + 1)) == '\n';
+        const qsizetype end = endOfBackslashes(m_cursor.text, m_cursor.name.end);
+        m_bracketQuote = m_cursor.charAt(end);
+        m_bracketLayer = layerOf(end - m_cursor.name.end);
+        m_hasLines = m_cursor.charAt(endOfSpaces(m_cursor.text, from + 1)) == '\n';
         m_depth = 1;
-        m_at = from + 1;
-    } else if (stands("&quot;", from) || stands("&#34;", from) || stands("&#39;", from)) {
-        hideFrom(m_text.indexOf(';', from) + 1, Hiding::Element, HiddenBy::Name);
+        m_cursor.at = from + 1;
+    } else if (m_cursor.stands("&quot;", from) || m_cursor.stands("&#34;", from) || m_cursor.stands("&#39;", from)) {
+        m_hider.hideFrom(m_cursor.text.indexOf(';', from) + 1, Hiding::Element, HiddenBy::Name);
     } else {
         takeBare(from, isKey, bare);
     }
 }
 
-void SecretScan::takeBare(qsizetype from, bool isKey, Hiding kind)
+void ValueReader::takeBare(qsizetype from, bool isKey, Hiding kind)
 {
     if (kind != Hiding::Bare) {
-        const qsizetype end = endOf(Word, m_text, from);
-        if (charAt(end) == ' ' && isAnyOf(between(from, end), {"bearer", "basic", "digest", "token"}))
-            from = endOfSpaces(m_text, end); // the scheme stays readable
+        const qsizetype end = endOf(Word, m_cursor.text, from);
+        if (m_cursor.charAt(end) == ' ' && isAnyOf(m_cursor.between(from, end), {"bearer", "basic", "digest", "token"}))
+            from = endOfSpaces(m_cursor.text, end); // the scheme stays readable
     }
-    if (const TextRange indent = indentOfBlock(m_text, from); indent.end > indent.begin) {
-        m_indent = indent.end - indent.begin;
-        if (m_text[indent.begin - 1] == '\n') // see takeSign()
-            m_open = 0;
-        hideFrom(indent.end, Hiding::Block, HiddenBy::Name);
+    if (const TextRange indent = indentOfBlock(m_cursor.text, from); indent.end > indent.begin) {
+        if (m_cursor.text[indent.begin - 1] == '\n') // see takeSign()
+            m_cursor.open = 0;
+        m_hider.hideBlock(indent.end, indent.end - indent.begin);
         return;
     }
-    m_at = from;
+    m_cursor.at = from;
     // Decided before the end is looked for: that may be far, and what is not hidden is looked at again.
-    if (isComplaint(m_text.sliced(from)))
+    if (isComplaint(m_cursor.text.sliced(from)))
         return;
-    if (kind == Hiding::ToBlank && isForm(m_text, from))
+    if (kind == Hiding::ToBlank && isForm(m_cursor.text, from))
         kind = Hiding::Bare;
-    m_hiding = kind;
-    const qsizetype end = endOfHidden();
-    m_hiding = Hiding::Nothing;
-    const QByteArrayView value = between(from, end);
+    const qsizetype end = m_hider.endOfKind(kind);
+    const QByteArrayView value = m_cursor.between(from, end);
     if (value.size() < ShortestValue || isConstant(value.trimmed()) || (kind == Hiding::Bare && isOfSentence(value))) {
         return;
     } else if (isKey && isNumber(value)) {
-        const qsizetype quote = endOfBackslashes(m_text, m_name.end);
-        const bool isQuoted = is(charAt(quote), Quote); // not in `token\u003d123456`
+        const qsizetype quote = endOfBackslashes(m_cursor.text, m_cursor.name.end);
+        const bool isQuoted = is(m_cursor.charAt(quote), Quote); // not in `token\u003d123456`
         if (value.size() >= ShortestNumber)
-            hide(from, end, HiddenBy::Name, isQuoted ? between(m_name.end, quote + 1) : QByteArrayView());
-        m_at = end;
+            m_hider.hide(from, end, HiddenBy::Name,
+                         isQuoted ? m_cursor.between(m_cursor.name.end, quote + 1) : QByteArrayView());
+        m_cursor.at = end;
     } else {
         // The name may be the first half of a password: user:my-secret:1@tcp(host)
-        if (const qsizetype at = value.lastIndexOf('@'); at >= 0 && isDataSourceAddress(m_text, from + at)) {
-            if (const qsizetype password = firstHalfOfPassword(m_text, from, from + at); password < from)
-                hide(password, from, HiddenBy::Pattern);
+        if (const qsizetype at = value.lastIndexOf('@'); at >= 0 && isDataSourceAddress(m_cursor.text, from + at)) {
+            if (const qsizetype password = firstHalfOfPassword(m_cursor.text, from, from + at); password < from)
+                m_hider.hide(password, from, HiddenBy::Pattern);
         }
-        hideFrom(from, kind, HiddenBy::Name);
+        m_hider.hideFrom(from, kind, HiddenBy::Name);
     }
 }
 
 /// Handles the next part of the brackets below a name that means secrets: every string in them is one, except for keys.
-void SecretScan::takeContained()
+void ValueReader::takeContained()
 {
-    const char sign = m_text[m_at];
+    const char sign = m_cursor.text[m_cursor.at];
     if (sign == '"' || sign == m_bracketQuote) {
-        const int layer = layerOf(backslashesBefore(m_at));
+        const int layer = layerOf(m_cursor.backslashesBefore(m_cursor.at));
         if (sign == '"' && layer < m_bracketLayer) { // the string that contains the brackets ends
             m_depth = 0;
             return;
         }
-        const qsizetype begin = m_at + 1;
-        const qsizetype end = endOfBackslashes(m_text, endOfString(begin, sign, layer));
-        if (charAt(end) == sign && charAt(endOf(Blank, m_text, end + 1)) == ':') {
+        const qsizetype begin = m_cursor.at + 1;
+        const qsizetype end = endOfBackslashes(m_cursor.text, m_cursor.endOfString(begin, sign, layer));
+        if (m_cursor.charAt(end) == sign && m_cursor.charAt(endOf(Blank, m_cursor.text, end + 1)) == ':') {
             // Where the secret is kept, as in cluster files.
-            m_isReference = isAnyOf(between(begin, endOf(Word, m_text, begin)), {"env", "file", "keychain"});
-            m_at = end + 1;
+            m_isReference =
+                isAnyOf(m_cursor.between(begin, endOf(Word, m_cursor.text, begin)), {"env", "file", "keychain"});
+            m_cursor.at = end + 1;
             return;
         }
-        if (std::exchange(m_isReference, false) && charAt(end) == sign) {
-            m_at = end + 1;
+        if (std::exchange(m_isReference, false) && m_cursor.charAt(end) == sign) {
+            m_cursor.at = end + 1;
             return;
         }
-        m_quote = sign;
-        m_layer = layer;
-        hideFrom(begin, Hiding::Quoted, HiddenBy::Name);
+        m_hider.hideString(begin, sign, layer);
         return;
     }
     if (sign == '{' || sign == '[')
@@ -388,27 +356,27 @@ void SecretScan::takeContained()
         --m_depth;
     else if (sign == '\n' && !m_hasLines) // cut short
         m_depth = 0;
-    ++m_at;
+    ++m_cursor.at;
 }
 
 /// Handles the value of a name such as `username`. The scan continues before it, because it may be something else.
-void SecretScan::takeIdentity(Pseudonyms::Kind kind)
+void ValueReader::takeIdentity(Pseudonyms::Kind kind)
 {
     constexpr qsizetype Longest = 128;
-    const qsizetype from = endOfSpaces(m_text, m_at);
-    const char sign = charAt(endOfBackslashes(m_text, from));
-    TextRange range{from, endOf(Word, m_text, from)};
+    const qsizetype from = endOfSpaces(m_cursor.text, m_cursor.at);
+    const char sign = m_cursor.charAt(endOfBackslashes(m_cursor.text, from));
+    TextRange range{from, endOf(Word, m_cursor.text, from)};
     if (sign == '"' || sign == '\'')
-        range = endsString(endOfBackslashes(m_text, from)) ? TextRange() : stringAt(from);
-    const QByteArrayView value = between(range.begin, range.end);
+        range = m_cursor.endsString(endOfBackslashes(m_cursor.text, from)) ? TextRange() : m_cursor.stringAt(from);
+    const QByteArrayView value = m_cursor.between(range.begin, range.end);
     const auto isOther = [](char c) { return c == '@' || c == ':' || c == '/'; };
     if (value.size() < 2 || value.size() > Longest || std::any_of(value.begin(), value.end(), isOther) ||
         endOf(Digit | Base64, value, 0) == value.size() || isConstant(value) || isComplaint(value) ||
-        isOfSentence(value) || m_names->keeps(value) ||
-        identityIn(m_text, range.begin, range.end, IdentityPlace::Text, *m_names))
+        isOfSentence(value) || m_cursor.names->keeps(value) ||
+        identityIn(m_cursor.text, range.begin, range.end, IdentityPlace::Text, *m_cursor.names))
         return;
-    m_found->push_back({range.begin, range.end, HiddenBy::Identity});
-    m_found->back().kind = kind;
+    m_cursor.found->push_back({range.begin, range.end, HiddenBy::Identity});
+    m_cursor.found->back().kind = kind;
 }
 
 } // namespace rollcall

@@ -1,11 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The part of SecretScan that handles the text of secret elements in XML.
+#include "redaction/XmlReader.h"
+
 #include "redaction/AngleBrackets.h"
 #include "redaction/JsonLayers.h"
 #include "redaction/SecretNames.h"
-#include "redaction/SecretScan.h"
 #include "redaction/TextKinds.h"
+#include "redaction/WordComparison.h"
 
 #include <algorithm>
 
@@ -153,22 +154,39 @@ private:
     AngleBrackets m_brackets;
 };
 
+/// Whether a tag's name ends at `end` and the text after it names a secret, as in `<name>password`.
+bool isBeforeSecretName(QByteArrayView text, qsizetype end, uint open)
+{
+    const qsizetype content = endOfClosingBracket(text, end);
+    if (content < 0)
+        return false;
+    const qsizetype name = endOfEscapedBlanks(text, content, open);
+    return namesSecret(text.sliced(name, endOf(Word, text, name) - name));
+}
+
+/// Whether a word of a tag's name starts at `at`: `name` does in `<name>` and `<param-name>`, but not in `<username>`.
+bool startsWordOfTag(QByteArrayView text, qsizetype at)
+{
+    const auto opensTag = [&](const AngleBrackets &brackets) { return text.first(at).endsWith(brackets.opening); };
+    return QByteArrayView("-_.:").contains(charIn(text, at - 1)) || std::ranges::any_of(BracketNotations, opensTag);
+}
+
 } // namespace
 
 /// Hides the first that can be found: all up to the element's own closing tag, its CDATA, its text before any closing
 /// tag, or its first line unless that is a description.
-void SecretScan::takeElement()
+void XmlReader::takeElement()
 {
-    const qsizetype endOfTag = m_at;
-    const qsizetype begin = m_at = endOfEscapedBlanks(m_text, m_at, m_open);
-    if (const AngleBrackets *brackets = bracketsClosedAt(m_text, endOfTag)) {
-        const Markup markup(m_text.first(std::min(begin + LongestElement, m_text.size())), *brackets);
+    const qsizetype endOfTag = m_cursor.at;
+    const qsizetype begin = m_cursor.at = endOfEscapedBlanks(m_cursor.text, m_cursor.at, m_cursor.open);
+    if (const AngleBrackets *brackets = bracketsClosedAt(m_cursor.text, endOfTag)) {
+        const Markup markup(m_cursor.text.first(std::min(begin + LongestElement, m_cursor.text.size())), *brackets);
         // In JSON, the first quote of an open layer ends its string; if not, this is no JSON. Each search takes a copy.
-        const auto isCut = [this, layers = m_open](qsizetype at) mutable {
-            if (m_text[at] != '"')
+        const auto isCut = [this, layers = m_cursor.open](qsizetype at) mutable {
+            if (m_cursor.text[at] != '"')
                 return false;
-            const uint layer = 1U << layerOf(backslashesBefore(at));
-            layers &= endsString(at) ? layers : ~layer;
+            const uint layer = 1U << layerOf(m_cursor.backslashesBefore(at));
+            layers &= m_cursor.endsString(at) ? layers : ~layer;
             return (layers & layer) != 0;
         };
         const QByteArrayView tag = markup.tagBefore(endOfTag);
@@ -177,31 +195,69 @@ void SecretScan::takeElement()
             m_isSecretTag || mentionsSecret(tag) ? markup.closingTagOf(tagNameAt(tag, 0), begin, isCut) : -1;
         if (const TextRange data = markup.dataAt(begin, isCut); data.end > 0) {
             // If CDATA is all there is, its brackets stay: the secret gets the same mark as elsewhere.
-            const qsizetype rest = endOfClosingBracket(m_text, data.end + 2);
-            if (data.end > end || (rest >= 0 && endOfEscapedBlanks(m_text, rest, m_open) == end)) {
-                m_at = data.end;
-                hide(data.begin, data.end, HiddenBy::Name);
+            const qsizetype rest = endOfClosingBracket(m_cursor.text, data.end + 2);
+            if (data.end > end || (rest >= 0 && endOfEscapedBlanks(m_cursor.text, rest, m_cursor.open) == end)) {
+                m_cursor.at = data.end;
+                m_hider.hide(data.begin, data.end, HiddenBy::Name);
                 return;
             }
         }
         end = end >= 0 ? end : markup.nextClosingTag(begin, isCut);
         if (end >= 0) {
-            m_at = endWithoutBlanks(m_text, {begin, end}, m_open);
-            hide(begin, m_at, HiddenBy::Name);
+            m_cursor.at = endWithoutBlanks(m_cursor.text, {begin, end}, m_cursor.open);
+            m_hider.hide(begin, m_cursor.at, HiddenBy::Name);
             return;
         }
     }
-    m_hiding = Hiding::Element;
     const QByteArrayView whole =
-        std::exchange(m_text, m_text.first(std::min(begin + LongestDescription, m_text.size())));
-    const qsizetype end = endOfHidden();
-    const bool isLonger = end == m_text.size();
-    m_text = whole;
-    m_hiding = Hiding::Nothing;
+        std::exchange(m_cursor.text, m_cursor.text.first(std::min(begin + LongestDescription, m_cursor.text.size())));
+    const qsizetype end = m_hider.endOfKind(Hiding::Element);
+    const bool isLonger = end == m_cursor.text.size();
+    m_cursor.text = whole;
     // `--token <token> --port`: a description, and no element
-    const bool isClosed = isLonger || stands("</", end) || stands("\\", end) || stands("&lt;", end);
-    if (isClosed || endBefore(Blank, between(begin, end), 0) == end - begin)
-        hideFrom(begin, Hiding::Element, HiddenBy::Name);
+    const bool isClosed =
+        isLonger || m_cursor.stands("</", end) || m_cursor.stands("\\", end) || m_cursor.stands("&lt;", end);
+    if (isClosed || endBefore(Blank, m_cursor.between(begin, end), 0) == end - begin)
+        m_hider.hideFrom(begin, Hiding::Element, HiddenBy::Name);
+}
+
+void XmlReader::takeTag()
+{
+    m_cursor.isNamed = false;
+    const QByteArrayView tag = tagNameAt(m_cursor.text, m_cursor.at);
+    const qsizetype end = m_cursor.at + tag.size();
+    m_isSecretTag = !tag.isEmpty() && namesSecret(tag);
+    // <name>password</name><value>…</value>
+    const QByteArrayView localName = tag.sliced(tag.indexOf(':') + 1);
+    if (isAnyOf(localName, {"name", "key", "param-name", "env-entry-name"}) &&
+        endOfClosingBracket(m_cursor.text, end) >= 0)
+        m_cursor.isPair = isBeforeSecretName(m_cursor.text, end, m_cursor.open);
+    else if (m_cursor.isPair && isAnyOf(localName, {"value", "string", "param-value", "env-entry-value"}))
+        m_isSecretTag = true;
+}
+
+void XmlReader::takeTagEnd()
+{
+    // <password>…</password>, <property name="password">…</property>
+    const AngleBrackets *brackets = bracketsClosedAt(m_cursor.text, m_cursor.at);
+    const qsizetype bracket = m_cursor.at - (brackets != nullptr ? brackets->closing.size() : 1);
+    const char before = m_cursor.charAt(bracket - m_cursor.backslashesBefore(bracket) - 1);
+    const bool isSecret = (m_isSecretTag || (m_cursor.isPair && is(before, Quote))) && before != '/';
+    const bool isKey = std::exchange(m_cursor.isNamed, false) &&
+                       isAnyOf(m_cursor.between(m_cursor.name.begin, m_cursor.name.end), {"key"});
+    if (isSecret) {
+        const std::size_t found = m_cursor.found->size();
+        const qsizetype content = m_cursor.at;
+        takeElement();
+        // The value is still to come in <property name="password"><value>… and <key>password</key><value>…
+        m_cursor.isPair = (m_cursor.isPair && m_cursor.found->size() == found) ||
+                          (isKey && mentionsSecret(m_cursor.between(content, m_cursor.at)));
+        for (qsizetype at = content; at < m_cursor.at && !m_cursor.isPair; ++at) // a `<name>` among the hidden children
+            m_cursor.isPair = (m_cursor.stands("name", at) || m_cursor.stands("Name", at)) &&
+                              startsWordOfTag(m_cursor.text, at) &&
+                              isBeforeSecretName(m_cursor.text, at + 4, m_cursor.open);
+    }
+    m_isSecretTag = false;
 }
 
 } // namespace rollcall
