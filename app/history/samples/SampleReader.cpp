@@ -1,15 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "history/samples/SampleFile.h"
+#include "history/samples/SampleReader.h"
 #include "history/samples/SampleLines.h"
 
 #include <QJsonDocument>
 #include <QSqlQuery>
 #include <QVariant>
 #include <algorithm>
-
-// Reads a SampleFile. Uses the tier that fits the query, coarser ones where its data has been deleted, and finer ones
-// where it has not been rolled up yet.
 
 namespace rollcall {
 
@@ -22,11 +19,11 @@ constexpr const char *SelectChunks =
 
 } // namespace
 
-std::vector<RawSample> SampleFile::rawOf(qint64 series, qint64 from, qint64 to)
+std::vector<RawSample> SampleReader::rawOf(qint64 series, qint64 from, qint64 to)
 {
     std::vector<RawSample> all;
     std::unique_ptr<QSqlQuery> rows;
-    if (!run(SelectChunks, {series, static_cast<int>(Tier::Raw), from - periodOf(Tier::Raw), to}, &rows))
+    if (!m_tables.run(SelectChunks, {series, static_cast<int>(Tier::Raw), from - periodOf(Tier::Raw), to}, &rows))
         return all;
     while (rows->next()) {
         // A damaged chunk becomes a gap; the rest of the file is still shown.
@@ -42,10 +39,10 @@ std::vector<RawSample> SampleFile::rawOf(qint64 series, qint64 from, qint64 to)
 }
 
 template <class Take>
-void SampleFile::eachChunk(Tier tier, qint64 series, qint64 from, qint64 to, Take take)
+void SampleReader::eachChunk(Tier tier, qint64 series, qint64 from, qint64 to, Take take)
 {
     std::unique_ptr<QSqlQuery> rows;
-    if (!run(SelectChunks, {series, static_cast<int>(tier), from - periodOf(tier), to}, &rows))
+    if (!m_tables.run(SelectChunks, {series, static_cast<int>(tier), from - periodOf(tier), to}, &rows))
         return;
     while (rows->next()) {
         if (m_spans.read(rows->value(0).toByteArray()).ok())
@@ -53,7 +50,7 @@ void SampleFile::eachChunk(Tier tier, qint64 series, qint64 from, qint64 to, Tak
     }
 }
 
-std::vector<SeriesPoint> SampleFile::spansOf(Tier tier, qint64 series, qint64 from, qint64 to)
+std::vector<SeriesPoint> SampleReader::spansOf(Tier tier, qint64 series, qint64 from, qint64 to)
 {
     std::vector<SeriesPoint> all;
     eachChunk(tier, series, from, to, [&](const samplecodec::Spans &spans) {
@@ -65,20 +62,22 @@ std::vector<SeriesPoint> SampleFile::spansOf(Tier tier, qint64 series, qint64 fr
     return all;
 }
 
-std::optional<qint64> SampleFile::firstPeriod(Tier tier, qint64 series)
+std::optional<qint64> SampleReader::firstPeriod(Tier tier, qint64 series)
 {
     std::unique_ptr<QSqlQuery> row;
-    if (!run("SELECT min(period) FROM chunk WHERE series = ? AND tier = ?", {series, static_cast<int>(tier)}, &row) ||
+    if (!m_tables.run("SELECT min(period) FROM chunk WHERE series = ? AND tier = ?", {series, static_cast<int>(tier)},
+                      &row) ||
         !row->next() || row->value(0).isNull())
         return std::nullopt;
     return row->value(0).toLongLong();
 }
 
-std::vector<HistoryEvent> SampleFile::eventsOf(qint64 from, qint64 to)
+std::vector<HistoryEvent> SampleReader::eventsOf(qint64 from, qint64 to)
 {
     std::vector<HistoryEvent> events;
     std::unique_ptr<QSqlQuery> rows;
-    if (!run("SELECT at, kind, target, facts FROM event WHERE at >= ? AND at <= ? ORDER BY at, id", {from, to}, &rows))
+    if (!m_tables.run("SELECT at, kind, target, facts FROM event WHERE at >= ? AND at <= ? ORDER BY at, id", {from, to},
+                      &rows))
         return events;
     while (rows->next()) {
         const int kind = rows->value(1).toInt();
@@ -92,7 +91,7 @@ std::vector<HistoryEvent> SampleFile::eventsOf(qint64 from, qint64 to)
     return events;
 }
 
-std::map<QString, std::vector<qint64>> SampleFile::restartsIn(std::span<const HistoryEvent> events)
+std::map<QString, std::vector<qint64>> SampleReader::restartsIn(std::span<const HistoryEvent> events)
 {
     std::map<QString, std::vector<qint64>> restarts;
     for (const HistoryEvent &event : events) {
@@ -102,12 +101,12 @@ std::map<QString, std::vector<qint64>> SampleFile::restartsIn(std::span<const Hi
     return restarts;
 }
 
-SeriesAnswer SampleFile::read(const SeriesQuery &query, std::span<const Sample> waiting,
-                              std::span<const HistoryEvent> events)
+SeriesAnswer SampleReader::read(const SeriesQuery &query, std::span<const Sample> waiting,
+                                std::span<const HistoryEvent> events)
 {
     // If another copy of the program is writing, the newest data is only in the file.
-    if (!m_database->canWrite())
-        load();
+    if (!m_tables.database().canWrite())
+        m_tables.load();
     SeriesAnswer answer;
     answer.events = eventsOf(query.from, query.to);
     std::ranges::copy_if(events, std::back_inserter(answer.events), [&query](const HistoryEvent &event) {
@@ -120,18 +119,18 @@ SeriesAnswer SampleFile::read(const SeriesQuery &query, std::span<const Sample> 
     return answer;
 }
 
-SeriesLine SampleFile::lineOf(const SeriesKey &key, const SeriesQuery &query, std::span<const Sample> waiting,
-                              const std::map<QString, std::vector<qint64>> &restarts)
+SeriesLine SampleReader::lineOf(const SeriesKey &key, const SeriesQuery &query, std::span<const Sample> waiting,
+                                const std::map<QString, std::vector<qint64>> &restarts)
 {
     SeriesLine line{.key = key, .tier = Tier::Raw, .points = {}};
     const qint64 from = query.from;
     const qint64 to = query.to;
     std::vector<RawSample> raw;
-    const auto id = m_ids.find(key);
-    if (id != m_ids.end()) {
+    const auto id = m_tables.ids().find(key);
+    if (id != m_tables.ids().end()) {
         const qint64 series = id->second;
         const Tier wanted = tierFor(from, to, query.columns);
-        const qint64 rolled = m_targets[key.target].rolledUntil;
+        const qint64 rolled = m_tables.targets()[key.target].rolledUntil;
         // The start of each tier's range. Data that is not rolled up yet is read raw.
         const auto rawBegin = firstPeriod(Tier::Raw, series);
         const auto minuteBegin = firstPeriod(Tier::Minute, series);
@@ -168,7 +167,7 @@ SeriesLine SampleFile::lineOf(const SeriesKey &key, const SeriesQuery &query, st
         if (coveredUntil <= to)
             raw = rawOf(series, coveredUntil, to);
         // The tail may still hold samples of a day that is rolled up.
-        for (const RawSample &sample : m_series[series].tail) {
+        for (const RawSample &sample : m_tables.series()[series].tail) {
             if (sample.at >= coveredUntil && sample.at <= to)
                 raw.push_back(sample);
         }
@@ -190,14 +189,14 @@ SeriesLine SampleFile::lineOf(const SeriesKey &key, const SeriesQuery &query, st
     return line;
 }
 
-std::vector<SeriesInfo> SampleFile::catalogue()
+std::vector<SeriesInfo> SampleReader::catalogue()
 {
-    if (!m_database->canWrite())
-        load();
+    if (!m_tables.database().canWrite())
+        m_tables.load();
     std::vector<SeriesInfo> all;
-    for (const auto &[key, id] : m_ids) {
+    for (const auto &[key, id] : m_tables.ids()) {
         SeriesInfo info{.key = key};
-        const auto &tail = m_series[id].tail;
+        const auto &tail = m_tables.series()[id].tail;
         info.first = tail.empty() ? std::numeric_limits<qint64>::max() : tail.front().at;
         info.last = tail.empty() ? std::numeric_limits<qint64>::min() : tail.back().at;
         const auto widen = [&info](qint64 first, qint64 last) {
@@ -214,7 +213,8 @@ std::vector<SeriesInfo> SampleFile::catalogue()
                 if (!samples.empty())
                     widen(samples.front().at, samples.back().at);
                 std::unique_ptr<QSqlQuery> row;
-                if (tail.empty() && run("SELECT max(period) FROM chunk WHERE series = ? AND tier = 0", {id}, &row) &&
+                if (tail.empty() &&
+                    m_tables.run("SELECT max(period) FROM chunk WHERE series = ? AND tier = 0", {id}, &row) &&
                     row->next()) {
                     const qint64 hour = row->value(0).toLongLong();
                     if (const auto last = rawOf(id, hour, hour + HourMs - 1); !last.empty())

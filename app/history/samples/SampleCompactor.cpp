@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "history/samples/SampleFile.h"
+#include "history/samples/SampleCompactor.h"
 #include "history/samples/SampleLines.h"
 
 #include <QSqlQuery>
@@ -42,18 +42,18 @@ bool isEarlier(const RawSample &a, const RawSample &b)
 
 } // namespace
 
-void SampleFile::setRetention(const Retention &retention)
+void SampleCompactor::setRetention(const Retention &retention)
 {
     if (retention == m_retention)
         return;
     m_retention = retention;
-    for (auto &[name, target] : m_targets)
+    for (auto &[name, target] : m_tables.targets())
         target.forgets = true;
 }
 
-std::optional<SampleFile::Job> SampleFile::nextJob(qint64 now) const
+std::optional<SampleCompactor::Job> SampleCompactor::nextJob(qint64 now) const
 {
-    for (const auto &[name, target] : m_targets) {
+    for (const auto &[name, target] : m_tables.targets()) {
         const bool isDue = target.oldest != 0 && now >= beginOf(target.oldest, HourMs) + HourMs + staggerOf(name);
         // A node that was removed has nothing to fold, but its old data must still expire.
         const bool isLeft = target.oldest == 0 && !target.series.empty() && now - target.forgottenAt >= DayMs;
@@ -74,12 +74,12 @@ std::optional<SampleFile::Job> SampleFile::nextJob(qint64 now) const
     return std::nullopt;
 }
 
-SampleFile::Tidied SampleFile::tidy(qint64 now, std::chrono::microseconds slice)
+SampleCompactor::Tidied SampleCompactor::tidy(qint64 now, std::chrono::microseconds slice)
 {
-    if (m_commits >= CommitsBetweenCheckpoints) {
-        m_commits = 0;
+    if (m_tables.commits() >= CommitsBetweenCheckpoints) {
+        m_tables.resetCommits();
         std::unique_ptr<QSqlQuery> result;
-        if (!run("PRAGMA wal_checkpoint(PASSIVE)", {}, &result))
+        if (!m_tables.run("PRAGMA wal_checkpoint(PASSIVE)", {}, &result))
             return Tidied::Failed;
         return Tidied::Checkpoint;
     }
@@ -92,30 +92,30 @@ SampleFile::Tidied SampleFile::tidy(qint64 now, std::chrono::microseconds slice)
         return dropSomeFolded() ? Tidied::Part : Tidied::Failed;
     }
     const auto end = SteadyClock::now() + slice;
-    bool isGood = begin();
+    bool isGood = m_tables.begin();
     if (isGood) {
         do
             isGood = advance(*m_job);
         while (isGood && m_job->step != Job::Step::Over && SteadyClock::now() < end);
-        isGood = finish(isGood);
+        isGood = m_tables.finish(isGood);
     }
     if (!isGood) {
         m_job.reset(); // starts over once there is space again
         makeRoom();
         return Tidied::Failed;
     }
-    m_commits += CommitsOfSlice - 1;
+    m_tables.addCommits(CommitsOfSlice - 1);
     takeHold(*m_job);
     if (m_job->step == Job::Step::Over)
         m_job.reset();
     return Tidied::Part;
 }
 
-void SampleFile::takeHold(Job &job)
+void SampleCompactor::takeHold(Job &job)
 {
-    Target &target = m_targets[job.target];
+    SampleTables::Target &target = m_tables.targets()[job.target];
     for (const qint64 id : job.folded) {
-        auto &tail = m_series[id].tail;
+        auto &tail = m_tables.series()[id].tail;
         tail.erase(tail.begin(), std::lower_bound(tail.begin(), tail.end(), RawSample{job.until, 0}, isEarlier));
     }
     job.folded.clear();
@@ -133,18 +133,18 @@ void SampleFile::takeHold(Job &job)
         return;
     // A row that extends into the current hour stays until that hour is over; its older part is then folded again.
     // Samples that arrived during this job are in later rows.
-    std::erase_if(target.rows, [&](const Row &row) {
+    std::erase_if(target.rows, [&](const SampleTables::Row &row) {
         return row.id <= job.lastRow && row.newest < job.until && m_foldedRows.insert(row.id).second;
     });
     target.oldest = 0;
     for (const qint64 id : target.series) {
-        const auto &tail = m_series[id].tail;
+        const auto &tail = m_tables.series()[id].tail;
         if (!tail.empty())
             target.oldest = target.oldest == 0 ? tail.front().at : std::min(target.oldest, tail.front().at);
     }
 }
 
-bool SampleFile::advance(Job &job)
+bool SampleCompactor::advance(Job &job)
 {
     switch (job.step) {
     case Job::Step::Fold:
@@ -155,7 +155,7 @@ bool SampleFile::advance(Job &job)
         // Written before the tail is deleted: without the tail, a later start would not return to this job.
         job.step = job.hasNewDay ? Job::Step::Forget : Job::Step::Over;
         return !job.hasNewDay ||
-               run("INSERT OR REPLACE INTO rolled(target, until) VALUES (?, ?)", {job.target, job.end});
+               m_tables.run("INSERT OR REPLACE INTO rolled(target, until) VALUES (?, ?)", {job.target, job.end});
     case Job::Step::Forget:
         return forgetNext(job);
     case Job::Step::ForgetEvents: {
@@ -171,7 +171,7 @@ bool SampleFile::advance(Job &job)
     return true;
 }
 
-bool SampleFile::foldNext(Job &job)
+bool SampleCompactor::foldNext(Job &job)
 {
     if (job.next == job.series.size()) {
         job.next = 0;
@@ -179,7 +179,7 @@ bool SampleFile::foldNext(Job &job)
         return true;
     }
     const qint64 id = job.series[job.next++];
-    const auto &tail = m_series[id].tail;
+    const auto &tail = m_tables.series()[id].tail;
     auto at = tail.begin();
     while (at != tail.end() && at->at < job.until) {
         const qint64 hour = beginOf(at->at, HourMs);
@@ -192,9 +192,9 @@ bool SampleFile::foldNext(Job &job)
     return true;
 }
 
-bool SampleFile::rollNext(Job &job)
+bool SampleCompactor::rollNext(Job &job)
 {
-    const Target &target = m_targets[job.target];
+    const SampleTables::Target &target = m_tables.targets()[job.target];
     // Covers completed days and days with late samples. Days that were already rolled up and whose raw samples are
     // being deleted are skipped, because the coarser tiers are more complete.
     const bool isWhole = job.day >= job.now - qint64(m_retention.raw.count());
@@ -211,46 +211,46 @@ bool SampleFile::rollNext(Job &job)
         return true;
     }
     if (!job.restarts)
-        job.restarts = restartsIn(eventsOf(job.day - HourMs, job.day + DayMs))[job.target];
+        job.restarts = SampleReader::restartsIn(m_reader.eventsOf(job.day - HourMs, job.day + DayMs))[job.target];
     return rollUp(job.series[job.next++], job.day, *job.restarts);
 }
 
-bool SampleFile::isAllFolded(qint64 now) const
+bool SampleCompactor::isAllFolded(qint64 now) const
 {
-    return std::ranges::all_of(m_targets, [hour = beginOf(now, HourMs)](const auto &entry) {
+    return std::ranges::all_of(m_tables.targets(), [hour = beginOf(now, HourMs)](const auto &entry) {
         return entry.second.oldest == 0 || entry.second.oldest >= hour;
     });
 }
 
-bool SampleFile::dropSomeFolded()
+bool SampleCompactor::dropSomeFolded()
 {
     const auto end = std::ranges::next(m_foldedRows.begin(), TailRowsAtOnce, m_foldedRows.end());
-    const auto drop = [this](qint64 row) { return run("DELETE FROM tail WHERE id = ?", {row}); };
-    if (!begin() || !finish(std::all_of(m_foldedRows.begin(), end, drop)))
+    const auto drop = [this](qint64 row) { return m_tables.run("DELETE FROM tail WHERE id = ?", {row}); };
+    if (!m_tables.begin() || !m_tables.finish(std::all_of(m_foldedRows.begin(), end, drop)))
         return false;
-    m_commits += CommitsOfSlice - 1;
+    m_tables.addCommits(CommitsOfSlice - 1);
     m_foldedRows.erase(m_foldedRows.begin(), end);
     return true;
 }
 
-void SampleFile::makeRoom()
+void SampleCompactor::makeRoom()
 {
-    const QSqlError why = m_error;
+    const QSqlError why = m_tables.error();
     bool isGood = storeTroubleOf(why) == StoreTrouble::Full;
     while (isGood && !m_foldedRows.empty())
         isGood = dropSomeFolded();
-    m_error = why;
+    m_tables.setError(why);
 }
 
-bool SampleFile::forgetSome(const char *statement, const QVariantList &values, bool *isAll)
+bool SampleCompactor::forgetSome(const char *statement, const QVariantList &values, bool *isAll)
 {
-    if (!run(statement, values))
+    if (!m_tables.run(statement, values))
         return false;
-    *isAll = m_prepared.at(statement)->numRowsAffected() < static_cast<int>(RowsAtOnce);
+    *isAll = m_tables.rowsAffected(statement) < static_cast<int>(RowsAtOnce);
     return true;
 }
 
-bool SampleFile::forgetNext(Job &job)
+bool SampleCompactor::forgetNext(Job &job)
 {
     constexpr std::size_t Tiers = 3;
     if (job.next == job.series.size() * Tiers) {
@@ -270,29 +270,29 @@ bool SampleFile::forgetNext(Job &job)
     return isGood;
 }
 
-bool SampleFile::writeChunk(Tier tier, qint64 series, qint64 period, const QByteArray &body)
+bool SampleCompactor::writeChunk(Tier tier, qint64 series, qint64 period, const QByteArray &body)
 {
-    return run("INSERT OR REPLACE INTO chunk(tier, series, period, body) VALUES (?, ?, ?, ?)",
-               {static_cast<int>(tier), series, period, body});
+    return m_tables.run("INSERT OR REPLACE INTO chunk(tier, series, period, body) VALUES (?, ?, ?, ?)",
+                        {static_cast<int>(tier), series, period, body});
 }
 
-bool SampleFile::mergeHour(qint64 series, qint64 hour, std::span<const RawSample> samples)
+bool SampleCompactor::mergeHour(qint64 series, qint64 hour, std::span<const RawSample> samples)
 {
     static constexpr const char *Insert = "INSERT OR IGNORE INTO chunk(tier, series, period, body) VALUES (?, ?, ?, ?)";
-    if (!run(Insert, {static_cast<int>(Tier::Raw), series, hour, samplecodec::encodeRaw(samples)}))
+    if (!m_tables.run(Insert, {static_cast<int>(Tier::Raw), series, hour, samplecodec::encodeRaw(samples)}))
         return false;
-    if (m_prepared.at(Insert)->numRowsAffected() == 1)
+    if (m_tables.rowsAffected(Insert) == 1)
         return true;
-    std::vector<RawSample> all = rawOf(series, hour, hour + HourMs - 1);
+    std::vector<RawSample> all = m_reader.rawOf(series, hour, hour + HourMs - 1);
     all.insert(all.end(), samples.begin(), samples.end());
     putInOrder(all);
     return writeChunk(Tier::Raw, series, hour, samplecodec::encodeRaw(all));
 }
 
-bool SampleFile::rollUp(qint64 series, qint64 day, std::span<const qint64> restarts)
+bool SampleCompactor::rollUp(qint64 series, qint64 day, std::span<const qint64> restarts)
 {
     const qint64 begin = day - HourMs; // the hour before shows whether the day starts with a gap or a restart
-    const std::vector<RawSample> samples = rawOf(series, begin, day + DayMs - 1);
+    const std::vector<RawSample> samples = m_reader.rawOf(series, begin, day + DayMs - 1);
     const auto isOfDay = [day](const SeriesPoint &point) { return point.at >= day; };
     std::vector<SeriesPoint> points = pointsOf(samples);
     std::size_t first = 0;
@@ -302,7 +302,7 @@ bool SampleFile::rollUp(qint64 series, qint64 day, std::span<const qint64> resta
         points.insert(points.begin(), *older);
         first = 1;
     }
-    markBreaks(points, first, 0, restarts, m_series[series].key.metric.endsWith(u"_total"_s));
+    markBreaks(points, first, 0, restarts, m_tables.series()[series].key.metric.endsWith(u"_total"_s));
     points.erase(points.begin(), std::ranges::find_if(points, isOfDay));
     if (points.empty())
         return true;
@@ -311,16 +311,16 @@ bool SampleFile::rollUp(qint64 series, qint64 day, std::span<const qint64> resta
            mergeSpans(series, Tier::Hour, beginOf(day, periodOf(Tier::Hour)), day, day + DayMs, hours);
 }
 
-std::optional<SeriesPoint> SampleFile::lastBefore(qint64 series, qint64 day)
+std::optional<SeriesPoint> SampleCompactor::lastBefore(qint64 series, qint64 day)
 {
     for (const Tier tier : {Tier::Minute, Tier::Hour}) {
         // However long ago it was: the machine may have been off for weeks.
         std::unique_ptr<QSqlQuery> row;
-        if (!run("SELECT max(period) FROM chunk WHERE series = ? AND tier = ? AND period < ?",
-                 {series, static_cast<int>(tier), day}, &row) ||
+        if (!m_tables.run("SELECT max(period) FROM chunk WHERE series = ? AND tier = ? AND period < ?",
+                          {series, static_cast<int>(tier), day}, &row) ||
             !row->next() || row->value(0).isNull())
             continue;
-        const auto spans = spansOf(tier, series, row->value(0).toLongLong(), day - 1);
+        const auto spans = m_reader.spansOf(tier, series, row->value(0).toLongLong(), day - 1);
         if (spans.empty())
             continue;
         SeriesPoint last = spans.back();
@@ -330,10 +330,10 @@ std::optional<SeriesPoint> SampleFile::lastBefore(qint64 series, qint64 day)
     return std::nullopt;
 }
 
-bool SampleFile::mergeSpans(qint64 series, Tier tier, qint64 period, qint64 begin, qint64 end,
-                            std::span<const SeriesPoint> points)
+bool SampleCompactor::mergeSpans(qint64 series, Tier tier, qint64 period, qint64 begin, qint64 end,
+                                 std::span<const SeriesPoint> points)
 {
-    std::vector<SeriesPoint> all = spansOf(tier, series, period, period + periodOf(tier) - 1);
+    std::vector<SeriesPoint> all = m_reader.spansOf(tier, series, period, period + periodOf(tier) - 1);
     std::erase_if(all, [&](const SeriesPoint &point) { return point.at >= begin && point.at < end; });
     all.insert(all.end(), points.begin(), points.end());
     std::ranges::stable_sort(all, {}, &SeriesPoint::at);

@@ -1,0 +1,84 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "history/Database.h"
+#include "history/samples/SampleCodec.h"
+
+#include <QSqlError>
+#include <QVariantList>
+#include <functional>
+#include <map>
+#include <optional>
+#include <unordered_map>
+
+class QSqlQuery;
+
+namespace rollcall {
+
+/// The statements and transactions of a SampleFile, and its tail, of which a copy stays in memory.
+class SampleTables
+{
+public:
+    /// Called before each transaction, so that tests can inject faults.
+    using Hook = std::function<void(QSqlDatabase &)>;
+    struct Series
+    {
+        SeriesKey key = {};
+        std::vector<RawSample> tail = {}; ///< sorted by time
+    };
+    struct Row ///< a row of the tail
+    {
+        qint64 id = 0;
+        qint64 newest = 0; ///< time of its newest sample
+    };
+    struct Target
+    {
+        std::vector<qint64> series = {};
+        std::vector<Row> rows = {};
+        qint64 oldest = 0; ///< time of the oldest sample in the tail; 0: none
+        qint64 newest = 0;
+        qint64 rolledUntil = 0; ///< the coarser tiers are complete up to this time; 0: nothing yet
+        bool forgets = false;   ///< the retention time was changed, so old data must be checked
+        qint64 forgottenAt = 0; ///< when old data was last deleted; 0: not by this process
+    };
+
+    SampleTables(std::unique_ptr<Database> database, Hook hook);
+    ~SampleTables();
+    Q_DISABLE_COPY_MOVE(SampleTables)
+
+    const Database &database() const { return *m_database; }
+    const QSqlError &error() const { return m_error; }
+    void setError(const QSqlError &error) { m_error = error; }
+    bool append(std::span<const Sample> samples, std::span<const HistoryEvent> events);
+    bool load();
+    bool run(const char *statement, const QVariantList &values = {}, std::unique_ptr<QSqlQuery> *result = nullptr);
+    bool begin();
+    bool finish(bool isGood);
+    /// By the last run() of that statement without a result.
+    int rowsAffected(const char *statement) const;
+    int commits() const { return m_commits; }
+    void addCommits(int count) { m_commits += count; }
+    void resetCommits() { m_commits = 0; }
+
+    const std::map<SeriesKey, qint64> &ids() const { return m_ids; }
+    std::unordered_map<qint64, Series> &series() { return m_series; }
+    std::map<QString, Target> &targets() { return m_targets; }
+
+private:
+    std::optional<qint64> seriesOf(const SeriesKey &key);
+    void remember(qint64 series, const RawSample &sample);
+    bool writeTail(const QString &target, std::span<const TailSample> samples, qint64 *row);
+
+    std::unique_ptr<Database> m_database;
+    Hook m_hook;
+    QSqlError m_error;
+    std::unordered_map<const char *, std::unique_ptr<QSqlQuery>> m_prepared;
+    std::map<SeriesKey, qint64> m_ids;
+    std::unordered_map<qint64, Series> m_series;
+    std::map<QString, Target> m_targets;
+    std::vector<SeriesKey> m_newKeys; ///< added in the open transaction
+    int m_commits = 0;                ///< since the last checkpoint
+};
+
+} // namespace rollcall
