@@ -8,8 +8,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <cmath>
-#include <numbers>
+#include <QLocalServer>
 
 namespace rollcall::demo {
 
@@ -32,9 +31,6 @@ DemoNode::DemoNode(SharedState &world, int index)
       m_index(index),
       m_name(u"node"_s + QString::number(index + 1)),
       m_hostname("mm-node-" + QByteArray::number(index + 1)),
-      m_installed(world.release),
-      m_replaced(world.release),
-      m_running(world.release),
       m_later(world.clock),
       m_messaging(*this, index, world),
       m_api([this](const std::shared_ptr<HttpServer::Exchange> &exchange) {
@@ -46,13 +42,13 @@ DemoNode::DemoNode(SharedState &world, int index)
       m_metrics([this](const std::shared_ptr<HttpServer::Exchange> &exchange) {
           if (has(Trouble::Hang))
               return;
-          const auto reply = [this, exchange] { exchange->answer(metrics(exchange->question())); };
+          const auto reply = [this, exchange] { exchange->answer(m_figures.metrics(exchange->question())); };
           if (exchange->question().path() == "/debug/pprof/profile")
-              m_later.after(workTime(exchange->question()), reply);
+              m_later.after(m_diagnostics.workTime(exchange->question()), reply);
           else
               reply();
       }),
-      m_gossip(world.clock, world.gossip.value_or(GossipWire{}), *this)
+      m_gossip(world.clock, world.gossip.value_or(GossipWire{}), m_layer)
 {
     newLife(std::chrono::hours(5 + index));
 }
@@ -71,38 +67,23 @@ QHostAddress DemoNode::clusterAddress() const
     return has(Trouble::InnerAddresses) ? QHostAddress(InnerNetwork + static_cast<quint32>(m_index)) : m_api.address();
 }
 
-double DemoNode::goroutines() const
-{
-    const double time = std::chrono::duration<double>(m_world.clock.now() - m_world.began).count();
-    const double turn = 2 * std::numbers::pi * time;
-    const double breath = 1 + 0.03 * std::sin(turn / 47 + m_index) + 0.015 * std::sin(turn / 11 + 2 * m_index);
-    double count = (58 + m_index % 5) * breath + 3 * websockets();
-    if (has(Trouble::VersionMismatch) || has(Trouble::GoroutinesOverThreshold))
-        count *= 4.2;
-    if (m_leakingSince) {
-        // 3.8: over three times its peers whatever both breathe.
-        count = count * 3.8 + 1.5 * std::chrono::duration<double>(m_world.clock.now() - *m_leakingSince).count();
-    }
-    return std::round(count);
-}
-
 QByteArray DemoNode::statusRow() const
 {
     // Since 9.0, and of the program, whatever was applied.
     const QByteArray schema =
-        release().isSince(9, 0)
-            ? QByteArray("\",\"schema_version\":\"" + QByteArray::number(release().migrations().rbegin()->first))
+        m_life.release().isSince(9, 0)
+            ? QByteArray("\",\"schema_version\":\"" + QByteArray::number(m_life.release().migrations().rbegin()->first))
             : QByteArray();
     return "{\"id\":\"" + m_clusterId + "\",\"version\":\"" + version() + schema + "\",\"config_hash\":\"" +
-           configHash() + "\",\"ipaddress\":\"" + clusterAddress().toString().toLatin1() + "\",\"hostname\":\"" +
-           hostname() + "\"}";
+           m_config.configHash() + "\",\"ipaddress\":\"" + clusterAddress().toString().toLatin1() +
+           "\",\"hostname\":\"" + hostname() + "\"}";
 }
 
 QByteArray DemoNode::versionId() const
 {
-    const bool isLicensed = !release().isRecorded() && !has(Trouble::LicenceMissing);
+    const bool isLicensed = !m_life.release().isRecorded() && !has(Trouble::LicenceMissing);
     const QByteArray running = version();
-    return running + "." + running + "." + clientConfigHash() + (isLicensed ? ".true" : ".false");
+    return running + "." + running + "." + m_config.clientConfigHash() + (isLicensed ? ".true" : ".false");
 }
 
 void DemoNode::stampNow(HttpAnswer &answer)
@@ -111,14 +92,14 @@ void DemoNode::stampNow(HttpAnswer &answer)
     stamp(answer, {.requestId = newId(m_world.random),
                    .versionId = versionId(),
                    .utc = m_world.clock.utc().addSecs(skew.count())});
-    addHeadersOf(release(), answer);
+    addHeadersOf(m_life.release(), answer);
 }
 
 void DemoNode::ask(const HttpQuestion &question, const Done &done)
 {
     if (has(Trouble::Hang))
         return;
-    ++m_asked;
+    m_figures.countRequest();
     if (isStuckOn(question))
         return;
     HttpAnswer reply;
@@ -145,7 +126,7 @@ void DemoNode::ask(const HttpQuestion &question, const Done &done)
             reply.setBody(reply.body.left(reply.body.size() * 2 / 3));
     }
     stampNow(reply);
-    if (const Milliseconds time = workTime(question); time > 0ms)
+    if (const Milliseconds time = m_diagnostics.workTime(question); time > 0ms)
         m_later.after(time, [done, reply] { done(reply); });
     else
         done(reply);
@@ -160,7 +141,7 @@ void DemoNode::upgrade(const std::shared_ptr<HttpServer::Exchange> &exchange, bo
         ask(exchange->question(), [exchange](const HttpAnswer &answer) { exchange->answer(answer); });
         return;
     }
-    if (has(Trouble::WebsocketRefused) || !acceptsOrigin(exchange->question())) {
+    if (has(Trouble::WebsocketRefused) || !m_config.acceptsOrigin(exchange->question())) {
         HttpAnswer refusal = apiError("400 Bad Request", "api.web_socket.connect.upgrade.app_error",
                                       "Failed to upgrade websocket connection.");
         stampNow(refusal);
@@ -179,7 +160,8 @@ bool DemoNode::isStuckOn(const HttpQuestion &question) const
     if (has(Trouble::FilestoreHangs) && path.startsWith("/api/v4/files"))
         return true;
     // Current servers answer an anonymous caller's client configuration from memory; the recorded ones did not.
-    const bool isQueried = path == "/api/v4/users/login" || (path == "/api/v4/config/client" && release().isRecorded());
+    const bool isQueried =
+        path == "/api/v4/users/login" || (path == "/api/v4/config/client" && m_life.release().isRecorded());
     return has(Trouble::DatabaseHangs) && (isQueried || !question.header("Authorization").isEmpty());
 }
 
@@ -202,15 +184,15 @@ HttpAnswer DemoNode::answer(const HttpQuestion &question)
         return notFound(question); // HEAD, too: the real router knows it on no route
     if (path == "/api/v4/system/ping") {
         HttpAnswer reply = ping(question);
-        asPingOf(release(), question, isAuthorised(question), reply);
+        asPingOf(m_life.release(), question, isAuthorised(question), reply);
         return reply;
     }
     if (path == "/api/v4/config/client")
-        return clientConfiguration(question);
+        return m_config.clientConfiguration(question);
     if (path == "/api/v4/license/client") {
         HttpAnswer reply = recorded("license-client-anonymous");
         if (!has(Trouble::LicenceMissing))
-            asLicenseOf(release(), isAuthorised(question), m_world.clock.utc(), reply);
+            asLicenseOf(m_life.release(), isAuthorised(question), m_world.clock.utc(), reply);
         return reply;
     }
     return privileged(question);
@@ -224,7 +206,7 @@ HttpAnswer DemoNode::ping(const HttpQuestion &question) const
         return recorded("ping-database-unhealthy");
     if (isDeep && has(Trouble::FilestoreUnhealthy))
         return recorded("ping-filestore-unhealthy");
-    if (isOverThreshold())
+    if (m_config.isOverThreshold())
         return recorded(isDeep ? "ping-server-status-goroutines-over-threshold" : "ping-goroutines-over-threshold");
     return recorded(isDeep ? "ping-server-status-healthy" : "ping-healthy");
 }
@@ -248,8 +230,8 @@ HttpAnswer DemoNode::privileged(const HttpQuestion &question)
         "/api/v4/server_busy",          "/api/v4/config/environment",
         "/api/v4/logs/download",        "/api/v4/logs/query",
         "/api/v4/system/support_packet"};
-    const bool isTooOld = (path == "/api/v4/logs/download" && !release().isSince(9, 11)) ||
-                          (path == "/api/v4/logs/query" && !release().isSince(7, 0));
+    const bool isTooOld = (path == "/api/v4/logs/download" && !m_life.release().isSince(9, 11)) ||
+                          (path == "/api/v4/logs/query" && !m_life.release().isSince(7, 0));
     if (isTooOld || std::find(Known.begin(), Known.end(), QByteArrayView(path)) == Known.end())
         return notFound(question);
     if (!isAuthorised(question)) {
@@ -262,16 +244,16 @@ HttpAnswer DemoNode::privileged(const HttpQuestion &question)
         return recorded("cluster-status-forbidden");
     const bool isRestrictable =
         path == "/api/v4/cluster/status" || path.startsWith("/api/v4/logs") || path == "/api/v4/system/support_packet";
-    if (isRestrictable && changedSetting(u"ExperimentalSettings.RestrictSystemAdmin"_s).toBool())
-        return release().isRecorded() ? apiError("403 Forbidden", "api.restricted_system_admin",
-                                                 "This action is forbidden to a restricted system admin.")
-                                      : recorded("cluster-status-forbidden");
+    if (isRestrictable && m_config.changedSetting(u"ExperimentalSettings.RestrictSystemAdmin"_s).toBool())
+        return m_life.release().isRecorded() ? apiError("403 Forbidden", "api.restricted_system_admin",
+                                                        "This action is forbidden to a restricted system admin.")
+                                             : recorded("cluster-status-forbidden");
     if (path == "/api/v4/cluster/status")
         return clusterStatus();
     if (path == "/api/v4/config")
-        return configuration();
+        return m_config.configuration();
     if (path == "/api/v4/config/reload") {
-        reload();
+        m_config.reload();
         return jsonAnswer(R"({"status":"OK"})");
     }
     if (path == "/api/v4/system/schema/version")
@@ -279,15 +261,15 @@ HttpAnswer DemoNode::privileged(const HttpQuestion &question)
     if (path == "/api/v4/plugins/statuses")
         return pluginStatuses();
     if (path == "/api/v4/logs")
-        return listedLog(question);
+        return m_diagnostics.listedLog(question);
     if (path == "/api/v4/logs/download")
-        return downloadedLog(question);
+        return m_diagnostics.downloadedLog(question);
     if (path == "/api/v4/logs/query")
-        return queriedLog();
+        return m_diagnostics.queriedLog();
     if (path == "/api/v4/config/environment")
-        return environment();
+        return m_diagnostics.environment();
     if (path == "/api/v4/system/support_packet")
-        return supportPacket(question);
+        return m_diagnostics.supportPacket(question);
     if (path == "/api/v4/server_busy")
         return jsonAnswer(R"({"busy":false,"expires":0})");
     return recorded("analytics-standard");
@@ -298,27 +280,27 @@ HttpAnswer DemoNode::clusterStatus() const
     QByteArrayList rows;
     bool hasPeers = false;
     for (const auto &node : m_world.nodes) {
-        if (lists(*node)) {
+        if (m_layer.lists(*node)) {
             hasPeers = hasPeers || node.get() != this;
             rows.append(node->statusRow());
-        } else if (release().isSince(10, 9) && node->isRegistered()) {
+        } else if (m_life.release().isSince(10, 9) && node->layer().isRegistered()) {
             rows.append(R"({"id":"","version":"","schema_version":"","config_hash":"","ipaddress":"","hostname":")" +
                         node->clusterAddress().toString().toLatin1() + "\"}");
         }
     }
     // A current server that is alone does not even list itself.
-    return jsonAnswer("[" + (hasPeers || release().isRecorded() ? rows.join(',') : QByteArray()) + "]");
+    return jsonAnswer("[" + (hasPeers || m_life.release().isRecorded() ? rows.join(',') : QByteArray()) + "]");
 }
 
 HttpAnswer DemoNode::pluginStatuses() const
 {
     constexpr int Running = 2;
     constexpr int FailedToStart = 3;
-    if (release().isRecorded() || !settingsInForce()[u"PluginSettings.Enable"_s].toBool(true))
+    if (m_life.release().isRecorded() || !m_config.settingsInForce()[u"PluginSettings.Enable"_s].toBool(true))
         return recorded("plugins-statuses-disabled");
     QJsonArray rows;
     for (const auto &node : m_world.nodes) {
-        if (node.get() != this && !(lists(*node) && node->isUp()))
+        if (node.get() != this && !(m_layer.lists(*node) && node->isUp()))
             continue;
         const auto add = [&](const QString &name, const QString &version, bool hasFailed) {
             rows.append(QJsonObject{{u"plugin_id"_s, name.toLower()},
@@ -355,7 +337,7 @@ HttpAnswer DemoNode::login(const HttpQuestion &question) const
     const bool isKnown = user == u"admin" || user == u"admin@example.com";
     if (!isKnown || has(Trouble::DatabaseUnhealthy)) // the server masks its own errors
         return recorded("login-bad-password");
-    if (m_world.wrongPasswords >= changedSetting(u"ServiceSettings.MaximumLoginAttempts"_s).toInt(10))
+    if (m_world.wrongPasswords >= m_config.changedSetting(u"ServiceSettings.MaximumLoginAttempts"_s).toInt(10))
         return apiError("401 Unauthorized", "api.user.check_user_login_attempts.too_many.app_error",
                         "Your account is locked because of too many failed password attempts.");
     const bool isRight = object.value("password"_L1).toString().toUtf8() == m_world.token;
@@ -365,30 +347,124 @@ HttpAnswer DemoNode::login(const HttpQuestion &question) const
     return reply;
 }
 
-HttpAnswer DemoNode::metrics(const HttpQuestion &question)
+bool DemoNode::listen()
 {
-    const QByteArray path = question.path();
-    HttpAnswer reply;
-    if (path == "/metrics") {
-        ++m_scrapes;
-        reply = recorded("metrics");
-        fillMetrics(reply);
-    } else if (path == "/debug/pprof/goroutine" && question.query("debug") == "1") {
-        reply = recorded("pprof-goroutine-debug1");
-        fillProfile(reply);
-    } else if (std::optional<HttpAnswer> other = profile(question)) {
-        reply = *std::move(other);
-    } else {
-        // Go's own router, not the API's.
-        reply = notFound(question);
-        reply.headers = {{"Content-Type", "text/plain; charset=utf-8"},
-                         {"X-Content-Type-Options", "nosniff"},
-                         {"Date", ""},
-                         {"Content-Length", ""}};
-        reply.setBody("404 page not found\n");
+    const QHostAddress own(QHostAddress(u"127.0.0.1"_s).toIPv4Address() + 1 + static_cast<quint32>(m_index));
+    // The claim outlasts a crash of the node, so that another built-in cluster does not take its ports meanwhile.
+    auto *claim = new QLocalServer(&m_gossip);
+    claim->setSocketOptions(QLocalServer::AbstractNamespaceOption);
+    const bool isClaimed = claim->listen(u"rollcall-demo-"_s + own.toString());
+    const QHostAddress shared(QHostAddress::LocalHost);
+    for (const auto &[address, isUsual] :
+         {std::pair(own, isClaimed), std::pair(own, false), std::pair(shared, false)}) {
+        if (m_api.listen(address, isUsual ? 8065 : 0) && m_metrics.listen(address, isUsual ? 8067 : 0) &&
+            (!m_world.gossip || m_gossip.listen(address, isUsual ? 8074 : 0))) {
+            // The port had to be found first, so that it is known where nobody answers.
+            if (has(Trouble::GossipSilent))
+                m_gossip.shutDown();
+            return true;
+        }
+        m_api.shutDown();
+        m_metrics.shutDown();
+        m_gossip.shutDown();
     }
-    stampNow(reply);
-    return reply;
+    return false;
+}
+
+void DemoNode::newLife(Milliseconds age)
+{
+    m_clusterId = newId(m_world.random);
+    m_life.beginLife(age);
+    m_layer.setIncarnation(1);
+    m_figures.resetRequests();
+}
+
+void DemoNode::add(Trouble trouble)
+{
+    if (!m_troubles.emplace(trouble, m_world.clock.now()).second)
+        return;
+    if (trouble == Trouble::Crash) {
+        m_life.crash();
+    } else if (trouble == Trouble::GossipSilent) {
+        m_gossip.shutDown();
+    } else if (trouble == Trouble::GoroutineLeak) {
+        m_figures.setLeaking(m_world.clock.now());
+    } else if (trouble == Trouble::VersionMismatch) {
+        // Another binary is another process; it has been up for a while, so that its counters mean something.
+        newLife(25min);
+    }
+    m_life.noteRotation();
+}
+
+void DemoNode::remove(Trouble trouble)
+{
+    if (trouble == Trouble::GossipSuspect)
+        m_layer.setIncarnation(m_layer.incarnation());
+    if (m_troubles.erase(trouble) == 0)
+        return;
+    if (trouble == Trouble::Crash || trouble == Trouble::StartFails) {
+        m_life.recover();
+    } else if (trouble == Trouble::GoroutineLeak) {
+        m_figures.setLeaking(std::nullopt);
+    } else if (trouble == Trouble::VersionMismatch) {
+        newLife(25min);
+    } else if (trouble == Trouble::GossipSilent) {
+        reopenGossip();
+    } else if (trouble == Trouble::ConfigNotCopied) {
+        m_config.reload();
+    }
+    m_life.noteRotation();
+}
+
+void DemoNode::settle()
+{
+    const TimePoint longAgo = m_world.clock.now() - 1h;
+    for (auto &[trouble, since] : m_troubles)
+        since = longAgo;
+    m_layer.settleIsland(longAgo);
+    m_config.readFile();
+    // The ports had to be found first, so that it is known where nobody answers.
+    m_life.settleProcess(longAgo);
+}
+
+void DemoNode::endProcess()
+{
+    m_later.clear();
+    m_messaging.shutDown();
+    m_api.shutDown();
+    m_metrics.shutDown();
+    m_gossip.shutDown();
+    if (m_world.migratingNode == m_index)
+        m_world.migratingNode.reset();
+}
+
+bool DemoNode::openGossip()
+{
+    return !m_world.gossip || has(Trouble::GossipSilent) || m_gossip.listen(m_api.address(), m_gossip.port());
+}
+
+void DemoNode::reopenGossip()
+{
+    if (isUp() && !m_gossip.isListening() && !openGossip())
+        m_later.after(1s, [this] { reopenGossip(); });
+}
+
+std::optional<TimePoint> DemoNode::since(Trouble trouble) const
+{
+    const auto found = m_troubles.find(trouble);
+    return found == m_troubles.end() ? std::nullopt : std::optional(found->second);
+}
+
+bool DemoNode::reopenPorts()
+{
+    if (!m_api.listen(m_api.address(), m_api.port()) || !m_metrics.listen(m_metrics.address(), m_metrics.port()) ||
+        !openGossip()) {
+        m_api.shutDown();
+        m_metrics.shutDown();
+        m_gossip.shutDown();
+        return false;
+    }
+    return true;
 }
 
 } // namespace rollcall::demo

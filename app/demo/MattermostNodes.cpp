@@ -247,7 +247,7 @@ private:
     {
         std::vector<NodeState> all;
         for (const auto &node : m_world.nodes)
-            all.push_back(node->state());
+            all.push_back(node->life().state());
         return all;
     }
 
@@ -257,19 +257,19 @@ private:
         switch (task) {
         case NodeTask::Drain:
         case NodeTask::Undrain:
-            node.setDrained(task == NodeTask::Drain);
+            node.life().setDrained(task == NodeTask::Drain);
             m_proxy.forget(); // reloaded, it knows nothing of who failed
             break;
         case NodeTask::Stop:
-            node.stop();
+            node.life().stop();
             break;
         case NodeTask::Start:
-            node.start();
+            node.life().start();
             break;
         case NodeTask::Reload:
             if (!node.isUp())
                 return Error{u"demo.node_down"_s, name + u" is not running"_s};
-            node.reload();
+            node.config().reload();
             break;
         }
         return {};
@@ -284,16 +284,16 @@ private:
                          m_world.release.isRecorded()
                              ? u"from this version on there are 5.35 and 5.36 with their patches"_s
                              : u"there are the versions from 10.4 to 11.7 with their patches, such as 11.7.9"_s};
-        if (node.state().process != NodeState::Process::Stopped)
+        if (node.life().state().process != NodeState::Process::Stopped)
             return Error{u"demo.node_running"_s, name + u" has to be stopped before its program is replaced"_s};
-        node.install(*release);
+        node.life().install(*release);
         return {};
     }
 
     Result<void> changeSetting(const QStringList &names, const QString &key, const QString &value) override
     {
         for (const QString &name : names) {
-            Result<void> changed = find(name)->changeSetting(key, value);
+            Result<void> changed = find(name)->config().changeSetting(key, value);
             if (!changed)
                 return changed; // at the first already: what is wrong is wrong for all
         }
@@ -321,7 +321,7 @@ private:
                 islands[(i + k) % count] = 1;
         }
         for (std::size_t i = 0; i < count; ++i)
-            m_world.nodes[i]->setIsland(islands[i]);
+            m_world.nodes[i]->layer().setIsland(islands[i]);
     }
 
     /// For each pair, the holder first: whether one holds the other for suspect, dead or left.
@@ -330,7 +330,7 @@ private:
         std::vector<bool> all;
         for (const auto &holder : m_world.nodes) {
             for (const auto &other : m_world.nodes) {
-                const auto held = holder->holds(*other);
+                const auto held = holder->layer().holds(*other);
                 all.push_back(held && *held != gossip::WireState::Alive);
             }
         }
@@ -343,8 +343,9 @@ private:
         for (std::size_t i = 0; i < count; ++i) {
             DemoNode &accused = *m_world.nodes[i];
             for (std::size_t k = 0; k < count; ++k) {
-                if (wereAccused[k * count + i] && m_world.nodes[k]->holds(accused) == gossip::WireState::Alive) {
-                    accused.refute();
+                if (wereAccused[k * count + i] &&
+                    m_world.nodes[k]->layer().holds(accused) == gossip::WireState::Alive) {
+                    accused.layer().refute();
                     break;
                 }
             }

@@ -188,8 +188,8 @@ HttpAnswer Messaging::listPosts() const
 
 HttpAnswer Messaging::storeFile(const HttpQuestion &question)
 {
-    if (!m_node.changedSetting(u"FileSettings.EnableFileAttachments"_s).toBool(true))
-        return apiError(m_node.release().isRecorded() ? "501 Not Implemented" : "403 Forbidden",
+    if (!m_node.config().changedSetting(u"FileSettings.EnableFileAttachments"_s).toBool(true))
+        return apiError(m_node.life().release().isRecorded() ? "501 Not Implemented" : "403 Forbidden",
                         "api.file.attachments.disabled.app_error", "File attachments are disabled on this server.");
     const QByteArray type = question.header("Content-Type");
     const qsizetype mark = type.indexOf("boundary=");
@@ -302,7 +302,7 @@ void Messaging::greet(Socket &socket)
     socket.isGreeted = true;
     const QByteArray broadcast = ",\"broadcast\":{\"omit_users\":null,\"user_id\":\"" + UserId.toByteArray() +
                                  "\",\"channel_id\":\"\",\"team_id\":\"\"}";
-    const Release release = m_node.release();
+    const Release release = m_node.life().release();
     const bool saysHost = release.isSince(10, 4);
     const QByteArray connection =
         release.isRecorded() ? QByteArray("null") : QByteArray("\"" + newId(m_world.random) + "\"");
@@ -320,7 +320,7 @@ void Messaging::deliver(int from, const QByteArray &post)
     if (from != m_index) {
         const DemoNode &sender = *m_world.nodes[static_cast<std::size_t>(from)];
         // Posts travel the way that the member lists do.
-        if (m_node.has(Trouble::DeliveryLost) || !m_node.hears(sender))
+        if (m_node.has(Trouble::DeliveryLost) || !m_node.layer().hears(sender))
             return;
         if (m_node.has(Trouble::DeliverySlow)) {
             m_later.after(Slowness, [this, post] { broadcast(post); });

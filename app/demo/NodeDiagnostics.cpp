@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a Mattermost node gives to whoever looks for a fault: logs, profiles, its environment, the support packet.
+#include "demo/NodeDiagnostics.h"
 #include "demo/DemoNode.h"
 #include "demo/NodeLog.h"
 #include "demo/SupportPacket.h"
@@ -45,39 +45,39 @@ HttpAnswer fileAnswer(const HttpQuestion &question, const QByteArray &name, cons
 
 } // namespace
 
-QByteArray DemoNode::ownLog() const
+QByteArray NodeDiagnostics::ownLog() const
 {
     const QDateTime now = m_world.clock.utc();
     const auto utcOf = [&](TimePoint at) {
         return now.addMSecs(-std::chrono::duration_cast<Milliseconds>(m_world.clock.now() - at).count());
     };
-    NodeStory story{.release = release(),
-                    .hostname = m_hostname,
-                    .address = place(),
-                    .startedAt = utcOf(m_startedAt),
+    NodeStory story{.release = m_node.life().release(),
+                    .hostname = m_node.machineName(),
+                    .address = m_node.place(),
+                    .startedAt = utcOf(m_node.life().startedAt()),
                     .now = now,
                     .token = m_world.token,
-                    .gossipErrors = m_gossipErrors,
+                    .gossipErrors = m_node.layer().gossipErrors(),
                     .leastBytes = m_world.logBytes,
-                    .seed = unsigned(m_index)};
-    for (const auto &[trouble, since] : m_troubles)
+                    .seed = unsigned(m_node.index())};
+    for (const auto &[trouble, since] : m_node.troubles())
         story.troubles.push_back({trouble, utcOf(since)});
     for (const auto &node : m_world.nodes) {
-        if (node.get() != this && node->m_crashedAt)
-            story.lostPeers.emplace_back(node->m_hostname, utcOf(*node->m_crashedAt));
+        if (node.get() != &m_node && node->life().crashedAt())
+            story.lostPeers.emplace_back(node->machineName(), utcOf(*node->life().crashedAt()));
     }
     return logOf(story);
 }
 
-HttpAnswer DemoNode::downloadedLog(const HttpQuestion &question) const
+HttpAnswer NodeDiagnostics::downloadedLog(const HttpQuestion &question) const
 {
     HttpAnswer answer = fileAnswer(question, "mattermost.log", "text/plain", ownLog());
-    answer.isEndless = has(Trouble::EndlessLog);
+    answer.isEndless = m_node.has(Trouble::EndlessLog);
     return answer;
 }
 
 /// `["…","…"]`, the newest lines of this node.
-HttpAnswer DemoNode::listedLog(const HttpQuestion &question) const
+HttpAnswer NodeDiagnostics::listedLog(const HttpQuestion &question) const
 {
     const qsizetype most = question.query("logs_per_page").isEmpty() ? 10000 : question.query("logs_per_page").toInt();
     QList<QByteArray> lines = ownLog().split('\n');
@@ -95,7 +95,7 @@ HttpAnswer DemoNode::listedLog(const HttpQuestion &question) const
 }
 
 /// `{"default":[{…},{…}]}`
-HttpAnswer DemoNode::queriedLog() const
+HttpAnswer NodeDiagnostics::queriedLog() const
 {
     QByteArray lines = ownLog();
     lines.chop(1);
@@ -104,35 +104,36 @@ HttpAnswer DemoNode::queriedLog() const
     return answer;
 }
 
-HttpAnswer DemoNode::environment() const
+HttpAnswer NodeDiagnostics::environment() const
 {
     HttpAnswer answer = recorded("logs-page0");
     answer.setBody(R"({"ClusterSettings":{"OverrideHostname":true},"SqlSettings":{"DataSource":true}})");
     return answer;
 }
 
-HttpAnswer DemoNode::supportPacket(const HttpQuestion &question) const
+HttpAnswer NodeDiagnostics::supportPacket(const HttpQuestion &question) const
 {
-    if (release().isRecorded())
+    if (m_node.life().release().isRecorded())
         return recorded("support-packet-unlicensed");
     std::vector<std::pair<QByteArray, QByteArray>> files{
-        {"metadata.yaml", "version: 1\ntype: support-packet\nserver_version: " + version() + "\n"},
+        {"metadata.yaml", "version: 1\ntype: support-packet\nserver_version: " + m_node.version() + "\n"},
         {"stats.yaml", "registered_users: 512\nactive_users: 498\nposts: 1204332\n"},
         {"plugins.json", R"({"active":[],"inactive":[]})"}};
     for (const auto &node : m_world.nodes) {
-        if (!lists(*node))
+        if (!m_node.layer().lists(*node))
             continue;
-        const QByteArray folder = node->m_hostname + "/";
+        const QByteArray folder = node->machineName() + "/";
         files.emplace_back(folder + "diagnostics.yaml",
-                           "version: 2\nserver:\n    os: linux\n    hostname: " + node->m_hostname + "\n    version: " +
-                               node->version() + "\ndatabase:\n    type: postgres\nfile_store:\n    file_status: OK\n");
-        files.emplace_back(folder + "sanitized_config.json", node->configuration().body);
+                           "version: 2\nserver:\n    os: linux\n    hostname: " + node->machineName() +
+                               "\n    version: " + node->version() +
+                               "\ndatabase:\n    type: postgres\nfile_store:\n    file_status: OK\n");
+        files.emplace_back(folder + "sanitized_config.json", node->config().configuration().body);
         files.emplace_back(folder + "goroutines", recorded("pprof-goroutine-debug2").body);
     }
     return fileAnswer(question, "mm_support_packet_Demonstration.zip", "application/zip", zipOf(files));
 }
 
-std::optional<HttpAnswer> DemoNode::profile(const HttpQuestion &question) const
+std::optional<HttpAnswer> NodeDiagnostics::profile(const HttpQuestion &question) const
 {
     const QByteArray path = question.path();
     if (path == "/debug/pprof/profile")
@@ -145,7 +146,7 @@ std::optional<HttpAnswer> DemoNode::profile(const HttpQuestion &question) const
         // As many as the short form has, so that a bundle sees no growth between the two.
         HttpAnswer answer = recorded("pprof-goroutine-debug2");
         QByteArray body = answer.body;
-        const auto wanted = qsizetype(goroutines());
+        const auto wanted = qsizetype(m_node.figures().goroutines());
         for (qsizetype count = body.count("\ngoroutine ") + 1; count < wanted; ++count)
             body += "\ngoroutine " + QByteArray::number(10000 + count) +
                     " [select]:\n"
@@ -157,13 +158,15 @@ std::optional<HttpAnswer> DemoNode::profile(const HttpQuestion &question) const
     return std::nullopt;
 }
 
-Milliseconds DemoNode::workTime(const HttpQuestion &question) const
+Milliseconds NodeDiagnostics::workTime(const HttpQuestion &question) const
 {
     const QByteArray path = question.path();
     if (path == "/debug/pprof/profile")
         return std::chrono::seconds(question.query("seconds").isEmpty() ? 30 : question.query("seconds").toInt());
-    const Milliseconds slowness = has(Trouble::Slow) ? Slowness : 0ms;
-    return path == "/api/v4/system/support_packet" && !release().isRecorded() ? slowness + PacketTime : slowness;
+    const Milliseconds slowness = m_node.has(Trouble::Slow) ? DemoNode::Slowness : 0ms;
+    return path == "/api/v4/system/support_packet" && !m_node.life().release().isRecorded()
+               ? slowness + DemoNode::PacketTime
+               : slowness;
 }
 
 } // namespace rollcall::demo

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "demo/NodeMetrics.h"
 #include "demo/DemoNode.h"
 #include "demo/ReleaseAnswers.h"
 
@@ -30,27 +31,27 @@ QByteArray family(const QByteArray &name, const QByteArray &help, const QByteArr
 
 } // namespace
 
-double DemoNode::websockets() const
+double NodeMetrics::websockets() const
 {
     // Clients come back within a minute of its start; out of the rotation those that are there stay.
-    const double served = timeInRotation();
+    const double served = m_node.life().timeInRotation();
     const double arrived = std::min(1.0, served / 60);
-    return std::round(arrived * (38 + m_index % 3 + 2 * std::sin(2 * std::numbers::pi * served / 900))) +
-           static_cast<double>(m_messaging.openSockets());
+    return std::round(arrived * (38 + m_node.index() % 3 + 2 * std::sin(2 * std::numbers::pi * served / 900))) +
+           static_cast<double>(m_node.messaging().openSockets());
 }
 
-void DemoNode::fillMetrics(HttpAnswer &answer) const
+void NodeMetrics::fillMetrics(HttpAnswer &answer) const
 {
-    const double up = uptime();
+    const double up = m_node.life().uptime();
     const double running = goroutines();
-    const double served = timeInRotation();
+    const double served = m_node.life().timeInRotation();
     // Requests come in waves of five minutes around a steady rate; the integral of that only grows.
-    const double rate = 246 + 8 * (m_index % 4);
+    const double rate = 246 + 8 * (m_node.index() % 4);
     constexpr double Wave = 300;
     const double turn = 2 * std::numbers::pi / Wave;
     const double users = std::floor(rate * (served + 0.3 / turn * (1 - std::cos(turn * served))));
     const double requests = users + static_cast<double>(m_asked);
-    const double errorShare = has(Trouble::VersionMismatch) ? 0.061 : 0.0021;
+    const double errorShare = m_node.has(Trouble::VersionMismatch) ? 0.061 : 0.0021;
     const double errors = std::floor(users * errorShare);
     const double memory = std::round(1.21e8 + 21000.0 * running);
     const double started =
@@ -69,7 +70,7 @@ void DemoNode::fillMetrics(HttpAnswer &answer) const
     own += family("mattermost_cluster_cluster_health_score",
                   "A score that gives an idea of how well it is meeting the "
                   "soft-real time requirements of the gossip protocol.",
-                  "gauge", healthScore());
+                  "gauge", m_node.layer().healthScore());
     own += family("mattermost_cluster_cluster_requests_total", "The total number of inter-node requests.", "counter",
                   std::floor(up * 1.7));
     own += family("mattermost_db_master_connections_total", "The total number of connections to the master database.",
@@ -87,10 +88,10 @@ void DemoNode::fillMetrics(HttpAnswer &answer) const
                   "gauge", started);
     own += family("mattermost_system_server_start_time", "The time the server started.", "gauge", std::floor(started));
     text.insert(text.indexOf("# HELP process_cpu_seconds_total"), own);
-    answer.setBody(asMetricsOf(release(), text));
+    answer.setBody(asMetricsOf(m_node.life().release(), text));
 }
 
-void DemoNode::fillProfile(HttpAnswer &answer) const
+void NodeMetrics::fillProfile(HttpAnswer &answer) const
 {
     // The first group takes the difference, so that the groups still add up to the total.
     const int total = static_cast<int>(goroutines());
@@ -98,6 +99,48 @@ void DemoNode::fillProfile(HttpAnswer &answer) const
     const QByteArray start = "total " + QByteArray::number(total) + "\n" + QByteArray::number(total - 51 + 6) + " @";
     text.replace("total 51\n6 @", start);
     answer.setBody(text);
+}
+
+double NodeMetrics::goroutines() const
+{
+    const double time = std::chrono::duration<double>(m_world.clock.now() - m_world.began).count();
+    const double turn = 2 * std::numbers::pi * time;
+    const double breath =
+        1 + 0.03 * std::sin(turn / 47 + m_node.index()) + 0.015 * std::sin(turn / 11 + 2 * m_node.index());
+    double count = (58 + m_node.index() % 5) * breath + 3 * websockets();
+    if (m_node.has(Trouble::VersionMismatch) || m_node.has(Trouble::GoroutinesOverThreshold))
+        count *= 4.2;
+    if (m_leakingSince) {
+        // 3.8: over three times its peers whatever both breathe.
+        count = count * 3.8 + 1.5 * std::chrono::duration<double>(m_world.clock.now() - *m_leakingSince).count();
+    }
+    return std::round(count);
+}
+
+HttpAnswer NodeMetrics::metrics(const HttpQuestion &question)
+{
+    const QByteArray path = question.path();
+    HttpAnswer reply;
+    if (path == "/metrics") {
+        ++m_scrapes;
+        reply = recorded("metrics");
+        fillMetrics(reply);
+    } else if (path == "/debug/pprof/goroutine" && question.query("debug") == "1") {
+        reply = recorded("pprof-goroutine-debug1");
+        fillProfile(reply);
+    } else if (std::optional<HttpAnswer> other = m_node.diagnostics().profile(question)) {
+        reply = *std::move(other);
+    } else {
+        // Go's own router, not the API's.
+        reply = notFound(question);
+        reply.headers = {{"Content-Type", "text/plain; charset=utf-8"},
+                         {"X-Content-Type-Options", "nosniff"},
+                         {"Date", ""},
+                         {"Content-Length", ""}};
+        reply.setBody("404 page not found\n");
+    }
+    m_node.stampNow(reply);
+    return reply;
 }
 
 } // namespace rollcall::demo

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a Mattermost node runs and how it is configured: versions, settings, and the hashes of both.
+#include "demo/NodeConfig.h"
 #include "demo/DemoNode.h"
 #include "demo/ReleaseAnswers.h"
 
@@ -48,30 +48,25 @@ Settings oldFile()
 
 } // namespace
 
-Release DemoNode::release() const
+Settings NodeConfig::configFile() const
 {
-    return has(Trouble::VersionMismatch) ? m_running.neighbour() : m_running;
+    return m_node.has(Trouble::ConfigNotCopied) ? oldFile() : m_file;
 }
 
-Settings DemoNode::configFile() const
-{
-    return has(Trouble::ConfigNotCopied) ? oldFile() : m_file;
-}
-
-Settings DemoNode::settingsInForce() const
+Settings NodeConfig::settingsInForce() const
 {
     Settings settings = m_inForce;
-    if (has(Trouble::ConfigMismatch)) {
+    if (m_node.has(Trouble::ConfigMismatch)) {
         settings[u"SqlSettings.MaxIdleConns"_s] = 50;
         settings[u"EmailSettings.SMTPServer"_s] = u"mail.example.com"_s;
         settings[u"EmailSettings.SMTPPassword"_s] = u"another one"_s;
     }
-    if (has(Trouble::SiteUrlWrong))
+    if (m_node.has(Trouble::SiteUrlWrong))
         settings[u"ServiceSettings.SiteURL"_s] = u"https://chat.example.com"_s;
     return settings;
 }
 
-bool DemoNode::acceptsOrigin(const HttpQuestion &question) const
+bool NodeConfig::acceptsOrigin(const HttpQuestion &question) const
 {
     const QString origin = QString::fromLatin1(question.header("Origin"));
     if (origin.isEmpty())
@@ -82,21 +77,21 @@ bool DemoNode::acceptsOrigin(const HttpQuestion &question) const
         return true;
     const QUrl from(origin);
     const QUrl site(settings[u"ServiceSettings.SiteURL"_s].toString());
-    if (!site.isEmpty() && !release().isRecorded())
+    if (!site.isEmpty() && !m_node.life().release().isRecorded())
         return from == site.adjusted(QUrl::RemovePath);
     // Until SiteURL is set, it counts as that of any proxy on this computer, so that people can try their own.
     return from.authority() == QString::fromLatin1(question.header("Host")).toLower() ||
            QHostAddress(from.host()).isLoopback() || from.host() == "localhost"_L1;
 }
 
-QJsonValue DemoNode::changedSetting(const QString &key) const
+QJsonValue NodeConfig::changedSetting(const QString &key) const
 {
     const Settings settings = settingsInForce();
     const auto found = settings.find(key);
     return found == settings.end() ? QJsonValue(QJsonValue::Undefined) : found->second;
 }
 
-Result<void> DemoNode::changeSetting(const QString &key, const QString &value)
+Result<void> NodeConfig::changeSetting(const QString &key, const QString &value)
 {
     const QJsonObject usual = configurationWith({});
     const Result<QJsonValue> wanted = value.isNull() ? otherSetting(usual, key) : readSetting(usual, key, value);
@@ -108,54 +103,55 @@ Result<void> DemoNode::changeSetting(const QString &key, const QString &value)
     else
         m_file[key] = wanted.value();
     // Up to 5.37 a server watches its file.
-    if (!release().isSince(5, 38))
+    if (!m_node.life().release().isSince(5, 38))
         reload();
     return {};
 }
 
-void DemoNode::reload()
+void NodeConfig::reload()
 {
-    if (isUp())
+    if (m_node.isUp())
         m_inForce = configFile();
 }
 
-QByteArray DemoNode::clientConfigHash() const
+QByteArray NodeConfig::clientConfigHash() const
 {
     const std::map<QString, QString> told = toldToClients(settingsInForce());
-    const RecordedHashes *const known = hashesOf(version());
+    const RecordedHashes *const known = hashesOf(m_node.version());
     if (known && told.empty())
         return known->client;
-    QByteArray text = "client " + version();
+    QByteArray text = "client " + m_node.version();
     for (const auto &[key, value] : told)
         text += '\n' + key.toUtf8() + '=' + value.toUtf8();
-    return digest(text, !release().isRecorded());
+    return digest(text, !m_node.life().release().isRecorded());
 }
 
-QByteArray DemoNode::configHash() const
+QByteArray NodeConfig::configHash() const
 {
-    const QByteArray changes = written(settingsInForce()) + (has(Trouble::ConfigMismatchMasked) ? " masked" : "");
-    const RecordedHashes *const known = hashesOf(version());
-    return known && changes.isEmpty() ? QByteArray(known->config) : digest("config " + version() + changes);
+    const QByteArray changes =
+        written(settingsInForce()) + (m_node.has(Trouble::ConfigMismatchMasked) ? " masked" : "");
+    const RecordedHashes *const known = hashesOf(m_node.version());
+    return known && changes.isEmpty() ? QByteArray(known->config) : digest("config " + m_node.version() + changes);
 }
 
-QByteArray DemoNode::atVersion(QByteArray body) const
+QByteArray NodeConfig::atVersion(QByteArray body) const
 {
-    return body.replace(RecordedVersion, version());
+    return body.replace(RecordedVersion, m_node.version());
 }
 
-bool DemoNode::isOverThreshold() const
+bool NodeConfig::isOverThreshold() const
 {
     const Settings settings = settingsInForce();
     const auto threshold = settings.find(u"ServiceSettings.GoroutineHealthThreshold"_s);
-    const bool isOver =
-        threshold != settings.end() && threshold->second.toInt() > 0 && goroutines() >= threshold->second.toInt();
-    return isOver || has(Trouble::GoroutinesOverThreshold);
+    const bool isOver = threshold != settings.end() && threshold->second.toInt() > 0 &&
+                        m_node.figures().goroutines() >= threshold->second.toInt();
+    return isOver || m_node.has(Trouble::GoroutinesOverThreshold);
 }
 
-HttpAnswer DemoNode::clientConfiguration(const HttpQuestion &question) const
+HttpAnswer NodeConfig::clientConfiguration(const HttpQuestion &question) const
 {
     const QByteArray format = question.query("format");
-    const bool isFree = release().isSince(11, 0);
+    const bool isFree = m_node.life().release().isSince(11, 0);
     if (format.isEmpty() && !isFree)
         return apiError("501 Not Implemented", "api.config.client.old_format.app_error",
                         "New format for the client configuration is not supported yet. Please specify format=old "
@@ -163,38 +159,38 @@ HttpAnswer DemoNode::clientConfiguration(const HttpQuestion &question) const
     if (format != "old" && !isFree)
         return apiError("400 Bad Request", "api.context.invalid_url_param.app_error",
                         "Invalid or missing format parameter in request URL.");
-    const bool hasSession = isAuthorised(question);
+    const bool hasSession = m_node.isAuthorised(question);
     HttpAnswer reply = recorded(hasSession ? "config-client-admin" : "config-client-anonymous");
     reply.setBody(atVersion(reply.body).replace("http://127.0.0.1:8080", m_world.publicUrl));
     std::map<QString, QString> told = toldToClients(settingsInForce());
-    if (has(Trouble::LicenceMissing))
+    if (m_node.has(Trouble::LicenceMissing))
         told[u"EnableCluster"_s] = told[u"EnableMetrics"_s] = u"false"_s;
-    asClientConfigOf(release(), hasSession, told, m_world.schema.applied().rbegin()->first, reply);
+    asClientConfigOf(m_node.life().release(), hasSession, told, m_world.schema.applied().rbegin()->first, reply);
     return reply;
 }
 
-QJsonObject DemoNode::configurationWith(const Settings &settings) const
+QJsonObject NodeConfig::configurationWith(const Settings &settings) const
 {
     QByteArray body = recordedConfiguration();
     QJsonObject config = QJsonDocument::fromJson(body).object();
-    modernise(config, release(),
+    modernise(config, m_node.life().release(),
               {.isCompressed = m_world.gossip && m_world.gossip->isCompressed,
                .isEncrypted = m_world.gossip && !m_world.gossip->key.isEmpty()});
     apply(settings, config);
     return config;
 }
 
-QByteArray DemoNode::recordedConfiguration() const
+QByteArray NodeConfig::recordedConfiguration() const
 {
     QByteArray body = recorded("config-admin-node1").body;
-    const QByteArray own = m_api.address().toString().toLatin1();
+    const QByteArray own = m_node.address().toString().toLatin1();
     const auto replace = [&body](QByteArrayView before, const QByteArray &after) { body.replace(before, after); };
     replace("http://127.0.0.1:8080", m_world.publicUrl);
-    replace("127.0.0.2:8065", own + ":" + QByteArray::number(m_api.port()));
-    replace("127.0.0.2:8067", own + ":" + QByteArray::number(m_metrics.port()));
+    replace("127.0.0.2:8065", own + ":" + QByteArray::number(m_node.apiPort()));
+    replace("127.0.0.2:8067", own + ":" + QByteArray::number(m_node.metricsPort()));
     replace("127.0.0.2", own);
-    replace("mm-node-1", m_hostname);
-    replace("/mattermost/n1/", "/mattermost/n" + QByteArray::number(m_index + 1) + "/");
+    replace("mm-node-1", m_node.machineName());
+    replace("/mattermost/n1/", "/mattermost/n" + QByteArray::number(m_node.index() + 1) + "/");
     const bool isGuarded = std::any_of(m_world.nodes.begin(), m_world.nodes.end(),
                                        [](const auto &node) { return node->has(Trouble::GoroutinesOverThreshold); });
     if (isGuarded)
@@ -202,14 +198,14 @@ QByteArray DemoNode::recordedConfiguration() const
     return body;
 }
 
-HttpAnswer DemoNode::configuration() const
+HttpAnswer NodeConfig::configuration() const
 {
     HttpAnswer reply = recorded("config-admin-node1");
     Settings settings = settingsInForce();
-    if (has(Trouble::TokenOfViewer))
+    if (m_node.has(Trouble::TokenOfViewer))
         settings[u"JobSettings.RunJobs"_s] = settings[u"JobSettings.RunScheduler"_s] = QJsonValue::Null;
     // Written anew the keys are in another order, which a recorded release keeps as long as it can.
-    const bool isAsRecorded = release().isRecorded() && settings.empty();
+    const bool isAsRecorded = m_node.life().release().isRecorded() && settings.empty();
     reply.setBody(isAsRecorded ? recordedConfiguration()
                                : QJsonDocument(configurationWith(settings)).toJson(QJsonDocument::Compact));
     return reply;

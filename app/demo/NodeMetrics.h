@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "demo/HttpServer.h"
+#include "demo/SharedState.h"
+
+namespace rollcall::demo {
+
+/// A node's counters and gauges, and the answers of its metrics port.
+class NodeMetrics
+{
+public:
+    NodeMetrics(DemoNode &node, SharedState &world) : m_node(node), m_world(world) {}
+
+    HttpAnswer metrics(const HttpQuestion &question);
+    double goroutines() const;
+    void countRequest() { ++m_asked; }
+    void resetRequests() { m_asked = 0; }
+    void setLeaking(std::optional<TimePoint> since) { m_leakingSince = since; }
+
+private:
+    void fillMetrics(HttpAnswer &answer) const;
+    void fillProfile(HttpAnswer &answer) const;
+    double websockets() const;
+
+    DemoNode &m_node;
+    SharedState &m_world;
+    quint64 m_asked = 0; ///< requests that really came, in this life
+    std::optional<TimePoint> m_leakingSince;
+    int m_scrapes = 0;
+};
+
+} // namespace rollcall::demo
