@@ -23,6 +23,7 @@
 #include "trust/HostAgreement.h"
 #include "trust/TrustPlan.h"
 #include "ui/DesktopSession.h"
+#include "ui/FileOpener.h"
 #include "ui/Languages.h"
 #include "ui/MainWindow.h"
 #include "ui/NotificationLink.h"
@@ -349,7 +350,7 @@ void Application::Private::open(const Invocation &invocation)
     else if (invocation.files.isEmpty())
         restoreSession();
     for (const QString &path : invocation.files)
-        window->openFile(path);
+        window->files().openFile(path);
 }
 
 void Application::Private::onSecondStart(const Invocation &invocation)
@@ -379,7 +380,7 @@ void Application::Private::restoreSession()
                                                       "files. To try again, open them from the File menu."),
                           last.suspects.join(u'\n'));
     for (const QString &path : last.open)
-        window->openFile(path);
+        window->files().openFile(path);
     if (last.open.isEmpty() && !session.wasEmptied()) {
         openDemo(u"mattermost"_s);
     } else if (settings.value(RehearsalKey).toBool()) {

@@ -791,7 +791,7 @@ Oder nach mmctl auth login:</translation>
     </message>
     <message>
         <source>an object such as { &quot;kind&quot;: &quot;haproxy&quot; }</source>
-        <translation>ein Objekt wie { "kind": "haproxy" }</translation>
+        <translation>ein Objekt wie { &quot;kind&quot;: &quot;haproxy&quot; }</translation>
     </message>
     <message>
         <source>%1 has no such setting; check proxy.kind</source>
@@ -10348,6 +10348,13 @@ Irgendein Status: das Gateway arbeitet, prüfen Sie also Netz und Firewall; 000:
     </message>
 </context>
 <context>
+    <name>rollcall::ChartGrid</name>
+    <message>
+        <source>%1 over time</source>
+        <translation>%1 über die Zeit</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::ClusterEditor</name>
     <message>
         <source>New cluster</source>
@@ -11179,6 +11186,45 @@ Irgendein Status: das Gateway arbeitet, prüfen Sie also Netz und Firewall; 000:
     <message>
         <source>%1 (not connected)</source>
         <translation>%1 (nicht verbunden)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::FileOpener</name>
+    <message>
+        <source>Cannot open the cluster file</source>
+        <translation>Die Clusterdatei lässt sich nicht öffnen</translation>
+    </message>
+    <message>
+        <source>%1 was rejected. None of its nodes is watched.</source>
+        <translation>%1 wurde abgelehnt. Nichts davon wird beobachtet.</translation>
+    </message>
+    <message>
+        <source>Cannot read the cluster file</source>
+        <translation>Die Clusterdatei lässt sich nicht lesen</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Cannot apply the cluster file</source>
+        <translation>Die Clusterdatei lässt sich nicht übernehmen</translation>
+    </message>
+    <message>
+        <source>Reading the recording %1…</source>
+        <translation>Die Aufzeichnung %1 wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Open a cluster file or a recording</source>
+        <translation>Eine Clusterdatei oder Aufzeichnung öffnen</translation>
+    </message>
+    <message>
+        <source>Open a recording</source>
+        <translation>Eine Aufzeichnung öffnen</translation>
+    </message>
+    <message>
+        <source>Waiting for %1…</source>
+        <translation>Warten auf %1 …</translation>
     </message>
 </context>
 <context>
@@ -12477,26 +12523,6 @@ Irgendein Status: das Gateway arbeitet, prüfen Sie also Netz und Firewall; 000:
 <context>
     <name>rollcall::MainWindow</name>
     <message>
-        <source>Cannot open the cluster file</source>
-        <translation>Die Clusterdatei lässt sich nicht öffnen</translation>
-    </message>
-    <message>
-        <source>%1 was rejected. None of its nodes is watched.</source>
-        <translation>%1 wurde abgelehnt. Nichts davon wird beobachtet.</translation>
-    </message>
-    <message>
-        <source>Cannot read the cluster file</source>
-        <translation>Die Clusterdatei lässt sich nicht lesen</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Cannot apply the cluster file</source>
-        <translation>Die Clusterdatei lässt sich nicht übernehmen</translation>
-    </message>
-    <message>
         <source>Asking now</source>
         <translation>Wird jetzt gefragt</translation>
     </message>
@@ -12506,22 +12532,6 @@ Irgendein Status: das Gateway arbeitet, prüfen Sie also Netz und Firewall; 000:
             <numerusform>%1 – %n kritisch</numerusform>
             <numerusform>%1 – %n kritisch</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Reading the recording %1…</source>
-        <translation>Die Aufzeichnung %1 wird gelesen…</translation>
-    </message>
-    <message>
-        <source>Open a cluster file or a recording</source>
-        <translation>Eine Clusterdatei oder Aufzeichnung öffnen</translation>
-    </message>
-    <message>
-        <source>Open a recording</source>
-        <translation>Eine Aufzeichnung öffnen</translation>
-    </message>
-    <message>
-        <source>Waiting for %1…</source>
-        <translation>Warten auf %1 …</translation>
     </message>
     <message>
         <source>&amp;Time</source>
@@ -13960,55 +13970,12 @@ Irgendein Status: das Gateway arbeitet, prüfen Sie also Netz und Firewall; 000:
         <translation>Zurück zur &amp;Tafel</translation>
     </message>
     <message>
-        <source>Show %1</source>
-        <translation>%1 zeigen</translation>
-    </message>
-    <message>
-        <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
-        <translation>Zeigen oder verbergen: Klick oder %1. Allein: Doppelklick oder Alt+%1.</translation>
-    </message>
-    <message>
-        <source>Show or hide: click. Alone: double-click.</source>
-        <translation>Zeigen oder verbergen: Klick. Allein: Doppelklick.</translation>
-    </message>
-    <message>
-        <source>%1 over time</source>
-        <translation>%1 über die Zeit</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1 bis %2</translation>
-    </message>
-    <message>
-        <source>now</source>
-        <translation>jetzt</translation>
-    </message>
-    <message>
-        <source>No events</source>
-        <translation>Keine Ereignisse</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n event(s)</source>
-        <translation>
-            <numerusform>%n Ereignis</numerusform>
-            <numerusform>%n Ereignisse</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>%1 is shown</source>
         <translation>%1 wird gezeigt</translation>
     </message>
     <message>
         <source>%1 is hidden</source>
         <translation>%1 ist verborgen</translation>
-    </message>
-    <message>
-        <source>No later event in this range</source>
-        <translation>Kein späteres Ereignis in diesem Zeitraum</translation>
-    </message>
-    <message>
-        <source>No earlier event in this range</source>
-        <translation>Kein früheres Ereignis in diesem Zeitraum</translation>
     </message>
     <message>
         <source>The threshold was not changed</source>
@@ -14025,6 +13992,135 @@ Irgendein Status: das Gateway arbeitet, prüfen Sie also Netz und Firewall; 000:
     <message>
         <source>Set to %1</source>
         <translation>Auf %1 setzen</translation>
+    </message>
+    <message>
+        <source>Save the visible charts</source>
+        <translation>Speichern, was zu sehen ist</translation>
+    </message>
+    <message>
+        <source>Cannot save</source>
+        <translation>Speichern nicht möglich</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Saved to %1</source>
+        <translation>Gespeichert in %1</translation>
+    </message>
+    <message>
+        <source>Zoom &amp;In</source>
+        <translation>&amp;Hineinzoomen</translation>
+    </message>
+    <message>
+        <source>Zoom &amp;Back</source>
+        <translation>&amp;Zurückzoomen</translation>
+    </message>
+    <message>
+        <source>&amp;Earlier</source>
+        <translation>&amp;Früher</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>&amp;Später</translation>
+    </message>
+    <message>
+        <source>&amp;Previous Event</source>
+        <translation>&amp;Voriges Ereignis</translation>
+    </message>
+    <message>
+        <source>&amp;Next Event</source>
+        <translation>&amp;Nächstes Ereignis</translation>
+    </message>
+    <message>
+        <source>Show &amp;Alone</source>
+        <translation>Allein z&amp;eigen</translation>
+    </message>
+    <message>
+        <source>&amp;Move the Threshold to %1</source>
+        <translation>Sch&amp;welle auf %1 setzen</translation>
+    </message>
+    <message>
+        <source>Set the &amp;Threshold…</source>
+        <translation>Schwelle e&amp;instellen…</translation>
+    </message>
+    <message>
+        <source>Drag to zoom, double-click to zoom out, drag below a chart to move in time, arrow keys for the crosshair, right-click or Menu key for more.</source>
+        <translation>Ziehen: hineinzoomen. Doppelklick: zurückzoomen. Unter einem Diagramm ziehen: in der Zeit bewegen. Pfeiltasten: Fadenkreuz. Rechtsklick oder Menütaste: alles Weitere.</translation>
+    </message>
+    <message>
+        <source>Show All N&amp;odes</source>
+        <translation>&amp;Alle Knoten zeigen</translation>
+    </message>
+    <message>
+        <source>Show the Board at This &amp;Time</source>
+        <translation>&amp;Tafel zu diesem Zeitpunkt zeigen</translation>
+    </message>
+    <message>
+        <source>goroutines, charts, graphs, metrics, latency, memory, leak, last night, threshold</source>
+        <translation>Goroutinen, Diagramme, Metriken, Latenz, Speicher, Leck, letzte Nacht, Schwelle</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendsSide</name>
+    <message>
+        <source>Show %1</source>
+        <translation>%1 zeigen</translation>
+    </message>
+    <message>
+        <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
+        <translation>Zeigen oder verbergen: Klick oder %1. Allein: Doppelklick oder Alt+%1.</translation>
+    </message>
+    <message>
+        <source>Show or hide: click. Alone: double-click.</source>
+        <translation>Zeigen oder verbergen: Klick. Allein: Doppelklick.</translation>
+    </message>
+    <message>
+        <source>No events</source>
+        <translation>Keine Ereignisse</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n event(s)</source>
+        <translation>
+            <numerusform>%n Ereignis</numerusform>
+            <numerusform>%n Ereignisse</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No later event in this range</source>
+        <translation>Kein späteres Ereignis in diesem Zeitraum</translation>
+    </message>
+    <message>
+        <source>No earlier event in this range</source>
+        <translation>Kein früheres Ereignis in diesem Zeitraum</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Previous event ([ or P)</source>
+        <translation>Voriges Ereignis ([ oder P)</translation>
+    </message>
+    <message>
+        <source>Next event (] or N)</source>
+        <translation>Nächstes Ereignis (] oder N)</translation>
+    </message>
+    <message>
+        <source>Events in this range</source>
+        <translation>Ereignisse in diesem Zeitraum</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendsToolbar</name>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 bis %2</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>jetzt</translation>
     </message>
     <message>
         <source>Last %1</source>
@@ -14095,92 +14191,12 @@ Irgendein Status: das Gateway arbeitet, prüfen Sie also Netz und Firewall; 000:
         <translation>Als &amp;CSV…</translation>
     </message>
     <message>
-        <source>Nodes</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>Previous event ([ or P)</source>
-        <translation>Voriges Ereignis ([ oder P)</translation>
-    </message>
-    <message>
-        <source>Next event (] or N)</source>
-        <translation>Nächstes Ereignis (] oder N)</translation>
-    </message>
-    <message>
-        <source>Events in this range</source>
-        <translation>Ereignisse in diesem Zeitraum</translation>
-    </message>
-    <message>
-        <source>Cannot save</source>
-        <translation>Speichern nicht möglich</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Saved to %1</source>
-        <translation>Gespeichert in %1</translation>
-    </message>
-    <message>
         <source>Follow the &amp;moment</source>
         <translation>&amp;Mitlaufen</translation>
     </message>
     <message>
         <source>Move to the chosen moment of the recording and stay there</source>
         <translation>Zum gewählten Zeitpunkt der Aufzeichnung gehen und dort bleiben</translation>
-    </message>
-    <message>
-        <source>Zoom &amp;In</source>
-        <translation>&amp;Hineinzoomen</translation>
-    </message>
-    <message>
-        <source>Zoom &amp;Back</source>
-        <translation>&amp;Zurückzoomen</translation>
-    </message>
-    <message>
-        <source>&amp;Earlier</source>
-        <translation>&amp;Früher</translation>
-    </message>
-    <message>
-        <source>&amp;Later</source>
-        <translation>&amp;Später</translation>
-    </message>
-    <message>
-        <source>&amp;Previous Event</source>
-        <translation>&amp;Voriges Ereignis</translation>
-    </message>
-    <message>
-        <source>&amp;Next Event</source>
-        <translation>&amp;Nächstes Ereignis</translation>
-    </message>
-    <message>
-        <source>Show &amp;Alone</source>
-        <translation>Allein z&amp;eigen</translation>
-    </message>
-    <message>
-        <source>&amp;Move the Threshold to %1</source>
-        <translation>Sch&amp;welle auf %1 setzen</translation>
-    </message>
-    <message>
-        <source>Set the &amp;Threshold…</source>
-        <translation>Schwelle e&amp;instellen…</translation>
-    </message>
-    <message>
-        <source>Drag to zoom, double-click to zoom out, drag below a chart to move in time, arrow keys for the crosshair, right-click or Menu key for more.</source>
-        <translation>Ziehen: hineinzoomen. Doppelklick: zurückzoomen. Unter einem Diagramm ziehen: in der Zeit bewegen. Pfeiltasten: Fadenkreuz. Rechtsklick oder Menütaste: alles Weitere.</translation>
-    </message>
-    <message>
-        <source>Show All N&amp;odes</source>
-        <translation>&amp;Alle Knoten zeigen</translation>
-    </message>
-    <message>
-        <source>Show the Board at This &amp;Time</source>
-        <translation>&amp;Tafel zu diesem Zeitpunkt zeigen</translation>
-    </message>
-    <message>
-        <source>goroutines, charts, graphs, metrics, latency, memory, leak, last night, threshold</source>
-        <translation>Goroutinen, Diagramme, Metriken, Latenz, Speicher, Leck, letzte Nacht, Schwelle</translation>
     </message>
     <message>
         <source>This is a recording: its threshold cannot be changed.</source>

@@ -307,7 +307,7 @@
     </message>
 </context>
 <context>
-    <name>rollcall::TrendsPage</name>
+    <name>rollcall::TrendsSide</name>
     <message numerus="yes">
         <source>%n event(s)</source>
         <translation>

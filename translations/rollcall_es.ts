@@ -791,7 +791,7 @@ O bien, después de mmctl auth login:</translation>
     </message>
     <message>
         <source>an object such as { &quot;kind&quot;: &quot;haproxy&quot; }</source>
-        <translation>un objeto como { "kind": "haproxy" }</translation>
+        <translation>un objeto como { &quot;kind&quot;: &quot;haproxy&quot; }</translation>
     </message>
     <message>
         <source>%1 has no such setting; check proxy.kind</source>
@@ -10348,6 +10348,13 @@ Cualquier estado: el gateway funciona, así que revise la red o un firewall; 000
     </message>
 </context>
 <context>
+    <name>rollcall::ChartGrid</name>
+    <message>
+        <source>%1 over time</source>
+        <translation>%1 a lo largo del tiempo</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::ClusterEditor</name>
     <message>
         <source>New cluster</source>
@@ -11179,6 +11186,45 @@ Cualquier estado: el gateway funciona, así que revise la red o un firewall; 000
     <message>
         <source>%1 (not connected)</source>
         <translation>%1 (no conectado)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::FileOpener</name>
+    <message>
+        <source>Waiting for %1…</source>
+        <translation>En espera: %1…</translation>
+    </message>
+    <message>
+        <source>Cannot open the cluster file</source>
+        <translation>No se puede abrir el archivo del clúster</translation>
+    </message>
+    <message>
+        <source>%1 was rejected. None of its nodes is watched.</source>
+        <translation>Se rechazó %1. No se supervisa ninguno de sus nodos.</translation>
+    </message>
+    <message>
+        <source>Reading the recording %1…</source>
+        <translation>Leyendo la grabación %1…</translation>
+    </message>
+    <message>
+        <source>Open a cluster file or a recording</source>
+        <translation>Abrir un archivo de clúster o una grabación</translation>
+    </message>
+    <message>
+        <source>Open a recording</source>
+        <translation>Abrir una grabación</translation>
+    </message>
+    <message>
+        <source>Cannot read the cluster file</source>
+        <translation>No se puede leer el archivo del clúster</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Cannot apply the cluster file</source>
+        <translation>No se puede aplicar el archivo del clúster</translation>
     </message>
 </context>
 <context>
@@ -12510,42 +12556,6 @@ Cualquier estado: el gateway funciona, así que revise la red o un firewall; 000
             <numerusform>%1 – %n crítico</numerusform>
             <numerusform>%1 – %n críticos</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Waiting for %1…</source>
-        <translation>En espera: %1…</translation>
-    </message>
-    <message>
-        <source>Cannot open the cluster file</source>
-        <translation>No se puede abrir el archivo del clúster</translation>
-    </message>
-    <message>
-        <source>%1 was rejected. None of its nodes is watched.</source>
-        <translation>Se rechazó %1. No se supervisa ninguno de sus nodos.</translation>
-    </message>
-    <message>
-        <source>Reading the recording %1…</source>
-        <translation>Leyendo la grabación %1…</translation>
-    </message>
-    <message>
-        <source>Open a cluster file or a recording</source>
-        <translation>Abrir un archivo de clúster o una grabación</translation>
-    </message>
-    <message>
-        <source>Open a recording</source>
-        <translation>Abrir una grabación</translation>
-    </message>
-    <message>
-        <source>Cannot read the cluster file</source>
-        <translation>No se puede leer el archivo del clúster</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Cannot apply the cluster file</source>
-        <translation>No se puede aplicar el archivo del clúster</translation>
     </message>
 </context>
 <context>
@@ -14004,63 +14014,12 @@ Cualquier estado: el gateway funciona, así que revise la red o un firewall; 000
         <translation>Volver al &amp;panel</translation>
     </message>
     <message>
-        <source>Show %1</source>
-        <translation>Mostrar %1</translation>
-    </message>
-    <message>
-        <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
-        <translation>Mostrar u ocultar: clic o %1. Solo este: doble clic o Alt+%1.</translation>
-    </message>
-    <message>
-        <source>Show or hide: click. Alone: double-click.</source>
-        <translation>Mostrar u ocultar: clic. Solo este: doble clic.</translation>
-    </message>
-    <message>
-        <source>%1 over time</source>
-        <translation>%1 a lo largo del tiempo</translation>
-    </message>
-    <message>
-        <source>This is a recording: its threshold cannot be changed.</source>
-        <translation>Es una grabación: no se puede cambiar su umbral.</translation>
-    </message>
-    <message>
-        <source>A node with more goroutines than this is reported. Press Enter to set it.</source>
-        <translation>Se avisa cuando un nodo supera este número de goroutines. Pulse Intro para aplicarlo.</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1 a %2</translation>
-    </message>
-    <message>
-        <source>now</source>
-        <translation>ahora</translation>
-    </message>
-    <message>
-        <source>No events</source>
-        <translation>Sin eventos</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n event(s)</source>
-        <translation>
-            <numerusform>%n evento</numerusform>
-            <numerusform>%n eventos</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>%1 is shown</source>
         <translation>Se muestra %1</translation>
     </message>
     <message>
         <source>%1 is hidden</source>
         <translation>Se oculta %1</translation>
-    </message>
-    <message>
-        <source>No later event in this range</source>
-        <translation>No hay eventos posteriores en este periodo</translation>
-    </message>
-    <message>
-        <source>No earlier event in this range</source>
-        <translation>No hay eventos anteriores en este periodo</translation>
     </message>
     <message>
         <source>The threshold was not changed</source>
@@ -14081,6 +14040,95 @@ Cualquier estado: el gateway funciona, así que revise la red o un firewall; 000
     <message>
         <source>goroutines, charts, graphs, metrics, latency, memory, leak, last night, threshold</source>
         <translation>goroutines, gráficos, gráficas, métricas, latencia, memoria, fuga, anoche, umbral</translation>
+    </message>
+    <message>
+        <source>Save the visible charts</source>
+        <translation>Guardar los gráficos visibles</translation>
+    </message>
+    <message>
+        <source>Drag to zoom, double-click to zoom out, drag below a chart to move in time, arrow keys for the crosshair, right-click or Menu key for more.</source>
+        <translation>Arrastre para acercar y haga doble clic para alejar. Arrastre bajo un gráfico para moverse en el tiempo. Flechas: cursor. Clic derecho o tecla Menú: más opciones.</translation>
+    </message>
+    <message>
+        <source>Cannot save</source>
+        <translation>No se puede guardar</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Saved to %1</source>
+        <translation>Guardado en %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendsSide</name>
+    <message>
+        <source>Show %1</source>
+        <translation>Mostrar %1</translation>
+    </message>
+    <message>
+        <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
+        <translation>Mostrar u ocultar: clic o %1. Solo este: doble clic o Alt+%1.</translation>
+    </message>
+    <message>
+        <source>Show or hide: click. Alone: double-click.</source>
+        <translation>Mostrar u ocultar: clic. Solo este: doble clic.</translation>
+    </message>
+    <message>
+        <source>No events</source>
+        <translation>Sin eventos</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n event(s)</source>
+        <translation>
+            <numerusform>%n evento</numerusform>
+            <numerusform>%n eventos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No later event in this range</source>
+        <translation>No hay eventos posteriores en este periodo</translation>
+    </message>
+    <message>
+        <source>No earlier event in this range</source>
+        <translation>No hay eventos anteriores en este periodo</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nodos</translation>
+    </message>
+    <message>
+        <source>Previous event ([ or P)</source>
+        <translation>Evento anterior ([ o P)</translation>
+    </message>
+    <message>
+        <source>Next event (] or N)</source>
+        <translation>Evento siguiente (] o N)</translation>
+    </message>
+    <message>
+        <source>Events in this range</source>
+        <translation>Eventos de este periodo</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendsToolbar</name>
+    <message>
+        <source>This is a recording: its threshold cannot be changed.</source>
+        <translation>Es una grabación: no se puede cambiar su umbral.</translation>
+    </message>
+    <message>
+        <source>A node with more goroutines than this is reported. Press Enter to set it.</source>
+        <translation>Se avisa cuando un nodo supera este número de goroutines. Pulse Intro para aplicarlo.</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 a %2</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>ahora</translation>
     </message>
     <message>
         <source>Last %1</source>
@@ -14153,38 +14201,6 @@ Cualquier estado: el gateway funciona, así que revise la red o un firewall; 000
     <message>
         <source>As &amp;CSV…</source>
         <translation>Como &amp;CSV…</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nodos</translation>
-    </message>
-    <message>
-        <source>Previous event ([ or P)</source>
-        <translation>Evento anterior ([ o P)</translation>
-    </message>
-    <message>
-        <source>Next event (] or N)</source>
-        <translation>Evento siguiente (] o N)</translation>
-    </message>
-    <message>
-        <source>Events in this range</source>
-        <translation>Eventos de este periodo</translation>
-    </message>
-    <message>
-        <source>Drag to zoom, double-click to zoom out, drag below a chart to move in time, arrow keys for the crosshair, right-click or Menu key for more.</source>
-        <translation>Arrastre para acercar y haga doble clic para alejar. Arrastre bajo un gráfico para moverse en el tiempo. Flechas: cursor. Clic derecho o tecla Menú: más opciones.</translation>
-    </message>
-    <message>
-        <source>Cannot save</source>
-        <translation>No se puede guardar</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Saved to %1</source>
-        <translation>Guardado en %1</translation>
     </message>
 </context>
 <context>

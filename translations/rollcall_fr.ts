@@ -791,7 +791,7 @@ Ou, après mmctl auth login&#xa0;:</translation>
     </message>
     <message>
         <source>an object such as { &quot;kind&quot;: &quot;haproxy&quot; }</source>
-        <translation>un objet tel que { "kind": "haproxy" }</translation>
+        <translation>un objet tel que { &quot;kind&quot;: &quot;haproxy&quot; }</translation>
     </message>
     <message>
         <source>%1 has no such setting; check proxy.kind</source>
@@ -10348,6 +10348,13 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
     </message>
 </context>
 <context>
+    <name>rollcall::ChartGrid</name>
+    <message>
+        <source>%1 over time</source>
+        <translation>%1 au fil du temps</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::ClusterEditor</name>
     <message>
         <source>New cluster</source>
@@ -11179,6 +11186,45 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
     <message>
         <source>%1 (not connected)</source>
         <translation>%1 (non connecté)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::FileOpener</name>
+    <message>
+        <source>Waiting for %1…</source>
+        <translation>En attente&#xa0;: %1…</translation>
+    </message>
+    <message>
+        <source>Cannot open the cluster file</source>
+        <translation>Impossible d’ouvrir le fichier de cluster</translation>
+    </message>
+    <message>
+        <source>%1 was rejected. None of its nodes is watched.</source>
+        <translation>%1 a été rejeté. Aucun de ses nœuds n’est surveillé.</translation>
+    </message>
+    <message>
+        <source>Reading the recording %1…</source>
+        <translation>Lecture de l’enregistrement %1…</translation>
+    </message>
+    <message>
+        <source>Open a cluster file or a recording</source>
+        <translation>Ouvrir un fichier de cluster ou un enregistrement</translation>
+    </message>
+    <message>
+        <source>Open a recording</source>
+        <translation>Ouvrir un enregistrement</translation>
+    </message>
+    <message>
+        <source>Cannot read the cluster file</source>
+        <translation>Impossible de lire le fichier de cluster</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Cannot apply the cluster file</source>
+        <translation>Impossible d’appliquer le fichier de cluster</translation>
     </message>
 </context>
 <context>
@@ -12510,42 +12556,6 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
             <numerusform>%1 – %n critique</numerusform>
             <numerusform>%1 – %n critiques</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Waiting for %1…</source>
-        <translation>En attente&#xa0;: %1…</translation>
-    </message>
-    <message>
-        <source>Cannot open the cluster file</source>
-        <translation>Impossible d’ouvrir le fichier de cluster</translation>
-    </message>
-    <message>
-        <source>%1 was rejected. None of its nodes is watched.</source>
-        <translation>%1 a été rejeté. Aucun de ses nœuds n’est surveillé.</translation>
-    </message>
-    <message>
-        <source>Reading the recording %1…</source>
-        <translation>Lecture de l’enregistrement %1…</translation>
-    </message>
-    <message>
-        <source>Open a cluster file or a recording</source>
-        <translation>Ouvrir un fichier de cluster ou un enregistrement</translation>
-    </message>
-    <message>
-        <source>Open a recording</source>
-        <translation>Ouvrir un enregistrement</translation>
-    </message>
-    <message>
-        <source>Cannot read the cluster file</source>
-        <translation>Impossible de lire le fichier de cluster</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>Cannot apply the cluster file</source>
-        <translation>Impossible d’appliquer le fichier de cluster</translation>
     </message>
 </context>
 <context>
@@ -14004,63 +14014,12 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
         <translation>&amp;Retour au tableau</translation>
     </message>
     <message>
-        <source>Show %1</source>
-        <translation>Afficher %1</translation>
-    </message>
-    <message>
-        <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
-        <translation>Afficher ou masquer&#xa0;: clic ou %1. Seul&#xa0;: double-clic ou Alt+%1.</translation>
-    </message>
-    <message>
-        <source>Show or hide: click. Alone: double-click.</source>
-        <translation>Afficher ou masquer&#xa0;: clic. Seul&#xa0;: double-clic.</translation>
-    </message>
-    <message>
-        <source>%1 over time</source>
-        <translation>%1 au fil du temps</translation>
-    </message>
-    <message>
-        <source>This is a recording: its threshold cannot be changed.</source>
-        <translation>Ceci est un enregistrement&#xa0;: son seuil n’est pas modifiable.</translation>
-    </message>
-    <message>
-        <source>A node with more goroutines than this is reported. Press Enter to set it.</source>
-        <translation>Tout nœud dépassant ce nombre de goroutines est signalé. Appuyez sur Entrée pour valider.</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1 – %2</translation>
-    </message>
-    <message>
-        <source>now</source>
-        <translation>maintenant</translation>
-    </message>
-    <message>
-        <source>No events</source>
-        <translation>Aucun événement</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n event(s)</source>
-        <translation>
-            <numerusform>%n événement</numerusform>
-            <numerusform>%n événements</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>%1 is shown</source>
         <translation>%1 est affiché</translation>
     </message>
     <message>
         <source>%1 is hidden</source>
         <translation>%1 est masqué</translation>
-    </message>
-    <message>
-        <source>No later event in this range</source>
-        <translation>Aucun événement ultérieur sur cette période</translation>
-    </message>
-    <message>
-        <source>No earlier event in this range</source>
-        <translation>Aucun événement antérieur sur cette période</translation>
     </message>
     <message>
         <source>The threshold was not changed</source>
@@ -14081,6 +14040,95 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
     <message>
         <source>goroutines, charts, graphs, metrics, latency, memory, leak, last night, threshold</source>
         <translation>goroutines, graphiques, courbes, métriques, latence, mémoire, fuite, cette nuit, seuil</translation>
+    </message>
+    <message>
+        <source>Save the visible charts</source>
+        <translation>Enregistrer les graphiques visibles</translation>
+    </message>
+    <message>
+        <source>Drag to zoom, double-click to zoom out, drag below a chart to move in time, arrow keys for the crosshair, right-click or Menu key for more.</source>
+        <translation>Glisser pour zoomer, double-clic pour dézoomer, glisser sous un graphique pour parcourir le temps, flèches pour le réticule, clic droit ou touche Menu pour plus d’options.</translation>
+    </message>
+    <message>
+        <source>Cannot save</source>
+        <translation>Impossible d’enregistrer</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Saved to %1</source>
+        <translation>Enregistré dans %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendsSide</name>
+    <message>
+        <source>Show %1</source>
+        <translation>Afficher %1</translation>
+    </message>
+    <message>
+        <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
+        <translation>Afficher ou masquer&#xa0;: clic ou %1. Seul&#xa0;: double-clic ou Alt+%1.</translation>
+    </message>
+    <message>
+        <source>Show or hide: click. Alone: double-click.</source>
+        <translation>Afficher ou masquer&#xa0;: clic. Seul&#xa0;: double-clic.</translation>
+    </message>
+    <message>
+        <source>No events</source>
+        <translation>Aucun événement</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n event(s)</source>
+        <translation>
+            <numerusform>%n événement</numerusform>
+            <numerusform>%n événements</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No later event in this range</source>
+        <translation>Aucun événement ultérieur sur cette période</translation>
+    </message>
+    <message>
+        <source>No earlier event in this range</source>
+        <translation>Aucun événement antérieur sur cette période</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nœuds</translation>
+    </message>
+    <message>
+        <source>Previous event ([ or P)</source>
+        <translation>Événement précédent ([ ou P)</translation>
+    </message>
+    <message>
+        <source>Next event (] or N)</source>
+        <translation>Événement suivant (] ou N)</translation>
+    </message>
+    <message>
+        <source>Events in this range</source>
+        <translation>Événements de cette période</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendsToolbar</name>
+    <message>
+        <source>This is a recording: its threshold cannot be changed.</source>
+        <translation>Ceci est un enregistrement&#xa0;: son seuil n’est pas modifiable.</translation>
+    </message>
+    <message>
+        <source>A node with more goroutines than this is reported. Press Enter to set it.</source>
+        <translation>Tout nœud dépassant ce nombre de goroutines est signalé. Appuyez sur Entrée pour valider.</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 – %2</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>maintenant</translation>
     </message>
     <message>
         <source>Last %1</source>
@@ -14153,38 +14201,6 @@ Un statut quelconque&#xa0;: la passerelle fonctionne, examinez le réseau ou un 
     <message>
         <source>As &amp;CSV…</source>
         <translation>En &amp;CSV…</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nœuds</translation>
-    </message>
-    <message>
-        <source>Previous event ([ or P)</source>
-        <translation>Événement précédent ([ ou P)</translation>
-    </message>
-    <message>
-        <source>Next event (] or N)</source>
-        <translation>Événement suivant (] ou N)</translation>
-    </message>
-    <message>
-        <source>Events in this range</source>
-        <translation>Événements de cette période</translation>
-    </message>
-    <message>
-        <source>Drag to zoom, double-click to zoom out, drag below a chart to move in time, arrow keys for the crosshair, right-click or Menu key for more.</source>
-        <translation>Glisser pour zoomer, double-clic pour dézoomer, glisser sous un graphique pour parcourir le temps, flèches pour le réticule, clic droit ou touche Menu pour plus d’options.</translation>
-    </message>
-    <message>
-        <source>Cannot save</source>
-        <translation>Impossible d’enregistrer</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>Saved to %1</source>
-        <translation>Enregistré dans %1</translation>
     </message>
 </context>
 <context>

@@ -791,7 +791,7 @@ Or, after mmctl auth login:</source>
     </message>
     <message>
         <source>an object such as { &quot;kind&quot;: &quot;haproxy&quot; }</source>
-        <translation>{ "kind": "haproxy" } のようなオブジェクト</translation>
+        <translation>{ &quot;kind&quot;: &quot;haproxy&quot; } のようなオブジェクト</translation>
     </message>
     <message>
         <source>%1 has no such setting; check proxy.kind</source>
@@ -10148,6 +10148,13 @@ Any status: the gateway works, so look at the network or a firewall; 000: it han
     </message>
 </context>
 <context>
+    <name>rollcall::ChartGrid</name>
+    <message>
+        <source>%1 over time</source>
+        <translation>%1の推移</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::ClusterEditor</name>
     <message>
         <source>New cluster</source>
@@ -10977,6 +10984,45 @@ Any status: the gateway works, so look at the network or a firewall; 000: it han
     <message>
         <source>%1 (not connected)</source>
         <translation>%1（未接続）</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::FileOpener</name>
+    <message>
+        <source>Waiting for %1…</source>
+        <translation>%1を待機中…</translation>
+    </message>
+    <message>
+        <source>Cannot open the cluster file</source>
+        <translation>クラスターファイルを開けません</translation>
+    </message>
+    <message>
+        <source>%1 was rejected. None of its nodes is watched.</source>
+        <translation>%1は受け付けられませんでした。このファイルのノードは監視されません。</translation>
+    </message>
+    <message>
+        <source>Reading the recording %1…</source>
+        <translation>記録%1を読み込み中…</translation>
+    </message>
+    <message>
+        <source>Open a cluster file or a recording</source>
+        <translation>クラスターファイルまたは記録を開く</translation>
+    </message>
+    <message>
+        <source>Open a recording</source>
+        <translation>記録を開く</translation>
+    </message>
+    <message>
+        <source>Cannot read the cluster file</source>
+        <translation>クラスターファイルを読み取れません</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Cannot apply the cluster file</source>
+        <translation>クラスターファイルを適用できません</translation>
     </message>
 </context>
 <context>
@@ -12302,42 +12348,6 @@ Any status: the gateway works, so look at the network or a firewall; 000: it han
         <translation>
             <numerusform>%1 – 重大%n件</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Waiting for %1…</source>
-        <translation>%1を待機中…</translation>
-    </message>
-    <message>
-        <source>Cannot open the cluster file</source>
-        <translation>クラスターファイルを開けません</translation>
-    </message>
-    <message>
-        <source>%1 was rejected. None of its nodes is watched.</source>
-        <translation>%1は受け付けられませんでした。このファイルのノードは監視されません。</translation>
-    </message>
-    <message>
-        <source>Reading the recording %1…</source>
-        <translation>記録%1を読み込み中…</translation>
-    </message>
-    <message>
-        <source>Open a cluster file or a recording</source>
-        <translation>クラスターファイルまたは記録を開く</translation>
-    </message>
-    <message>
-        <source>Open a recording</source>
-        <translation>記録を開く</translation>
-    </message>
-    <message>
-        <source>Cannot read the cluster file</source>
-        <translation>クラスターファイルを読み取れません</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Cannot apply the cluster file</source>
-        <translation>クラスターファイルを適用できません</translation>
     </message>
 </context>
 <context>
@@ -13793,62 +13803,12 @@ Any status: the gateway works, so look at the network or a firewall; 000: it han
         <translation>ボードに戻る(&amp;B)</translation>
     </message>
     <message>
-        <source>Show %1</source>
-        <translation>%1を表示</translation>
-    </message>
-    <message>
-        <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
-        <translation>表示切り替え: クリックまたは%1。単独表示: ダブルクリックまたはAlt+%1。</translation>
-    </message>
-    <message>
-        <source>Show or hide: click. Alone: double-click.</source>
-        <translation>表示切り替え: クリック。単独表示: ダブルクリック。</translation>
-    </message>
-    <message>
-        <source>%1 over time</source>
-        <translation>%1の推移</translation>
-    </message>
-    <message>
-        <source>This is a recording: its threshold cannot be changed.</source>
-        <translation>記録のしきい値は変更できません。</translation>
-    </message>
-    <message>
-        <source>A node with more goroutines than this is reported. Press Enter to set it.</source>
-        <translation>goroutine数がこの値を超えたノードを報告します。Enterキーで設定します。</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1～%2</translation>
-    </message>
-    <message>
-        <source>now</source>
-        <translation>現在</translation>
-    </message>
-    <message>
-        <source>No events</source>
-        <translation>イベントなし</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n event(s)</source>
-        <translation>
-            <numerusform>イベント%n件</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>%1 is shown</source>
         <translation>%1を表示しました</translation>
     </message>
     <message>
         <source>%1 is hidden</source>
         <translation>%1を非表示にしました</translation>
-    </message>
-    <message>
-        <source>No later event in this range</source>
-        <translation>この範囲にこれより後のイベントはありません</translation>
-    </message>
-    <message>
-        <source>No earlier event in this range</source>
-        <translation>この範囲にこれより前のイベントはありません</translation>
     </message>
     <message>
         <source>The threshold was not changed</source>
@@ -13869,6 +13829,94 @@ Any status: the gateway works, so look at the network or a firewall; 000: it han
     <message>
         <source>goroutines, charts, graphs, metrics, latency, memory, leak, last night, threshold</source>
         <translation>goroutine, ゴルーチン, チャート, グラフ, メトリクス, レイテンシ, メモリ, リーク, 昨夜, しきい値, 閾値, トレンド, trends</translation>
+    </message>
+    <message>
+        <source>Save the visible charts</source>
+        <translation>表示中のグラフを保存します</translation>
+    </message>
+    <message>
+        <source>Drag to zoom, double-click to zoom out, drag below a chart to move in time, arrow keys for the crosshair, right-click or Menu key for more.</source>
+        <translation>ドラッグで拡大、ダブルクリックで縮小、グラフの下のドラッグで期間を移動、矢印キーで十字カーソルを移動します。その他の操作は右クリックかメニューキーで表示します。</translation>
+    </message>
+    <message>
+        <source>Cannot save</source>
+        <translation>保存できません</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Saved to %1</source>
+        <translation>%1に保存しました</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendsSide</name>
+    <message>
+        <source>Show %1</source>
+        <translation>%1を表示</translation>
+    </message>
+    <message>
+        <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
+        <translation>表示切り替え: クリックまたは%1。単独表示: ダブルクリックまたはAlt+%1。</translation>
+    </message>
+    <message>
+        <source>Show or hide: click. Alone: double-click.</source>
+        <translation>表示切り替え: クリック。単独表示: ダブルクリック。</translation>
+    </message>
+    <message>
+        <source>No events</source>
+        <translation>イベントなし</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n event(s)</source>
+        <translation>
+            <numerusform>イベント%n件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No later event in this range</source>
+        <translation>この範囲にこれより後のイベントはありません</translation>
+    </message>
+    <message>
+        <source>No earlier event in this range</source>
+        <translation>この範囲にこれより前のイベントはありません</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>ノード</translation>
+    </message>
+    <message>
+        <source>Previous event ([ or P)</source>
+        <translation>前のイベント（[ またはP）</translation>
+    </message>
+    <message>
+        <source>Next event (] or N)</source>
+        <translation>次のイベント（] またはN）</translation>
+    </message>
+    <message>
+        <source>Events in this range</source>
+        <translation>この範囲のイベント</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::TrendsToolbar</name>
+    <message>
+        <source>This is a recording: its threshold cannot be changed.</source>
+        <translation>記録のしきい値は変更できません。</translation>
+    </message>
+    <message>
+        <source>A node with more goroutines than this is reported. Press Enter to set it.</source>
+        <translation>goroutine数がこの値を超えたノードを報告します。Enterキーで設定します。</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1～%2</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>現在</translation>
     </message>
     <message>
         <source>Last %1</source>
@@ -13941,38 +13989,6 @@ Any status: the gateway works, so look at the network or a firewall; 000: it han
     <message>
         <source>As &amp;CSV…</source>
         <translation>CSV形式(&amp;C)…</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>ノード</translation>
-    </message>
-    <message>
-        <source>Previous event ([ or P)</source>
-        <translation>前のイベント（[ またはP）</translation>
-    </message>
-    <message>
-        <source>Next event (] or N)</source>
-        <translation>次のイベント（] またはN）</translation>
-    </message>
-    <message>
-        <source>Events in this range</source>
-        <translation>この範囲のイベント</translation>
-    </message>
-    <message>
-        <source>Drag to zoom, double-click to zoom out, drag below a chart to move in time, arrow keys for the crosshair, right-click or Menu key for more.</source>
-        <translation>ドラッグで拡大、ダブルクリックで縮小、グラフの下のドラッグで期間を移動、矢印キーで十字カーソルを移動します。その他の操作は右クリックかメニューキーで表示します。</translation>
-    </message>
-    <message>
-        <source>Cannot save</source>
-        <translation>保存できません</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Saved to %1</source>
-        <translation>%1に保存しました</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/MainWindow.h"
 
+#include "ui/FileOpener.h"
 #include "ui/PaletteEntries.h"
 #include "ui/TrustQuestions.h"
 #include "ui/WindowActions.h"
@@ -38,6 +39,7 @@ MainWindow::MainWindow(Parts parts, QWidget *parent) : QMainWindow(parent), m_pa
 {
     installAccessibility();
     setObjectName(u"window"_s);
+    m_files = std::make_unique<FileOpener>(*this);
     Clock &clock = m_parts.clock ? *m_parts.clock : m_systemClock;
     m_timeline = qobject_cast<Timeline *>(&m_parts.clusters);
     if (!m_timeline) {
@@ -61,7 +63,7 @@ MainWindow::MainWindow(Parts parts, QWidget *parent) : QMainWindow(parent), m_pa
     connect(m_shell.get(), &Shell::findWanted, this, &MainWindow::showPalette);
     connect(&m_shell->timeBar(), &TimeBar::announced, m_announcer.get(), &Announcer::say);
     connect(&m_parts.theme, &Theme::changed, this, &MainWindow::refreshWindow);
-    connect(&m_parts.clusters, &OpenClusters::changed, this, &MainWindow::rememberOnceAsked);
+    connect(m_files.get(), &FileOpener::announced, m_announcer.get(), &Announcer::say);
     auto *tick = new QTimer(this);
     connect(tick, &QTimer::timeout, this, [this] {
         if (isVisible() && !isMinimized())
@@ -71,7 +73,6 @@ MainWindow::MainWindow(Parts parts, QWidget *parent) : QMainWindow(parent), m_pa
     tick->start(std::chrono::seconds(1));
 
     setWindowIcon(appIcon());
-    setAcceptDrops(true);
     restoreSize();
     m_shell->start();
 }
@@ -86,8 +87,8 @@ void MainWindow::addPages()
             m_shell->rail().addPage(*page);
         connect(page, &Page::announced, m_announcer.get(), &Announcer::say);
         connect(page, &Page::probeWanted, this, &MainWindow::probeNow);
-        connect(page, &Page::openWanted, this, &MainWindow::askOpenFile);
-        connect(page, &Page::editWanted, this, &MainWindow::editCluster);
+        connect(page, &Page::openWanted, m_files.get(), &FileOpener::askOpenFile);
+        connect(page, &Page::editWanted, m_files.get(), &FileOpener::editCluster);
     };
     // Pages that act on a cluster always see its present.
     const PageContext live{m_parts.clusters, m_parts.theme, m_parts.prompts};
@@ -133,8 +134,8 @@ void MainWindow::connectBoard()
     EmptyBoard &empty = m_board->emptyBoard();
     empty.setBuiltInOffered(static_cast<bool>(m_parts.tryBuiltIn));
     connect(&empty, &EmptyBoard::builtInWanted, this, [this] { m_parts.tryBuiltIn(); });
-    connect(&empty, &EmptyBoard::newWanted, this, &MainWindow::discoverCluster);
-    connect(&empty, &EmptyBoard::fileDropped, this, &MainWindow::openFile);
+    connect(&empty, &EmptyBoard::newWanted, m_files.get(), &FileOpener::discoverCluster);
+    connect(&empty, &EmptyBoard::fileDropped, m_files.get(), &FileOpener::openFile);
 }
 
 void MainWindow::restoreSize()

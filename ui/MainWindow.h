@@ -20,6 +20,7 @@ namespace rollcall {
 class Announcer;
 class BoardPage;
 class BundleSessions;
+class FileOpener;
 class GuideSessions;
 class Languages;
 class Notifications;
@@ -28,7 +29,7 @@ class Shell;
 class WindowActions;
 struct SetupMeans;
 
-/// The main window: menus, the shell with its pages, and recent clusters. Created by Application:
+/// The main window: menus, and the shell with its pages. Created by Application:
 ///
 ///     WatchedClusters clusters(watches);
 ///     Theme theme(application, settings);
@@ -74,23 +75,10 @@ public:
     explicit MainWindow(Parts parts, QWidget *parent = nullptr);
     ~MainWindow() override;
 
-    /// Opens a cluster file, immediately if its drive responds. Adds it to the recent files after its first round. If
-    /// the file is rejected, shows all its faults. Recordings open in their own window.
-    void openFile(const QString &path);
-    void openRecording(const QString &path);
-    /// The paths of recent clusters that are still readable, latest first.
-    QStringList recentFiles() const;
-
     void showPage(const QString &id);
     void showNode(ClusterKey cluster, TargetId target);
     Page *currentPage() const;
 
-    void askOpenFile();
-    void askOpenRecording();
-    void newCluster() { discoverCluster({}); }
-    /// Opens the setup, which starts with the addresses in `pasted`.
-    void discoverCluster(const QString &pasted);
-    void editCluster(ClusterKey cluster);
     /// The cluster that "close", "edit" and "pause" apply to; see Shell::currentCluster().
     ClusterKey currentCluster() const;
     /// Asks first if it is production.
@@ -100,6 +88,7 @@ public:
     void setWall(bool isWall);
     void showPalette();
     void showKeys();
+    FileOpener &files() const { return *m_files; }
     Shell &shell() { return *m_shell; }
     /// The clusters at the moment of the time strip.
     Timeline &timeline() { return *m_timeline; }
@@ -108,21 +97,16 @@ public:
 
 protected:
     void closeEvent(QCloseEvent *event) override;
-    /// Files can also be opened by dropping them on the window.
-    void dragEnterEvent(QDragEnterEvent *event) override;
-    void dropEvent(QDropEvent *event) override;
 
 private:
     void addPages();
     void connectBoard();
     void restoreSize();
     void goBack();
-    void remember(const QString &path);
-    void rememberOnceAsked(ClusterKey key);
-    void showEditor(const QString &path, const QByteArray &json);
     void refreshWindow();
 
     Parts m_parts;
+    std::unique_ptr<FileOpener> m_files;
     SystemClock m_systemClock;
     std::unique_ptr<Timeline> m_liveTimeline; ///< null for a recording, which is a timeline itself
     Timeline *m_timeline = nullptr;
@@ -131,7 +115,6 @@ private:
     BoardPage *m_board = nullptr;
     std::unique_ptr<WindowActions> m_actions;
     bool m_wasMaximized = false;
-    std::map<ClusterKey, QString> m_new; ///< opened files that are not among the recent ones yet
 };
 
 } // namespace rollcall

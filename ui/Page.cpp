@@ -39,15 +39,6 @@ Badge Page::findingsBadge(const std::vector<ClusterKey> &clusters, std::initiali
     return count == 0 ? Badge{} : Badge{QString::number(count), worst};
 }
 
-QPushButton *Page::makeButton(const QString &text, const QString &name, const QString &tip)
-{
-    auto *button = new QPushButton(text, this);
-    button->setObjectName(name);
-    button->setToolTip(tip);
-    button->setAutoDefault(true);
-    return button;
-}
-
 PageHead *Page::makeHead(const QString &backName, const QString &titleName)
 {
     QPushButton *back = makeButton(tr("← Back"), backName, tr("Back to where you came from (Escape)"));
@@ -69,6 +60,15 @@ QVBoxLayout *Page::makeBody(double spacing, double bottom)
     body->setSpacing(m_theme.unit(spacing));
     layout->addLayout(body, 1);
     return body;
+}
+
+QPushButton *Page::makeButton(QWidget *parent, const QString &text, const QString &name, const QString &tip)
+{
+    auto *button = new QPushButton(text, parent);
+    button->setObjectName(name);
+    button->setToolTip(tip);
+    button->setAutoDefault(true);
+    return button;
 }
 
 } // namespace rollcall

@@ -97,6 +97,8 @@ public:
     /// The least height, so that the shell only scrolls a page that cannot shrink any more.
     int heightForWidth(int width) const override;
 
+    static QPushButton *makeButton(QWidget *parent, const QString &text, const QString &name, const QString &tip);
+
 Q_SIGNALS:
     void wanted(const rollcall::Link &link);
     void nodeWanted(rollcall::ClusterKey cluster, rollcall::TargetId target);
@@ -111,7 +113,10 @@ protected:
     /// Counts the findings with these codes.
     Badge findingsBadge(const std::vector<ClusterKey> &clusters, std::initializer_list<Code> codes) const;
     /// Creates a button for the page's header, which also reacts to Enter. `name` is its object name.
-    QPushButton *makeButton(const QString &text, const QString &name, const QString &tip);
+    QPushButton *makeButton(const QString &text, const QString &name, const QString &tip)
+    {
+        return makeButton(this, text, name, tip);
+    }
     /// Creates the page's header. The arguments are the object names of its back button and title.
     PageHead *makeHead(const QString &backName, const QString &titleName);
     /// Creates the notices at the top of the page, and returns the layout below them. `spacing` and the `bottom` margin

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/PaletteEntries.h"
 
+#include "ui/FileOpener.h"
 #include "ui/MainWindow.h"
 #include "ui/models/Words.h"
 #include "ui/pages/SettingsPage.h"
@@ -81,9 +82,9 @@ std::vector<CommandPalette::Entry> paletteEntries(MainWindow &window, const QLis
             root.children = menu.actions();
         addExtras(entries, withoutMnemonic(menu.title), root);
     }
-    for (const QString &path : window.recentFiles())
+    for (const QString &path : window.files().recentFiles())
         entries.push_back({QFileInfo(path).fileName(), CommandPalette::tr("open %1").arg(path), std::nullopt,
-                           [&window, path] { window.openFile(path); }});
+                           [&window, path] { window.files().openFile(path); }});
     return entries;
 }
 

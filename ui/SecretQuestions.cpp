@@ -3,6 +3,7 @@
 #include "ui/SecretQuestions.h"
 
 #include "health/wording/Wording.h"
+#include "ui/FileOpener.h"
 #include "ui/MainWindow.h"
 #include "ui/dialogs/KeychainDialog.h"
 #include "ui/dialogs/SecretDialog.h"
@@ -16,7 +17,7 @@ using namespace Qt::StringLiterals;
 SecretQuestions::SecretQuestions(MainWindow &window)
     : QObject(&window),
       m_window(window),
-      m_secrets(window.parts().clusters, *window.parts().secrets, [&window] { return window.recentFiles(); })
+      m_secrets(window.parts().clusters, *window.parts().secrets, [&window] { return window.files().recentFiles(); })
 {
     connect(&m_secrets.vault(), &SecretVault::changed, this, [this](const QString &name) { m_settled << name; });
     connect(&m_secrets.vault(), &SecretVault::wanted, this, [this](const QString &name) {
@@ -86,7 +87,7 @@ void SecretQuestions::forget(ClusterKey cluster)
     QStringList names = m_secrets.names(cluster);
     for (const QString &shared : m_secrets.usedElsewhere(cluster))
         names.removeAll(shared);
-    QStringList recent = m_window.recentFiles();
+    QStringList recent = m_window.files().recentFiles();
     recent.removeAll(parts.clusters.path(cluster));
     parts.settings.setValue(u"recent/files"_s, recent);
     parts.clusters.close(cluster);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/WindowActions.h"
 
+#include "ui/FileOpener.h"
 #include "ui/MainWindow.h"
 #include "ui/SecretQuestions.h"
 #include "ui/dialogs/RecordingDialog.h"
@@ -49,21 +50,22 @@ void WindowActions::makeFile()
     QMenu *menu = m_window.menuBar()->addMenu(tr("&File"));
     const bool opensClusters = m_window.parts().opensClusters;
     if (opensClusters) {
-        connect(add(menu, u"new"_s, tr("&New Cluster…"), {QKeySequence::New}), &QAction::triggered, &m_window,
-                &MainWindow::newCluster);
-        connect(add(menu, u"open"_s, tr("&Open…"), {QKeySequence::Open}), &QAction::triggered, &m_window,
-                &MainWindow::askOpenFile);
+        connect(add(menu, u"new"_s, tr("&New Cluster…"), {QKeySequence::New}), &QAction::triggered, &m_window.files(),
+                &FileOpener::newCluster);
+        connect(add(menu, u"open"_s, tr("&Open…"), {QKeySequence::Open}), &QAction::triggered, &m_window.files(),
+                &FileOpener::askOpenFile);
     }
     if (m_window.parts().openRecording) {
         connect(add(menu, u"openRecording"_s, tr("Open Recor&ding…"), {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O)}),
-                &QAction::triggered, &m_window, &MainWindow::askOpenRecording);
+                &QAction::triggered, &m_window.files(), &FileOpener::askOpenRecording);
     }
     if (opensClusters) {
         m_recent = menu->addMenu(tr("Open &Recent"));
         connect(m_recent, &QMenu::aboutToShow, this, &WindowActions::fillRecent);
         menu->addSeparator();
         m_edit = add(menu, u"edit"_s, tr("&Edit Cluster File…"), {QKeySequence(Qt::CTRL | Qt::Key_E)});
-        connect(m_edit, &QAction::triggered, &m_window, [this] { m_window.editCluster(m_window.currentCluster()); });
+        connect(m_edit, &QAction::triggered, &m_window,
+                [this] { m_window.files().editCluster(m_window.currentCluster()); });
         if (m_window.parts().secrets) {
             auto *questions = new SecretQuestions(m_window);
             QAction *manage = add(menu, u"secrets"_s, tr("&Secrets…"), {});
@@ -295,10 +297,10 @@ void WindowActions::fillExtra(QMenu *menu, const std::vector<ExtraAction> &actio
 void WindowActions::fillRecent()
 {
     m_recent->clear();
-    const QStringList paths = m_window.recentFiles();
+    const QStringList paths = m_window.files().recentFiles();
     for (const QString &path : paths) {
         QAction *action = m_recent->addAction(QFileInfo(path).fileName() + u"  –  " + QFileInfo(path).path());
-        connect(action, &QAction::triggered, &m_window, [this, path] { m_window.openFile(path); });
+        connect(action, &QAction::triggered, &m_window, [this, path] { m_window.files().openFile(path); });
     }
     if (paths.isEmpty())
         m_recent->addAction(tr("No recent clusters"))->setEnabled(false);

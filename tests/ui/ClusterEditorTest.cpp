@@ -7,6 +7,7 @@
 #include "platform/SystemClock.h"
 #include "secrets/SecretVault.h"
 #include "support/WaitFor.h"
+#include "ui/FileOpener.h"
 #include "ui/dialogs/ClusterEditor.h"
 #include "ui/models/WatchedClusters.h"
 #include "watch/Watches.h"
@@ -199,7 +200,7 @@ protected:
         EXPECT_TRUE(saveFile(path, text.arg(name).arg(server.serverPort()).toUtf8()));
         EXPECT_TRUE(!isAgreed || watched.agreeToOwnChange(path, {}));
         prompts.confirms = false;
-        main.openFile(path);
+        main.files().openFile(path);
         settle();
         prompts.confirms = true;
         return path;
@@ -233,7 +234,7 @@ TEST_F(WindowSecretsTest, AnEditDoesNotAgreeToASecretThatAStrangerPlanted)
     prompts.confirms = false;
     for (const QByteArray &planted : {dormant.toJson(), QByteArray(active + ',')}) {
         ASSERT_TRUE(saveFile(path, planted));
-        main.editCluster(key);
+        main.files().editCluster(key);
         settle();
         auto *editor = topLevel<QDialog>(u"clusterEditor"_s);
         ASSERT_NE(editor, nullptr);

@@ -3,6 +3,7 @@
 #include "WindowFixture.h"
 
 #include "ui/CommandPalette.h"
+#include "ui/FileOpener.h"
 #include "ui/dialogs/ClusterEditor.h"
 
 #include <QComboBox>
@@ -72,24 +73,24 @@ TEST_F(MainWindowTest, OpensAFileAndRemembersIt)
 {
     const QString path = write(u"small.json"_s, smallFile());
     prompts.filesToOpen.push_back(path);
-    window().askOpenFile();
+    window().files().askOpenFile();
     EXPECT_EQ(model().tileCount(), 2);
-    EXPECT_EQ(window().recentFiles(), QStringList{path});
-    window().openFile(path);
+    EXPECT_EQ(window().files().recentFiles(), QStringList{path});
+    window().files().openFile(path);
     EXPECT_EQ(clusters.keys().size(), 1U);
     QFile::remove(path);
-    EXPECT_EQ(window().recentFiles(), QStringList());
+    EXPECT_EQ(window().files().recentFiles(), QStringList());
 }
 
 TEST_F(MainWindowTest, ARefusedFileIsShownWithAllItsFaults)
 {
     const QString path = write(u"bad.json"_s, "{ \"schema\": 1,\n \"name\": \"x\", \"intervall\": \"1s\",\n"
                                               " \"nodes\": [ { \"name\": \"a\", \"url\": \"nowhere\" } ] }");
-    window().openFile(path);
+    window().files().openFile(path);
     ASSERT_EQ(prompts.errors.size(), 1U);
     EXPECT_THAT(prompts.errors[0].details.toStdString(), testing::HasSubstr("bad.json:2:15: intervall: "));
     EXPECT_THAT(prompts.errors[0].details.toStdString(), testing::HasSubstr("bad.json:3:"));
-    EXPECT_EQ(window().recentFiles(), QStringList());
+    EXPECT_EQ(window().files().recentFiles(), QStringList());
 }
 
 TEST_F(MainWindowTest, ClosesTheClusterOfTheCurrentTile)
@@ -221,8 +222,8 @@ TEST_F(MainWindowTest, TextIsEnlargedAndThemesChangeLive)
 TEST_F(MainWindowTest, TheEditorKeepsOtherKeysAndReloads)
 {
     const QString path = write(u"small.json"_s, smallFile());
-    window().openFile(path);
-    window().editCluster(clusters.keys()[0]);
+    window().files().openFile(path);
+    window().files().editCluster(clusters.keys()[0]);
     settle();
     in<QLineEdit>(editor(), "name").setText(u"renamed"_s);
     in<QPushButton>(editor(), "save").click();
@@ -237,8 +238,8 @@ TEST_F(MainWindowTest, TheEditorKeepsOtherKeysAndReloads)
 TEST_F(MainWindowTest, TheEditorAsksBeforeItOverwritesSomeoneElsesChange)
 {
     const QString path = write(u"small.json"_s, smallFile());
-    window().openFile(path);
-    window().editCluster(clusters.keys()[0]);
+    window().files().openFile(path);
+    window().files().editCluster(clusters.keys()[0]);
     settle();
     write(u"small.json"_s, smallFile() + "\n\n");
     prompts.confirms = false;
@@ -254,8 +255,8 @@ TEST_F(MainWindowTest, TheEditorAsksBeforeItOverwritesSomeoneElsesChange)
 TEST_F(MainWindowTest, TheJsonTabMarksLinesAndCannotBeLeftBroken)
 {
     const QString path = write(u"small.json"_s, smallFile());
-    window().openFile(path);
-    window().editCluster(clusters.keys()[0]);
+    window().files().openFile(path);
+    window().files().editCluster(clusters.keys()[0]);
     settle();
     auto &tabs = *editor().findChild<QTabWidget *>();
     auto &text = in<QPlainTextEdit>(editor(), "json");

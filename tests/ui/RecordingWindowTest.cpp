@@ -4,6 +4,7 @@
 
 #include "support/RecordingMaker.h"
 #include "support/WaitFor.h"
+#include "ui/FileOpener.h"
 #include "ui/Recordings.h"
 #include "ui/WindowActions.h"
 #include "ui/charts/TimeChart.h"
@@ -321,22 +322,22 @@ TEST_F(RecordingWindowTest, FitsAtTwiceTheSize)
 TEST_F(RecordingWindowTest, OpensByTheMenuAndLooksLikeOne)
 {
     prompts.filesToOpen = {*s_path, *s_path, *s_path};
-    window().askOpenRecording();
-    window().openRecording(*s_path); // while that is still being read
+    window().files().askOpenRecording();
+    window().files().openRecording(*s_path); // while that is still being read
     ASSERT_TRUE(waitFor([this] { return recordings.windows().size() == 1; }));
     // The usual dialog knows one, too; and it is not opened twice.
     int shown = 0;
     QObject::connect(&recordings, &Recordings::opened, &recordings, [&] { ++shown; });
-    window().askOpenFile();
+    window().files().askOpenFile();
     EXPECT_EQ(shown, 1);
     EXPECT_EQ(recordings.windows().size(), 1U);
     EXPECT_TRUE(clusters.keys().empty());
-    EXPECT_TRUE(window().recentFiles().isEmpty());
+    EXPECT_TRUE(window().files().recentFiles().isEmpty());
     opened().window().close();
     settle();
     EXPECT_TRUE(recordings.windows().empty());
     EXPECT_TRUE(window().isVisible());
-    window().askOpenFile();
+    window().files().askOpenFile();
     EXPECT_TRUE(waitFor([this] { return recordings.windows().size() == 1; }));
     action("close").trigger();
     settle();
@@ -380,7 +381,7 @@ TEST_F(RecordingWindowTest, SaysInWordsWhyNothingOpens)
     QSqlDatabase::removeDatabase(u"newer"_s);
     int expected = 0;
     for (const QString &path : {damaged, empty, newer, scratch.filePath(u"none.recording"_s)}) {
-        window().openRecording(path);
+        window().files().openRecording(path);
         ++expected;
         ASSERT_TRUE(waitFor([&] { return refused == expected; })) << path.toStdString();
         ASSERT_EQ(static_cast<int>(prompts.errors.size()), expected);

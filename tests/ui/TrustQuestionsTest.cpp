@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "WindowFixture.h"
 #include "trust/Agreements.h"
+#include "ui/FileOpener.h"
 
 #include "ui/shell/Shell.h"
 #include "ui/widgets/NoticeBar.h"
@@ -124,7 +125,7 @@ TEST_F(TrustQuestionsTest, ARecordingAsksNothing)
 TEST_F(TrustQuestionsTest, WhatIsWrittenInTheWindowCountsAsAgreed)
 {
     prompts.filesToSave = {scratch.filePath(u"new.json"_s)};
-    window().newCluster();
+    window().files().newCluster();
     settle();
     auto *editor = topLevel<QDialog>(u"clusterEditor"_s);
     ASSERT_NE(editor, nullptr);

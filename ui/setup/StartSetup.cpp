@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/setup/StartSetup.h"
 
+#include "ui/FileOpener.h"
 #include "ui/MainWindow.h"
 #include "ui/setup/SetupDialog.h"
 
@@ -23,7 +24,7 @@ SetupDialog *startSetup(MainWindow &window)
     QObject::connect(dialog, &SetupDialog::saved, &window, [&window](const QString &path) {
         const Result<void> kept = window.parts().clusters.agreeToOwnChange(path, std::nullopt);
         Q_UNUSED(kept) // on failure, the user is asked to agree again
-        window.openFile(path);
+        window.files().openFile(path);
     });
     dialog->open();
     return dialog;

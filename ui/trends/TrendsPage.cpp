@@ -2,23 +2,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/trends/TrendsPage.h"
 
+#include "base/Utc.h"
+#include "platform/SavedFile.h"
 #include "ui/charts/TimeChart.h"
-#include "ui/charts/TrendContent.h"
+#include "ui/models/Timeline.h"
 #include "ui/models/Words.h"
+#include "ui/trends/ChartGrid.h"
+#include "ui/trends/TrendsSide.h"
 #include "ui/widgets/NoticeBar.h"
 #include "ui/widgets/PageHead.h"
 #include "ui/widgets/WrappedLabel.h"
 
-#include <QButtonGroup>
+#include <QBuffer>
 #include <QKeyEvent>
 #include <QLabel>
-#include <QListWidget>
+#include <QMenu>
 #include <QPushButton>
-#include <QScrollArea>
-#include <QSpinBox>
 #include <QStackedLayout>
-#include <QTimer>
-#include <QToolButton>
 #include <QVBoxLayout>
 
 namespace rollcall {
@@ -29,9 +29,10 @@ TrendsPage::TrendsPage(const PageContext &context, QWidget *parent) : Page(conte
 {
     QVBoxLayout *body = makeBody(1, 1);
     m_head = makeHead(u"trendsBoard"_s, u"trendsHeading"_s);
-    m_head->addAction(makeRanges());
+    m_tools = new TrendsToolbar(m_model, m_clusters, m_theme, this);
+    m_head->addAction(m_tools->ranges());
     body->addWidget(m_head);
-    body->addWidget(makeTools());
+    body->addWidget(m_tools);
 
     auto *stage = new QWidget(this);
     m_stack = new QStackedLayout(stage);
@@ -40,29 +41,23 @@ TrendsPage::TrendsPage(const PageContext &context, QWidget *parent) : Page(conte
     auto *line = new QHBoxLayout(split);
     line->setContentsMargins(0, 0, 0, 0);
     line->setSpacing(m_theme.unit(1.5));
-    m_scroll = new QScrollArea(split);
-    m_scroll->setFrameShape(QFrame::NoFrame);
-    m_scroll->setWidgetResizable(true);
-    m_scroll->setFocusPolicy(Qt::NoFocus);
-    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_content = new QWidget(m_scroll);
-    m_column = new QVBoxLayout(m_content);
-    m_column->setContentsMargins(0, 0, 0, 0);
-    m_column->setSpacing(m_theme.unit(1));
-    m_scroll->setWidget(m_content);
-    m_scroll->viewport()->setAutoFillBackground(false);
-    m_content->setAutoFillBackground(false);
-    line->addWidget(makeSide());
-    line->addWidget(m_scroll, 1);
+    m_grid = new ChartGrid(m_model, m_clusters, m_theme, split);
+    m_side = new TrendsSide(m_model, m_theme, split);
+    line->addWidget(m_side);
+    line->addWidget(m_grid, 1);
     m_stack->addWidget(split);
     body->addWidget(stage, 1);
     body->addWidget(makeHint());
 
     connect(&m_model, &TrendsModel::changed, this, &TrendsPage::showContents);
     connect(&m_model, &TrendsModel::chartsChanged, this, &TrendsPage::showCharts);
-    connect(&m_model, &TrendsModel::targetsChanged, this, &TrendsPage::showNodes);
+    connect(&m_model, &TrendsModel::targetsChanged, m_side, &TrendsSide::showNodes);
     connect(&m_model, &TrendsModel::rangeChanged, this, &TrendsPage::showRange);
-    connect(&m_model, &TrendsModel::crosshairChanged, this, &TrendsPage::showCrosshair);
+    connect(&m_model, &TrendsModel::targetsChanged, this, &TrendsPage::showContents);
+    connect(m_tools, &TrendsToolbar::thresholdWanted, this, &TrendsPage::askThreshold);
+    connect(m_tools, &TrendsToolbar::exportWanted, this, &TrendsPage::askExport);
+    connect(m_side, &TrendsSide::announced, this, &Page::announced);
+    connect(m_grid, &ChartGrid::chartAdded, this, &TrendsPage::connectChart);
     connect(&m_clusters, &OpenClusters::changed, this, [this](ClusterKey key) {
         if (key == m_cluster && isVisible())
             refresh();
@@ -85,13 +80,12 @@ void TrendsPage::showCluster(ClusterKey cluster)
 
 void TrendsPage::entered()
 {
-    if (std::ssize(m_nodes) < m_model.targets().size())
-        addNodes();
+    m_side->completeNodes();
     refresh();
-    if (m_charts.empty())
+    if (charts().empty())
         m_emptyAction->setFocus();
     else
-        m_charts.front()->setFocus(Qt::TabFocusReason);
+        charts().front()->setFocus(Qt::TabFocusReason);
 }
 
 void TrendsPage::reveal(const Link &link)
@@ -144,13 +138,13 @@ void TrendsPage::showStage()
             notices << m_model.trouble();
     }
     m_notices->setNotices(notices);
-    m_ranges->setVisible(hasData);
+    m_tools->ranges()->setVisible(hasData);
     m_tools->setVisible(hasData);
     showHint();
     const bool hadFocus = m_emptyAction->hasFocus();
     m_stack->setCurrentIndex(hasData ? 1 : 0);
-    if (hasData && hadFocus && !m_charts.empty())
-        m_charts.front()->setFocus(Qt::OtherFocusReason);
+    if (hasData && hadFocus && !charts().empty())
+        charts().front()->setFocus(Qt::OtherFocusReason);
     QString title;
     QString text;
     switch (stage) {
@@ -179,161 +173,38 @@ void TrendsPage::showStage()
                                                                   : tr("&Back to the board"));
 }
 
-void TrendsPage::showNodes()
+const std::vector<TimeChart *> &TrendsPage::charts() const
 {
-    for (QToolButton *button : m_nodes)
-        button->deleteLater();
-    m_nodes.clear();
-    addNodes();
+    return m_grid->charts();
 }
 
-/// Some at a time, because a thousand buttons would hold up the click that opens the page.
-void TrendsPage::addNodes()
+void TrendsPage::connectChart(TimeChart *chart)
 {
-    const QStringList &targets = m_model.targets();
-    const bool isFirst = m_nodes.empty();
-    const qsizetype end = std::min<qsizetype>(targets.size(), std::ssize(m_nodes) + 64);
-    if (end < targets.size() && isVisible())
-        QTimer::singleShot(std::chrono::milliseconds(50), this, &TrendsPage::addNodes);
-    m_nodeColumn->setEnabled(false); // or each show() would lay out all buttons again
-    for (qsizetype i = std::ssize(m_nodes); i < end; ++i) {
-        auto *button = new QToolButton(m_nodeBox);
-        const QString name = targets[i];
-        const QString shown = Wording::plain(name, 60);
-        button->setObjectName(u"trendNode%1"_s.arg(i + 1));
-        button->setText(
-            u' ' + button->fontMetrics().elidedText(shown, Qt::ElideMiddle, m_theme.unit(14)).replace(u'&', u"&&"_s));
-        button->setAccessibleName(tr("Show %1").arg(shown));
-        const QString keys = i < 9 ? tr("Show or hide: click or %1. Alone: double-click or Alt+%1.").arg(i + 1)
-                                   : tr("Show or hide: click. Alone: double-click.");
-        button->setToolTip(u"<qt><b>" % shown.toHtmlEscaped() % u"</b><br>" % keys % u"</qt>");
-        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-        button->setCheckable(true);
-        button->setFocusPolicy(Qt::StrongFocus);
-        button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-        button->installEventFilter(this);
-        connect(button, &QToolButton::clicked, this, [this, name] { m_model.toggle(name); });
-        m_nodeColumn->insertWidget(static_cast<int>(i), button);
-        button->show();
-        m_nodes.push_back(button);
-    }
-    m_nodeColumn->setEnabled(true);
-    m_nodeColumn->activate();
-    if (!isFirst && end < targets.size())
-        return; // these go through all buttons
-    restyle();
-    showContents();
-}
-
-TimeChart *TrendsPage::makeChart()
-{
-    auto *chart = new TimeChart(m_theme, m_content);
     chart->installEventFilter(this);
-    connect(chart, &TimeChart::zoomWanted, this, [this](qint64 from, qint64 to) { m_model.zoom({from, to}); });
-    connect(chart, &TimeChart::backWanted, &m_model, &TrendsModel::zoomBack);
-    connect(chart, &TimeChart::panWanted, &m_model, &TrendsModel::pan);
-    connect(chart, &TimeChart::crosshairWanted, &m_model, &TrendsModel::setCrosshair);
     connect(chart, &TimeChart::thresholdWanted, this, &TrendsPage::askThreshold);
     connect(chart, &TimeChart::menuWanted, this,
             [this, chart](const QPoint &place, std::optional<int> value) { showMenu(place, *chart, value); });
     chart->setAccessibleDescription(gestures());
-    connect(chart, &TimeChart::columnsChanged, this, [this, chart] { m_model.setColumns(chart->columns()); });
-    m_column->addWidget(chart, 1);
-    chart->show();
-    return chart;
 }
 
 void TrendsPage::showCharts()
 {
-    m_shown.clear();
-    for (const TrendChart &chart : m_model.charts()) {
-        if (chart.isShown)
-            m_shown.push_back(chart);
-    }
-    while (m_charts.size() > m_shown.size()) {
-        delete m_charts.back();
-        m_charts.pop_back();
-    }
-    while (m_charts.size() < m_shown.size())
-        m_charts.push_back(makeChart());
-    for (std::size_t i = 0; i < m_shown.size(); ++i) {
-        m_charts[i]->setObjectName(u"trend_"_s + m_shown[i].id);
-        m_charts[i]->setAccessibleName(tr("%1 over time").arg(m_shown[i].title));
-    }
-    fillChartMenu();
+    m_grid->showCharts();
+    m_tools->fillChartMenu();
+    showContents();
+}
+
+void TrendsPage::showRange()
+{
+    m_tools->showRange();
     showContents();
 }
 
 void TrendsPage::showContents()
 {
     showStage();
-    const QStringList &targets = m_model.targets();
-    for (std::size_t i = 0; i < m_nodes.size() && static_cast<qsizetype>(i) < targets.size(); ++i)
-        m_nodes[i]->setChecked(m_model.isVisible(targets[static_cast<qsizetype>(i)]));
-    bool hasThreshold = false;
-    for (std::size_t i = 0; i < m_charts.size() && i < m_shown.size(); ++i) {
-        ChartContent content = trendOutlook(m_model, m_shown[i], m_theme.colours());
-        content.isThresholdFixed = m_clusters.isRecorded();
-        hasThreshold = hasThreshold || content.hasThreshold;
-        m_charts[i]->setContent(content);
-    }
-    m_thresholdBox->setVisible(hasThreshold);
-    m_thresholdBox->setEnabled(!m_clusters.isRecorded());
-    for (QWidget *field : m_thresholdBox->findChildren<QWidget *>())
-        field->setToolTip(m_clusters.isRecorded()
-                              ? tr("This is a recording: its threshold cannot be changed.")
-                              : tr("A node with more goroutines than this is reported. Press Enter to set it."));
-    if (!m_threshold->hasFocus())
-        m_threshold->setValue(m_model.threshold().value_or(0));
-    showEvents();
-    showCrosshair();
-}
-
-void TrendsPage::showRange()
-{
-    const TrendRange &range = m_model.range();
-    for (QAbstractButton *button : m_spans->buttons()) {
-        // An exclusive group always keeps one button checked, but after a zoom none applies.
-        m_spans->setExclusive(false);
-        button->setChecked(m_model.span() == TrendsModel::spans()[static_cast<std::size_t>(m_spans->id(button))]);
-    }
-    m_spans->setExclusive(m_model.span() != 0);
-    m_back->setEnabled(m_model.canZoomBack());
-    m_now->setEnabled(!m_model.followsNow());
-    const bool isToNow = m_model.followsNow() && !m_clusters.isRecorded();
-    m_when->setSentence(
-        range.span() > 0
-            ? tr("%1 to %2").arg(trends::momentText(range.from), isToNow ? tr("now") : trends::momentText(range.to))
-            : QString());
-    showContents();
-}
-
-void TrendsPage::showEvents()
-{
-    const std::vector<HistoryEvent> &events = m_model.events();
-    const QDate today = QDateTime::fromMSecsSinceEpoch(m_model.utcNow()).date();
-    QStringList texts;
-    for (const HistoryEvent &event : events)
-        texts << words::moment(QDateTime::fromMSecsSinceEpoch(event.at), today) + u'\n' + trends::eventText(event);
-    bool isSame = texts.size() == m_events->count();
-    for (int i = 0; isSame && i < m_events->count(); ++i)
-        isSame = m_events->item(i)->text() == texts[i];
-    if (isSame)
-        return;
-    m_events->clear();
-    m_events->addItems(texts);
-    for (int i = 0; i < m_events->count(); ++i)
-        m_events->item(i)->setToolTip(
-            u"<qt>" % words::fullMoment(QDateTime::fromMSecsSinceEpoch(events[static_cast<std::size_t>(i)].at)) %
-            u"<br>" % trends::eventText(events[static_cast<std::size_t>(i)]).toHtmlEscaped() % u"</qt>");
-    m_eventsTitle->setText(texts.isEmpty() ? tr("No events") : tr("%n event(s)", nullptr, m_events->count()));
-}
-
-void TrendsPage::showCrosshair()
-{
-    const std::optional<qint64> at = m_model.crosshair();
-    for (std::size_t i = 0; i < m_charts.size() && i < m_shown.size(); ++i)
-        m_charts[i]->setCrosshair(at, trendReadings(m_model, m_shown[i], at));
+    m_side->showContents();
+    m_tools->showThreshold(m_grid->showContents());
 }
 
 bool TrendsPage::eventFilter(QObject *watched, QEvent *event)
@@ -341,18 +212,7 @@ bool TrendsPage::eventFilter(QObject *watched, QEvent *event)
     // Otherwise the arrow keys would scroll or move the focus before the page sees them.
     if (event->type() == QEvent::KeyPress && qobject_cast<TimeChart *>(watched) != nullptr)
         return takeKey(static_cast<QKeyEvent *>(event));
-    const auto *button = qobject_cast<QToolButton *>(watched);
-    const auto found = std::find(m_nodes.begin(), m_nodes.end(), button);
-    if (button == nullptr || found == m_nodes.end())
-        return Page::eventFilter(watched, event);
-    const QString target = m_model.targets()[found - m_nodes.begin()];
-    const bool isShiftClick = event->type() == QEvent::MouseButtonPress &&
-                              static_cast<QMouseEvent *>(event)->modifiers().testFlag(Qt::ShiftModifier);
-    if (event->type() == QEvent::MouseButtonDblClick || isShiftClick) {
-        m_model.isolate(target);
-        return true;
-    }
-    return false;
+    return Page::eventFilter(watched, event);
 }
 
 void TrendsPage::resizeEvent(QResizeEvent *event)
@@ -407,11 +267,11 @@ bool TrendsPage::takeKey(QKeyEvent *event)
         return true;
     case Qt::Key_BracketLeft:
     case Qt::Key_P:
-        jump(-1);
+        m_side->jump(-1);
         return true;
     case Qt::Key_BracketRight:
     case Qt::Key_N:
-        jump(1);
+        m_side->jump(1);
         return true;
     default:
         return false;
@@ -423,19 +283,6 @@ void TrendsPage::moveCrosshair(int columns)
     m_model.moveCrosshair(columns);
     if (m_model.crosshair())
         Q_EMIT announced(m_model.readOut(*m_model.crosshair()));
-}
-
-void TrendsPage::jump(int direction)
-{
-    const std::optional<HistoryEvent> event = m_model.jump(direction);
-    if (!event) {
-        Q_EMIT announced(direction > 0 ? tr("No later event in this range") : tr("No earlier event in this range"));
-        return;
-    }
-    const auto &all = m_model.events();
-    const auto place = std::find(all.begin(), all.end(), *event) - all.begin();
-    m_events->setCurrentRow(static_cast<int>(place));
-    Q_EMIT announced(trends::momentText(event->at) + u": " + trends::eventText(*event));
 }
 
 void TrendsPage::askThreshold(int threshold)
@@ -455,7 +302,7 @@ void TrendsPage::askThreshold(int threshold)
     };
     const ClusterStatePtr state = m_clusters.state(cluster);
     // Line and field keep the current value until the change is confirmed.
-    m_threshold->setValue(m_model.threshold().value_or(0));
+    m_tools->resetThreshold();
     if (state->file->environment != ClusterFile::Environment::Production)
         return set();
     Prompts::Confirmation question;
@@ -464,6 +311,171 @@ void TrendsPage::askThreshold(int threshold)
                         .arg(Wording::plain(state->file->name, 60), words::count(threshold));
     question.confirm = tr("Set to %1").arg(words::count(threshold));
     m_prompts.confirm(this, question, set);
+}
+
+QString TrendsPage::gestures()
+{
+    return tr("Drag to zoom, double-click to zoom out, drag below a chart to move in time, arrow keys for the "
+              "crosshair, right-click or Menu key for more.");
+}
+
+QWidget *TrendsPage::makeHint()
+{
+    m_hint = new WrappedLabel(1, this);
+    m_hint->setObjectName(u"trendsHint"_s);
+    m_hint->setMinimumWidth(m_theme.unit(10));
+    m_hint->setSentence(gestures());
+    return m_hint;
+}
+
+/// Hidden if it would take space from the charts.
+void TrendsPage::showHint()
+{
+    m_hint->setVisible(m_model.stage() == TrendsModel::Stage::Data && height() >= m_theme.unit(64));
+}
+
+QWidget *TrendsPage::makeEmpty()
+{
+    auto *empty = new QWidget(this);
+    auto *outer = new QVBoxLayout(empty);
+    auto *column = new QVBoxLayout;
+    column->setSpacing(m_theme.unit(1.5));
+    m_emptyTitle = new QLabel(empty);
+    m_emptyTitle->setObjectName(u"trendsEmptyTitle"_s);
+    m_emptyTitle->setAlignment(Qt::AlignHCenter);
+    m_emptyText = new QLabel(empty);
+    m_emptyText->setObjectName(u"trendsEmptyText"_s);
+    m_emptyText->setTextFormat(Qt::PlainText);
+    m_emptyText->setWordWrap(true);
+    m_emptyText->setAlignment(Qt::AlignHCenter);
+    m_emptyAction = makeButton({}, u"trendsEmptyAction"_s, {});
+    connect(m_emptyAction, &QPushButton::clicked, this, [this] {
+        if (m_model.stage() == TrendsModel::Stage::NoCluster)
+            Q_EMIT openWanted();
+        else
+            Q_EMIT wanted({u"board"_s});
+    });
+    column->addWidget(m_emptyTitle);
+    column->addWidget(m_emptyText, 0, Qt::AlignHCenter);
+    column->addWidget(m_emptyAction, 0, Qt::AlignHCenter);
+    outer->addStretch(2);
+    outer->addLayout(column);
+    outer->addStretch(3);
+    return empty;
+}
+
+void TrendsPage::restyle()
+{
+    m_emptyTitle->setFont(m_theme.font(Theme::Text::Display, true));
+    m_emptyText->setFixedWidth(m_theme.unit(60));
+    m_emptyAction->setMinimumHeight(m_theme.unit(4.5));
+    m_emptyAction->setMinimumWidth(m_theme.unit(22));
+    QPalette faint = palette();
+    faint.setColor(QPalette::WindowText, m_theme.colours().secondary);
+    m_tools->restyle(faint);
+    m_hint->setPalette(faint);
+    m_hint->setFont(m_theme.font(Theme::Text::Caption));
+    m_hint->updateGeometry();
+    m_emptyText->setPalette(faint);
+    m_side->restyle();
+    showContents();
+}
+
+void TrendsPage::askExport(Format format)
+{
+    if (m_model.stage() != TrendsModel::Stage::Data)
+        return;
+    QString name = m_clusters.state(m_cluster)->file->name;
+    for (QChar &c : name) {
+        if (!c.isLetterOrNumber() && c != u'-')
+            c = u'_';
+    }
+    const QString suffix = format == Format::Png ? u"png"_s : format == Format::Svg ? u"svg"_s : u"csv"_s;
+    const QString day = QDateTime::fromMSecsSinceEpoch(m_model.range().to).toString(u"yyyy-MM-dd-HHmm"_s);
+    m_prompts.askSaveFile(this, tr("Save the visible charts"), u"%1-%2.%3"_s.arg(name, day, suffix),
+                          [this, format](const QString &path) {
+                              if (!path.isEmpty())
+                                  writeExport(format, path);
+                          });
+}
+
+void TrendsPage::writeExport(Format format, const QString &path)
+{
+    QByteArray bytes;
+    QBuffer buffer(&bytes);
+    buffer.open(QIODevice::WriteOnly);
+    if (format == Format::Csv) {
+        buffer.write(m_model.csv().toUtf8());
+    } else if (format == Format::Png) {
+        m_grid->writePng(buffer);
+    } else {
+        m_grid->writeSvg(buffer, m_head->title());
+    }
+    if (const Result<void> saved = saveFile(path, bytes); !saved) {
+        m_prompts.showError(this, tr("Cannot save"), tr("%1: %2").arg(path, saved.error().message), QString());
+        return;
+    }
+    Q_EMIT announced(tr("Saved to %1").arg(path));
+}
+
+void TrendsPage::showMenu(const QPoint &place, const TimeChart &chart, std::optional<int> value)
+{
+    delete findChild<QMenu *>(u"trendsMenu"_s);
+    auto *menu = new QMenu(this);
+    menu->setObjectName(u"trendsMenu"_s);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    // The page handles the keys; the menu only displays them.
+    const auto add = [this](QMenu *to, const QString &text, const QString &key, const QString &name, auto &&act) {
+        QAction *action = to->addAction(key.isEmpty() ? text : QString(text + u'\t' + key));
+        action->setObjectName(name);
+        connect(action, &QAction::triggered, this, act);
+        return action;
+    };
+    const auto keyText = [](int keys) { return QKeySequence(keys).toString(QKeySequence::NativeText); };
+    const qint64 quarter = m_model.range().span() / 4;
+    add(menu, tr("Zoom &In"), u"+"_s, u"menuZoomIn"_s, [this] { m_model.zoomIn(); });
+    add(menu, tr("Zoom &Back"), keyText(Qt::Key_Backspace), u"menuZoomBack"_s, [this] {
+        m_model.zoomBack();
+    })->setEnabled(m_model.canZoomBack());
+    add(menu, tr("&Earlier"), keyText(int(Qt::SHIFT) | Qt::Key_Left), u"menuEarlier"_s,
+        [this, quarter] { m_model.pan(-quarter); });
+    add(menu, tr("&Later"), keyText(int(Qt::SHIFT) | Qt::Key_Right), u"menuLater"_s, [this, quarter] {
+        m_model.pan(quarter);
+    })->setEnabled(!m_model.followsNow());
+    menu->addSeparator();
+    if (const auto *timeline = qobject_cast<const Timeline *>(&m_clusters); timeline && m_model.crosshair()) {
+        const QDateTime at = QDateTime::fromMSecsSinceEpoch(*m_model.crosshair(), Utc);
+        add(menu, tr("Show the Board at This &Time"), {}, u"menuBoardThen"_s, [this, at] {
+            Q_EMIT wanted({.page = u"board"_s, .moment = at});
+        })->setEnabled(timeline->canShow(at));
+    }
+    const bool hasEvents = !m_model.events().empty();
+    add(menu, tr("&Previous Event"), u"P"_s, u"menuPrevious"_s, [this] { m_side->jump(-1); })->setEnabled(hasEvents);
+    add(menu, tr("&Next Event"), u"N"_s, u"menuNext"_s, [this] { m_side->jump(1); })->setEnabled(hasEvents);
+    menu->addSeparator();
+    QMenu *alone = menu->addMenu(tr("Show &Alone"));
+    const QStringList &targets = m_model.targets();
+    for (qsizetype i = 0; i < targets.size(); ++i) {
+        const QString key = i < 9 ? keyText(int(Qt::ALT) | (Qt::Key_1 + static_cast<int>(i))) : QString();
+        QAction *action = add(alone, Wording::plain(targets[i], 60).replace(u'&', u"&&"_s), key,
+                              u"menuAlone%1"_s.arg(i + 1), [this, name = targets[i]] { m_model.isolate(name); });
+        action->setCheckable(true);
+        action->setChecked(m_model.isolated() == targets[i]);
+    }
+    add(menu, tr("Show All N&odes"), {}, u"menuShowAll"_s, [this] {
+        m_model.showAll();
+    })->setEnabled(!m_model.showsAll());
+    if (chart.content().hasThreshold && !chart.content().isThresholdFixed) {
+        menu->addSeparator();
+        if (value)
+            add(menu, tr("&Move the Threshold to %1").arg(words::count(*value)), {}, u"menuThresholdHere"_s,
+                [this, value] { askThreshold(*value); });
+        add(menu, tr("Set the &Threshold…"), {}, u"menuThreshold"_s, [this] { m_tools->editThreshold(); });
+    }
+    menu->addSeparator();
+    menu->addMenu(m_tools->chartMenu());
+    menu->addMenu(m_tools->exportMenu());
+    menu->popup(place);
 }
 
 } // namespace rollcall

@@ -4,20 +4,16 @@
 
 #include "ui/Page.h"
 #include "ui/models/TrendsModel.h"
+#include "ui/trends/TrendsToolbar.h"
 
-class QButtonGroup;
 class QLabel;
-class QListWidget;
-class QMenu;
 class QPushButton;
-class QScrollArea;
-class QSpinBox;
 class QStackedLayout;
-class QToolButton;
-class QVBoxLayout;
 
 namespace rollcall {
 
+class ChartGrid;
+class TrendsSide;
 class WrappedLabel;
 class TimeChart;
 
@@ -43,7 +39,7 @@ public:
     void tick() override;
 
     TrendsModel &model() { return m_model; }
-    const std::vector<TimeChart *> &charts() const { return m_charts; }
+    const std::vector<TimeChart *> &charts() const;
 
 Q_SIGNALS:
     /// The user moved the threshold, and confirmed it if this is production. The cluster has been told to apply it.
@@ -57,10 +53,7 @@ protected:
     void hideEvent(QHideEvent *) override { m_model.setHidden(true); }
 
 private:
-    enum class Format { Png, Svg, Csv };
-    QWidget *makeRanges();
-    QWidget *makeTools();
-    QWidget *makeSide();
+    using Format = TrendsToolbar::Format;
     QWidget *makeEmpty();
     QWidget *makeHint();
     void showHint();
@@ -70,53 +63,27 @@ private:
     void showMenu(const QPoint &place, const TimeChart &chart, std::optional<int> value);
     void refresh();
     void showStage();
-    void showNodes();
+    void connectChart(TimeChart *chart);
     void showCharts();
     void showContents();
     void showRange();
-    void addNodes();
-    void showEvents();
-    void showCrosshair();
-    void fillChartMenu();
     void restyle();
     bool takeKey(QKeyEvent *event);
-    void jump(int direction);
     void moveCrosshair(int columns);
     void askThreshold(int threshold);
     void askExport(Format format);
     void writeExport(Format format, const QString &path);
-    void paintCharts(QPainter &painter) const;
-    QSize chartsSize() const;
-    TimeChart *makeChart();
 
     ClusterKey m_cluster;
     TrendsModel m_model;
     std::optional<qint64> m_moment; ///< of the time strip; absent: the present
-    std::vector<TimeChart *> m_charts;
-    std::vector<TrendChart> m_shown; ///< parallel to m_charts
-    std::vector<QToolButton *> m_nodes;
 
     PageHead *m_head = nullptr;
-    QWidget *m_ranges = nullptr;
-    QWidget *m_tools = nullptr;
-    QButtonGroup *m_spans = nullptr;
-    QPushButton *m_back = nullptr;
-    QPushButton *m_now = nullptr;
-    WrappedLabel *m_when = nullptr;
-    QMenu *m_chartMenu = nullptr;
-    QMenu *m_exportMenu = nullptr;
-    QWidget *m_thresholdBox = nullptr;
-    QSpinBox *m_threshold = nullptr;
+    TrendsToolbar *m_tools = nullptr;
     WrappedLabel *m_hint = nullptr;
     QStackedLayout *m_stack = nullptr;
-    QScrollArea *m_scroll = nullptr;
-    QWidget *m_content = nullptr;
-    QVBoxLayout *m_column = nullptr;
-    QWidget *m_nodeBox = nullptr;
-    QVBoxLayout *m_nodeColumn = nullptr;
-    QLabel *m_nodesTitle = nullptr;
-    QLabel *m_eventsTitle = nullptr;
-    QListWidget *m_events = nullptr;
+    TrendsSide *m_side = nullptr;
+    ChartGrid *m_grid = nullptr;
     QLabel *m_emptyTitle = nullptr;
     QLabel *m_emptyText = nullptr;
     QPushButton *m_emptyAction = nullptr;

@@ -17,6 +17,7 @@
 #include "support/WaitFor.h"
 #include "trust/Agreements.h"
 #include "trust/TrustPlan.h"
+#include "ui/FileOpener.h"
 #include "ui/Languages.h"
 #include "ui/MainWindow.h"
 #include "ui/models/SavedSession.h"
@@ -321,7 +322,7 @@ TEST_F(Stored, SettingsStillApply)
                                               .settings = settings,
                                               .extraMenus = {},
                                               .tryBuiltIn = {}});
-    EXPECT_EQ(window.recentFiles(), clusterFiles);
+    EXPECT_EQ(window.files().recentFiles(), clusterFiles);
     const auto *board = window.findChild<BoardPage *>();
     ASSERT_NE(board, nullptr);
     EXPECT_EQ(board->density(), Density::List);

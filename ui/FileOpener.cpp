@@ -1,17 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Everything the window opens: cluster files, recordings and recent files.
+#include "ui/FileOpener.h"
+
 #include "platform/BackgroundTask.h"
 #include "platform/NamedFile.h"
-#include "ui/MainWindow.h"
-#include "ui/WindowActions.h"
 #include "ui/dialogs/ClusterEditor.h"
-#include "ui/pages/BoardPage.h"
 #include "ui/setup/ConnectionTestDialog.h"
 #include "ui/setup/SetupDialog.h"
 #include "ui/setup/StartSetup.h"
 #include "ui/shell/Shell.h"
-#include "ui/widgets/Announcer.h"
 #include "watch/replay/Replay.h"
 
 #include <QDragEnterEvent>
@@ -38,13 +35,20 @@ QStringList filesOf(const QMimeData *data)
 
 } // namespace
 
-void MainWindow::openFile(const QString &path)
+FileOpener::FileOpener(MainWindow &window) : m_window(window), m_parts(window.parts())
+{
+    connect(&m_parts.clusters, &OpenClusters::changed, this, &FileOpener::rememberOnceAsked);
+    window.setAcceptDrops(true);
+    window.installEventFilter(this);
+}
+
+void FileOpener::openFile(const QString &path)
 {
     const QString absolute = QFileInfo(path).absoluteFilePath();
     const std::function<void()> look = [absolute] { QFileInfo::exists(absolute); };
     if (!runWithTimeout(look, AtOnce)) {
         // The drive may be spinning up, or no longer exist.
-        m_announcer->say(tr("Waiting for %1…").arg(absolute));
+        Q_EMIT announced(tr("Waiting for %1…").arg(absolute));
         runInBackground(this, look, [this, absolute] { openFile(absolute); });
         return;
     }
@@ -54,18 +58,18 @@ void MainWindow::openFile(const QString &path)
     }
     const Result<ClusterKey> key = m_parts.clusters.open(absolute);
     if (!key) {
-        m_parts.prompts.showError(this, tr("Cannot open the cluster file"),
+        m_parts.prompts.showError(&m_window, tr("Cannot open the cluster file"),
                                   tr("%1 was rejected. None of its nodes is watched.").arg(absolute),
                                   key.error().message);
         return;
     }
     m_new.insert_or_assign(key.value(), absolute);
     rememberOnceAsked(key.value());
-    m_shell->go({m_board->id(), key.value()});
+    m_window.shell().go({u"board"_s, key.value()});
 }
 
 /// Waits for the end of the first round, so that a file that crashes or blocks the program is not offered again.
-void MainWindow::rememberOnceAsked(ClusterKey key)
+void FileOpener::rememberOnceAsked(ClusterKey key)
 {
     const auto found = m_new.find(key);
     if (found == m_new.end() || !m_parts.clusters.contains(key) || m_parts.clusters.state(key)->isFirstSweep)
@@ -74,15 +78,15 @@ void MainWindow::rememberOnceAsked(ClusterKey key)
     m_new.erase(found);
 }
 
-void MainWindow::openRecording(const QString &path)
+void FileOpener::openRecording(const QString &path)
 {
     if (!m_parts.openRecording)
         return;
-    m_announcer->say(tr("Reading the recording %1…").arg(QFileInfo(path).fileName()));
-    m_parts.openRecording(QFileInfo(path).absoluteFilePath(), this);
+    Q_EMIT announced(tr("Reading the recording %1…").arg(QFileInfo(path).fileName()));
+    m_parts.openRecording(QFileInfo(path).absoluteFilePath(), &m_window);
 }
 
-QStringList MainWindow::recentFiles() const
+QStringList FileOpener::recentFiles() const
 {
     if (!m_parts.opensClusters)
         return {};
@@ -94,7 +98,7 @@ QStringList MainWindow::recentFiles() const
     return runWithTimeout(findReadable, AtOnce).value_or(paths);
 }
 
-void MainWindow::remember(const QString &path)
+void FileOpener::remember(const QString &path)
 {
     constexpr qsizetype MostRecent = 10;
     QStringList paths = recentFiles();
@@ -103,25 +107,25 @@ void MainWindow::remember(const QString &path)
     m_parts.settings.setValue(u"recent/files"_s, QStringList(paths.mid(0, MostRecent)));
 }
 
-void MainWindow::askOpenFile()
+void FileOpener::askOpenFile()
 {
-    m_parts.prompts.askOpenFile(this, tr("Open a cluster file or a recording"), [this](const QString &path) {
+    m_parts.prompts.askOpenFile(&m_window, tr("Open a cluster file or a recording"), [this](const QString &path) {
         if (!path.isEmpty())
             openFile(path);
     });
 }
 
-void MainWindow::askOpenRecording()
+void FileOpener::askOpenRecording()
 {
-    m_parts.prompts.askOpenFile(this, tr("Open a recording"), [this](const QString &path) {
+    m_parts.prompts.askOpenFile(&m_window, tr("Open a recording"), [this](const QString &path) {
         if (!path.isEmpty())
             openRecording(path);
     });
 }
 
-void MainWindow::discoverCluster(const QString &pasted)
+void FileOpener::discoverCluster(const QString &pasted)
 {
-    SetupDialog *dialog = startSetup(*this);
+    SetupDialog *dialog = startSetup(m_window);
     if (!dialog)
         return showEditor({}, {});
     connect(dialog, &SetupDialog::editorWanted, this, [this] { showEditor({}, {}); });
@@ -129,20 +133,20 @@ void MainWindow::discoverCluster(const QString &pasted)
         dialog->enter(pasted);
 }
 
-void MainWindow::editCluster(ClusterKey cluster)
+void FileOpener::editCluster(ClusterKey cluster)
 {
     const QString path = m_parts.clusters.path(cluster);
     constexpr qint64 Largest = qint64(8) * 1024 * 1024;
     const Result<QByteArray> text = NamedFile::readPatiently(path, Largest);
     if (!text) {
-        m_parts.prompts.showError(this, tr("Cannot read the cluster file"),
+        m_parts.prompts.showError(&m_window, tr("Cannot read the cluster file"),
                                   tr("%1: %2").arg(path, text.error().message), QString());
         return;
     }
     showEditor(path, text.value());
 }
 
-void MainWindow::showEditor(const QString &path, const QByteArray &json)
+void FileOpener::showEditor(const QString &path, const QByteArray &json)
 {
     EditorServices services{.secrets = m_parts.secrets};
     if (m_parts.setup) {
@@ -153,7 +157,7 @@ void MainWindow::showEditor(const QString &path, const QByteArray &json)
             test->open();
         };
     }
-    auto *editor = new ClusterEditor(m_parts.theme, m_parts.prompts, path, json, this, services);
+    auto *editor = new ClusterEditor(m_parts.theme, m_parts.prompts, path, json, &m_window, services);
     editor->setAttribute(Qt::WA_DeleteOnClose);
     const Result<ClusterFile> known = path.isEmpty() ? Result<ClusterFile>(Error{}) : ClusterFile::load(path);
     const std::optional<ClusterFile> before = known ? std::optional(known.value()) : std::nullopt;
@@ -167,7 +171,8 @@ void MainWindow::showEditor(const QString &path, const QByteArray &json)
                 continue;
             const Result<void> done = m_parts.clusters.reload(key);
             if (!done)
-                m_parts.prompts.showError(this, tr("Cannot apply the cluster file"), done.error().message, QString());
+                m_parts.prompts.showError(&m_window, tr("Cannot apply the cluster file"), done.error().message,
+                                          QString());
             return;
         }
         openFile(saved);
@@ -175,17 +180,20 @@ void MainWindow::showEditor(const QString &path, const QByteArray &json)
     editor->open();
 }
 
-void MainWindow::dragEnterEvent(QDragEnterEvent *event)
+bool FileOpener::eventFilter(QObject *, QEvent *event)
 {
-    if (!filesOf(event->mimeData()).isEmpty())
-        event->acceptProposedAction();
-}
-
-void MainWindow::dropEvent(QDropEvent *event)
-{
-    event->acceptProposedAction();
-    for (const QString &path : filesOf(event->mimeData()))
-        openFile(path);
+    if (event->type() != QEvent::DragEnter && event->type() != QEvent::Drop)
+        return false;
+    auto *drop = static_cast<QDropEvent *>(event);
+    const QStringList paths = filesOf(drop->mimeData());
+    if (paths.isEmpty())
+        return false;
+    drop->acceptProposedAction();
+    if (event->type() == QEvent::Drop) {
+        for (const QString &path : paths)
+            openFile(path);
+    }
+    return true;
 }
 
 } // namespace rollcall

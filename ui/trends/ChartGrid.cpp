@@ -1,0 +1,126 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/trends/ChartGrid.h"
+
+#include "ui/charts/TrendContent.h"
+
+#include <QPainter>
+#include <QSvgGenerator>
+#include <QVBoxLayout>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+ChartGrid::ChartGrid(TrendsModel &model, const OpenClusters &clusters, Theme &theme, QWidget *parent)
+    : QScrollArea(parent), m_model(model), m_clusters(clusters), m_theme(theme)
+{
+    setFrameShape(QFrame::NoFrame);
+    setWidgetResizable(true);
+    setFocusPolicy(Qt::NoFocus);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_content = new QWidget(this);
+    m_column = new QVBoxLayout(m_content);
+    m_column->setContentsMargins(0, 0, 0, 0);
+    m_column->setSpacing(m_theme.unit(1));
+    setWidget(m_content);
+    viewport()->setAutoFillBackground(false);
+    m_content->setAutoFillBackground(false);
+    connect(&m_model, &TrendsModel::crosshairChanged, this, &ChartGrid::showCrosshair);
+}
+
+TimeChart *ChartGrid::makeChart()
+{
+    auto *chart = new TimeChart(m_theme, m_content);
+    connect(chart, &TimeChart::zoomWanted, this, [this](qint64 from, qint64 to) { m_model.zoom({from, to}); });
+    connect(chart, &TimeChart::backWanted, &m_model, &TrendsModel::zoomBack);
+    connect(chart, &TimeChart::panWanted, &m_model, &TrendsModel::pan);
+    connect(chart, &TimeChart::crosshairWanted, &m_model, &TrendsModel::setCrosshair);
+    Q_EMIT chartAdded(chart);
+    connect(chart, &TimeChart::columnsChanged, this, [this, chart] { m_model.setColumns(chart->columns()); });
+    m_column->addWidget(chart, 1);
+    chart->show();
+    return chart;
+}
+
+void ChartGrid::showCharts()
+{
+    m_shown.clear();
+    for (const TrendChart &chart : m_model.charts()) {
+        if (chart.isShown)
+            m_shown.push_back(chart);
+    }
+    while (m_charts.size() > m_shown.size()) {
+        delete m_charts.back();
+        m_charts.pop_back();
+    }
+    while (m_charts.size() < m_shown.size())
+        m_charts.push_back(makeChart());
+    for (std::size_t i = 0; i < m_shown.size(); ++i) {
+        m_charts[i]->setObjectName(u"trend_"_s + m_shown[i].id);
+        m_charts[i]->setAccessibleName(tr("%1 over time").arg(m_shown[i].title));
+    }
+}
+
+void ChartGrid::showCrosshair()
+{
+    const std::optional<qint64> at = m_model.crosshair();
+    for (std::size_t i = 0; i < m_charts.size() && i < m_shown.size(); ++i)
+        m_charts[i]->setCrosshair(at, trendReadings(m_model, m_shown[i], at));
+}
+
+QSize ChartGrid::chartsSize() const
+{
+    QSize size;
+    for (const TimeChart *chart : m_charts)
+        size = QSize(std::max(size.width(), chart->width()), size.height() + chart->height());
+    return size;
+}
+
+void ChartGrid::paintCharts(QPainter &painter) const
+{
+    int top = 0;
+    for (TimeChart *chart : m_charts) {
+        chart->render(&painter, QRectF(QPointF(0, top), QSizeF(chart->size())), chart->viewport()->rect());
+        top += chart->height();
+    }
+}
+
+bool ChartGrid::showContents()
+{
+    bool hasThreshold = false;
+    for (std::size_t i = 0; i < m_charts.size() && i < m_shown.size(); ++i) {
+        ChartContent content = trendOutlook(m_model, m_shown[i], m_theme.colours());
+        content.isThresholdFixed = m_clusters.isRecorded();
+        hasThreshold = hasThreshold || content.hasThreshold;
+        m_charts[i]->setContent(content);
+    }
+    showCrosshair();
+    return hasThreshold;
+}
+
+void ChartGrid::writePng(QIODevice &buffer) const
+{
+    // Twice the screen resolution, because the image will be viewed elsewhere.
+    QImage image(chartsSize() * 2, QImage::Format_RGB32);
+    image.setDevicePixelRatio(2);
+    image.fill(m_theme.colours().card);
+    QPainter painter(&image);
+    paintCharts(painter);
+    painter.end();
+    image.save(&buffer, "PNG");
+}
+
+void ChartGrid::writeSvg(QIODevice &buffer, const QString &title) const
+{
+    QSvgGenerator svg;
+    svg.setOutputDevice(&buffer);
+    svg.setSize(chartsSize());
+    svg.setViewBox(QRect(QPoint(), chartsSize()));
+    svg.setTitle(title);
+    QPainter painter(&svg);
+    paintCharts(painter);
+    painter.end();
+}
+
+} // namespace rollcall
