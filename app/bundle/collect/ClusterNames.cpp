@@ -83,11 +83,17 @@ void teachNames(Pseudonyms &pseudonyms, const ClusterState &state)
     QStringList nodes;
     for (const QString &login : {state.file->jumpHost, state.file->ssh.proxy, state.file->ssh.database})
         names.addPlace(login);
-    for (const Node &node : state.file->nodes)
+    for (const Node &node : state.file->nodes) {
         names.addPlace(node.instance);
+        names.addHost(node.proxyName);
+    }
+    for (const QString &value : state.file->proxy.values) {
+        if (value.startsWith("arn:"_L1))
+            names.addUser(value.section(u':', 4, 4)); // the account
+    }
     for (const Node &node : state.file->repeatedNodes) { // no targets, but part of the cluster file
         for (const QString &place : {node.name.contains(u'.') ? node.name : QString(), node.url.host(), node.connectTo,
-                                     node.ssh.value_or(QString()), node.instance})
+                                     node.ssh.value_or(QString()), node.instance, node.proxyName})
             names.addPlace(place);
         if (node.login)
             names.addUser(node.login->user);
