@@ -16,10 +16,12 @@
 #include "support/ScriptedPrompts.h"
 #include "support/WaitFor.h"
 #include "trust/Agreements.h"
+#include "trust/HostAgreement.h"
 #include "trust/TrustPlan.h"
 #include "ui/FileOpener.h"
 #include "ui/Languages.h"
 #include "ui/MainWindow.h"
+#include "ui/models/GuideSections.h"
 #include "ui/models/SavedSession.h"
 #include "ui/pages/BoardPage.h"
 #include "ui/theme/Theme.h"
@@ -152,6 +154,23 @@ TEST_F(Stored, AgreementsStillCoverTheirClusters)
     }
 }
 
+TEST_F(Stored, AgreementsStillCoverTheirCommands)
+{
+    const Agreements agreements(files.move(u"agreements.json"_s));
+    ClusterFile file = cluster(u"everything.json"_s);
+    ASSERT_EQ(hostAgreementsFor(file).size(), 2U);
+    EXPECT_TRUE(awaitedHostAgreements(file, agreements).empty());
+
+    for (Node &node : file.nodes) {
+        node.install = node.install.value_or(InstallSettings());
+        node.install->service = u"renamed"_s;
+    }
+    const std::vector<Agreement> awaited = awaitedHostAgreements(file, agreements);
+    ASSERT_EQ(awaited.size(), 2U);
+    const QStringList commands = awaited.front().name.split(u'\n');
+    EXPECT_EQ(commands.filter(u"renamed"_s), commands);
+}
+
 TEST_F(Stored, HistoryHasEverySampleAndEvent)
 {
     const auto kept = history();
@@ -281,6 +300,29 @@ TEST_F(Stored, FinishedUpgradesCanBeLookedAt)
         EXPECT_EQ(state.times.size(), state.plan->steps.size());
         for (const RolloutState::StepTimes &step : state.times)
             EXPECT_TRUE(step.doneAt.isValid());
+    }
+}
+
+TEST_F(Stored, ARealJournalOpensWithOtherCommandsWhereverItWasCut)
+{
+    ClusterFile file = cluster(u"real-servers.json"_s);
+    file.proxy.kind = u"haproxy"_s;
+    const QByteArrayList lines = readData(u"released/stored/real-servers.journal"_s).trimmed().split('\n');
+    for (qsizetype count = lines.size(); count > 0; count -= 29) {
+        QFile journal(files.filePath(u"cut.journal"_s));
+        ASSERT_TRUE(journal.open(QFile::WriteOnly));
+        journal.write(lines.first(count).join('\n'));
+        journal.close();
+        const RolloutState before = rolloutFrom(Journal::read(journal.fileName()).value()).value();
+        const auto rollout = Rollout::continueFrom(journal.fileName(), file, clock, {});
+        ASSERT_TRUE(rollout.ok()) << rollout.error().message.toStdString();
+        const RolloutState &state = rollout.value()->state();
+        EXPECT_EQ(state.step, before.step);
+        EXPECT_TRUE(state.times == before.times);
+        EXPECT_FALSE(QJsonDocument(state.plan->toJson()).toJson().contains("nginx -t"));
+        if (!state.isOver()) {
+            EXPECT_EQ(guide_sections::step(*rollout.value(), state.step, false, clock.now()).at(1).id, u"changed");
+        }
     }
 }
 
