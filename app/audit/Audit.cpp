@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/Audit.h"
 
-#include "cluster/ProductProfile.h"
 #include "audit/AuditInput.h"
+#include "cluster/ProductProfile.h"
 
 #include <QJsonArray>
 #include <algorithm>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/NodeAddress.h"
 
-#include "cluster/ProductProfile.h"
 #include "cluster/ClusterFile.h"
+#include "cluster/ProductProfile.h"
 
 #include <QHostAddress>
 

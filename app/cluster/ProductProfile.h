@@ -47,17 +47,17 @@ struct ProductProfile
     QByteArray withoutCredential; ///< what stays unknown; translated in the context `Wording`
     QJsonObject access;           ///< the texts of AccessHelp
 
-    bool hasGossip = false; ///< its gossip port is asked by default
-    bool hasMetrics = false; ///< its metrics are read by default, and recognised in Prometheus
-    bool hasMemberList = false; ///< its API lists the nodes to a token or a session
-    bool electsLeader = false; ///< which runs the scheduled jobs
-    bool hasEnhancedPing = false; ///< unhealthy only for its database, file store or goroutines
-    bool hasClientConfig = false; ///< tells anybody which installation it belongs to
+    bool hasGossip = false;        ///< its gossip port is asked by default
+    bool hasMetrics = false;       ///< its metrics are read by default, and recognised in Prometheus
+    bool hasMemberList = false;    ///< its API lists the nodes to a token or a session
+    bool electsLeader = false;     ///< which runs the scheduled jobs
+    bool hasEnhancedPing = false;  ///< unhealthy only for its database, file store or goroutines
+    bool hasClientConfig = false;  ///< tells anybody which installation it belongs to
     bool hasSettingsAudit = false; ///< the audit knows its settings
-    bool hasOwnHeaders = false; ///< always recognised by its headers, and sends no `Server`
-    bool logsDataSource = false; ///< so commands that print its log have to filter it
-    bool hasRoles = false; ///< nodes may have a `role`
-    bool isAnyServer = false; ///< nothing is known of it but its URL
+    bool hasOwnHeaders = false;    ///< always recognised by its headers, and sends no `Server`
+    bool logsDataSource = false;   ///< so commands that print its log have to filter it
+    bool hasRoles = false;         ///< nodes may have a `role`
+    bool isAnyServer = false;      ///< nothing is known of it but its URL
 
     bool lacksCredential(const TargetSettings &settings) const;
 };

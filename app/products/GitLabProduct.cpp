@@ -380,8 +380,8 @@ class GitLabProduct final : public Product
 public:
     bool recognises(const HttpResult &answer, const QJsonObject &json) const override
     {
-        return !answer.header("X-Gitlab-Meta").isEmpty() || json.contains(u"master_check") || json.contains(u"db_check") ||
-        json == QJsonObject{{u"error"_s, u"404 Not Found"_s}};
+        return !answer.header("X-Gitlab-Meta").isEmpty() || json.contains(u"master_check") ||
+               json.contains(u"db_check") || json == QJsonObject{{u"error"_s, u"404 Not Found"_s}};
     }
 
     QStringList remarks(const TargetSettings &settings) const override

@@ -229,7 +229,7 @@ public:
     bool recognises(const HttpResult &, const QJsonObject &json) const override
     {
         return json.contains(u"update_level") || json.contains(u"Faulty CAPPs") ||
-        (json.size() == 2 && json[u"status"].toString() == u"ready" && json[u"version"].toString() == u"4.0.0");
+               (json.size() == 2 && json[u"status"].toString() == u"ready" && json[u"version"].toString() == u"4.0.0");
     }
 
 private:

@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "probe/ProbeResult.h"
-#include "probe/CollectOffer.h"
 #include "base/Secret.h"
 #include "cluster/ClusterFile.h"
 #include "health/state/Observation.h"
 #include "health/state/TargetFacts.h"
+#include "probe/CollectOffer.h"
+#include "probe/ProbeResult.h"
 #include "probe/ProbeSpec.h"
 
 #include <QJsonObject>

@@ -17,7 +17,8 @@ AccessHelp AccessHelp::of(const QString &product)
     AccessHelp help;
     help.needsUser = access[u"needsUser"].toBool();
     help.purpose = text(u"purpose");
-    help.grant = access.contains(u"grant") ? text(u"grant") : tr("Ask the administrator to give this user read access.");
+    help.grant =
+        access.contains(u"grant") ? text(u"grant") : tr("Ask the administrator to give this user read access.");
     help.steps = text(u"steps").replace("%1"_L1, help.grant);
     help.commands = access[u"commands"].toString();
     help.grantCommand = access[u"grantCommand"].toString();

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "setup/ConnectionReport.h"
 
-#include "cluster/ProductProfile.h"
-#include "setup/AccessHelp.h"
 #include "base/PlainText.h"
+#include "cluster/ProductProfile.h"
 #include "net/HttpClient.h"
+#include "setup/AccessHelp.h"
 #include "setup/Recognition.h"
 
 #include <QHostAddress>

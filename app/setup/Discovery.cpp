@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "setup/Discovery.h"
 
-#include "cluster/ProductProfile.h"
-#include "setup/AccessHelp.h"
 #include "cluster/FieldForms.h"
+#include "cluster/ProductProfile.h"
 #include "gossip/MembershipQuery.h"
 #include "net/SystemProxy.h"
 #include "secrets/SecretVault.h"
+#include "setup/AccessHelp.h"
 #include "setup/ClusterMark.h"
 #include "setup/Recognition.h"
 
@@ -222,8 +222,8 @@ void Discovery::answered(Entry &entry, const HttpResult &result)
     // GitLab and Portus give themselves away in a 404, but the first answer should be that of their own path.
     if (!recognised.isEmpty())
         entry.node.product = recognised;
-    const bool isReadiness =
-        !AccessHelp::of(entry.node.product).notAllowed.isEmpty() && entry.paths.value(0) == profileOf(entry.node.product).recognitionPath && result.answered();
+    const bool isReadiness = !AccessHelp::of(entry.node.product).notAllowed.isEmpty() &&
+                             entry.paths.value(0) == profileOf(entry.node.product).recognitionPath && result.answered();
     const bool isKnown = isReadiness || (!recognised.isEmpty() && result.status != 404);
     if (!isKnown && result.status > 0 && !entry.paths.isEmpty()) {
         entry.paths.removeFirst();

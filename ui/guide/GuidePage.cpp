@@ -207,7 +207,8 @@ void GuidePage::showPlan()
 {
     const ClusterState &state = *m_draft.state();
     m_head->setTitle(tr("Guide – %1").arg(Wording::plain(state.file->name, 80)));
-    const bool isKnown = !m_clusters.path(m_cluster).isEmpty() && ProcedureBook::builtInProducts().contains(state.file->product);
+    const bool isKnown =
+        !m_clusters.path(m_cluster).isEmpty() && ProcedureBook::builtInProducts().contains(state.file->product);
     m_form->setInstallAsked(isKnown && !(state.file->install && state.file->install->kind));
     const QString objection = m_draft.objection();
     const PlanWording wording(words::wording());

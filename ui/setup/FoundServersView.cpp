@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/setup/FoundServersView.h"
 
-#include "cluster/ProductProfile.h"
 #include "cluster/FieldForms.h"
+#include "cluster/ProductProfile.h"
 #include "ui/models/Words.h"
 #include "ui/setup/ConnectionReportView.h"
 #include "ui/theme/StateShape.h"
@@ -160,8 +160,9 @@ QString FoundServersView::doubtAbout(const FoundServer &server)
     case FoundServer::Doubt::None:
         break;
     case FoundServer::Doubt::OtherProduct:
-        return profileOf(server.node.product).isAnyServer ? tr("Answers, but no product was recognised")
-                                                 : tr("Another product: %1").arg(words::product(server.node.product));
+        return profileOf(server.node.product).isAnyServer
+                   ? tr("Answers, but no product was recognised")
+                   : tr("Another product: %1").arg(words::product(server.node.product));
     case FoundServer::Doubt::OtherCluster:
         return tr("Belongs to another cluster");
     case FoundServer::Doubt::Unproven:

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/setup/SetupDialog.h"
 
-#include "cluster/ProductProfile.h"
 #include "base/TypedText.h"
+#include "cluster/ProductProfile.h"
 #include "secrets/SecretVault.h"
 #include "ui/help/Help.h"
 #include "ui/models/Words.h"

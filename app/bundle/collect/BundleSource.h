@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "probe/CollectOffer.h"
 #include "base/Secret.h"
 #include "health/state/ClusterState.h"
+#include "probe/CollectOffer.h"
 #include "probe/ProbeResult.h"
 
 #include <QByteArrayView>

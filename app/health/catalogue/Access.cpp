@@ -130,7 +130,7 @@ public:
         if (isOfCanaryLogin(s.evidence()))
             return rejectedPassword;
         const Steps own = s.nodes().size() == 1 && s.hasPeer() ? Steps(rejectedByOne) : rejectedByAll;
-return s.byProduct({{"mattermost", own}}, otherProductAdvice(s));
+        return s.byProduct({{"mattermost", own}}, otherProductAdvice(s));
     }
 
     static constexpr StepText forbiddenAdvice[] = {
@@ -159,8 +159,10 @@ return s.byProduct({{"mattermost", own}}, otherProductAdvice(s));
     };
     static Steps forbiddenSteps(const AdviceContext &s)
     {
-        const Steps own = s.has(u"setting") ? Steps(restrictedAdvice) : lacksSecondFactor(s.evidence()) ? Steps(factorAdvice) : forbiddenAdvice;
-return s.byProduct({{"mattermost", own}}, otherProductAdvice(s));
+        const Steps own = s.has(u"setting")                 ? Steps(restrictedAdvice)
+                          : lacksSecondFactor(s.evidence()) ? Steps(factorAdvice)
+                                                            : forbiddenAdvice;
+        return s.byProduct({{"mattermost", own}}, otherProductAdvice(s));
     }
 
     static constexpr StepText unlisted[] = {
@@ -184,10 +186,7 @@ return s.byProduct({{"mattermost", own}}, otherProductAdvice(s));
          Where::Node,
          {docs::MiHealth, "Health Check API"}},
     };
-    static Steps notAllowedAdvice(const AdviceContext &s)
-    {
-        return s.byProduct({{"gitlab", unlisted}}, unpublished);
-    }
+    static Steps notAllowedAdvice(const AdviceContext &s) { return s.byProduct({{"gitlab", unlisted}}, unpublished); }
 
     static constexpr Entry entries[] = {
         {.code = Code::AuthRejected,

@@ -88,7 +88,10 @@ public:
          Where::Here,
          {docs::RateLimiting, "Vary rate limit by remote address"}},
     };
-    static Steps limitedAdvice(const AdviceContext &s) { return s.byProduct({{"mattermost", limited}}, Steps(limited).first(1)); }
+    static Steps limitedAdvice(const AdviceContext &s)
+    {
+        return s.byProduct({{"mattermost", limited}}, Steps(limited).first(1));
+    }
     static constexpr StepText slowMattermost[] = {
         {QT_TR_NOOP(
              "Ask the server on its own machine.\nQuick there: the network between is slow; slow there, too: go on."),
@@ -104,8 +107,9 @@ public:
     static constexpr StepText slowOther[] = {slowMattermost[0], slowMattermost[2]};
     static Steps slowAdvice(const AdviceContext &s)
     {
-        const Steps gateway = s.word(u"endpoint").endsWith("/health-check"_L1) ? Steps(Wso2Steps::silentTraffic) : slowWso2;
-return s.byProduct({{"mattermost", slowMattermost}, {"wso2-apim", gateway}, {"wso2", slowWso2}}, slowOther);
+        const Steps gateway =
+            s.word(u"endpoint").endsWith("/health-check"_L1) ? Steps(Wso2Steps::silentTraffic) : slowWso2;
+        return s.byProduct({{"mattermost", slowMattermost}, {"wso2-apim", gateway}, {"wso2", slowWso2}}, slowOther);
     }
 
     static constexpr Entry entries[] = {

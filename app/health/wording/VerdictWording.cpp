@@ -495,7 +495,8 @@ void Verdict::sayWithoutToken()
     for (const TargetStatePtr &target : m_state.targets) {
         if (target->settings.isProxy)
             continue;
-        isTokenMissing = isTokenMissing || (profileOf(target->settings.product).hasMemberList && !target->settings.token);
+        isTokenMissing =
+            isTokenMissing || (profileOf(target->settings.product).hasMemberList && !target->settings.token);
         areListsKnown = areListsKnown && target->held && target->held->isCurrent;
     }
     if (isTokenMissing)

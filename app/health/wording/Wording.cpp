@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/wording/Wording.h"
 
-#include "cluster/ProductProfile.h"
 #include "base/PlainText.h"
+#include "cluster/ProductProfile.h"
 #include "health/catalogue/Entry.h"
 #include "health/wording/Phrases.h"
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/prometheus/PrometheusApi.h"
 
-#include "cluster/ProductProfile.h"
 #include "base/PlainText.h"
+#include "cluster/ProductProfile.h"
 
 #include <QHostAddress>
 #include <QJsonArray>
