@@ -39,6 +39,9 @@ public:
         plan.from = m_request.from;
         plan.to = m_request.to;
         plan.nodes = m_order;
+        plan.request = m_request;
+        for (const QString &node : std::as_const(m_order)) // by these, a journal recognises its cluster
+            plan.request.values.insert(node + u".address"_s, m_values->filledText(u"{ip}:{port}"_s, node));
         if (m_procedure.needs.contains(u"keys"_s))
             plan.keys = m_request.keys;
         for (const Part &part : m_procedure.parts) {

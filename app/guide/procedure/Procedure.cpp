@@ -396,7 +396,6 @@ Result<ProcedurePlan> ProcedureBook::plan(const ClusterFile &file, const Procedu
             Result<ProcedurePlan> made = procedures::fillIn(d->book, each, file, request);
             if (!made)
                 return made;
-            made.value().request = request;
             made.value().request.strategy = strategy;
             return made;
         }

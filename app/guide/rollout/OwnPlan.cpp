@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/OwnPlan.h"
 
+#include <QRegularExpression>
 #include <algorithm>
 #include <set>
 
@@ -47,6 +48,27 @@ ProcedureStep pastStep(const ProcedureStep &recorded, const ProcedureStep *own)
         }
     }
     return step;
+}
+
+/// Whether no node is where the journal had it. Staging and production may well have the same names.
+bool isElsewhere(const ProcedurePlan &recorded, const ProcedurePlan &own)
+{
+    // Release 0.1 recorded addresses only as patterns in its commands for nginx.
+    static const QRegularExpression Upstream(uR"(server\\s\+(\S+:\d+)\[)"_s);
+    static const QRegularExpression Escapes(uR"([][\\'])"_s);
+    QStringList known;
+    for (const ProcedureStep &step : recorded.steps) {
+        for (const ProcedureCommand &command : step.commands)
+            known.append(Upstream.match(command.run).captured(1).remove(Escapes));
+    }
+    const auto addressIn = [](const ProcedurePlan &plan, const QString &node) {
+        return plan.request.values.value(node + u".address"_s).remove(Escapes);
+    };
+    for (const QString &node : recorded.nodes)
+        known.append(addressIn(recorded, node));
+    known.removeAll(QString());
+    return !known.isEmpty() &&
+           std::ranges::none_of(own.nodes, [&](const QString &node) { return known.contains(addressIn(own, node)); });
 }
 
 bool startsNewVersion(const ProcedureStep &step)
@@ -124,9 +146,10 @@ Result<ProcedurePlan> ownPlanFor(const RolloutState &journal, const ClusterFile 
     const ProcedurePlan &recorded = *journal.plan;
     const Result<ProcedureBook> book = ProcedureBook::builtIn(recorded.product);
     Result<ProcedurePlan> own = book ? book.value().plan(file, recorded.request) : book.error();
+    if (own && isElsewhere(recorded, own.value()))
+        own = Error{{}, u"it was written for nodes at other addresses"_s};
     if (own && isSameWork(own.value(), recorded))
         return own;
-    // Staging and production may well call their nodes the same.
     if (own && (own.value().cluster != recorded.cluster || own.value().nodes != recorded.nodes))
         own =
             Error{{}, u"it was written for %1 with the nodes %2"_s.arg(recorded.cluster, recorded.nodes.join(u", "_s))};

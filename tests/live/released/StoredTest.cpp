@@ -289,6 +289,16 @@ TEST_F(Stored, AHalfDoneUpgradeGoesOnWhereItStood)
     EXPECT_EQ(work.works.front().node, u"node1"_s);
 }
 
+TEST_F(Stored, AHalfDoneUpgradeIsRefusedForNodesElsewhere)
+{
+    ClusterFile file = cluster();
+    for (Node &node : file.nodes)
+        node.url.setHost(node.name + u".example.com"_s);
+    const auto refused = Rollout::continueFrom(files.copy(u"half-done.journal"_s), file, clock, {});
+    ASSERT_FALSE(refused.ok());
+    EXPECT_TRUE(refused.error().message.endsWith(u"other addresses"));
+}
+
 TEST_F(Stored, FinishedUpgradesCanBeLookedAt)
 {
     for (const auto &[journal, file] : {std::pair(u"finished.journal"_s, u"production.json"_s),

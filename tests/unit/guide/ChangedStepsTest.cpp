@@ -152,5 +152,19 @@ TEST(ChangedSteps, AnotherClusterWithTheSameNodeNamesIsRefused)
     EXPECT_EQ(refused.error().code, u"journal.foreign_plan");
 }
 
+TEST(ChangedSteps, SoIsOneElsewhereWhoseCommandsNameNoAddress)
+{
+    RolloutBench bench;
+    bench.cluster.bench.file.proxy.kind = u"haproxy"_s;
+    bench.start(bench.plan(u"restart"_s));
+    bench.rollout.reset();
+    ClusterFile other = bench.cluster.bench.file;
+    for (Node &node : other.nodes) {
+        EXPECT_TRUE(Rollout::continueFrom(bench.path, other, bench.cluster.clock, {})) << "a node may move";
+        node.url.setPort(9065);
+    }
+    EXPECT_FALSE(Rollout::continueFrom(bench.path, other, bench.cluster.clock, {}));
+}
+
 } // namespace
 } // namespace rollcall::test
