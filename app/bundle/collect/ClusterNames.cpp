@@ -90,6 +90,8 @@ void teachNames(Pseudonyms &pseudonyms, const ClusterState &state)
     for (const QString &value : state.file->proxy.values) {
         if (value.startsWith("arn:"_L1))
             names.addUser(value.section(u':', 4, 4)); // the account
+        for (QString part : value.split(u'/').mid(value.startsWith(u'/') ? value.count(u'/') : 0))
+            names.addHost(part.remove(u".conf"_s).remove(u".sock"_s));
     }
     for (const Node &node : state.file->repeatedNodes) { // no targets, but part of the cluster file
         for (const QString &place : {node.name.contains(u'.') ? node.name : QString(), node.url.host(), node.connectTo,

@@ -208,7 +208,9 @@ private:
         step.settles = earlier(from.settles, touched);
         step.covers = earlier(from.covers, touched);
         if (!from.commands.empty() && step.commands.empty())
-            fault("procedure.install", u"%1: there are no commands for this way of installation"_s.arg(step.id));
+            fault("procedure.install",
+                  u"this cannot be guided yet where install.kind is %1: there are no commands for \"%2\""_s.arg(
+                      m_values->value(u"install"_s, touched.front()), step.title.english()));
         if (step.exit.empty())
             fault("procedure.node", u"nothing would prove the step %1"_s.arg(step.id));
         m_steps.push_back(std::move(step));
@@ -404,8 +406,8 @@ private:
     {
         if (m_values->proxy().values.contains(name))
             return u"set proxy.kind to %1 and proxy.%2 in the cluster file"_s.arg(m_values->proxy().name, name);
-        if (name == "proxyName"_L1)
-            return u"set proxyName for %1 in the cluster file"_s.arg(node);
+        if (name == "proxyName"_L1 || name == "server"_L1)
+            return u"give %1 a proxyName of its own in the cluster file"_s.arg(node);
         return u"a command needs {%1}, which is not known"_s.arg(name);
     }
 

@@ -107,9 +107,11 @@ QString PlanValues::ofNode(const QString &name, const TargetSettings &node) cons
         return node.name;
     if (name == "proxyName"_L1 || name == "server"_L1) {
         const auto written = std::ranges::find(m_file.nodes, node.name, &Node::name);
-        if (written != m_file.nodes.end() && !written->proxyName.isEmpty())
-            return written->proxyName;
-        return name == "server"_L1 ? node.name : QString();
+        const bool isWritten = written != m_file.nodes.end() && !written->proxyName.isEmpty();
+        const QString own = isWritten ? written->proxyName : name == "server"_L1 ? node.name : QString();
+        // A shared name would drain another node, and for HAProxy these signs end the name.
+        const bool isShared = std::ranges::count(m_file.nodes, own, &Node::proxyName) > (isWritten ? 1 : 0);
+        return isShared || own.contains(u';') || own.contains(u' ') ? QString() : own;
     }
     if (name == "host"_L1)
         return host;

@@ -275,6 +275,10 @@ TEST(Procedure, WhatCannotBeFilledInIsRefused)
     asked = request(u"upgrade"_s);
     asked.values = {{u"proxy"_s, u"aws"_s}};
     EXPECT_EQ(codeOf(cluster(2), asked), u"procedure.value") << "the target group is not known";
+    ClusterFile twins = cluster(2);
+    twins.proxy.kind = u"haproxy"_s;
+    twins.nodes[0].proxyName = twins.nodes[1].proxyName = u"web"_s;
+    EXPECT_EQ(codeOf(twins, request(u"restart"_s)), u"procedure.value");
     EXPECT_EQ(codeOf(cluster(2, {.kind = InstallSettings::Kind::Docker}), request(u"upgrade"_s)), u"procedure.install");
     EXPECT_FALSE(ProcedureBook::builtIn(u"portus"_s));
     EXPECT_FALSE(ProcedureBook::builtIn(u"../../etc/passwd"_s));
