@@ -266,7 +266,8 @@ TEST(Rollout, AColleagueGoesOnWithTheJournal)
     ClusterFile other = bench.cluster.bench.file;
     other.nodes.front().name = u"elsewhere"_s;
     bench.rollout.reset();
-    const auto refused = Rollout::continueFrom(copy, other, bench.cluster.clock, bench.options);
+    EXPECT_TRUE(Rollout::continueFrom(copy, other, bench.cluster.clock, bench.options)) << "a finished one opens";
+    const auto refused = Rollout::continueFrom(bench.path, other, bench.cluster.clock, bench.options);
     ASSERT_FALSE(refused);
     EXPECT_EQ(refused.error().code, u"rollout.other_cluster");
 }
