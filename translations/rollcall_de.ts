@@ -1200,6 +1200,18 @@ Oder nach mmctl auth login:</translation>
         <source>Fills the gaps in trends and bundles</source>
         <translation>Füllt die Lücken in Verläufen und Bündeln</translation>
     </message>
+    <message>
+        <source>Proxy in front of the nodes</source>
+        <translation>Proxy vor den Knoten</translation>
+    </message>
+    <message>
+        <source>Name in the proxy</source>
+        <translation>Name im Proxy</translation>
+    </message>
+    <message>
+        <source>Server name in HAProxy, target id in AWS</source>
+        <translation>Servername in HAProxy, Ziel-ID in AWS</translation>
+    </message>
 </context>
 <context>
     <name>Comparison</name>

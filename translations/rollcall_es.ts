@@ -1200,6 +1200,18 @@ O bien, después de mmctl auth login:</translation>
         <source>Fills the gaps in trends and bundles</source>
         <translation>Rellena los huecos de tendencias y paquetes</translation>
     </message>
+    <message>
+        <source>Proxy in front of the nodes</source>
+        <translation>Proxy delante de los nodos</translation>
+    </message>
+    <message>
+        <source>Name in the proxy</source>
+        <translation>Nombre en el proxy</translation>
+    </message>
+    <message>
+        <source>Server name in HAProxy, target id in AWS</source>
+        <translation>Nombre del servidor en HAProxy, ID de destino en AWS</translation>
+    </message>
 </context>
 <context>
     <name>Comparison</name>

@@ -1200,6 +1200,18 @@ Ou, après mmctl auth login&#xa0;:</translation>
         <source>Fills the gaps in trends and bundles</source>
         <translation>Comble les lacunes des tendances et des archives</translation>
     </message>
+    <message>
+        <source>Proxy in front of the nodes</source>
+        <translation>Proxy devant les nœuds</translation>
+    </message>
+    <message>
+        <source>Name in the proxy</source>
+        <translation>Nom dans le proxy</translation>
+    </message>
+    <message>
+        <source>Server name in HAProxy, target id in AWS</source>
+        <translation>Nom du serveur dans HAProxy, ID de cible dans AWS</translation>
+    </message>
 </context>
 <context>
     <name>Comparison</name>

@@ -1200,6 +1200,18 @@ Or, after mmctl auth login:</source>
         <source>Fills the gaps in trends and bundles</source>
         <translation>推移とバンドルの欠損を補います</translation>
     </message>
+    <message>
+        <source>Proxy in front of the nodes</source>
+        <translation>ノードの前段のプロキシ</translation>
+    </message>
+    <message>
+        <source>Name in the proxy</source>
+        <translation>プロキシでの名前</translation>
+    </message>
+    <message>
+        <source>Server name in HAProxy, target id in AWS</source>
+        <translation>HAProxy のサーバー名、AWS のターゲット ID</translation>
+    </message>
 </context>
 <context>
     <name>Comparison</name>

@@ -96,6 +96,7 @@ TEST(ClusterDraftTest, EveryKeyHasAField)
                                                   {u"metrics."_s, Metrics},
                                                   {u"gossip."_s, Gossip},
                                                   {u"install."_s, Install},
+                                                  {u"proxy."_s, Proxy},
                                                   {u"retention."_s, Retention},
                                                   {u"rules."_s, Rules},
                                                   {u"canary."_s, Canary},

@@ -3,6 +3,7 @@
 #include "ui/models/ClusterForms.h"
 
 #include "cluster/ClusterKeys.h"
+#include "cluster/Operations.h"
 #include "health/wording/Wording.h"
 #include "ui/models/JsonEditing.h"
 
@@ -100,12 +101,19 @@ QList<FormField> ClusterForms::credentials()
 
 QList<FormField> ClusterForms::network()
 {
-    return {
+    QList<FormField> fields{
         {u"httpProxy"_s, tr("HTTP proxy"), tr("system (default), none, http://… or socks5h://…")},
         {u"jumpHost"_s, tr("Jump host"), tr("user@host:port, or a host from your ssh configuration")},
         {u"ssh.proxy"_s, tr("ssh to the proxy"), tr("user@host, for running steps of the guide")},
         {u"ssh.database"_s, tr("ssh to the database"), tr("user@host, for running steps of the guide")},
+        {u"proxy.kind"_s, tr("Proxy in front of the nodes"), Operations::ofProxy({}).name, Kind::Choice,
+         Operations::proxyKinds()},
     };
+    for (const Operations &proxy : Operations::proxies()) {
+        for (auto it = proxy.values.begin(); it != proxy.values.end(); ++it)
+            fields.append({u"proxy."_s + it.key(), u"%1 (%2)"_s.arg(it.key(), proxy.name), it.value()});
+    }
+    return fields;
 }
 
 QList<FormField> ClusterForms::tls()
@@ -211,6 +219,7 @@ QList<FormField> ClusterForms::node()
         {u"portOffset"_s, tr("Port offset"), tr("Product default"), Kind::Number},
         {u"ssh"_s, tr("ssh access"), tr("user@host, or true for the URL's host"), Kind::TextOrTrue},
         {u"instance"_s, tr("Instance in Prometheus"), tr("Found by address or name")},
+        {u"proxyName"_s, tr("Name in the proxy"), tr("Server name in HAProxy, target id in AWS")},
         {u"healthToken"_s, tr("Health token (GitLab)"), tr("None"), Kind::Reference},
         {{}, tr("Where this node differs from the cluster"), {}, Kind::Heading},
     };
