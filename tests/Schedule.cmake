@@ -64,3 +64,6 @@ endforeach()
 # The program by keyboard, as Orca speaks it. Only the distribution's Python has the modules.
 rollcall_schedule(live_accessibility live /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/live/accessibility/scenes.py
                   $<TARGET_FILE:rollcall>)
+
+# The longest start first, also in a new build folder, where ctest does not know their times yet.
+set_tests_properties(live_accessibility unit_watch unit_health unit_guide unit_longwatch window PROPERTIES COST 1000)
