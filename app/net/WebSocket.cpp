@@ -146,8 +146,13 @@ private:
                     (*self)->closed();
             },
             Qt::QueuedConnection);
+#if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)
+        const auto errorOccurred = &QWebSocket::errorOccurred;
+#else
+        const auto errorOccurred = qOverload<QAbstractSocket::SocketError>(&QWebSocket::error);
+#endif
         QObject::connect(
-            socket, qOverload<QAbstractSocket::SocketError>(&QWebSocket::error), socket,
+            socket, errorOccurred, socket,
             [weak](QAbstractSocket::SocketError error) {
                 if (const auto self = weak.lock())
                     (*self)->failed(error);
