@@ -184,7 +184,10 @@ private:
     }
 
     /// For a connection that failed; `words` is the socket's error message.
-    TlsFault tlsFault(const QString &words) const { return m_tls && !m_isOpen ? m_tls->fault(words) : TlsFault{}; }
+    TlsFault tlsFault(const QString &words) const
+    {
+        return m_tls && !m_isOpen ? m_tls->fault(words) : TlsFault{};
+    }
 
     void explainTls(const TlsFault &fault, WebSocketEnd &end) const
     {
