@@ -1,14 +1,19 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The procedures that a release began can be resumed. See tests/data/released/README.md.
+#include "Shape.h"
 #include "StoredFixture.h"
 
 #include "guide/rollout/OngoingWork.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/Rollout.h"
+#include "guide/rollout/SavedGoroutines.h"
+#include "health/state/PlannedWorkJson.h"
 #include "ui/models/GuideSections.h"
+#include "watch/replay/Replay.h"
 
 #include <QJsonDocument>
+#include <QProcess>
 #include <sys/file.h>
 
 namespace rollcall::test {
@@ -38,7 +43,13 @@ protected:
     PlannedWork workLeftIn(const QString &name, const ClusterFile &file) const
     {
         files.move(name);
-        return OngoingWork::read(file, files.path());
+        PlannedWork work = OngoingWork::read(file, files.path());
+        QJsonObject stored = QJsonDocument::fromJson(files.read(name)).object();
+        for (const QString &key : {u"schema"_s, u"journal"_s, u"nodes"_s}) // these say whose work it is
+            stored.remove(key);
+        EXPECT_EQ(Shape(QJsonDocument(stored).toJson()).keysLostIn(Shape(QJsonDocument(toJson(work)).toJson())),
+                  QStringList());
+        return work;
     }
     static QStringList namesIn(const std::vector<PlannedWork::Work> &works)
     {
@@ -50,10 +61,11 @@ protected:
 };
 using RealJournals = Journals;
 using LaterJournals = Journals;
+using JournalsSince030 = Journals;
 INSTANTIATE_TEST_SUITE_P(Release, Journals, testing::ValuesIn(releases()), releaseName);
 INSTANTIATE_TEST_SUITE_P(Release, RealJournals, testing::Values(releases().front()), releaseName);
-INSTANTIATE_TEST_SUITE_P(Release, LaterJournals, testing::ValuesIn(releases().begin() + 1, releases().end()),
-                         releaseName);
+INSTANTIATE_TEST_SUITE_P(Release, LaterJournals, testing::ValuesIn(releasesSince("0.2.0")), releaseName);
+INSTANTIATE_TEST_SUITE_P(Release, JournalsSince030, testing::ValuesIn(releasesSince("0.3.0")), releaseName);
 
 TEST_P(Journals, AHalfDoneUpgradeGoesOnWhereItStood)
 {
@@ -127,8 +139,8 @@ TEST_P(Journals, TheWorkOfARunningGuideIsUnderstood)
     ASSERT_TRUE(file.open(QFile::ReadOnly));
     ASSERT_EQ(::flock(file.handle(), LOCK_EX), 0); // as its process does
     const PlannedWork work = OngoingWork::read(cluster(), files.path());
-    EXPECT_EQ(work.works,
-              (std::vector<PlannedWork::Work>{{u"node1"_s, timeOf(QString::fromLatin1(release.workUntil))}}));
+    EXPECT_EQ(work.works, (std::vector<PlannedWork::Work>{{u"node1"_s, timeOf(QString::fromLatin1(release.workUntil)),
+                                                           timeOf(QString::fromLatin1(release.workDueAt))}}));
     EXPECT_EQ(work.drains,
               (std::vector<PlannedWork::Work>{{u"node1"_s, timeOf(QString::fromLatin1(release.drainUntil))}}));
     ASSERT_TRUE(work.upgrade.has_value());
@@ -169,6 +181,52 @@ TEST_P(LaterJournals, AHalfDoneUpgradeOfPodsGoesOnWhereItStood)
     const ClusterFile file = cluster(u"kubernetes.json"_s);
     expectResumed(u"kubernetes.journal"_s, file, u"roll"_s);
     EXPECT_EQ(workLeftIn(u"kubernetes.work.json"_s, file).upgrade.value_or(PlannedWork::Upgrade()).to, u"11.7.9"_s);
+}
+
+TEST_P(JournalsSince030, AHalfDoneConfigurationChangeGoesOnWhereItStood)
+{
+    const ClusterFile file = cluster(u"aws.json"_s);
+    expectResumed(u"config-change.journal"_s, file, u"node3.restart-kept"_s);
+    EXPECT_EQ(namesIn(workLeftIn(u"config-change.work.json"_s, file).works), u"node1 node2 node3"_s.split(u' '));
+}
+
+TEST_P(JournalsSince030, AwsTargetsReturnWithTheirSavedPorts)
+{
+    files.copy(u"rollcall-production-node1.target"_s);
+    files.copy(u"rollcall-production-node2.target"_s);
+    const auto rollout =
+        Rollout::continueFrom(files.copy(u"config-change.journal"_s), cluster(u"aws.json"_s), clock, {});
+    ASSERT_TRUE(rollout.ok()) << rollout.error().message.toStdString();
+    const std::vector<ProcedureStep> &steps = rollout.value()->state().plan->steps;
+    const auto undrain = std::ranges::find(steps, u"others.undrain"_s, &ProcedureStep::id);
+    ASSERT_NE(undrain, steps.end());
+    QStringList script{u"aws() { echo \"$@\"; }"_s};
+    for (const ProcedureCommand &command : undrain->commands)
+        script.append(command.run);
+
+    QProcess shell;
+    shell.setEnvironment({u"HOME="_s + files.path(), u"PATH=/usr/bin:/bin"_s});
+    shell.start(u"/bin/sh"_s, {u"-c"_s, script.join(u'\n')});
+    ASSERT_TRUE(shell.waitForFinished());
+    const QStringList calls = QString::fromUtf8(shell.readAll()).split(u'\n').filter(u" register-targets "_s);
+    EXPECT_EQ(calls.filter(u"Id=i-0abc1,Port=8065"_s).size(), 1);
+    EXPECT_EQ(calls.filter(u"Id=i-0abc2,Port=8065"_s).size(), 1);
+}
+
+TEST_P(JournalsSince030, GoroutinesAreSavedWithEveryKey)
+{
+    const auto replay = Replay::open(files.copy(u"night.recording"_s));
+    ASSERT_TRUE(replay.ok()) << replay.error().message.toStdString();
+    QFileInfoList saved;
+    while (saved.isEmpty()) {
+        const Result<bool> went = replay.value()->next();
+        ASSERT_TRUE(went.ok() && went.value()) << "no dump was saved";
+        saveGoroutines(*replay.value()->state(), files.filePath(u"restart.journal"_s));
+        saved = QDir(files.path()).entryInfoList({u"restart.journal.goroutines-node2-*.json"_s});
+    }
+    QFile dump(saved.front().filePath());
+    ASSERT_TRUE(dump.open(QFile::ReadOnly));
+    EXPECT_EQ(Shape(files.read(u"goroutines.json"_s)).keysLostIn(Shape(dump.readAll())), QStringList());
 }
 
 } // namespace

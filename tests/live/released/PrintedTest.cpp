@@ -1,11 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A script that was written against a release keeps working. See tests/data/released/README.md.
-#include "ReleasedFiles.h"
+#include "Shape.h"
 
 #include "commands/CommandLine.h"
 #include "health/state/Finding.h"
 #include "live/commands/Program.h"
+#include "support/HostileServer.h"
 
 #include <QRegularExpression>
 #include <QTcpSocket>
@@ -17,80 +18,6 @@ namespace rollcall::test {
 namespace {
 
 using namespace Qt::StringLiterals;
-
-QByteArray printed(const Release &release, const QString &name)
-{
-    return readData(u"released/%1/printed/%2"_s.arg(QLatin1StringView(release.version), name));
-}
-
-/// What a script can rely on in a JSON output: the path and type of each value, such as `.nodes[].name: string`.
-class Shape
-{
-public:
-    /// `text` is one document, or one on each line.
-    explicit Shape(const QByteArray &text)
-    {
-        const QJsonDocument whole = QJsonDocument::fromJson(text);
-        for (const QByteArray &part : whole.isObject() ? QByteArrayList{text} : text.split('\n'))
-            add({}, QJsonDocument::fromJson(part).object());
-    }
-
-    /// The keys and types that `now` lacks. Evidence is only compared for the findings and checks that both have.
-    QStringList keysLostIn(const Shape &now) const
-    {
-        EXPECT_GT(m_keys.size(), 2U) << "nothing is compared";
-        QStringList lost;
-        std::ranges::set_difference(m_keys, now.m_keys, std::back_inserter(lost));
-        for (const auto &[name, keys] : m_named) {
-            if (const auto other = now.m_named.find(name); other != now.m_named.end())
-                std::ranges::set_difference(keys, other->second, std::back_inserter(lost));
-        }
-        return lost;
-    }
-    /// The same, and the codes and ids that it lacks.
-    QStringList lostIn(const Shape &now) const
-    {
-        QStringList lost = keysLostIn(now);
-        for (const auto &[name, keys] : m_named) {
-            if (!now.m_named.contains(name))
-                lost.append(name);
-        }
-        return lost;
-    }
-
-private:
-    void add(const QString &path, const QJsonValue &value)
-    {
-        m_keys.insert(path);
-        if (!value.isNull())
-            m_keys.insert(path + u": "_s + QString::fromLatin1(typeOf(value)));
-        for (const QJsonValue each : value.toArray())
-            add(path + u"[]"_s, each);
-        const QJsonObject object = value.toObject();
-        const QString name = object.value(u"code"_s).toString(object.value(u"id"_s).toString());
-        if (!name.isEmpty()) {
-            std::set<QString> &evidence = m_named[name];
-            for (const QString &key : object.value(u"evidence"_s).toObject().keys())
-                evidence.insert(name + u": evidence."_s + key);
-        }
-        // The keys of these are data.
-        if (path.endsWith(".evidence"_L1) || path.endsWith(".holds"_L1) || path.endsWith(".nodes"_L1))
-            return;
-        for (auto it = object.begin(); it != object.end(); ++it)
-            add(path + u'.' + it.key(), it.value());
-    }
-    static const char *typeOf(const QJsonValue &value)
-    {
-        if (value.isObject() || value.isArray())
-            return value.isObject() ? "object" : "array";
-        if (value.isString())
-            return "string";
-        return value.isBool() ? "boolean" : "number";
-    }
-
-    std::set<QString> m_keys;
-    std::map<QString, std::set<QString>> m_named; ///< the keys of the evidence, by code or id
-};
 
 /// The first capture of every match, line by line.
 std::set<QString> captured(const QString &pattern, const QString &text)
@@ -189,9 +116,10 @@ protected:
     ReleasedFiles stored{GetParam()};
 };
 using PrintedByLater = PrintedBy;
+using PrintedSince030 = PrintedBy;
 INSTANTIATE_TEST_SUITE_P(Release, PrintedBy, testing::ValuesIn(releases()), releaseName);
-INSTANTIATE_TEST_SUITE_P(Release, PrintedByLater, testing::ValuesIn(releases().begin() + 1, releases().end()),
-                         releaseName);
+INSTANTIATE_TEST_SUITE_P(Release, PrintedByLater, testing::ValuesIn(releasesSince("0.2.0")), releaseName);
+INSTANTIATE_TEST_SUITE_P(Release, PrintedSince030, testing::ValuesIn(releasesSince("0.3.0")), releaseName);
 
 TEST_P(PrintedBy, EveryCommandTakesItsFlags)
 {
@@ -237,10 +165,32 @@ TEST_P(PrintedBy, CommandsOnStoredFiles)
 
 TEST_P(PrintedByLater, CommandsOnFilesOfPods)
 {
-    EXPECT_EQ(lostOf(u"replay-pods.jsonl"_s, run({u"replay"_s, stored.copy(u"pods.recording"_s)}, 3)), QStringList());
+    EXPECT_EQ(lostOf(u"replay-pods.jsonl"_s,
+                     run({u"replay"_s, stored.copy(u"pods.recording"_s)}, GetParam().podsReplayStatus)),
+              QStringList());
     const QStringList environment{u"KUBECONFIG="_s + stored.copy(u"kubeconfig"_s)};
     EXPECT_EQ(lostOf(u"trust-pods.json"_s, run({u"trust"_s, stored.copy(u"kubernetes.json"_s)}, 0, environment)),
               QStringList());
+}
+
+TEST_P(PrintedSince030, ReportsAndGoroutinesOfStoredFiles)
+{
+    const QString night = stored.copy(u"night.recording"_s);
+    EXPECT_EQ(lostOf(u"report-list.json"_s, run({u"report"_s, night, u"--list"_s}, 0)), QStringList());
+    EXPECT_EQ(lostOf(u"report.json"_s, run({u"report"_s, night, u"-o"_s, stored.filePath(u"incident.md"_s)}, 0)),
+              QStringList());
+    EXPECT_EQ(lostOf(u"goroutines-bundle.json"_s, run({u"goroutines"_s, stored.copy(u"bundle.zip"_s)}, 0)),
+              QStringList());
+}
+
+TEST_P(PrintedSince030, ATestOfAWebhook)
+{
+    HostileServer hook;
+    hook.serveAll(HostileServer::json("{}"));
+    const QStringList test{u"notify"_s, stored.copy(u"production.json"_s), u"--test"_s, u"--trust"_s};
+    EXPECT_EQ(lostOf(u"notify.json"_s, run(test, 0, {u"HOOK_URL="_s + hook.url("/alerts").toString()})), QStringList());
+    ASSERT_EQ(hook.requests().size(), 1U);
+    EXPECT_EQ(Shape(own(u"webhook-test.json"_s)).keysLostIn(Shape(hook.requests().front().body)), QStringList());
 }
 
 TEST_F(Printed, CommandsOnAHealthyCluster)
@@ -259,6 +209,10 @@ TEST_F(Printed, CommandsOnAHealthyCluster)
               QStringList());
 
     EXPECT_EQ(lostOf(u"audit.json"_s, run({u"audit"_s, file}, 1)), QStringList());
+    const ReleasedFiles newest(releases().back());
+    EXPECT_EQ(lostOf(u"compare-two.json"_s, run({u"compare"_s, newest.copy(u"bundle.zip"_s), file}, 1),
+                     releasesSince("0.3.0")),
+              QStringList());
 
     const auto upgrade = [&file](const QString &to) {
         return QStringList{u"guide"_s, file, u"upgrade"_s, u"--to"_s, to};
@@ -294,7 +248,19 @@ TEST_F(Printed, CommandsOnAClusterInTrouble)
 {
     DemoProgram demo({u"--canary"_s, u"--fault"_s, u"node-crash:node2"_s, u"--fault"_s, u"version-mismatch:node3"_s});
     const QString file = demo.file();
-    EXPECT_EQ(lostOf(u"check.json"_s, run({u"check"_s, file}, 2), releases(), &Shape::keysLostIn), QStringList());
+    // Whether an effect ends before its cause, and whether requests were counted twice yet, is chance here. The replays
+    // have both.
+    const auto lostKeys = [](const QString &name, const Shape &now) {
+        QStringList keys = lostOf(name, now, releases(), &Shape::keysLostIn);
+        keys.removeIf([](const QString &key) {
+            return key.contains(".resolved[].causedBy"_L1) || key.endsWith(".failedShare: number"_L1);
+        });
+        return keys;
+    };
+    EXPECT_EQ(lostKeys(u"check.json"_s, run({u"check"_s, file}, 2)), QStringList());
+    EXPECT_EQ(lostOf(u"compare.json"_s, run({u"compare"_s, file}, 1), releasesSince("0.3.0")), QStringList());
+    EXPECT_EQ(lostOf(u"goroutines.json"_s, run({u"goroutines"_s, file, u"--full"_s}, 1), releasesSince("0.3.0")),
+              QStringList());
     const QString bundle = files.filePath(u"new.zip"_s);
     EXPECT_EQ(lostOf(u"bundle.json"_s, run({u"bundle"_s, file, u"-o"_s, bundle}, 1)), QStringList());
     const QStringList logs{u"logs"_s, file, u"--level"_s, u"warn"_s};
@@ -303,12 +269,11 @@ TEST_F(Printed, CommandsOnAClusterInTrouble)
 
     const auto watch = start({u"watch"_s, file, u"--json"_s, u"--metrics"_s, u"127.0.0.1:0"_s});
     EXPECT_EQ(lostMetrics(*watch, u"metrics.txt"_s), QStringList());
+    EXPECT_TRUE(waitUntil([&watch] { return watch->out.contains(R"("place":)"); })) << "no evidence from a dump";
     demo.say("mend");
     QStringList missing;
     waitUntil([&] {
-        missing = lostOf(u"watch.jsonl"_s, Shape(watch->out), releases(), &Shape::keysLostIn);
-        // Whether an effect ends before its cause is chance here. The replay prints the same lines, and has that key.
-        missing.removeIf([](const QString &key) { return key.contains(".resolved[].causedBy"_L1); });
+        missing = lostKeys(u"watch.jsonl"_s, Shape(watch->out));
         return missing.isEmpty();
     });
     EXPECT_EQ(missing, QStringList());

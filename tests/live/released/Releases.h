@@ -4,10 +4,13 @@
 
 #include "diagnosis/HistoryEvent.h"
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <gtest/gtest.h>
 #include <map>
+#include <string_view>
+#include <vector>
 
 namespace rollcall::test {
 
@@ -19,6 +22,7 @@ struct Release
     std::size_t commands;
     int codes;
     int replayStatus;
+    int podsReplayStatus = 0;
     const char *agreedCommands; ///< matches the commands on hosts that it already had
     std::chrono::hours firstReminder;
     int samples;
@@ -30,11 +34,13 @@ struct Release
     std::pair<int, int> recorded;
     int bundledFiles;
     const char *workUntil;
+    const char *workDueAt = "";
     const char *drainUntil;
+    const char *alertQueue = ""; ///< in `stored/`, beside its silences
 };
 
 /// Oldest first.
-inline const std::array<Release, 2> &releases()
+inline const std::array<Release, 3> &releases()
 {
     using enum HistoryEvent::Kind;
     static const std::array all{
@@ -65,6 +71,7 @@ inline const std::array<Release, 2> &releases()
                 .commands = 11,
                 .codes = 112,
                 .replayStatus = 0,
+                .podsReplayStatus = 3,
                 .agreedCommands = R"(^(?!\[automatic\] (date|.* 20000 |[a-z]=|systemctl show|df|findmnt|.*stat )))",
                 .firstReminder = std::chrono::hours(2),
                 .samples = 1541,
@@ -81,8 +88,39 @@ inline const std::array<Release, 2> &releases()
                 .recorded = {777, 103},
                 .bundledFiles = 89,
                 .workUntil = "2026-12-29T03:06:51.229Z",
-                .drainUntil = "2026-12-29T03:06:30.356Z"}};
+                .drainUntil = "2026-12-29T03:06:30.356Z"},
+        Release{.version = "0.3.0",
+                .madeAt = "2026-12-30T14:10:00Z",
+                .commands = 15,
+                .codes = 113,
+                .replayStatus = 0,
+                .podsReplayStatus = 0,
+                .agreedCommands = "^",
+                .firstReminder = std::chrono::hours(1),
+                .samples = 1655,
+                .events = {{Restart, 2},
+                           {VersionChange, 1},
+                           {ConfigChange, 1},
+                           {IncidentOpened, 3},
+                           {IncidentClosed, 1},
+                           {WatchStarted, 1}},
+                .incidents = 5,
+                .openIncidents = 4,
+                .changes = 10,
+                .night = {1085, 639},
+                .recorded = {885, 104},
+                .bundledFiles = 89,
+                .workUntil = "2026-12-30T16:06:40.516Z",
+                .workDueAt = "2026-12-30T14:08:05.727Z",
+                .drainUntil = "2026-12-30T16:06:13.519Z",
+                .alertQueue = "alerts/3b82176be1f36ad3/964bdaba34f42b1b.json"}};
     return all;
+}
+
+/// That release and the later ones.
+inline std::vector<Release> releasesSince(std::string_view version)
+{
+    return {std::ranges::find(releases(), version, &Release::version), releases().end()};
 }
 
 inline void PrintTo(const Release &release, std::ostream *out)

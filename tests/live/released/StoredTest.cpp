@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What each release stored for its users opens whole. See tests/data/released/README.md.
+#include "Shape.h"
 #include "StoredFixture.h"
 
 #include "base/Utc.h"
@@ -35,24 +36,6 @@ namespace rollcall::test {
 namespace {
 
 using namespace Qt::StringLiterals;
-
-/// Whether `now` has all that `before` has. It may have more keys.
-bool holdsAllOf(const QJsonValue &now, const QJsonValue &before)
-{
-    if (before.isObject()) {
-        const QJsonObject object = before.toObject();
-        return now.isObject() && std::ranges::all_of(object.keys(), [&](const QString &key) {
-                   return holdsAllOf(now[key], object[key]);
-               });
-    }
-    if (!before.isArray())
-        return now == before;
-    const QJsonArray array = before.toArray();
-    bool isSame = now.isArray() && now.toArray().size() == array.size();
-    for (qsizetype i = 0; isSame && i < array.size(); ++i)
-        isSame = holdsAllOf(now[i], array[i]);
-    return isSame;
-}
 
 /// The number of answers and of states in a recording.
 std::pair<int, int> contentOf(const QString &recording)

@@ -1,0 +1,121 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The alerts that a release left are sent, and a webhook gets the same keys. See tests/data/released/README.md.
+#include "Shape.h"
+#include "StoredFixture.h"
+
+#include "alerts/AlertLedger.h"
+#include "alerts/ClusterAlerts.h"
+#include "secrets/SecretStore.h"
+#include "support/FakeHttp.h"
+#include "trust/Agreements.h"
+#include "watch/replay/Replay.h"
+
+#include <QCoreApplication>
+
+namespace rollcall::test {
+namespace {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+/// Today's alerts with the release's cluster file and agreements, and a webhook that accepts everything.
+class Alerts : public StoredFixture
+{
+protected:
+    void SetUp() override { qputenv("HOOK_URL", "http://127.0.0.1:9099/alerts"); } // the queue is named after it
+    void TearDown() override { qunsetenv("HOOK_URL"); }
+
+    void show(ClusterState state)
+    {
+        state.file = file;
+        alerts.take(std::make_shared<const ClusterState>(std::move(state)));
+    }
+    void pass(Milliseconds time)
+    {
+        for (; time > 0s; time -= 1s) {
+            clock.advance(std::min<Milliseconds>(time, 1s));
+            QCoreApplication::processEvents(); // delivers the secret
+        }
+    }
+    /// Shows what the window saw last: another version on node3, and a locked database.
+    void showLastState()
+    {
+        const auto replay = Replay::open(files.copy(u"history/production-ab8e18ef/recording.sqlite"_s));
+        ASSERT_TRUE(replay.ok()) << replay.error().message.toStdString();
+        ASSERT_TRUE(replay.value()->seek(replay.value()->end()).ok());
+        show(*replay.value()->state());
+        pass(30s);
+        EXPECT_EQ(alerts.troubles(), QStringList());
+    }
+    QJsonObject stored(const QString &name) const { return QJsonDocument::fromJson(files.read(name)).object(); }
+    /// Such as `opened node.unreachable`.
+    static std::set<QString> eventsIn(const QByteArrayList &messages)
+    {
+        std::set<QString> events;
+        for (const QByteArray &message : messages) {
+            const QJsonDocument json = QJsonDocument::fromJson(message);
+            events.insert(json[u"event"].toString() + u' ' + json[u"problem"][u"code"].toString());
+        }
+        return events;
+    }
+
+    const QString queue = QString::fromLatin1(release.alertQueue);
+    const std::shared_ptr<const ClusterFile> file = std::make_shared<const ClusterFile>(cluster());
+    QByteArrayList sent;
+    FakeHttp http{clock, [this](const HttpRequest &request) {
+                      sent.append(request.body);
+                      return FakeHttp::answer(200, "ok");
+                  }};
+    const std::unique_ptr<SecretStore> variables = makeEnvironmentStore();
+    const Agreements agreements{files.move(u"agreements.json"_s)};
+    ClusterAlerts alerts{
+        AlertMeans{clock, http, {.environment = variables.get()}, agreements, files.filePath(u"alerts"_s)}};
+};
+INSTANTIATE_TEST_SUITE_P(Release, Alerts, testing::ValuesIn(releasesSince("0.3.0")), releaseName);
+
+TEST_P(Alerts, WaitingMessagesLeaveWholeAndNothingIsToldTwice)
+{
+    files.copy(queue);
+    showLastState();
+    const QJsonObject before = stored(queue);
+    QJsonArray messages;
+    for (const QByteArray &message : std::as_const(sent))
+        messages.append(QJsonDocument::fromJson(message).object());
+    EXPECT_FALSE(messages.isEmpty());
+    EXPECT_TRUE(holdsAllOf(messages, before[u"queue"])) << sent.join('\n').toStdString();
+    EXPECT_TRUE(holdsAllOf(AlertLedger(Severity::Warning, before).stored().value(u"told"), before[u"told"]));
+}
+
+TEST_P(Alerts, WhatWasSilencedStaysSilent)
+{
+    const QString silences = QFileInfo(queue).path() + u"/silences.json"_s;
+    EXPECT_TRUE(holdsAllOf(AlertSilences::from(stored(silences)).stored(), stored(silences)));
+    const QString path = files.copy(silences);
+    showLastState();
+    EXPECT_EQ(eventsIn(sent), std::set{u"opened database.blocked"_s});
+
+    ASSERT_TRUE(QFile::remove(path));
+    pass(30s);
+    EXPECT_TRUE(eventsIn(sent).contains(u"opened version.mismatch"_s));
+}
+
+TEST_P(Alerts, AWebhookGetsEveryKeyAndEvent)
+{
+    const auto replay = Replay::open(files.copy(u"night.recording"_s));
+    ASSERT_TRUE(replay.ok()) << replay.error().message.toStdString();
+    QDateTime last = replay.value()->begin();
+    for (Result<bool> went = replay.value()->next(); went && went.value(); went = replay.value()->next()) {
+        const ClusterStatePtr state = replay.value()->state();
+        pass(Milliseconds(std::exchange(last, state->utc).msecsTo(state->utc)));
+        show(*state);
+    }
+    pass(30s);
+    const QByteArray before = printed(release, u"webhook.jsonl"_s).trimmed();
+    EXPECT_EQ(Shape(before).keysLostIn(Shape(sent.join('\n'))), QStringList());
+    for (const QString &event : eventsIn(before.split('\n')))
+        EXPECT_TRUE(eventsIn(sent).contains(event)) << event.toStdString();
+}
+
+} // namespace
+} // namespace rollcall::test
