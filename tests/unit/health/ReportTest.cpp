@@ -109,7 +109,7 @@ TEST(Report, Whole)
         R"("severity":"critical","since":"2026-11-20T20:00:15.040Z"}],"goroutines":null,)"
         R"("gossipAddress":"10.0.0.2","holds":null,"hostname":"app2","latencyMs":null,"name":"app2","product":"mattermost",)"
         R"("schemaVersion":"121","searchBackend":null,"sees":null,"state":"critical",)"
-        R"("url":"http://10.0.0.2:8065","version":null}],"proxy":null,"rollcall":"0.3.0","schema":1,)"
+        R"("url":"http://10.0.0.2:8065","version":null}],"proxy":null,"rollcall":")" ROLLCALL_VERSION R"(","schema":1,)"
         R"("startedAt":"2026-11-20T20:00:00.000Z","state":"critical",)"
         R"("verdict":"app2 is down: connection refused, twice in 15 s; app1 is healthy on 10.11.2."})");
 }
