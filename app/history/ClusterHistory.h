@@ -46,6 +46,8 @@ public:
     void acknowledge(qint64 id, const Acknowledgement &acknowledgement);
     void withdrawAcknowledgement(qint64 id);
     const std::vector<MaintenanceWindow> &maintenance() const { return m_book.maintenance(); }
+    /// False until the open incidents and the maintenance windows have been read.
+    bool isLoaded() const { return m_isLoaded; }
     void setMaintenance(std::vector<MaintenanceWindow> windows);
     QDateTime utc() const { return m_clock.utc(); }
     /// Why data cannot be stored, and which damaged files were set aside; one English line each. Empty if all is well.

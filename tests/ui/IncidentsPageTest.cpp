@@ -204,6 +204,31 @@ TEST_F(IncidentsPageTest, IsAcknowledgedByKeyWithAReasonAndAnEnd)
     EXPECT_TRUE(waitFor([&] { return cell(0, IncidentsModel::Standing).contains(u"disk is being replaced"_s); }));
 }
 
+TEST_F(IncidentsPageTest, OffersMaintenanceAndClaimsNothingBeforeTheStoreAnswers)
+{
+    IncidentsPage &page = open();
+    page.showCluster({});
+    EXPECT_FALSE(child<QPushButton>("editMaintenance").isEnabled());
+    page.showCluster(key);
+    EXPECT_TRUE(child<QPushButton>("editMaintenance").isEnabled());
+    EXPECT_EQ(child<QLabel>("incidentsEmpty").text(), QString());
+    EXPECT_EQ(child<QLabel>("changesEmpty").text(), QString());
+    settle();
+    EXPECT_TRUE(child<QLabel>("incidentsEmpty").text().contains(u"becomes an incident"_s));
+}
+
+TEST_F(IncidentsPageTest, DropsTheIncidentsOfTheLastClusterBeforeTheStoreAnswers)
+{
+    publish({dead(1)}, 1);
+    IncidentsPage &page = open();
+    showsRows(1);
+    page.showCluster(key);
+    EXPECT_EQ(table().model()->rowCount(), 1);
+    page.showCluster(clusters.add(nodes(2, u"staging"_s)));
+    EXPECT_EQ(table().model()->rowCount(), 0);
+    EXPECT_FALSE(child<QPushButton>("acknowledgeIncident").isEnabled());
+}
+
 TEST_F(IncidentsPageTest, KeepsAMaintenanceWindow)
 {
     open();

@@ -176,7 +176,12 @@ ClusterHistory *IncidentsPage::history() const
 
 void IncidentsPage::showCluster(ClusterKey cluster)
 {
-    m_cluster = cluster;
+    if (std::exchange(m_cluster, cluster) != cluster) {
+        // Until the store answers, the page neither lists another cluster's past nor says that there is none.
+        showIncidents({});
+        m_changes->clear();
+        m_empty->setTexts({}, {});
+    }
     disconnect(m_listening);
     disconnect(m_listeningMaintenance);
     disconnect(m_listeningChanges);
@@ -324,7 +329,7 @@ void IncidentsPage::showIncidents(std::vector<Incident> incidents)
     }
     m_summary->setVisible(!windows.isEmpty());
     m_summary->setText(tr("Maintenance: %1").arg(windows.join(u"; ")));
-    m_maintenance->setEnabled(of != nullptr);
+    m_maintenance->setEnabled(of && of->isLoaded());
     if (m_wanted != 0) {
         if (const int row = m_model.rowOfIncident(m_wanted); row >= 0) {
             m_table->setCurrentIndex(m_model.index(row, 0));

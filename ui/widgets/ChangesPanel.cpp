@@ -50,16 +50,22 @@ ChangesPanel::ChangesPanel(const Theme &theme, QWidget *parent) : QWidget(parent
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &ChangesPanel::showSelected);
     connect(&theme, &Theme::changed, this, &ChangesPanel::restyle);
     restyle();
+    clear();
+}
+
+void ChangesPanel::clear()
+{
+    ++m_asked;
     take({}, {});
     showGone({});
+    m_empty->clear();
 }
 
 void ChangesPanel::showChanges(ClusterHistory *history, qint64 span)
 {
     const unsigned asked = ++m_asked;
     if (!history) {
-        take({}, {});
-        showGone({});
+        clear();
         m_empty->setText(tr("No history is kept for this cluster."));
         return;
     }

@@ -26,6 +26,8 @@ public:
     /// Shows the changes of the last `span` milliseconds; 0: only the latest one; negative: all. `history` is null if
     /// none is kept.
     void showChanges(ClusterHistory *history, qint64 span);
+    /// Shows nothing, and drops the answers that are still on their way.
+    void clear();
     const ChangesModel &model() const { return m_model; }
     /// Null if nothing is selected.
     const StateChange *selected() const;
