@@ -4,6 +4,7 @@
 #include "history/samples/SampleStore.h"
 #include "support/FixtureClusters.h"
 #include "support/PrintTo.h"
+#include "support/Settle.h"
 #include "support/SyntheticSeries.h"
 #include "support/WaitFor.h"
 #include "ui/models/TrendsCsv.h"
@@ -47,11 +48,6 @@ protected:
         key = clusters.add(ClusterFixture(u"production"_s, 3, clock));
         model.setCluster(key);
         settle();
-    }
-    static void settle()
-    {
-        for (int i = 0; i < 4; ++i)
-            QCoreApplication::processEvents();
     }
     const TrendChart &chart(const QString &id)
     {

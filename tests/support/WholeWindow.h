@@ -5,6 +5,7 @@
 #include "support/FixtureClusters.h"
 #include "support/RecordingMaker.h"
 #include "support/ScriptedPrompts.h"
+#include "support/Settle.h"
 #include "support/WaitFor.h"
 #include "ui/MainWindow.h"
 #include "ui/Notifications.h"
@@ -62,6 +63,7 @@ struct WholeWindow
         waitFor([this] { return !window->timeline().isPending(); });
         for (int i = 0; i < 10; ++i)
             maker.settle();
+        test::settle();
     }
 
     Theme &theme;

@@ -6,6 +6,7 @@
 #include "support/PrintTo.h"
 #include "support/ScriptedBundle.h"
 #include "support/ScriptedPrompts.h"
+#include "support/Settle.h"
 #include "support/WaitFor.h"
 #include "ui/MainWindow.h"
 #include "ui/bundle/FileViewer.h"
@@ -123,13 +124,6 @@ protected:
     }
     QString currentLine() { return find<QTableView>("logLines").currentIndex().data().toString(); }
     QString summary() { return find<QLabel>("bundleSummary").text(); }
-    static void settle()
-    {
-        for (int i = 0; i < 3; ++i) {
-            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-            QCoreApplication::processEvents();
-        }
-    }
 };
 
 TEST_F(BundlePageTest, SaysWhatItIsForWithoutACluster)

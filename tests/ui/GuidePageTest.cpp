@@ -5,6 +5,7 @@
 #include "support/GuidedCluster.h"
 #include "support/PrintTo.h"
 #include "support/ScriptedPrompts.h"
+#include "support/Settle.h"
 #include "ui/MainWindow.h"
 #include "ui/guide/GuideForm.h"
 #include "ui/guide/GuideSheetView.h"
@@ -99,13 +100,6 @@ protected:
                 return each.gate.id;
         }
         return {};
-    }
-    static void settle()
-    {
-        for (int i = 0; i < 4; ++i) {
-            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-            QCoreApplication::processEvents();
-        }
     }
 };
 

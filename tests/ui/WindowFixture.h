@@ -5,6 +5,7 @@
 #include "support/FixtureClusters.h"
 #include "support/PrintTo.h"
 #include "support/ScriptedPrompts.h"
+#include "support/Settle.h"
 #include "ui/MainWindow.h"
 #include "ui/pages/BoardPage.h"
 #include "ui/pages/NodePage.h"
@@ -85,13 +86,6 @@ protected:
                 return qobject_cast<T *>(widget);
         }
         return nullptr;
-    }
-    static void settle()
-    {
-        for (int i = 0; i < 3; ++i) {
-            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-            QCoreApplication::processEvents();
-        }
     }
 };
 
