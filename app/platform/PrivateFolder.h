@@ -20,11 +20,15 @@ public:
     PrivateFolder(const PrivateFolder &) = delete;
     PrivateFolder &operator=(const PrivateFolder &) = delete;
 
+    /// For an exit without destructors: deletes all folders of this process, and blocks make() for good. Waits a second
+    /// at most, because a disk may hang.
+    static void removeAll();
+
     const QString &path() const { return m_path; }
     QString filePath(const QString &name) const { return m_path + QLatin1Char('/') + name; }
 
 private:
-    PrivateFolder(QString path, int lock) : m_path(std::move(path)), m_lock(lock) {}
+    PrivateFolder(QString path, int lock);
 
     QString m_path;
     int m_lock; ///< a descriptor whose lock tells other processes that the folder is in use; -1: no locks there

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "platform/BackgroundTask.h"
 
+#include "platform/PrivateFolder.h"
+
 #include <QFile>
 #include <QMutex>
 #include <atomic>
@@ -162,6 +164,7 @@ int exitIfWorkRuns(int status)
 {
     if (g_unfinished == 0 && g_hanging == 0)
         return status;
+    PrivateFolder::removeAll();
     std::fflush(nullptr);
     std::_Exit(status);
 }

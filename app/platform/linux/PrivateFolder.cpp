@@ -7,8 +7,12 @@
 #include <cerrno>
 #include <cstdlib>
 #include <fcntl.h>
+#include <future>
+#include <mutex>
+#include <shared_mutex>
 #include <sys/file.h>
 #include <sys/stat.h>
+#include <thread>
 #include <unistd.h>
 
 namespace rollcall {
@@ -52,11 +56,31 @@ void removeLeftovers(const QDir &parent, const QString &name)
     }
 }
 
+struct OwnFolders
+{
+    std::shared_mutex making; ///< shared from before a folder exists until it is in `paths`
+    std::mutex mutex;         ///< for `paths`
+    QStringList paths;
+};
+
+OwnFolders &ownFolders()
+{
+    static OwnFolders &folders = *new OwnFolders; // never destroyed: a thread may still end one while the program ends
+    return folders;
+}
+
 } // namespace
+
+PrivateFolder::PrivateFolder(QString path, int lock) : m_path(std::move(path)), m_lock(lock)
+{
+    const std::lock_guard guard(ownFolders().mutex);
+    ownFolders().paths.append(m_path);
+}
 
 Result<std::unique_ptr<PrivateFolder>> PrivateFolder::make(const QString &parent, const QString &name)
 {
     removeLeftovers(QDir(parent), name);
+    const std::shared_lock making(ownFolders().making);
     // Another process may take a folder for a leftover before it is locked.
     for (int attempt = 0; attempt < 10; ++attempt) {
         QByteArray path = QFile::encodeName(QDir(parent).absoluteFilePath(name + u"-XXXXXX"_s));
@@ -78,6 +102,24 @@ PrivateFolder::~PrivateFolder()
     QDir(m_path).removeRecursively();
     if (m_lock >= 0)
         ::close(m_lock);
+    const std::lock_guard guard(ownFolders().mutex);
+    ownFolders().paths.removeOne(m_path);
+}
+
+void PrivateFolder::removeAll()
+{
+    std::packaged_task<void()> removal([] {
+        ownFolders().making.lock(); // for good
+        const std::lock_guard guard(ownFolders().mutex);
+        for (const QString &path : std::as_const(ownFolders().paths)) {
+            // Other threads may still add files.
+            for (int attempt = 0; attempt < 10 && QDir(path).exists(); ++attempt)
+                QDir(path).removeRecursively();
+        }
+    });
+    const std::future<void> removed = removal.get_future();
+    std::thread(std::move(removal)).detach();
+    removed.wait_for(std::chrono::seconds(1));
 }
 
 } // namespace rollcall

@@ -169,13 +169,10 @@ TEST_F(BundleTest, WritesNothingWhereItMayNot)
 
 TEST_F(BundleTest, AnInterruptLeavesNothing)
 {
-    Program program({u"bundle"_s, u"--demo"_s, u"-o"_s, output});
-    QElapsedTimer timer;
-    ASSERT_TRUE(waitUntil([&] { return program.process.state() == QProcess::Running; }));
-    QTimer::singleShot(1500, &program.process, [&] {
-        timer.start();
-        ::kill(static_cast<pid_t>(program.process.processId()), SIGINT);
-    });
+    DemoProgram demo({u"--fault"_s, u"node-hang:node3"_s}); // so that the bundle is not finished first
+    Program program({u"bundle"_s, demo.file(), u"-o"_s, output});
+    ASSERT_TRUE(waitUntil([&] { return !leftovers().isEmpty(); })) << program.errors.toStdString();
+    ::kill(static_cast<pid_t>(program.process.processId()), SIGINT);
     EXPECT_EQ(program.status(), 2);
     EXPECT_FALSE(QFile::exists(output));
     EXPECT_EQ(leftovers(), QStringList());
