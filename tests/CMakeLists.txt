@@ -161,6 +161,16 @@ foreach(subject gossip history commands guide bundle report released)
     add_dependencies(live_${subject} rollcall)
   endif()
 endforeach()
+# The fuzz targets on their stored inputs.
+rollcall_test(corpus fuzz/replay PRECOMPILED rollcall_test_health
+              LIBRARIES rollcall_core rollcall_setup rollcall_test_health)
+file(GLOB fuzz_targets RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS fuzz/*Fuzz.cpp)
+foreach(source IN LISTS fuzz_targets)
+  string(REGEX REPLACE "^fuzz/|Fuzz.cpp$" "" name ${source})
+  string(TOLOWER ${name} name)
+  configure_file(fuzz/replay/Target.cpp.in corpus/${name}.cpp @ONLY)
+  target_sources(corpus PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/corpus/${name}.cpp)
+endforeach()
 add_custom_target(live_accessibility DEPENDS rollcall)
 add_custom_target(live_alerts DEPENDS rollcall)
 
