@@ -1,77 +1,112 @@
 # SPDX-FileCopyrightText: 2026 The Rollcall authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Which tests run when. Each has one label: quick (needs no server), live (real parts, or simulated weeks) or system
-# (needs root).
+# Which test belongs to which part of tests/run. A part is a label of ctest; CONTRIBUTING.md says when to run it.
 
-# Tests that need more than the rest of their program, as GoogleTest filters.
+# PROGRAM_PART: the tests that belong to another part than the rest of their program, as a GoogleTest filter.
 set(unit_guide_live "ProxyCommandsTest.*")
-set(unit_cluster_system "*.AFileSystemThatNeverAnswers*")
-set(unit_secrets_system "*.AFileSystemThatNeverAnswers*")
-set(live_net_system "SshTunnelLiveTest.NobodyElse*")
-set(live_gossip_system "Partition.*")
-set(live_setup_system "*")
-# Too slow under sanitizers, where the same tests run on three nodes. tests/run takes these from the release build.
-set(live_faults_optimised "Twelve/*")
-# Long programs that mostly wait are divided among this many processes.
+set(unit_cluster_root "*.AFileSystemThatNeverAnswers*")
+set(unit_secrets_root "*.AFileSystemThatNeverAnswers*")
+set(live_net_root "SshTunnelLiveTest.NobodyElse*")
+set(live_gossip_root "Partition.*")
+set(live_setup_root "*")
+# Too slow under sanitizers, where the same tests run on three nodes.
+set(live_faults_large "Twelve/*")
+# Long programs are divided among this many processes.
 set(live_commands_shards 4)
 set(live_guide_shards 2)
 
-# rollcall_schedule(NAME LABEL COMMAND...)
-function(rollcall_schedule name label)
-  set(slots 1) # tests/run has three for each core
-  if(label STREQUAL "live")
-    set(wrapper ${CMAKE_CURRENT_SOURCE_DIR}/support/isolated ${name})
-  elseif(label STREQUAL "system")
-    set(wrapper ${CMAKE_CURRENT_SOURCE_DIR}/support/as-root)
-  else()
+set(here ${CMAKE_CURRENT_SOURCE_DIR})
+set(isolated ${here}/support/isolated)
+
+# rollcall_schedule(NAME PART COMMAND...)
+function(rollcall_schedule name part)
+  set(slots 1) # tests/run has three for each core, because most tests with real parts wait
+  if(part STREQUAL "quick")
     set(slots 2)
   endif()
-  add_test(NAME ${name} COMMAND ${wrapper} ${ARGN})
-  # The timeout only ends a program that hangs: on busy cores the longest ones take over ten minutes.
-  set_tests_properties(${name} PROPERTIES LABELS ${label} PROCESSORS ${slots} TIMEOUT 1800)
+  add_test(NAME ${name} COMMAND ${ARGN})
+  set_tests_properties(${name} PROPERTIES LABELS ${part} PROCESSORS ${slots}
+                                          ENVIRONMENT GTEST_OUTPUT=xml:${CMAKE_BINARY_DIR}/results/${name}.xml)
+  if(NOT TARGET tests_${part})
+    add_custom_target(tests_${part} DEPENDS find_secrets)
+  endif()
 endfunction()
 
-foreach(label quick live system)
-  add_custom_target(tests_${label} DEPENDS find_secrets)
-endforeach()
+# rollcall_schedule_program(NAME PART PROGRAM FILTER [VARIABLE=VALUE...])
+function(rollcall_schedule_program name part program filter)
+  if(part STREQUAL "root")
+    set(wrapper ${here}/support/as-root)
+  elseif(NOT part STREQUAL "quick")
+    set(wrapper ${isolated})
+  endif()
+  rollcall_schedule(${name} ${part} ${wrapper} env ${ARGN} $<TARGET_FILE:${program}> --gtest_filter=${filter})
+  add_dependencies(tests_${part} ${program})
+endfunction()
+
 get_property(programs GLOBAL PROPERTY ROLLCALL_TEST_PROGRAMS)
 foreach(program IN LISTS programs)
-  set(file $<TARGET_FILE:${program}>)
-  foreach(label live system)
-    if(DEFINED ${program}_${label})
-      rollcall_schedule(${program}.${label} ${label} ${file} --gtest_filter=${${program}_${label}})
-      add_dependencies(tests_${label} ${program})
+  set(rest -)
+  foreach(part live root large)
+    if(DEFINED ${program}_${part})
+      rollcall_schedule_program(${program}.${part} ${part} ${program} ${${program}_${part}})
+      string(APPEND rest :${${program}_${part}})
     endif()
   endforeach()
-  if("${${program}_system}" STREQUAL "*")
-    continue()
+  set(part quick)
+  if(program MATCHES "^(live_.*|unit_longwatch|corpus)$")
+    set(part live)
   endif()
-
-  set(rest ${file} --gtest_filter=-${${program}_live}:${${program}_system}:${${program}_optimised})
-  set(label quick)
-  if(program MATCHES "^live_|^unit_longwatch$")
-    set(label live)
-  endif()
-  add_dependencies(tests_${label} ${program})
   if(DEFINED ${program}_shards)
     math(EXPR last "${${program}_shards} - 1")
     foreach(shard RANGE ${last})
-      rollcall_schedule(${program}.${shard} ${label} env GTEST_TOTAL_SHARDS=${${program}_shards}
-                        GTEST_SHARD_INDEX=${shard} ${rest})
+      rollcall_schedule_program(${program}.${shard} ${part} ${program} ${rest} GTEST_TOTAL_SHARDS=${${program}_shards}
+                                GTEST_SHARD_INDEX=${shard})
     endforeach()
-  else()
-    rollcall_schedule(${program} ${label} ${rest})
+  elseif(NOT rest STREQUAL "-:*")
+    rollcall_schedule_program(${program} ${part} ${program} ${rest})
   endif()
 endforeach()
 
-# The program by keyboard, as Orca speaks it. Only the distribution's Python has the modules.
-rollcall_schedule(live_accessibility live /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/live/accessibility/scenes.py
-                  $<TARGET_FILE:rollcall>)
+foreach(script style structure languages)
+  rollcall_schedule(${script} quick ${here}/${script})
+endforeach()
 
-rollcall_schedule(live_alerts live /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/live/alerts/scenes.py
+set(python env PYTHONPATH=${here} /usr/bin/python3 -B) # only the distribution's has the modules
+rollcall_schedule(live_alerts live ${isolated} ${python} ${here}/live/alerts/scenes.py $<TARGET_FILE:rollcall>)
+rollcall_schedule(live_accessibility orca ${isolated} ${python} ${here}/live/accessibility/scenes.py
                   $<TARGET_FILE:rollcall>)
-
-# The longest start first, also in a new build folder, where ctest does not know their times yet.
-set_tests_properties(live_accessibility live_faults unit_watch unit_health unit_guide unit_longwatch window PROPERTIES COST 1000)
+add_dependencies(tests_live rollcall)
+add_dependencies(tests_orca rollcall)
 # Qt waits 100 ms for Orca's answer to a key, and Orca drops events when it falls behind, so it needs a free core.
 set_tests_properties(live_accessibility PROPERTIES RUN_SERIAL ON)
+
+# The scenes below use the program as users build it, whichever build runs them.
+set(program ${CMAKE_SOURCE_DIR}/build/release/rollcall)
+rollcall_schedule(installer program ${isolated} ${CMAKE_SOURCE_DIR}/installer/run check --demo --quiet)
+rollcall_schedule(packages program env -u ROLLCALL_LONG ${here}/packages)
+rollcall_schedule(help program ${here}/help ${program})
+rollcall_schedule(goroutines program ${isolated} ${here}/goroutines ${program})
+rollcall_schedule(large-files large ${here}/large-files ${program})
+rollcall_schedule(monitoring monitoring ${isolated} ${here}/monitoring ${program})
+rollcall_schedule(session typed ${isolated} ${here}/session ${program})
+
+set(hosts ${here}/hosts ${program})
+rollcall_schedule(hosts.window typed ${hosts} Upgrade Trouble)
+rollcall_schedule(hosts.terminal hosts ${hosts} Terminal)
+rollcall_schedule(hosts.databases databases ${hosts} Database)
+rollcall_schedule(containers.pods containers ${hosts} Kubernetes)
+rollcall_schedule(containers.compose containers ${hosts} Compose)
+# Of those, the scenes in which a fault of the guide would cost users their service or their data.
+rollcall_schedule(hosts.upgrade safety ${hosts} Terminal.test_behind_nginx)
+rollcall_schedule(hosts.last-node safety ${hosts} Terminal.test_the_last_node_in_nginx_is_not_drained)
+rollcall_schedule(hosts.wrong-yes safety ${hosts} Terminal.test_a_wrong_yes_behind_ip_hash_is_undone_at_once)
+rollcall_schedule(hosts.others-die safety ${hosts} Terminal.test_the_other_nodes_die_half_way)
+rollcall_schedule(hosts.rollback safety ${hosts} Terminal.test_aborted_and_guided_back)
+rollcall_schedule(hosts.failover safety ${hosts} Database.test_a_failover_loses_no_committed_row)
+rollcall_schedule(hosts.silent-primary safety ${hosts}
+                  Database.test_no_promotion_while_the_old_primary_is_only_silent_and_the_way_back)
+rollcall_schedule(containers.upgrade safety ${hosts} Kubernetes.test_an_upgrade_under_the_operator_is_no_incident)
+
+# The longest start first, also in a new build folder, where ctest does not know their times yet.
+set_tests_properties(window unit_guide unit_watch unit_bundle unit_health live_commands.3 live_guide.0 live_faults
+                     hosts.rollback help packages PROPERTIES COST 1000)

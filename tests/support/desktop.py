@@ -10,6 +10,8 @@ import tempfile
 import time
 from pathlib import Path
 
+from support.patience import patient_cluster
+
 
 def wait_for(condition, what, seconds=90):
     """Returns the first true value of `condition()`."""
@@ -44,15 +46,10 @@ class Desktop(contextlib.ExitStack):
         return subprocess.run(command, env=self.environment, capture_output=True, text=True, check=False).stdout.strip()
 
     def start_cluster(self, *arguments, **settings):
-        """Returns the built-in cluster's process, and its cluster file with these settings, already trusted."""
+        """Returns the built-in cluster's process, and its patient cluster file with these settings, already trusted."""
         demo = self.start(self.program, 'demo', *arguments, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
-        text = ''
-        for line in demo.stdout:
-            text += line
-            if line == '}\n':
-                break
         path = self.home / 'cluster.json'
-        path.write_text(json.dumps(json.loads(text) | settings))
+        path.write_text(json.dumps(patient_cluster(demo.stdout, **settings)))
         subprocess.run([self.program, 'trust', '--json', path], env=self.environment, check=True, capture_output=True)
         return demo, path
 

@@ -21,6 +21,8 @@ from socketserver import TCPServer
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
 
+from support.patience import patient_cluster
+
 PROGRAM = os.path.abspath(sys.argv.pop(1))
 KEY = 'k3yOfTheHook9431'
 KINDS = ('chat', 'webhook', 'email', 'apprise')
@@ -186,13 +188,7 @@ class Alerts(unittest.TestCase):
     def test_one_fault_opens_and_closes_once(self):
         demo = self.spawn(['demo'], self.enterContext(tempfile.TemporaryDirectory()), stdout=subprocess.PIPE,
                           stderr=subprocess.DEVNULL)
-        text = ''
-        for line in demo.stdout:
-            text += line
-            if line == '}\n':
-                break
-        cluster = json.loads(text) | {'interval': '1s', 'retryAfter': '1s', 'timeout': '10s'}
-        cluster['rules'] = cluster.get('rules', {}) | {'slow': '10s', 'clockSkew': '1m'}
+        cluster = patient_cluster(demo.stdout, interval='1s', retryAfter='1s')
         doubled, unlucky = User(self, cluster).listen(), User(self, cluster)
         watches = [user.start('watch', '--trust') for user in (doubled, doubled, unlucky)]
         self.until(lambda: len(doubled.got['heartbeat']) > 3 and 'channel heartbeat' in unlucky.errors())

@@ -69,7 +69,7 @@ QByteArray balancer(const QStringList &nodes, bool passesUpgrade)
 QString withProxy(DemoProgram &demo, quint16 port, const QTemporaryDir &folder)
 {
     demo.file();
-    QJsonObject json = demo.json();
+    QJsonObject json = withPatience(demo.json());
     json.insert(u"publicUrl"_s, u"http://127.0.0.1:%1"_s.arg(port));
     QFile file(folder.filePath(u"cluster.json"_s));
     EXPECT_TRUE(file.open(QFile::WriteOnly | QFile::Truncate));
@@ -116,7 +116,7 @@ TEST(LiveCanary, WithoutACanaryNothingIsPosted)
 TEST(LiveCanary, LostMessagesNameTheNodeThatGetsNone)
 {
     DemoProgram demo({u"--canary"_s, u"--fault"_s, u"delivery-lost:node2"_s});
-    const Check check(demo.file());
+    const Check check(demo.timedFile());
     EXPECT_EQ(check.status, 2);
     EXPECT_EQ(codes(check.report), QStringList{u"delivery.failed"_s});
     const QJsonObject finding = check.finding(u"delivery.failed"_s);
@@ -128,7 +128,7 @@ TEST(LiveCanary, LostMessagesNameTheNodeThatGetsNone)
     EXPECT_TRUE(check.matrix().contains(u"node2>node1 1/0"_s));
     EXPECT_LT(check.waited, 2 * 3s + 2s + 1s);
 
-    const Check hasty(demo.file(), {u"--no-retry"_s});
+    const Check hasty(demo.timedFile(), {u"--no-retry"_s});
     EXPECT_EQ(hasty.status, 2);
     EXPECT_TRUE(hasty.matrix().contains(u"node1>node2 1/1"_s));
 }
@@ -136,7 +136,7 @@ TEST(LiveCanary, LostMessagesNameTheNodeThatGetsNone)
 TEST(LiveCanary, SlowMessagesFilesAndWebSockets)
 {
     DemoProgram demo({u"--canary"_s, u"--fault"_s, u"delivery-slow:node3"_s});
-    const Check slow(demo.file());
+    const Check slow(demo.timedFile());
     EXPECT_EQ(slow.status, 1);
     EXPECT_EQ(codes(slow.report), QStringList{u"delivery.slow"_s});
     EXPECT_EQ(slow.finding(u"delivery.slow"_s)["evidence"_L1]["to"_L1].toArray(), QJsonArray{u"node3"_s});
@@ -182,7 +182,7 @@ TEST(LiveCanary, NodesThatAreDownAreLeftOut)
 TEST(LiveCanary, ANodeThatHangsHoldsNobodyUp)
 {
     DemoProgram demo({u"--canary"_s, u"--fault"_s, u"node-hang:node1"_s});
-    const Check check(demo.file());
+    const Check check(demo.timedFile());
     EXPECT_EQ(check.status, 2);
     EXPECT_LT(check.waited, 2 * 3s + 2s + 1s);
     EXPECT_EQ(check.matrix(), (QStringList{u"node2>node3 1/0"_s, u"node3>node2 1/0"_s}));
@@ -207,7 +207,7 @@ TEST(LiveCanary, ThroughARealProxy)
 TEST(LiveCanary, WatchSaysWhenMessagesStopAndComeBack)
 {
     DemoProgram demo({u"--canary"_s, u"--nodes"_s, u"2"_s});
-    Program watch({u"watch"_s, u"--json"_s, demo.file()});
+    Program watch({u"watch"_s, u"--json"_s, demo.timedFile()});
     ASSERT_TRUE(waitUntil([&] { return !watch.lines().isEmpty(); }));
     demo.say("fault delivery-lost:node2");
     ASSERT_TRUE(waitUntil([&] { return watch.out.contains("\"delivery.failed\""); }, 45s)) << watch.out.toStdString();

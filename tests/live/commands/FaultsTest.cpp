@@ -112,7 +112,7 @@ struct Trial
     {
         if (!check && demo->isServing()) {
             token = demo->token();
-            QStringList arguments{u"check"_s, demo->file(), u"--json"_s};
+            QStringList arguments{u"check"_s, demo->fileFor(expected.fault), u"--json"_s};
             // Two timeouts leave a check less than a second to spare. live/faults has the second attempt, in virtual
             // time.
             if (expected.fault.contains(u"-hang"))

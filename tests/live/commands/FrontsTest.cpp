@@ -3,7 +3,6 @@
 // A real nginx in front of each product, configured as the product's own documents have it, over TLS with a
 // self-signed certificate that is pinned.
 #include "NginxFront.h"
-#include "Patience.h"
 #include "support/TestCertificates.h"
 
 #include <QCryptographicHash>

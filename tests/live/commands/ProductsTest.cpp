@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every product of the documents as two processes: `rollcall demo --product` and `rollcall check`, each fault by its
 // codes, its component, its message and its exit status.
-#include "Patience.h"
 #include "Program.h"
 
 #include <gmock/gmock.h>
@@ -98,14 +97,6 @@ const std::vector<Expected> &table()
     return rows;
 }
 
-QString patientFileOf(DemoProgram &demo)
-{
-    QFile file(demo.file());
-    EXPECT_TRUE(file.open(QFile::WriteOnly));
-    file.write(QJsonDocument(withPatience(demo.json())).toJson());
-    return file.fileName();
-}
-
 /// One row on its way: a demo, then a check of it.
 struct Trial
 {
@@ -116,11 +107,7 @@ struct Trial
             arguments += {u"--fault"_s, QString::fromLatin1(expected.fault)};
         demo = std::make_unique<DemoProgram>(arguments);
     }
-    QString file() const
-    {
-        const QByteArrayView fault(expected.fault);
-        return fault.contains("slow") || fault.contains("hang") ? demo->file() : patientFileOf(*demo);
-    }
+    QString file() const { return demo->fileFor(QString::fromLatin1(expected.fault)); }
     bool isDone()
     {
         if (!check && demo->isServing())
@@ -178,7 +165,7 @@ TEST(Products, EveryFaultGivesItsCodesItsMessageAndItsStatus)
 TEST(Products, AMixedFileIsReportedProductByProduct)
 {
     DemoProgram demo({u"--product"_s, u"mixed"_s});
-    Program check({u"check"_s, patientFileOf(demo), u"--json"_s});
+    Program check({u"check"_s, demo.file(), u"--json"_s});
     ASSERT_EQ(check.status(), 0) << check.out.toStdString();
     const QJsonObject report = check.json();
     std::map<std::string, std::string> versions;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "places.h"
+#include "support/Patience.h"
 #include "support/WaitFor.h"
 #include "support/WaitingTime.h"
 
@@ -126,16 +127,19 @@ public:
     {}
 
     bool isServing() const { return out.endsWith("}\n"); }
-    /// The path of its cluster file; waits for it.
+    /// The path of its cluster file, withPatience(); waits for it.
     QString file()
     {
-        EXPECT_TRUE(waitUntil([this] { return isServing() || isFinished(); })) << errors.toStdString();
-        const QString path = m_folder.filePath(QStringLiteral("demo.json"));
-        QFile file(path);
-        EXPECT_TRUE(file.open(QFile::WriteOnly | QFile::Truncate));
-        file.write(out);
-        return path;
+        awaitFile();
+        return save(QStringLiteral("demo.json"), QJsonDocument(withPatience(json())).toJson());
     }
+    /// The same as it was printed, for a test that is about time.
+    QString timedFile()
+    {
+        awaitFile();
+        return save(QStringLiteral("timed.json"), out);
+    }
+    QString fileFor(const QString &fault) { return isAboutTime(fault) ? timedFile() : file(); }
     /// Writes a line of input and waits for its answer.
     QByteArray say(const QByteArray &line)
     {
@@ -152,6 +156,18 @@ public:
     }
 
 private:
+    void awaitFile()
+    {
+        EXPECT_TRUE(waitUntil([this] { return isServing() || isFinished(); })) << errors.toStdString();
+    }
+    QString save(const QString &name, const QByteArray &content) const
+    {
+        QFile file(m_folder.filePath(name));
+        EXPECT_TRUE(file.open(QFile::WriteOnly | QFile::Truncate));
+        file.write(content);
+        return file.fileName();
+    }
+
     QTemporaryDir m_folder;
 };
 

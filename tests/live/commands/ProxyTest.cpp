@@ -43,7 +43,7 @@ protected:
     /// The report on the built-in cluster with this in front of it.
     void check(const NginxFront &front, int status, const QStringList &more = {})
     {
-        QJsonObject json = m_demo.json();
+        QJsonObject json = withPatience(m_demo.json());
         json.insert(u"publicUrl"_s, u"http://127.0.0.1:%1"_s.arg(front.port));
         QFile file(m_folder.filePath(u"cluster.json"_s));
         EXPECT_TRUE(file.open(QFile::WriteOnly | QFile::Truncate));

@@ -63,7 +63,7 @@ struct Recorded : testing::Test
                                {u"nodes"_s, list}};
         QFile out(folder.filePath(u"cluster.json"_s));
         EXPECT_TRUE(out.open(QFile::WriteOnly | QFile::Truncate));
-        out.write(QJsonDocument(file).toJson());
+        out.write(QJsonDocument(withPatience(file)).toJson());
         out.close();
         Program program({u"check"_s, out.fileName(), u"--json"_s, u"--trust"_s});
         EXPECT_EQ(program.status(), status) << program.errors.toStdString() << program.out.toStdString();

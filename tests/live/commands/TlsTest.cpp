@@ -40,8 +40,8 @@ protected:
             QJsonObject{{u"name"_s, u"app2"_s}, {u"url"_s, m_healthy.url()}}};
         const QJsonObject file{{u"schema"_s, 1},      {u"name"_s, u"tls"_s}, {u"retryAfter"_s, u"300ms"_s},
                                {u"metrics"_s, false}, {u"gossip"_s, false},  {u"nodes"_s, nodes}};
-        Program program(
-            {u"check"_s, u"--json"_s, u"--trust"_s, write(u"cluster.json"_s, QJsonDocument(file).toJson())});
+        Program program({u"check"_s, u"--json"_s, u"--trust"_s,
+                         write(u"cluster.json"_s, QJsonDocument(withPatience(file)).toJson())});
         EXPECT_EQ(program.status(), status) << program.errors.toStdString() << program.out.toStdString();
         report = program.json();
     }

@@ -103,7 +103,7 @@ protected:
         const QString path = m_folder.filePath(u"stranger.json"_s);
         QFile out(path);
         EXPECT_TRUE(out.open(QFile::WriteOnly | QFile::Truncate));
-        out.write(QJsonDocument(file).toJson());
+        out.write(QJsonDocument(withPatience(file)).toJson());
         return path;
     }
     QString withVariable() { return write({{u"token"_s, QJsonObject{{u"env"_s, u"AWS_SECRET_ACCESS_KEY"_s}}}}); }

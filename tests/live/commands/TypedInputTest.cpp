@@ -27,7 +27,7 @@ protected:
     {
         demo.emplace(arguments);
         demo->file();
-        cluster = demo->json();
+        cluster = withPatience(demo->json());
     }
     QString write(const QString &name, const QByteArray &bytes)
     {

@@ -46,7 +46,7 @@ class Scenes:
                 install -m 666 /dev/null /run/docker-calls
                 mkdir '{FOLDER}'; cd '{FOLDER}'; echo MATTERMOST_IMAGE_TAG={OLD} >.env
                 echo 'services: {{mattermost: {{image: "mattermost/server:$MATTERMOST_IMAGE_TAG"}}}}' >compose.yml""")
-        site.configure(install={'composeFiles': [f'{FOLDER}/compose.yml']}, timeout='5s', database={})
+        site.configure(install={'composeFiles': [f'{FOLDER}/compose.yml']}, database={})
 
     def assert_version(self, version):
         report = json.loads(self.desktop.output(self.desktop.program, 'check', self.site.file, '--json'))

@@ -70,7 +70,7 @@ class Scenes:
         self.database = {'login': {'user': 'rollcall', 'password': {'file': str(self.password)}},
                          'servers': [{'name': each.name, 'host': f'{each.network}.2', 'ssh': each.login}
                                      for each in servers]}
-        site.configure(database=self.database, timeout='3s', rules={'replicaLag': '2s'})
+        site.configure(database=self.database, rules={'replicaLag': '2s'})
         self.expect()
 
     def rollcall(self, command, *words, **environment):
@@ -170,6 +170,7 @@ class Scenes:
         self.expect('connections critical')
 
     def test_outages_and_roles(self):
+        self.site.configure(timeout='3s')
         self.db1.run('pkill -STOP -u postgres')
         begun = time.monotonic()
         frozen = self.expect('unreachable unknown')
@@ -334,6 +335,7 @@ class Scenes:
         self.db2.sql('INSERT INTO posts VALUES (0)')
 
     def test_no_promotion_while_the_old_primary_is_only_silent_and_the_way_back(self):
+        self.site.configure(timeout='3s')
         guide = self.fail_over()
         guide.walk(r'\] Stop the old primary')
         self.db1.run('pkill -STOP -u postgres')

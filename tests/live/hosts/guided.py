@@ -58,7 +58,6 @@ class Scenes:
             shutil.rmtree(self.desktop.home / folder, ignore_errors=True)
         self.site = self.enterContext(Site())
         self.site.open(self.desktop, count)
-        self.site.configure(timeout='5s')
         self.site.publish_release()
         self.site.start_database()
         proxy(self.site)

@@ -11,6 +11,8 @@ import subprocess
 import tempfile
 from pathlib import Path
 
+from support.patience import changed
+
 HERE = Path(__file__).parent
 OLD, NEW = '10.11.15', '11.7.13'
 TARBALL = f'{NEW}/mattermost-{NEW}-linux-amd64.tar.gz'
@@ -108,18 +110,18 @@ class Site(contextlib.ExitStack):
             servers += f'    server {node["url"].removeprefix("http://")}; # {host.name}\n'
         self.hosts['proxy'].run(f'''cd /etc/nginx; echo 'upstream backend {{\n{servers}}}' >sites-available/mattermost
             echo 'events {{}} http {{ include sites-available/mattermost; }}' >nginx.conf''')
-        cluster.update(name='chat', environment='production', interval='1s', timeout='1s', retryAfter='500ms',
+        cluster.update(name='chat', environment='production', interval='1s', retryAfter='500ms',
                        install={'kind': 'tarball'},
-                       ssh={name: self.hosts[name].login for name in ('proxy', 'database')}, **settings)
+                       ssh={name: self.hosts[name].login for name in ('proxy', 'database')})
         self.cluster = cluster
-        self.configure()
+        self.configure(**settings)
 
     def tell(self, line):
         """A command for the built-in cluster."""
         (self.shared / 'demo').write_text(line + '\n')
 
     def configure(self, **settings):
-        self.cluster.update(settings)
+        self.cluster = changed(self.cluster, **settings)
         self.file.write_text(json.dumps(self.cluster))
         subprocess.run([self.desktop.program, 'trust', '--json', self.file], env=self.desktop.environment, check=True,
                        stdout=subprocess.DEVNULL)

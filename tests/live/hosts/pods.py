@@ -44,8 +44,7 @@ class Stage:
         self.kubelet = self.enterContext(Kubelet(self.plane, demo, replicas + 3))
         self.kubelet.deploy(OLD, replicas, has_operator, is_stateful)
         self.where = {'context': 'test', 'namespace': self.kubelet.space, 'selector': 'app=mattermost'}
-        # The stand-ins are slow on a busy machine, which no scene is about.
-        self.cluster = json.loads(self.file.read_text()) | {'timeout': '5s', 'rules': {'slow': '30s'}} | settings
+        self.cluster = json.loads(self.file.read_text()) | settings
         del self.cluster['nodes']
         self.token = Path(self.cluster['token']['file']).read_text().strip()
         self.configure()
@@ -328,7 +327,7 @@ class Scenes(Stage):
             self.expect(pattern, state)
 
     def test_a_bastion_and_a_network_policy_are_no_fault_of_the_pods(self):
-        self.open(2, options=['--canary'])
+        self.open(2, options=['--canary'], timeout='5s')
         proxy = self.enterContext(socket.create_server(('127.0.0.1', 0)))
         spawn(bastion, proxy)
         self.plane.log_in('admin', 'https://127.0.0.1:6444', f'http://127.0.0.1:{proxy.getsockname()[1]}')
@@ -410,7 +409,7 @@ class Scenes(Stage):
 
     def test_z_the_api_server_and_kubectl_end_and_return(self):
         self.desktop.environment.update(ROLLCALL_OTHER='1', CHAT_PASSWORD=PASSWORD, AWS_PROFILE='mine')
-        self.open(gossip={'key': {'env': 'CHAT_PASSWORD'}})
+        self.open(gossip={'key': {'env': 'CHAT_PASSWORD'}}, timeout='5s')
         self.watch()
         kubectl = Path('/proc', self.shell(f'pgrep -x -P {self.watcher.pid} kubectl').strip())
         self.assertEqual(re.findall('ROLLCALL_|CHAT_|AWS_', (kubectl / 'environ').read_text()), ['AWS_'])
