@@ -27,8 +27,7 @@ protected:
     void settleLayouts()
     {
         window();
-        for (int depth = 0; depth < 4; ++depth)
-            settle();
+        settle();
     }
     std::string textOf(const char *name) { return speech::textIn(child<QWidget>(name)).toStdString(); }
     QRect placeOf(ClusterKey key, int target) { return view().visualRect(model().index(model().rowOf(key, {target}))); }

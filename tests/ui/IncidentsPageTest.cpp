@@ -229,6 +229,27 @@ TEST_F(IncidentsPageTest, DropsTheIncidentsOfTheLastClusterBeforeTheStoreAnswers
     EXPECT_FALSE(child<QPushButton>("acknowledgeIncident").isEnabled());
 }
 
+TEST_F(IncidentsPageTest, MaintenanceAskedForBeforeTheStoreAnswersOpensOnceWithTheStoredWindows)
+{
+    MaintenanceWindow stored;
+    stored.id = u"kernel"_s;
+    stored.from = clock.utc();
+    stored.to = clock.utc().addDays(1);
+    history->setMaintenance({stored});
+    clusters.keptHistory = nullptr;
+    history.reset();
+    IncidentsPage &page = open();
+
+    history = std::make_unique<ClusterHistory>(scratch.filePath(u"history"_s), *clusters.state(key)->file, clock);
+    clusters.keptHistory = history.get();
+    page.editMaintenance();
+    page.editMaintenance();
+    settle();
+    EXPECT_EQ(child<QListWidget>("windows").count(), 1);
+    history->setMaintenance({});
+    EXPECT_EQ(window().findChildren<QDialog *>(u"maintenance"_s).size(), 1);
+}
+
 TEST_F(IncidentsPageTest, KeepsAMaintenanceWindow)
 {
     open();

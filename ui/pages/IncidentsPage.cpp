@@ -181,6 +181,7 @@ void IncidentsPage::showCluster(ClusterKey cluster)
         showIncidents({});
         m_changes->clear();
         m_empty->setTexts({}, {});
+        disconnect(m_awaitingMaintenance);
     }
     disconnect(m_listening);
     disconnect(m_listeningMaintenance);
@@ -329,7 +330,7 @@ void IncidentsPage::showIncidents(std::vector<Incident> incidents)
     }
     m_summary->setVisible(!windows.isEmpty());
     m_summary->setText(tr("Maintenance: %1").arg(windows.join(u"; ")));
-    m_maintenance->setEnabled(of && of->isLoaded());
+    m_maintenance->setEnabled(of != nullptr);
     if (m_wanted != 0) {
         if (const int row = m_model.rowOfIncident(m_wanted); row >= 0) {
             m_table->setCurrentIndex(m_model.index(row, 0));
@@ -459,8 +460,14 @@ void IncidentsPage::acknowledge()
 void IncidentsPage::editMaintenance()
 {
     const ClusterHistory *of = history();
+    disconnect(m_awaitingMaintenance);
     if (!of)
         return;
+    if (!of->isLoaded()) {
+        // A dialog that began with an empty list would write it over the stored windows.
+        m_awaitingMaintenance = connect(of, &ClusterHistory::maintenanceChanged, this, &IncidentsPage::editMaintenance);
+        return;
+    }
     QStringList names;
     const ClusterStatePtr state = m_clusters.state(m_cluster);
     for (const TargetStatePtr &target : state->targets)

@@ -75,6 +75,7 @@ private:
     QMetaObject::Connection m_listening;
     QMetaObject::Connection m_listeningMaintenance;
     QMetaObject::Connection m_listeningChanges;
+    QMetaObject::Connection m_awaitingMaintenance;
     IncidentsModel m_model;
     qint64 m_wanted = 0;
     bool m_wantsFocus = false; ///< focus the table as soon as it has content
