@@ -20,6 +20,11 @@ inline QJsonObject withPatience(QJsonObject cluster)
     return cluster;
 }
 
+inline QByteArray withPatience(const QByteArray &cluster)
+{
+    return QJsonDocument(withPatience(QJsonDocument::fromJson(cluster).object())).toJson();
+}
+
 /// Whether a fault of the built-in cluster shows only when a limit passes, which patience would hide or draw out.
 inline bool isAboutTime(const QString &fault)
 {

@@ -170,7 +170,7 @@ TEST_F(BundleTest, WritesNothingWhereItMayNot)
 TEST_F(BundleTest, AnInterruptLeavesNothing)
 {
     DemoProgram demo({u"--fault"_s, u"node-hang:node3"_s}); // so that the bundle is not finished first
-    Program program({u"bundle"_s, demo.file(), u"-o"_s, output});
+    Program program({u"bundle"_s, demo.file(), u"-o"_s, output, u"--timeout=8s"_s});
     ASSERT_TRUE(waitUntil([&] { return !leftovers().isEmpty(); })) << program.errors.toStdString();
     ::kill(static_cast<pid_t>(program.process.processId()), SIGINT);
     EXPECT_EQ(program.status(), 2);

@@ -4,6 +4,7 @@
 #include "Program.h"
 
 #include "support/HostileServer.h"
+#include "support/Patience.h"
 #include "support/SshServer.h"
 
 #include <QDir>
@@ -36,10 +37,9 @@ protected:
     void writeFile(const QString &ssh)
     {
         const QJsonObject node{{u"name"_s, u"app1"_s}, {u"url"_s, m_node.url().toString()}, {u"ssh"_s, ssh}};
-        const QJsonObject file{
-            {u"schema"_s, 1},     {u"name"_s, u"chat"_s},  {u"retryAfter"_s, u"100ms"_s}, {u"metrics"_s, false},
-            {u"gossip"_s, false}, {u"timeout"_s, u"2s"_s}, {u"nodes"_s, QJsonArray{node}}};
-        m_sshd.write(u"cluster.json"_s, QJsonDocument(file).toJson());
+        const QJsonObject file{{u"schema"_s, 1},      {u"name"_s, u"chat"_s}, {u"retryAfter"_s, u"100ms"_s},
+                               {u"metrics"_s, false}, {u"gossip"_s, false},   {u"nodes"_s, QJsonArray{node}}};
+        m_sshd.write(u"cluster.json"_s, QJsonDocument(withPatience(file)).toJson());
     }
     std::unique_ptr<Program> run(const QStringList &arguments) const
     {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Program.h"
 #include "support/HostileServer.h"
+#include "support/Patience.h"
 #include "support/SshServer.h"
 #include <QCoreApplication>
 #include <QDir>
@@ -42,10 +43,9 @@ protected:
                                {u"interval"_s, u"1s"_s},
                                {u"metrics"_s, false},
                                {u"gossip"_s, false},
-                               {u"timeout"_s, u"30s"_s},
                                {u"nodes"_s, QJsonArray{node}},
                                {u"rules"_s, QJsonObject{{u"investigate"_s, investigate}}}};
-        m_sshd.write(u"cluster.json"_s, QJsonDocument(file).toJson());
+        m_sshd.write(u"cluster.json"_s, QJsonDocument(withPatience(file)).toJson());
         return std::make_unique<Program>(arguments + QStringList{m_sshd.path(u"cluster.json"_s), u"--json"_s},
                                          QStringList{u"PATH="_s + m_sshd.path({}) + u':' + qEnvironmentVariable("PATH"),
                                                      u"XDG_CONFIG_HOME="_s + m_settings.path()});

@@ -4,6 +4,7 @@
 #include "Program.h"
 
 #include "support/HostileServer.h"
+#include "support/Patience.h"
 #include "support/SshServer.h"
 
 #include <QDir>
@@ -21,9 +22,10 @@ protected:
     JumpHostProgramTest()
     {
         m_node.serveAll(HostileServer::answer(200, "fine"));
-        m_sshd.write(u"cluster.json"_s, R"({ "schema": 1, "name": "behind", "product": "generic", "jumpHost": "bastion",
+        m_sshd.write(u"cluster.json"_s,
+                     withPatience(R"({ "schema": 1, "name": "behind", "product": "generic", "jumpHost": "bastion",
                                              "nodes": [{ "name": "app1", "url": ")" +
-                                            m_node.url().toEncoded() + R"(" }] })");
+                                  m_node.url().toEncoded() + R"(" }] })"));
         m_sshd.wrapper("echo $$ > " + m_sshd.path(u"pid"_s).toUtf8());
     }
     /// With our ssh as the first on its path.

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "support/Patience.h"
+
 #include <QFile>
 #include <QHostAddress>
 #include <QTcpServer>
@@ -45,8 +47,9 @@ public:
         }
         QFile file(path());
         EXPECT_TRUE(file.open(QFile::WriteOnly));
-        file.write(R"({"schema":1,"name":"production","retryAfter":"100ms","metrics":false,"gossip":false,"nodes":[)" +
-                   rows + "]}");
+        file.write(withPatience(
+            R"({"schema":1,"name":"production","retryAfter":"100ms","metrics":false,"gossip":false,"nodes":[)" + rows +
+            "]}"));
     }
     QString path() const { return m_folder.filePath(QStringLiteral("cluster.json")); }
 

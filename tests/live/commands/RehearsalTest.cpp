@@ -7,6 +7,7 @@
 
 #include "watch/RehearsalClient.h"
 
+#include <QTemporaryFile>
 #include <gmock/gmock.h>
 
 using namespace rollcall;
@@ -66,7 +67,12 @@ TEST_F(LiveRehearsal, IsStartedOnceAndFoundAgain)
     ASSERT_TRUE(second->isOpen());
     EXPECT_EQ(second->nodes().at(1).process, u"stopped"_s);
     // Its secret needs no question, as with every demonstration that runs.
-    const QJsonObject report = check(second->clusterFile());
+    QFile served(second->clusterFile());
+    QTemporaryFile patient;
+    ASSERT_TRUE(served.open(QFile::ReadOnly) && patient.open());
+    patient.write(withPatience(served.readAll()));
+    patient.close();
+    const QJsonObject report = check(patient.fileName());
     EXPECT_EQ(codes(report), QStringList{u"node.unreachable"_s});
     EXPECT_EQ(say(*second, u"quit"_s), u"the rehearsal ends"_s);
     EXPECT_TRUE(waitUntil([&] { return !second->isOpen(); }));

@@ -3,6 +3,7 @@
 // The program against servers that give back what they were sent, in every form and place: neither its output nor what
 // it writes holds a secret.
 #include "Program.h"
+#include "support/Patience.h"
 #include "support/RepeatedSecret.h"
 #include "support/SecretForms.h"
 #include "support/StoredText.h"
@@ -74,9 +75,10 @@ protected:
         }
         QFile file(m_file);
         EXPECT_TRUE(file.open(QFile::WriteOnly));
-        file.write("{\"schema\":1,\"name\":\"echo\",\"interval\":\"5s\",\"gossip\":false,\"metrics\":false,"
-                   "\"token\":{\"env\":\"ROLLCALL_TEST_TOKEN\"},\"nodes\":[" +
-                   nodes + "]}");
+        file.write(
+            withPatience("{\"schema\":1,\"name\":\"echo\",\"interval\":\"5s\",\"gossip\":false,\"metrics\":false,"
+                         "\"token\":{\"env\":\"ROLLCALL_TEST_TOKEN\"},\"nodes\":[" +
+                         nodes + "]}"));
     }
     void expectNoSecretIn(const QByteArray &all, const char *place) const
     {

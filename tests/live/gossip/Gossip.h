@@ -8,6 +8,7 @@
 #include "live/commands/Program.h"
 #include "live/gossip/SerfCluster.h"
 #include "platform/SystemClock.h"
+#include "support/Patience.h"
 #include "support/WaitFor.h"
 
 #include <QMap>
@@ -125,7 +126,7 @@ public:
                                {QStringLiteral("nodes"), nodes}};
         QFile file(path());
         EXPECT_TRUE(file.open(QFile::WriteOnly));
-        file.write(QJsonDocument(json).toJson());
+        file.write(QJsonDocument(withPatience(json)).toJson());
     }
     QString path() const { return m_folder.filePath(QStringLiteral("cluster.json")); }
 

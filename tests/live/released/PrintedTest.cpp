@@ -226,7 +226,7 @@ TEST_F(Printed, CommandsOnAHealthyCluster)
               QStringList());
 
     // The first release's plans are of a file without database servers, so they ask for PostgreSQL's version.
-    QJsonObject cluster = demo.json();
+    QJsonObject cluster = withPatience(demo.json());
     cluster.remove(u"database"_s);
     QFile rewritten(file);
     ASSERT_TRUE(rewritten.open(QFile::WriteOnly));
