@@ -5,8 +5,12 @@ if(ROLLCALL_FUZZ)
   return()
 endif()
 
-# In a header, and not among the flags of all tests: those would then be compiled anew in every other folder.
-configure_file(support/places.h.in ${CMAKE_BINARY_DIR}/tests/places/places.h @ONLY)
+# Only this file knows the folder of the clone, so the compiler cache serves all other tests in any folder.
+add_library(rollcall_test_places STATIC EXCLUDE_FROM_ALL support/Places.cpp)
+target_compile_definitions(rollcall_test_places PRIVATE ROLLCALL_SOURCE_DIR="${CMAKE_SOURCE_DIR}"
+                                                        ROLLCALL_PROGRAM="${CMAKE_BINARY_DIR}/rollcall")
+target_include_directories(rollcall_test_places PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
+target_link_libraries(rollcall_test_places PRIVATE rollcall_flags Qt6::Core)
 if(ROLLCALL_BENCHMARKS)
   add_subdirectory(benchmarks)
   add_subdirectory(benchmarks/window)
@@ -30,9 +34,8 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 
 # Test doubles that speak a room's interface; linked by the tests of that room and of those above it.
 add_library(rollcall_test_base STATIC support/FakeClock.cpp support/GoroutineSeries.cpp support/StrictMessages.cpp)
-target_link_libraries(rollcall_test_base PUBLIC rollcall_base GTest::gtest GTest::gmock)
+target_link_libraries(rollcall_test_base PUBLIC rollcall_base rollcall_test_places GTest::gtest GTest::gmock)
 rollcall_precompile(rollcall_test_base ${CMAKE_CURRENT_SOURCE_DIR}/support/pch.h)
-target_include_directories(rollcall_test_base PUBLIC ${CMAKE_CURRENT_SOURCE_DIR} ${CMAKE_BINARY_DIR}/tests/places)
 add_library(rollcall_test_net STATIC support/FakeHttp.cpp support/HostileServer.cpp support/SshServer.cpp
             support/TestCertificates.cpp)
 target_link_libraries(rollcall_test_net PUBLIC rollcall_test_base rollcall_net)

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Figures.h"
-#include "places.h"
+#include "support/Places.h"
 
 #include <QElapsedTimer>
 #include <QFile>
@@ -55,7 +55,7 @@ double timeOfZip(const QString &archive)
 
 std::vector<Figure> bundleFigures()
 {
-    const QString program = QStringLiteral(ROLLCALL_PROGRAM);
+    const QString program = test::programPath();
     QProcess demo;
     demo.start(program, {u"demo"_s, u"--nodes"_s, u"12"_s, u"--log-size"_s, u"4200k"_s});
     QElapsedTimer timer;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Figures.h"
 
-#include "places.h"
+#include "support/Places.h"
 #include "support/WebSocketAnswer.h"
 
 #include <QElapsedTimer>
@@ -77,7 +77,7 @@ private:
 
 std::vector<Figure> checkFigures()
 {
-    const QString program = QStringLiteral(ROLLCALL_PROGRAM);
+    const QString program = test::programPath();
     if (!QFile::exists(program)) {
         std::fprintf(stderr, "benchmarks: there is no %s\n", qPrintable(program));
         return {};

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Figures.h"
-#include "places.h"
 #include "platform/SavedFile.h"
+#include "support/Places.h"
 
 #include <QDir>
 #include <QFile>
@@ -59,7 +59,7 @@ qint64 wakeUpsOf(qint64 process)
 
 std::vector<Figure> idleFigures()
 {
-    const QString program = QStringLiteral(ROLLCALL_PROGRAM);
+    const QString program = test::programPath();
     const QTemporaryDir home;
     Child server(home.path(), u"Xvfb"_s, {u"-displayfd"_s, u"1"_s, u"-screen"_s, u"0"_s, u"1280x800x24"_s});
     Child cluster(home.path(), program, {u"demo"_s, u"--nodes"_s, u"5"_s});

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Figures.h"
-#include "places.h"
 #include "support/FakeClock.h"
 #include "support/FakeHttp.h"
+#include "support/Places.h"
 #include "watch/Watch.h"
 
 #include <QCoreApplication>
@@ -40,7 +40,7 @@ private:
     {
         QByteArray &text = m_files[name];
         if (text.isEmpty()) {
-            QFile file(QStringLiteral(ROLLCALL_TEST_DATA "/mattermost/5.35.4/%1.http").arg(name));
+            QFile file(test::dataPath(u"mattermost/5.35.4/%1.http"_s.arg(name)));
             if (file.open(QFile::ReadOnly))
                 text = file.readAll();
         }

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Figures.h"
-#include "places.h"
 #include "redaction/Pseudonyms.h"
 #include "redaction/Redaction.h"
 #include "redaction/RedactionStream.h"
 #include "support/HostileTexts.h"
+#include "support/Places.h"
 
 #include <QDirIterator>
 #include <QFile>
@@ -46,7 +46,7 @@ QString speed(double cost)
 QByteArray logs()
 {
     QByteArray text;
-    QDirIterator files(QStringLiteral(ROLLCALL_TEST_DATA "/bundle/logs"), {u"*.log"_s}, QDir::Files);
+    QDirIterator files(test::dataPath(u"bundle/logs"_s), {u"*.log"_s}, QDir::Files);
     while (files.hasNext()) {
         QFile file(files.next());
         if (file.open(QFile::ReadOnly))

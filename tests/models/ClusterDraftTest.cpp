@@ -3,7 +3,7 @@
 #include "ui/models/ClusterDraft.h"
 
 #include "cluster/ClusterKeys.h"
-#include "places.h"
+#include "support/Places.h"
 #include "support/PrintTo.h"
 #include "ui/models/ClusterForms.h"
 
@@ -23,7 +23,7 @@ const QByteArray File = R"({
 
 QByteArray fullFile()
 {
-    QFile file(QStringLiteral(ROLLCALL_TEST_DATA "/cluster/full.json"));
+    QFile file(test::dataPath(u"cluster/full.json"_s));
     EXPECT_TRUE(file.open(QFile::ReadOnly));
     return file.readAll();
 }

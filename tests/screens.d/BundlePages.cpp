@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "screens.d/Stage.h"
 
-#include "places.h"
+#include "support/Places.h"
 #include "support/ScriptedBundle.h"
 #include "support/WaitFor.h"
 #include "ui/bundle/BundlePage.h"
@@ -64,7 +64,7 @@ void course(BundleStage &bundle, const QString &suffix)
     bundle.job().write(u"/home/ops/production-20261217-0812.zip"_s);
     bundle.job().finishWriting();
     bundle.take(u"bundle-saved"_s + suffix);
-    bundle.bundles.opened().open({QStringLiteral(ROLLCALL_TEST_DATA "/logs/replica-stopped.zip")});
+    bundle.bundles.opened().open({dataPath(u"logs/replica-stopped.zip"_s)});
     waitFor([&bundle] { return !bundle.bundles.opened().isReading(); });
     bundle.take(u"bundle-opened"_s + suffix);
     bundle.window->findChild<SegmentedSwitch *>(u"bundleTabs"_s)->setCurrentIndex(1);

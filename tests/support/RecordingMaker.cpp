@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/RecordingMaker.h"
 
-#include "places.h"
+#include "support/Places.h"
 #include "support/WaitFor.h"
 #include "watch/Watches.h"
 
@@ -129,7 +129,7 @@ FakeHttp::Reply RecordingMaker::reply(const HttpRequest &request)
         return FakeHttp::answer(404, "{}");
     auto known = m_replies.find(name);
     if (known == m_replies.end()) {
-        QFile file(QString(QStringLiteral(ROLLCALL_TEST_DATA) + u"/mattermost/5.35.4/"_s + name + u".http"_s));
+        QFile file(QString(dataPath() + u"/mattermost/5.35.4/"_s + name + u".http"_s));
         if (!file.open(QFile::ReadOnly))
             std::fprintf(stderr, "RecordingMaker: %s is missing\n", qPrintable(file.fileName()));
         FakeHttp::Reply made = FakeHttp::recorded(file.readAll());

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/StrictMessages.h"
-#include "places.h"
+#include "support/Places.h"
 
 #include <QDir>
 #include <QFile>
@@ -68,7 +68,7 @@ ExpectWarning::~ExpectWarning()
 
 QByteArray readData(const QString &path)
 {
-    QFile file(QStringLiteral(ROLLCALL_TEST_DATA "/") + path);
+    QFile file(dataPath(path));
     if (!file.open(QFile::ReadOnly))
         ADD_FAILURE() << "no such test data: " << path.toStdString();
     return file.readAll();

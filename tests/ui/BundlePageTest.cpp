@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/bundle/BundlePage.h"
-#include "places.h"
 #include "support/FixtureClusters.h"
+#include "support/Places.h"
 #include "support/PrintTo.h"
 #include "support/ScriptedBundle.h"
 #include "support/ScriptedPrompts.h"
@@ -245,7 +245,7 @@ TEST_F(BundlePageTest, OpensAnArchiveFromElsewhere)
 {
     openCluster();
     open();
-    prompts.filesToOpen = {u"x.zip"_s, QStringLiteral(ROLLCALL_TEST_DATA "/logs/bad-data-source.zip")};
+    prompts.filesToOpen = {u"x.zip"_s, dataPath(u"logs/bad-data-source.zip"_s)};
     click("bundleOpen");
     ASSERT_TRUE(waitFor([this] { return prompts.errors.size() == 1; }));
     click("bundleOpen");
@@ -377,8 +377,8 @@ TEST_F(LogsPageTest, FollowsAGrowingAndRotatedFileWithItsFilter)
 TEST_F(LogsPageTest, OffersFollowForAFolderButNotForAnArchive)
 {
     writeLog(entry("10:00:00", "one"));
-    for (const QString &path : {scratch.path(), QStringLiteral(ROLLCALL_TEST_DATA "/logs/port-taken.log.xz"),
-                                QStringLiteral(ROLLCALL_TEST_DATA "/logs/logs-by-node.zip")}) {
+    for (const QString &path :
+         {scratch.path(), dataPath(u"logs/port-taken.log.xz"_s), dataPath(u"logs/logs-by-node.zip"_s)}) {
         openFile(path);
         window().showPage(u"logs"_s);
         EXPECT_EQ(find<QPushButton>("logsFollow").isVisible(), path == scratch.path()) << qPrintable(path);

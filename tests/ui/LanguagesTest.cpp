@@ -3,7 +3,6 @@
 #include "ui/Languages.h"
 
 #include "WindowFixture.h"
-#include "places.h"
 #include "platform/NamedFile.h"
 #include "platform/SavedFile.h"
 #include "support/ClippedText.h"

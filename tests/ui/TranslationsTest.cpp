@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "places.h"
 #include "support/FindingSamples.h"
+#include "support/Places.h"
 #include "support/PrintTo.h"
 #include "ui/models/Words.h"
 #include "ui/pages/BoardPage.h"
@@ -50,7 +50,7 @@ private:
 
 TEST(TranslationsTest, EveryTextKeepsItsPlaceholders)
 {
-    const QDir folder(QStringLiteral(ROLLCALL_SOURCE_DIR "/translations"));
+    const QDir folder(test::sourcePath("translations"));
     const QStringList names = folder.entryList({u"*.ts"_s});
     ASSERT_GE(names.size(), 2);
     for (const QString &name : names) {

@@ -7,5 +7,5 @@ add_executable(window_figures main.cpp Clicks.cpp LongRun.cpp WindowFigures.cpp 
                               ${support}/StateFixtures.cpp ${support}/FixtureClusters.cpp
                               ${support}/FixtureClusters.h ${support}/FakeClock.cpp ${support}/ScriptedPrompts.h
                               ${support}/FakeHttp.cpp ${support}/RecordingMaker.cpp)
-target_include_directories(window_figures PRIVATE ${CMAKE_SOURCE_DIR}/tests ${CMAKE_BINARY_DIR}/tests/places)
-target_link_libraries(window_figures PRIVATE rollcall_commands rollcall_ui rollcall_flags)
+target_include_directories(window_figures PRIVATE ${CMAKE_SOURCE_DIR}/tests)
+target_link_libraries(window_figures PRIVATE rollcall_commands rollcall_ui rollcall_flags rollcall_test_places)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Runs each fuzz target on its stored inputs, with no randomness and no build of its own.
 #include "fuzz/replay/Targets.h"
-#include "places.h"
+#include "support/Places.h"
 
 #include <QDir>
 #include <QFile>
@@ -20,7 +20,7 @@ INSTANTIATE_TEST_SUITE_P(Stored, Corpus, testing::ValuesIn(targets().begin(), ta
 TEST_P(Corpus, BreaksNoRuleOfItsTarget)
 {
     const auto &[name, target] = GetParam();
-    const QDir folder(QStringLiteral(ROLLCALL_TEST_DATA "/../fuzz/corpus/") + QString::fromStdString(name));
+    const QDir folder(test::sourcePath("tests/fuzz/corpus/") + QString::fromStdString(name));
     const QStringList inputs = folder.entryList(QDir::Files);
     EXPECT_FALSE(inputs.isEmpty());
     for (const QString &input : inputs) {

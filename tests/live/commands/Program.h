@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "places.h"
 #include "support/Patience.h"
+#include "support/Places.h"
 #include "support/WaitFor.h"
 #include "support/WaitingTime.h"
 
@@ -71,7 +71,7 @@ public:
     Program(const Program &) = delete;
     Program &operator=(const Program &) = delete;
 
-    static QString path() { return qEnvironmentVariable("ROLLCALL_PROGRAM", QStringLiteral(ROLLCALL_PROGRAM)); }
+    static QString path() { return qEnvironmentVariable("ROLLCALL_PROGRAM", programPath()); }
 
     /// From now on waited() counts. `peers`: whose answers it may wait for.
     void measure(const std::vector<const Program *> &peers = {})

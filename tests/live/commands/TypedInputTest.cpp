@@ -59,7 +59,7 @@ protected:
     }
     QStringList auditResults(const QString &hosts, const QString &nginx)
     {
-        const QString folder = QStringLiteral(ROLLCALL_TEST_DATA "/typed/");
+        const QString folder = dataPath(u"typed/"_s);
         run(u"audit"_s, {u"--host-output"_s, folder + hosts, u"--nginx"_s, folder + nginx});
         QStringList results;
         for (const QJsonValue check : report.value(u"checks").toArray())

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Desk.h"
 
-#include "places.h"
+#include "support/Places.h"
 #include "support/WaitFor.h"
 
 #include <QApplication>
@@ -73,7 +73,7 @@ std::vector<Incident> Desk::stored() const
 TrayHost::TrayHost()
 {
     m_host.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-    m_host.start(u"/usr/bin/python3"_s, {QStringLiteral(ROLLCALL_SOURCE_DIR "/tests/live/desktop/trayhost.py")});
+    m_host.start(u"/usr/bin/python3"_s, {sourcePath("tests/live/desktop/trayhost.py")});
     EXPECT_TRUE(waitFor([] { return isOnBus(u"org.kde.StatusNotifierWatcher"_s); }));
 }
 

@@ -29,8 +29,8 @@ protected:
 
     QTemporaryDir folder;
     QString output = folder.filePath(u"incident.html"_s);
-    QString recording = QStringLiteral(ROLLCALL_TEST_DATA "/mattermost/crash-and-hang.recording");
-    QDir stored{QStringLiteral(ROLLCALL_TEST_DATA "/released/0.2.0/stored")};
+    QString recording = dataPath(u"mattermost/crash-and-hang.recording"_s);
+    QDir stored{dataPath(u"released/0.2.0/stored"_s)};
 };
 
 } // namespace

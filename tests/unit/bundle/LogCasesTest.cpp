@@ -28,8 +28,7 @@ BundleJudgement judgedFiles(const QString &path, bool usesKnownCauses = true)
 {
     ReadProgress progress;
     progress.usesKnownCauses = usesKnownCauses;
-    return judgeContent(*openFiles({QDir(QStringLiteral(ROLLCALL_TEST_DATA "/logs")).filePath(path)}).value(),
-                        progress);
+    return judgeContent(*openFiles({QDir(dataPath(u"logs"_s)).filePath(path)}).value(), progress);
 }
 
 LogIndexPtr indexed(const QByteArray &text)
@@ -161,8 +160,7 @@ TEST(LogCases, ExportsReadLikeTheCleanLogs)
     };
     const std::string clean = told(u"clean-json"_s);
     EXPECT_THAT(clean, testing::StartsWith("app2 could not use the database"));
-    const QStringList names =
-        QDir(QStringLiteral(ROLLCALL_TEST_DATA "/logs/exports")).entryList(QDir::Dirs | QDir::NoDotAndDotDot);
+    const QStringList names = QDir(dataPath(u"logs/exports"_s)).entryList(QDir::Dirs | QDir::NoDotAndDotDot);
     ASSERT_EQ(names.size(), 15);
     for (const QString &name : names)
         EXPECT_EQ(told(name), clean) << qPrintable(name);
@@ -171,7 +169,7 @@ TEST(LogCases, ExportsReadLikeTheCleanLogs)
 TEST(LogCases, TheEndOfAStackDumpIsACrashWithoutAReason)
 {
     for (const QString &name : {u"/logs/panic.tar.xz"_s, u"/logs/sigsegv.tar.xz"_s}) {
-        const auto files = openFiles({QStringLiteral(ROLLCALL_TEST_DATA) + name});
+        const auto files = openFiles({dataPath() + name});
         for (const int kept : {500, 501}) {
             MemoryContent content;
             for (const BundleFile &file : files.value()->files()) {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "bundle/BundleFile.h"
-#include "places.h"
+#include "support/Places.h"
 
 #include <QBuffer>
 #include <QFile>
@@ -55,7 +55,7 @@ private:
 
 inline QByteArray bundleData(const QString &name)
 {
-    QFile file(QStringLiteral(ROLLCALL_TEST_DATA "/bundle/") + name);
+    QFile file(dataPath(QStringLiteral("bundle/")) + name);
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 

@@ -4,10 +4,10 @@
 
 #include "support/PlantedSecrets.h"
 
+#include "support/Places.h"
 #include <QDirIterator>
 #include <QFile>
 #include <gtest/gtest.h>
-#include <places.h>
 
 using namespace rollcall;
 using namespace rollcall::test;
@@ -182,8 +182,7 @@ TEST(SecretSearchTest, FindsNothingInRealFiles)
         secrets.emplace_back(planter.secret());
     const SecretSearch search(secrets);
     int files = 0;
-    for (QDirIterator each(QStringLiteral(ROLLCALL_TEST_DATA), QDir::Files, QDirIterator::Subdirectories);
-         each.hasNext();) {
+    for (QDirIterator each(dataPath(), QDir::Files, QDirIterator::Subdirectories); each.hasNext();) {
         QFile file(each.next());
         ASSERT_TRUE(file.open(QFile::ReadOnly));
         EXPECT_TRUE(search.find(file.read(1 << 18)).empty()) << qPrintable(file.fileName());

@@ -4,8 +4,8 @@
 #include "ArchiveFixture.h"
 #include "support/PlantedSecrets.h"
 
+#include "support/Places.h"
 #include <QDirIterator>
-#include <places.h>
 
 using namespace rollcall;
 using namespace rollcall::test;
@@ -66,8 +66,7 @@ TEST(SuspiciousTextTest, IsQuietOnRealFiles)
     const Redaction redaction;
     int files = 0;
     int loud = 0;
-    for (QDirIterator each(QStringLiteral(ROLLCALL_TEST_DATA), QDir::Files, QDirIterator::Subdirectories);
-         each.hasNext();) {
+    for (QDirIterator each(dataPath(), QDir::Files, QDirIterator::Subdirectories); each.hasNext();) {
         QFile file(each.next());
         ASSERT_TRUE(file.open(QFile::ReadOnly));
         ++files;

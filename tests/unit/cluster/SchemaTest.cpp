@@ -4,7 +4,7 @@
 #include "cluster/ClusterKeys.h"
 #include "cluster/FieldForms.h"
 
-#include "places.h"
+#include "support/Places.h"
 #include "support/PrintTo.h"
 
 #include <QFile>
@@ -22,7 +22,7 @@ namespace {
 
 QJsonObject definitions()
 {
-    QFile file(QStringLiteral(ROLLCALL_SOURCE_DIR "/resources/cluster-file.schema.json"));
+    QFile file(test::sourcePath("resources/cluster-file.schema.json"));
     EXPECT_TRUE(file.open(QFile::ReadOnly));
     return QJsonDocument::fromJson(file.readAll()).object().value("$defs"_L1).toObject();
 }
@@ -120,7 +120,7 @@ TEST(ClusterFileSchema, TakesTheDurationsThatTheReaderTakes)
 
 TEST(ClusterFileSchema, EveryReferenceLeadsSomewhere)
 {
-    QFile file(QStringLiteral(ROLLCALL_SOURCE_DIR "/resources/cluster-file.schema.json"));
+    QFile file(test::sourcePath("resources/cluster-file.schema.json"));
     ASSERT_TRUE(file.open(QFile::ReadOnly));
     static const QRegularExpression reference(u"\"\\$ref\": \"#/\\$defs/([^\"]*)\""_s);
     auto found = reference.globalMatch(QString::fromUtf8(file.readAll()));

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Incidents of a real cluster, replayed to the lines that `watch` prints, against what was true at the time.
 #include "commands/ChangeLines.h"
-#include "places.h"
+#include "support/Places.h"
 #include "watch/replay/Replay.h"
 
 #include <QJsonArray>
@@ -56,7 +56,7 @@ std::vector<Line> linesOf(const QString &recording)
 void expectLines(const char *recording, std::initializer_list<Expected> expected)
 {
     const std::vector<Line> lines =
-        linesOf(QStringLiteral(ROLLCALL_TEST_DATA "/mattermost/%1.recording").arg(QString::fromLatin1(recording)));
+        linesOf(test::dataPath(u"mattermost/%1.recording"_s.arg(QString::fromLatin1(recording))));
     std::string all;
     for (const Line &line : lines)
         all += "\n  " + line.at.toString(u"HH:mm:ss"_s).toStdString() + ' ' + line.text.toStdString();
@@ -146,7 +146,7 @@ TEST(RecordedIncidents, AnUpgradeNodeByNode)
 TEST(RecordedIncidents, NobodyIsBlamedForTheErrorsOfADatabaseOutage)
 {
     // The database was stopped from 08:31:08 to 08:32:24, and no request failed after that.
-    const auto opened = Replay::open(QStringLiteral(ROLLCALL_TEST_DATA "/mattermost/faulty-upgrade.recording"));
+    const auto opened = Replay::open(test::dataPath(u"mattermost/faulty-upgrade.recording"_s));
     ASSERT_TRUE(opened.ok());
     Replay &replay = *opened.value();
     bool sawOutage = false;
@@ -165,7 +165,7 @@ TEST(RecordedIncidents, NobodyIsBlamedForTheErrorsOfADatabaseOutage)
 
 TEST(RecordedIncidents, JsonListsWhatFollowsFromACrash)
 {
-    const auto opened = Replay::open(QStringLiteral(ROLLCALL_TEST_DATA "/mattermost/crash-and-hang.recording"));
+    const auto opened = Replay::open(test::dataPath(u"mattermost/crash-and-hang.recording"_s));
     ASSERT_TRUE(opened.ok());
     Replay &replay = *opened.value();
     Invocation invocation;

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "gossip/Reply.h"
-#include "places.h"
+#include "support/Places.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -16,7 +16,7 @@ namespace rollcall::test {
 
 inline QByteArray recordedFile(const QString &name)
 {
-    QFile file(QStringLiteral(ROLLCALL_TEST_DATA "/memberlist/") + name);
+    QFile file(dataPath(QStringLiteral("memberlist/")) + name);
     EXPECT_TRUE(file.open(QFile::ReadOnly)) << name.toStdString();
     return file.readAll();
 }

@@ -4,8 +4,8 @@
 #include "cluster/ClusterKeys.h"
 #include "diagnosis/Causes.h"
 #include "health/catalogue/Entry.h"
-#include "places.h"
 #include "support/FindingSamples.h"
+#include "support/Places.h"
 
 #include <QFile>
 #include <QRegularExpression>
@@ -64,7 +64,7 @@ TEST(Catalogue, NamesAreUniqueAndFound)
 
 TEST(Catalogue, TheHelpHasEveryCodeWithItsSeverity)
 {
-    QFile page(QStringLiteral(ROLLCALL_SOURCE_DIR "/resources/help/findings.md"));
+    QFile page(test::sourcePath("resources/help/findings.md"));
     ASSERT_TRUE(page.open(QFile::ReadOnly));
     const QString table = QString::fromUtf8(page.readAll());
     static const QRegularExpression row(u"^\\| `([a-z_.]+)` \\| (\\w+) \\| .+ \\|$"_s,

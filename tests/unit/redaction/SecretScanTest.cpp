@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redaction/SecretScan.h"
 
-#include "places.h"
 #include "redaction/Redaction.h"
 #include "redaction/RedactionStream.h"
 #include "redaction/WordEnds.h"
+#include "support/Places.h"
 
 #include <QDirIterator>
 #include <QFile>
@@ -444,7 +444,7 @@ TEST(SecretScan, HidesNothingInAnswersWithoutSecrets)
     const QStringList others{u"login"_s, u"config-"_s, u"bad-token"_s, u"logs"_s, u"index.json"_s};
     qsizetype lines = 0;
     std::size_t hidden = 0;
-    QDirIterator files(QStringLiteral(ROLLCALL_TEST_DATA), QDir::Files, QDirIterator::Subdirectories);
+    QDirIterator files(test::dataPath(), QDir::Files, QDirIterator::Subdirectories);
     while (files.hasNext()) {
         QFile file(files.next());
         const QString name = QDir(files.path()).relativeFilePath(file.fileName());

@@ -3,9 +3,9 @@
 #include "report/IncidentReport.h"
 
 #include "history/samples/ObservationSamples.h"
-#include "places.h"
 #include "report/IncidentCharts.h"
 #include "report/IncidentSource.h"
+#include "support/Places.h"
 
 #include <QJsonArray>
 #include <QXmlStreamReader>
@@ -50,8 +50,7 @@ std::string markdownOf(const IncidentCase &of)
 
 TEST(IncidentReport, TellsEachIncidentOfARealRecording)
 {
-    const auto source =
-        IncidentSource::ofRecording(QStringLiteral(ROLLCALL_TEST_DATA "/mattermost/crash-and-hang.recording"));
+    const auto source = IncidentSource::ofRecording(test::dataPath(u"mattermost/crash-and-hang.recording"_s));
     ASSERT_TRUE(source.ok());
     const std::vector<IncidentCase> &cases = source.value().cases();
     ASSERT_EQ(cases.size(), 2U);

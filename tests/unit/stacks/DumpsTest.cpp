@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "places.h"
 #include "stacks/DumpReader.h"
 #include "stacks/Places.h"
+#include "support/Places.h"
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -16,7 +16,7 @@ namespace {
 
 QByteArray realText(const char *name)
 {
-    QFile file(QStringLiteral(ROLLCALL_TEST_DATA "/stacks/%1.txt").arg(QLatin1StringView(name)));
+    QFile file(test::dataPath(u"stacks/%1.txt"_s.arg(QLatin1StringView(name))));
     EXPECT_TRUE(file.open(QFile::ReadOnly)) << name;
     return file.readAll();
 }

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Who is blamed for a lock in the database, and for how long.
-#include "places.h"
 #include "products/PostgresStatus.h"
+#include "support/Places.h"
 #include "unit/health/Bench.h"
 #include "watch/replay/Replay.h"
 
@@ -156,7 +156,7 @@ TEST_F(Blockages, ASingleCheckSeesThePileAndTheAgeOfTheTransaction)
 
 TEST(RecordedLock, OnlyTheSessionOnThePrimaryIsBlamedAndTheDurationGrows)
 {
-    const auto opened = Replay::open(QStringLiteral(ROLLCALL_TEST_DATA "/mattermost/posts-locked.recording"));
+    const auto opened = Replay::open(dataPath(u"mattermost/posts-locked.recording"_s));
     ASSERT_TRUE(opened.ok()) << opened.error().message.toStdString();
     Replay &replay = *opened.value();
     std::vector<int> durations;

@@ -6,7 +6,7 @@
 #include "diagnosis/Causes.h"
 #include "health/wording/Wording.h"
 #include "logs/LogIndexer.h"
-#include "places.h"
+#include "support/Places.h"
 #include "support/WaitFor.h"
 #include "watch/TailFacts.h"
 #include "watch/replay/Replay.h"
@@ -82,7 +82,7 @@ TEST_F(WatchTest, WhatIsOverComesLastAndIsMarked)
 
 TEST(RecordedPortTaken, ThePortExplainsWhyTheNodeIsMissing)
 {
-    const auto opened = Replay::open(QStringLiteral(ROLLCALL_TEST_DATA "/mattermost/port-taken.recording"));
+    const auto opened = Replay::open(dataPath(u"mattermost/port-taken.recording"_s));
     ASSERT_TRUE(opened.ok());
     Replay &replay = *opened.value();
     QStringList said;

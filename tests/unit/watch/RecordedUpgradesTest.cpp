@@ -3,7 +3,7 @@
 // Two real rolling upgrades from 5.35.4 to 5.36.1, watched at 15 s: what the gates say of them, against what was done.
 #include "base/Utc.h"
 #include "guide/gates/Gate.h"
-#include "places.h"
+#include "support/Places.h"
 #include "watch/replay/Replay.h"
 
 #include <gtest/gtest.h>
@@ -27,8 +27,7 @@ protected:
     /// Goes through the recording and asks the gates at each of its moments.
     static void expectRecognised(const char *name, std::initializer_list<Done> all)
     {
-        auto opened =
-            Replay::open(QStringLiteral(ROLLCALL_TEST_DATA "/mattermost/%1.recording").arg(QString::fromLatin1(name)));
+        auto opened = Replay::open(test::dataPath(u"mattermost/%1.recording"_s.arg(QString::fromLatin1(name))));
         ASSERT_TRUE(opened) << opened.error().message.toStdString();
         Replay &replay = *opened.value();
         std::map<QString, QDateTime> recognised;
