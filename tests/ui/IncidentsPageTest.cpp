@@ -250,6 +250,19 @@ TEST_F(IncidentsPageTest, MaintenanceAskedForBeforeTheStoreAnswersOpensOnceWithT
     EXPECT_EQ(window().findChildren<QDialog *>(u"maintenance"_s).size(), 1);
 }
 
+TEST_F(IncidentsPageTest, SaysThatNothingIsWrongOnlyOnceTheOpenIncidentsAreRead)
+{
+    IncidentsPage &page = open();
+    child<QComboBox>("incidentsSpan").setCurrentIndex(0);
+    page.showCluster({});
+    history = std::make_unique<ClusterHistory>(scratch.filePath(u"other"_s), *clusters.state(key)->file, clock);
+    clusters.keptHistory = history.get();
+    page.showCluster(key);
+    EXPECT_EQ(child<QLabel>("incidentsEmpty").text(), QString());
+    settle();
+    EXPECT_TRUE(child<QLabel>("incidentsEmpty").text().startsWith(u"Nothing is wrong now"_s));
+}
+
 TEST_F(IncidentsPageTest, KeepsAMaintenanceWindow)
 {
     open();

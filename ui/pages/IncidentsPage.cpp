@@ -284,7 +284,8 @@ void IncidentsPage::read()
     }
     const qint64 span = m_span->currentData().toLongLong();
     if (span == 0) {
-        showIncidents(of->openIncidents());
+        if (of->isLoaded())
+            showIncidents(of->openIncidents());
         return;
     }
     // No upper limit, because incidents may have later times from before the clock was set back.
