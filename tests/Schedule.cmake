@@ -9,13 +9,11 @@ set(unit_secrets_root "*.AFileSystemThatNeverAnswers*")
 set(live_net_root "SshTunnelLiveTest.NobodyElse*")
 set(live_gossip_root "Partition.*")
 set(live_setup_root "*")
-# These are about sheer size. Under sanitizers each would take from ten seconds to minutes, and their neighbours
-# run the same code there on less.
+# These are about sheer size, and take minutes under sanitizers.
 set(live_faults_large "Twelve/*")
 set(live_bundle_large "BundleTest.OfALogWithoutEnd*")
 set(unit_bundle_large "ReadingLimits.VeryShortLinesEndTheIndexEarly")
 set(unit_longwatch_large "MonthTest.*")
-set(unit_redaction_large "HostileText.TakesNoLongerThanItsSize")
 # Long programs are divided among this many processes.
 set(live_commands_shards 4)
 set(live_guide_shards 2)
@@ -115,7 +113,7 @@ rollcall_schedule(containers.upgrade safety ${hosts} Kubernetes.test_an_upgrade_
 # The longest start first, also in a new build folder, where ctest does not know their times yet. Those that wait take
 # turns with those that compute, so that no core is idle at the end.
 set(cost 1000)
-foreach(name window unit_guide unit_watch unit_health unit_bundle unit_history unit_commands models style
+foreach(name window unit_guide unit_watch unit_health unit_bundle unit_history unit_commands unit_redaction models style
              live_faults live_commands.3 live_guide.0 hosts.others-die hosts.upgrade hosts.rollback containers.upgrade
              live_released packages live_commands.2 live_alerts live_bundle hosts.failover live_board
              hosts.silent-primary live_commands.0 live_gossip live_commands.1 live_guide.1 help unit_longwatch
