@@ -26,13 +26,20 @@ bool areJustCounted(const Judging &judging, const TargetState &node, const Traff
     return newest.users <= 3 * Traffic::Underway && !spans.empty() && spans.front().users <= Traffic::Underway;
 }
 
+/// A new watch sees connections through the proxy before it has the first metrics of a node.
+bool areCountersAwaited(const Judging &judging, const TargetState &node)
+{
+    return judging.context.requests && node.settings.metrics && node.settings.metrics->enabled &&
+           !node.facts.outcomes.contains(QStringLiteral("metrics"));
+}
+
 NodeResult stillCounting(const Judging &judging, const TargetState &node)
 {
     const Milliseconds patience = 5 * node.settings.interval;
     // The commands may have run long after the step began, and only then is there anything to count.
     const Statement *run = judging.context.statement;
     const bool hasJustRun = run && run->proof && std::abs(run->utc.msecsTo(judging.state.utc)) <= patience.count();
-    const bool isOver = !hasCounters(judging, node) || !judging.context.since ||
+    const bool isOver = (!hasCounters(judging, node) && !areCountersAwaited(judging, node)) || !judging.context.since ||
                         (judging.state.at - *judging.context.since > patience && !hasJustRun);
     return {GateResult::Verdict::Unknown,
             QT_TRANSLATE_NOOP("Wording", "Counting the requests to {nodes}."),

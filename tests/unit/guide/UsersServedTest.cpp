@@ -265,6 +265,41 @@ TEST(UsersServed, AFewStrayRequestsDoNotTurnARefusalIntoAQuestion)
     EXPECT_EQ(bench.rollout->state().phase, RolloutPhase::Entering);
 }
 
+/// A new watch has seen connections through the proxy, but no answer to its request for metrics.
+void lookBeforeMetrics(RolloutBench &bench)
+{
+    ClusterState state = *bench.cluster.sweep();
+    for (TargetStatePtr &target : state.targets) {
+        TargetState early = *target;
+        early.facts.metrics.reset();
+        early.facts.outcomes.erase(u"metrics"_s);
+        target = std::make_shared<const TargetState>(std::move(early));
+    }
+    bench.rollout->observe(std::make_shared<const ClusterState>(std::move(state)));
+}
+
+TEST(UsersServed, NobodyIsAskedWhileTheFirstMetricsAreOnTheirWay)
+{
+    RolloutBench bench;
+    bench.cluster.node(u"app2"_s).isInProxy = false;
+    see(bench, {"", false, 0, 30});
+    bench.start(bench.plan(u"restart"_s));
+    lookBeforeMetrics(bench);
+    EXPECT_EQ(bench.rollout->question(), nullptr);
+    lookAndConfirm(bench, 8);
+    EXPECT_EQ(bench.rollout->state().phase, RolloutPhase::Entering);
+}
+
+TEST(UsersServed, MetricsThatNeverComeLeaveTheQuestionToAPerson)
+{
+    RolloutBench bench;
+    see(bench, {"", false, 0, 30});
+    bench.start(bench.plan(u"restart"_s));
+    for (int i = 0; i < 6; ++i)
+        lookBeforeMetrics(bench);
+    EXPECT_NE(bench.rollout->question(), nullptr);
+}
+
 TEST(UsersServed, OwnRequestsThatAreCountedEarlyDoNotWithdrawAStep)
 {
     RolloutBench bench;
