@@ -31,6 +31,8 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release")
 endif()
 find_package(GTest REQUIRED)
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
+# Qt adds the clone's folder for QFINDTESTDATA, which no test uses.
+set_property(TARGET Qt6::Test PROPERTY INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 
 # Test doubles that speak a room's interface; linked by the tests of that room and of those above it.
 add_library(rollcall_test_base STATIC support/FakeClock.cpp support/GoroutineSeries.cpp support/StrictMessages.cpp)
