@@ -36,7 +36,7 @@ struct BundleStage
         window->resize(size);
         window->show();
         window->showPage(u"bundle"_s);
-        Stage::settle();
+        settle();
     }
     ScriptedBundle &job() { return static_cast<ScriptedBundle &>(*bundles.of(key)); }
     void take(const QString &name) { stage->take(*window, name); }

@@ -31,22 +31,22 @@ public:
                                                                 .guide = cluster.guide.get()});
         window->resize(size);
         window->show();
-        Stage::settle();
+        settle();
     }
     void take(const QString &name)
     {
-        Stage::settle();
+        settle();
         m_stage->take(*window, name);
     }
     void show()
     {
         window->showPage(u"guide"_s);
-        Stage::settle();
+        settle();
     }
     void press(const QString &name)
     {
         window->findChild<QAbstractButton *>(name)->click();
-        Stage::settle();
+        settle();
     }
     Stage &stage() { return *m_stage; }
 

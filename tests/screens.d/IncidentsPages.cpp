@@ -142,7 +142,7 @@ void incidentsPages(const MakeStage &make)
         const auto *table = page->findChild<QAbstractItemView *>(u"incidentTable"_s);
         waitFor([table] { return table->model()->rowCount() > 3; });
         page->select(played.idOf(selected));
-        Stage::settle();
+        settle();
         page->setFocus();
         stage->take(name);
         page->findChild<QPushButton *>(u"exportRecording"_s)->click();
@@ -157,7 +157,7 @@ void incidentsPages(const MakeStage &make)
         page->findChild<SegmentedSwitch *>(u"incidentsWhat"_s)->setCurrentIndex(1);
         const auto *changes = page->findChild<QAbstractItemView *>(u"changesTable"_s);
         waitFor([changes] { return changes->model()->rowCount() > 0; });
-        Stage::settle();
+        settle();
         stage->take(name + u"-changes"_s);
         stage->theme().setTextScale(1);
     };

@@ -5,6 +5,7 @@
 #include "support/ClippedText.h"
 #include "support/FixtureClusters.h"
 #include "support/ScriptedPrompts.h"
+#include "support/Settle.h"
 #include "ui/MainWindow.h"
 #include "ui/pages/BoardPage.h"
 
@@ -76,11 +77,6 @@ public:
         }
         std::fprintf(stderr, "no dialog for %s\n", qPrintable(name));
         std::exit(1);
-    }
-    static void settle()
-    {
-        for (int i = 0; i < 4; ++i)
-            QCoreApplication::processEvents();
     }
 
 private:

@@ -91,7 +91,7 @@ void trendsPages(const MakeStage &make)
         fixture.target(3).facts.inspected = leakInspection(stage->clock.utc());
         stage->clusters.add(fixture);
         stage->window(size).showPage(u"trends"_s);
-        Stage::settle();
+        settle();
         if (hasCrosshair)
             stage->window().findChild<TrendsPage *>()->model().setCrosshair(now - 26 * Minute);
         stage->take(name);

@@ -12,8 +12,10 @@
 #include "ui/bundle/FileViewer.h"
 #include "ui/bundle/FindingViewer.h"
 #include "ui/charts/TimeChart.h"
+#include "ui/logs/LogBrowser.h"
 #include "ui/models/LogModels.h"
 #include "ui/parts/CodeBlock.h"
+#include "ui/parts/EmptyState.h"
 #include "ui/parts/SegmentedSwitch.h"
 #include "ui/shell/Shell.h"
 #include "ui/widgets/Speech.h"
@@ -400,6 +402,34 @@ TEST_F(LogsPageTest, OffersOnlyTheSpansThatTheLogsCover)
     ASSERT_TRUE(showsLines(3));
     EXPECT_TRUE(currentLine().startsWith(u"three"));
     EXPECT_TRUE(find<QTextEdit>("logFields").toPlainText().contains(u"app1.log:3"));
+}
+
+TEST_F(LogsPageTest, ShowsNeitherOtherLinesNorThatThereAreNoneWhileItFilters)
+{
+    openFile(writeLog(entry("10:00:00", "one")));
+    const LogIndexPtr first = bundles.opened().logs();
+    openFile(writeLog(entry("10:00:01", "two")));
+    ASSERT_TRUE(waitFor([this] { return bundles.opened().logs() && bundles.opened().logs()->size() == 2; }));
+    const LogIndexPtr second = bundles.opened().logs();
+    const QObject production;
+    const QObject staging;
+    LogBrowser browser(theme, nullptr);
+    const QAbstractItemModel &lines = *browser.findChild<QTableView *>(u"logLines"_s)->model();
+
+    browser.setLogs(&production, nullptr, {}, {});
+    EXPECT_TRUE(browser.emptyState().isVisibleTo(&browser));
+    browser.setLogs(&production, first, {}, {});
+    EXPECT_FALSE(browser.emptyState().isVisibleTo(&browser));
+    settle();
+    browser.setLogs(&production, second, {}, {});
+    EXPECT_EQ(lines.rowCount(), 1) << "a log that grows does not flicker";
+    settle();
+    EXPECT_EQ(lines.rowCount(), 2);
+    browser.setLogs(&staging, first, {}, {});
+    EXPECT_EQ(lines.rowCount(), 0);
+    EXPECT_FALSE(browser.emptyState().isVisibleTo(&browser));
+    settle();
+    EXPECT_EQ(lines.rowCount(), 1);
 }
 
 TEST(LogView, GivesEachNodeItsColourInTheCluster)

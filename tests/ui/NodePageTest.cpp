@@ -108,6 +108,28 @@ TEST_F(NodePageTest, OpensOnAnOverviewWithTheNodesOwnChart)
     }
 }
 
+TEST_F(NodePageTest, SaysThatThereAreNoChartsOnlyOnceTheyAreRead)
+{
+    auto *series = new SyntheticSeries;
+    series->setParent(&clusters);
+    series->add(u"app2"_s, u"goroutines"_s, clock.utc().addSecs(-30).toMSecsSinceEpoch(), 400);
+    series->isHeld = true;
+    clusters.seriesOfAll = series;
+    window().showNode(clusters.add(nodes(2)), {0});
+    const auto saysNone = [this] {
+        settle();
+        return std::ranges::any_of(node().findChildren<QLabel *>(), [](const QLabel *label) {
+            return label->isVisible() && label->text() == u"No charts yet";
+        });
+    };
+    EXPECT_FALSE(saysNone());
+    series->release();
+    EXPECT_FALSE(saysNone()) << "only the catalogue has come";
+    series->isHeld = false;
+    series->release();
+    EXPECT_TRUE(saysNone());
+}
+
 TEST_F(NodePageTest, AHealthyNodeSaysSo)
 {
     const ClusterKey key = clusters.add(nodes(1));

@@ -377,6 +377,26 @@ TEST_F(TrendsPageTest, TabGoesAsThePageIsRead)
         EXPECT_LT(chain.indexOf(wanted[i - 1]), chain.indexOf(wanted[i])) << wanted[i]->objectName().toStdString();
 }
 
+TEST_F(TrendsPageTest, SaysThatThereAreNoEventsOnlyOnceTheyAreRead)
+{
+    fill();
+    source.events.clear();
+    source.isHeld = true;
+    open();
+    const auto saysNone = [this] {
+        settle();
+        return std::ranges::any_of(page().findChildren<QLabel *>(), [](const QLabel *label) {
+            return label->isVisible() && label->text() == u"No events";
+        });
+    };
+    source.release();
+    ASSERT_EQ(trends().stage(), TrendsModel::Stage::Data);
+    EXPECT_FALSE(saysNone());
+    source.isHeld = false;
+    source.release();
+    EXPECT_TRUE(saysNone());
+}
+
 TEST_F(TrendsPageTest, EventsAreNotCutOff)
 {
     fill();

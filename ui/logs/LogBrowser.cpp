@@ -151,7 +151,7 @@ bool LogBrowser::showsLines() const
     return m_mode->currentIndex() == 1;
 }
 
-void LogBrowser::setLogs(LogIndexPtr index, LogFocus focus, QStringList nodes)
+void LogBrowser::setLogs(const QObject *source, LogIndexPtr index, LogFocus focus, QStringList nodes)
 {
     if (index == m_index)
         return;
@@ -169,6 +169,9 @@ void LogBrowser::setLogs(LogIndexPtr index, LogFocus focus, QStringList nodes)
         m_node->setCurrentText(chosen);
     }
     offerSpans();
+    // Filtering takes a while. Meanwhile, neither another source's lines nor "no entries" may stand for these logs.
+    if (std::exchange(m_source, source) != source || m_empty->isVisibleTo(this))
+        showView(LogView::of(std::make_shared<const LogIndex>(), {}, {}, {}));
     refilter();
 }
 
@@ -296,9 +299,10 @@ void LogBrowser::showLists()
 {
     const bool hasEntries = m_view.index && m_view.index->size() > 0;
     const bool hasRows = m_lines.rowCount() > 0;
-    m_lineTable->setVisible(hasRows && showsLines());
-    m_patternTable->setVisible(hasRows && !showsLines());
-    m_empty->setVisible(!hasEntries);
+    const bool isAwaited = !hasEntries && m_index && m_index->size() > 0;
+    m_lineTable->setVisible((hasRows || isAwaited) && showsLines());
+    m_patternTable->setVisible((hasRows || isAwaited) && !showsLines());
+    m_empty->setVisible(!hasEntries && !isAwaited);
     m_noMatch->setVisible(hasEntries && !hasRows);
     m_details->setVisible(hasRows);
     // Scrolling to a line needs the final height.

@@ -4,6 +4,8 @@
 
 #include "ui/logs/LogHistogram.h"
 
+#include <QPointer>
+
 class QComboBox;
 class QLabel;
 class QLineEdit;
@@ -26,8 +28,8 @@ class LogBrowser final : public QWidget
 public:
     LogBrowser(const Theme &theme, QWidget *parent);
 
-    /// `index` may be null. Filters and selection stay. `nodes`: see LogView::of().
-    void setLogs(LogIndexPtr index, LogFocus focus, QStringList nodes);
+    /// `index` may be null. Filters stay, and the selection while `source` is the same. `nodes`: see LogView::of().
+    void setLogs(const QObject *source, LogIndexPtr index, LogFocus focus, QStringList nodes);
     /// At the end of the toolbar.
     void addTool(QWidget *tool);
     /// Below the list, before the count of its entries.
@@ -67,6 +69,7 @@ private:
     bool showsLines() const;
 
     const Theme &m_theme;
+    QPointer<const QObject> m_source;
     LogIndexPtr m_index;
     LogFocus m_focus;
     QStringList m_clusterNodes;

@@ -171,7 +171,10 @@ void LogsPage::showFiles()
     m_browser->emptyState().setTexts(
         opened.isReading() ? opened.headline().verdict : tr("No log entries"),
         showsBundle() ? QString() : tr("Open a cluster, or drop a bundle or log files on this window."));
-    m_browser->setLogs(showsBundle() ? bundleLogs() : nullptr, opened.judgement().focus,
+    const QObject *source = &opened;
+    if (const BundleJob *job = m_bundles.of(m_cluster); job && !opened.isOpen())
+        source = job;
+    m_browser->setLogs(source, showsBundle() ? bundleLogs() : nullptr, opened.judgement().focus,
                        opened.isOpen() ? QStringList() : clusterNodes());
     std::map<qint64, QString> marks;
     for (const BundleEvent &event : opened.judgement().timeline) {
@@ -195,7 +198,7 @@ void LogsPage::showLive()
     const QString when =
         tr("The end of each log, read at %1. A bundle reaches further back.").arg(words::moment(m_tails->readAt()));
     m_summary->setSentence(unread.isEmpty() ? when : QString(when + u' ' + tr("Not read: %1").arg(unread.join(u"; "))));
-    m_browser->setLogs(m_tails->index(), logFocusOf(*m_clusters.state(m_cluster)), clusterNodes());
+    m_browser->setLogs(m_tails, m_tails->index(), logFocusOf(*m_clusters.state(m_cluster)), clusterNodes());
     std::map<qint64, QString> marks;
     if (const ClusterHistory *history = m_clusters.history(m_cluster)) {
         for (const Incident &incident : history->openIncidents())

@@ -97,6 +97,7 @@ void TrendsModel::setCluster(ClusterKey cluster)
     ++m_generation;
     ++m_catalogueGeneration;
     m_isReading = false;
+    m_wasRead = false;
     m_lines.clear();
     m_events.clear();
     m_due.clear();
@@ -459,6 +460,7 @@ void TrendsModel::readNext()
         if (m_isGlance && hasPoints(m_lines[chart.id]))
             m_due.clear();
         m_isReading = !m_due.empty();
+        m_wasRead = m_wasRead || !m_isReading;
         if (m_isReading)
             readNext();
         else if (m_isStale)

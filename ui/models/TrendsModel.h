@@ -70,6 +70,8 @@ public:
     /// Call regularly: moves the range on while it follows the present.
     void tick();
     Stage stage() const;
+    /// Until the charts were read once, missing lines and events say nothing.
+    bool isAwaited() const { return stage() == Stage::Waiting || (stage() == Stage::Data && !m_wasRead); }
     QString trouble() const;
 
     /// The nodes and the proxy in file order. The index determines the colour.
@@ -188,6 +190,7 @@ private:
     int m_generation = 0;
     int m_catalogueGeneration = 0;
     bool m_isReading = false;
+    bool m_wasRead = false;
     bool m_isStale = false;
     bool m_isGlance = false;
     bool m_isHidden = false;

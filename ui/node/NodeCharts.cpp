@@ -17,10 +17,11 @@ NodeCharts::NodeCharts(const PageContext &context, QWidget *parent)
       m_theme(context.theme),
       m_model(context.clusters),
       m_grid(new QGridLayout(this)),
-      m_empty(new Card(m_theme))
+      m_empty(new Card(m_theme)),
+      m_emptyState(new EmptyState(m_theme, tr("No charts yet"),
+                                  tr("Measurements of the last hour appear here once they are stored.")))
 {
-    m_empty->body()->addWidget(new EmptyState(m_theme, tr("No charts yet"),
-                                              tr("Measurements of the last hour appear here once they are stored.")));
+    m_empty->body()->addWidget(m_emptyState);
     m_grid->setContentsMargins(0, 0, 0, 0);
     m_grid->setSpacing(m_theme.gap());
     m_grid->addWidget(m_empty, 0, 0);
@@ -93,6 +94,7 @@ void NodeCharts::showCharts()
         if (line && !line->points.empty() && std::ssize(m_shown) / 2 < m_columns)
             m_shown.push_back(chart);
     }
+    m_emptyState->setVisible(!m_model.isAwaited());
     m_empty->setVisible(m_shown.empty());
     while (m_cards.size() < m_shown.size())
         addCard();

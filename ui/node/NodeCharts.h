@@ -45,6 +45,7 @@ private:
     std::vector<std::pair<Card *, TimeChart *>> m_cards; ///< created with the first data, to keep the start quick
     QGridLayout *m_grid;
     Card *m_empty;
+    QWidget *m_emptyState;
     int m_columns = 0;
 };
 

@@ -24,7 +24,7 @@ TrendsSide::TrendsSide(TrendsModel &model, Theme &theme, QWidget *parent)
     auto *line = new QHBoxLayout(head);
     line->setContentsMargins(theme.unit(1.25), 0, theme.unit(0.5), 0);
     line->setSpacing(2);
-    m_eventsTitle = new Label(theme, Label::Role::Title, tr("No events"), head);
+    m_eventsTitle = new Label(theme, Label::Role::Title, {}, head);
     line->addWidget(m_eventsTitle, 1);
     const auto step = [this, line, head](Qt::ArrowType arrow, const QString &name, const QString &tip, int direction) {
         auto *button = new QToolButton(head);
@@ -65,6 +65,8 @@ void TrendsSide::showEvents()
     QStringList texts;
     for (const HistoryEvent &event : events)
         texts << words::moment(QDateTime::fromMSecsSinceEpoch(event.at), today) + u'\n' + trends::eventText(event);
+    const QString none = m_model.isAwaited() ? QString() : tr("No events");
+    m_eventsTitle->setText(texts.isEmpty() ? none : tr("%n event(s)", nullptr, int(texts.size())));
     bool isSame = texts.size() == m_events->count();
     for (int i = 0; isSame && i < m_events->count(); ++i)
         isSame = m_events->item(i)->text() == texts[i];
@@ -76,7 +78,6 @@ void TrendsSide::showEvents()
         m_events->item(i)->setToolTip(
             u"<qt>" % words::fullMoment(QDateTime::fromMSecsSinceEpoch(events[static_cast<std::size_t>(i)].at)) %
             u"<br>" % trends::eventText(events[static_cast<std::size_t>(i)]).toHtmlEscaped() % u"</qt>");
-    m_eventsTitle->setText(texts.isEmpty() ? tr("No events") : tr("%n event(s)", nullptr, m_events->count()));
 }
 
 void TrendsSide::jump(int direction)
