@@ -81,6 +81,8 @@ void ReplayCommand::end(const Outcome &outcome)
 {
     if (m_isStopped.exchange(true))
         return; // it was interrupted
+    // It has only to end. On a busy machine, the destructor's limit could pass first and spoil the exit status.
+    m_thread->wait();
     if (!outcome.complaint.isEmpty())
         complain(m_terminal.errors, outcome.complaint);
     for (const QString &line : outcome.lines) {
