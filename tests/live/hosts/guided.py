@@ -124,7 +124,7 @@ class Scenes:
         commands = guide.see(r'put it back into the proxy.*\n((  proxy\$ .*\n){3})')[1]
         # Before or after that: the counters may speak sooner than the proxy fails.
         wait_for(lambda: 'own commands are withdrawn' in guide.text, 'the withdrawal')
-        self.assertEqual(self.check()['state'], 'critical')
+        wait_for(lambda: self.check()['state'] == 'critical', 'the outage')
         self.site.hosts['proxy'].run(commands.replace('  proxy$ ', '').replace('sudo ', 'PATH=/srv/bin:$PATH '))
         wait_for(lambda: self.check()['state'] != 'critical', 'the end of the outage')
 
