@@ -16,7 +16,6 @@ IncidentChart::IncidentChart(const PageContext &context, QWidget *parent)
     m_model.setGlance(true);
     connect(&m_model, &TrendsModel::changed, this, &IncidentChart::showContent);
     connect(&m_theme, &Theme::changed, this, &IncidentChart::showContent);
-    connect(&context.clusters, &OpenClusters::closed, this, [this] { m_model.setCluster(m_model.cluster()); });
 }
 
 void IncidentChart::showIncident(ClusterKey cluster, const Incident &incident, Code subject, const QDateTime &now)

@@ -67,6 +67,7 @@ TrendsModel::TrendsModel(OpenClusters &clusters, QObject *parent)
     : QObject(parent), m_clusters(clusters), m_span(spans()[1])
 {
     connect(&m_bands, &IncidentBands::changed, this, &TrendsModel::changed);
+    connect(&clusters, &OpenClusters::closed, this, [this] { setCluster(m_cluster); });
 }
 
 qint64 TrendsModel::utcNow() const
