@@ -79,16 +79,18 @@ WITH activity AS MATERIALIZED (
          CASE WHEN wait_event_type = 'Lock' OR wait_event = 'SyncRep' THEN coalesce(extract(epoch FROM now() - query_start), 0) END AS waited,
          wait_event = 'SyncRep' AS commits,
          backend_type = 'client backend' AS client,
-         nullif(backend_type, 'client backend') AS process
+         nullif(backend_type, 'client backend') AS process,
+         nullif(datname, current_database()) AS database
   FROM pg_stat_activity
 ), waits AS MATERIALIZED (
   -- A replica's replay is only a link in a chain, with a wait of 0. pg_blocking_pids() does not know it.
-  SELECT pid, commits, "table", round(least(locked, waited)::numeric, 1) AS seconds,
+  -- Nor is a wait in another database more than a link.
+  SELECT pid, commits, "table", longest.database IS NOT NULL AS elsewhere, round(least(locked, waited)::numeric, 1) AS seconds,
          CASE WHEN process = 'startup' THEN ARRAY(
            SELECT DISTINCT h.pid FROM pg_locks w JOIN pg_locks h USING (database, relation)
            WHERE w.pid = longest.pid AND NOT w.granted AND h.granted AND h.pid <> w.pid)
          ELSE pg_blocking_pids(pid) END AS blockers
-  FROM (SELECT * FROM activity WHERE waited IS NOT NULL ORDER BY waited DESC LIMIT 50) longest
+  FROM (SELECT * FROM activity WHERE waited IS NOT NULL ORDER BY database IS NOT NULL, waited DESC LIMIT 50) longest
   LEFT JOIN (SELECT pid, extract(epoch FROM now() - (to_jsonb(l) ->> 'waitstart')::timestamptz) AS locked,
                       CASE WHEN database = (SELECT oid FROM pg_database WHERE datname = current_database())
                            THEN relation::regclass::text END AS "table"
@@ -97,10 +99,10 @@ WITH activity AS MATERIALIZED (
 SELECT json_build_object(
   'waits', (SELECT json_agg(waits) FROM waits),
   'sessions', (SELECT json_agg(s) FROM (
-    SELECT pid, "user", application, address, state, statement, seconds, client, process, waited IS NOT NULL AS waiting FROM activity
+    SELECT pid, "user", application, address, state, statement, seconds, client, process, database, waited IS NOT NULL AS waiting FROM activity
     WHERE pid IN (SELECT unnest(blockers) FROM waits)
-       OR pid IN (SELECT pid FROM activity WHERE client AND seconds > 0 ORDER BY seconds DESC LIMIT 3)
-       OR application = 'pg_dump'
+       OR pid IN (SELECT pid FROM activity WHERE client AND database IS NULL AND seconds > 0 ORDER BY seconds DESC LIMIT 3)
+       OR application = 'pg_dump' AND database IS NULL
     ORDER BY waiting, seconds DESC NULLS LAST LIMIT 60) s)
 )
 

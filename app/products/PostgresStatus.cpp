@@ -110,6 +110,7 @@ void readActivity(const QJsonObject &status, DatabaseFact &fact)
     fact.writers = status["writers"_L1].toInt();
     for (const QJsonValue row : status["waits"_L1].toArray()) {
         DatabaseFact::Wait wait{row[u"pid"].toInt(), secondsIn(row[u"seconds"]), row[u"commits"].toBool()};
+        wait.isElsewhere = row[u"elsewhere"].toBool();
         wait.table = row[u"table"].toString();
         for (const QJsonValue pid : row[u"blockers"].toArray())
             wait.blockers.push_back(pid.toInt());
@@ -120,7 +121,7 @@ void readActivity(const QJsonObject &status, DatabaseFact &fact)
         fact.sessions.push_back({row[u"pid"].toInt(), row[u"user"].toString(), row[u"application"].toString(),
                                  row[u"address"].toString(), row[u"state"].toString(), row[u"statement"].toString(),
                                  secondsIn(row[u"seconds"]), row[u"process"].toString(), row[u"client"].toBool(true),
-                                 row[u"waiting"].toBool()});
+                                 row[u"waiting"].toBool(), row[u"database"].toString()});
 }
 
 void readTables(const QJsonObject &status, DatabaseFact &fact)

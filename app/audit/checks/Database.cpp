@@ -95,7 +95,7 @@ public:
         if (primary.unread.contains(statusPart::Locks))
             return unread(input, {statusPart::Locks});
         for (const DatabaseFact::Session &session : primary.sessions) {
-            if (session.seconds > 60 || session.application == "pg_dump"_L1)
+            if (session.database.isEmpty() && (session.seconds > 60 || session.application == "pg_dump"_L1))
                 return input.say(Grade::Warn,
                                  {QT_TR_NOOP("session {pid} ({session}) has had a transaction open for {time}, which "
                                              "can block a migration")},

@@ -25,7 +25,8 @@ void checkLocks(Examination &exam, const TargetState &server)
     const bool isReported = exam.problem.find(Code::DatabaseBlocked) != nullptr;
     // A busy database always has brief waits.
     if (all.empty() || all.front().seconds <= 1) {
-        if (!isReported) {
+        // Without a name, the database that was read may not be the product's.
+        if (!isReported && !exam.state.file->databaseName().isEmpty()) {
             exam.done.insert(Look::Locks);
             exam.ruledOut(QT_TRANSLATE_NOOP("Wording", "no statement on {node} has waited over a second for a lock"),
                           {name});

@@ -226,7 +226,8 @@ public:
     };
     static constexpr StepText chain[] = {
         {QT_TR_NOOP("Follow blocked_by to a session that has no row of its own. That one holds up the others."),
-         "sudo -u postgres psql -p {port} -c \"SELECT pid, pg_blocking_pids(pid) AS blocked_by FROM pg_stat_activity "
+         "sudo -u postgres psql -p {port} -c \"SELECT datname, pid, pg_blocking_pids(pid) AS blocked_by FROM "
+         "pg_stat_activity "
          "WHERE wait_event_type = 'Lock'\"",
          Where::Node},
     };
@@ -264,8 +265,9 @@ public:
     };
     static constexpr StepText vacuum[] = {
         {QT_TR_NOOP("Find the oldest session. If none is old, look in pg_replication_slots and pg_prepared_xacts."),
-         "sudo -u postgres psql -p {port} -c \"SELECT pid, backend_type, age(backend_xmin) FROM pg_stat_activity ORDER "
-         "BY 3 DESC NULLS LAST LIMIT 3\"",
+         "sudo -u postgres psql -p {port} -c \"SELECT pid, datname, backend_type, age(backend_xmin) FROM "
+         "pg_stat_activity ORDER "
+         "BY 4 DESC NULLS LAST LIMIT 3\"",
          Where::Node},
         {QT_TR_NOOP("End it, unless it is one of PostgreSQL's own processes, such as autovacuum or a walsender. Then "
                     "vacuum. At about two billion, PostgreSQL refuses writes."),

@@ -145,7 +145,8 @@ public:
     static constexpr StepText Blocked{
         QT_TR_NOOP("See whether one session blocks the others: many rows have its number in blocked_by.\nNo rows: no "
                    "lock is involved."),
-        "sudo -u postgres psql -c \"SELECT pid, pg_blocking_pids(pid) AS blocked_by FROM pg_stat_activity WHERE "
+        "sudo -u postgres psql -c \"SELECT datname, pid, pg_blocking_pids(pid) AS blocked_by FROM pg_stat_activity "
+        "WHERE "
         "wait_event_type = 'Lock'\"",
         Where::Database};
     static constexpr StepText Connections{

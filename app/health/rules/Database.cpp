@@ -18,6 +18,8 @@ QJsonObject evidenceOf(const Blockage &blockage)
 {
     using Holder = Blockage::Holder;
     QJsonObject evidence{{u"waitedSeconds"_s, std::round(blockage.seconds)}, {u"waiters"_s, blockage.waiters}};
+    if (!blockage.root.database.isEmpty())
+        evidence.insert(u"holderDatabase"_s, blockage.root.database);
     switch (blockage.holder) {
     case Holder::Client:
         if (!blockage.table.isEmpty())

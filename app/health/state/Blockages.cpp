@@ -39,6 +39,8 @@ void extendBlockages(DatabaseTrail &trail, const DatabaseFact &next, TimePoint a
 {
     std::vector<Blockage> blockages;
     for (const DatabaseFact::Wait &wait : next.waits) {
+        if (wait.isElsewhere)
+            continue;
         const Blockage blockage = blockageAt(next, rootBlocker(next, wait));
         auto same = findBlockage(blockages, blockage);
         if (same == blockages.end())

@@ -42,7 +42,8 @@ struct DatabaseFact
         double seconds = 0;
         bool isCommit = false; ///< for a synchronous replica, not for a lock
         std::vector<int> blockers = {};
-        QString table = {}; ///< whose lock it waits for; empty: unknown
+        QString table = {};       ///< whose lock it waits for; empty: unknown
+        bool isElsewhere = false; ///< in another database, so it matters only as a link in a chain
         bool operator==(const Wait &) const = default;
     };
 
@@ -58,6 +59,7 @@ struct DatabaseFact
         QString process = {};   ///< the kind of background process; older recordings lack it
         bool isClient = false;
         bool isWaiting = false;
+        QString database = {}; ///< only if it is not the product's
         bool operator==(const Session &) const = default;
     };
 

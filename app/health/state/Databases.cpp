@@ -152,8 +152,10 @@ DatabaseFact::Session rootBlocker(const DatabaseFact &server, const DatabaseFact
 
 QString sessionSummary(const DatabaseFact::Session &session)
 {
-    QStringList parts{session.process, session.user, session.application, session.address,
-                      session.state == "active"_L1 ? session.statement : session.state};
+    const QString database = session.database.isEmpty() ? QString() : u"database %1"_s.arg(session.database);
+    QStringList parts{session.process, session.user,
+                      database,        session.application,
+                      session.address, session.state == "active"_L1 ? session.statement : session.state};
     parts.removeAll(QString());
     return session.pid == 0 ? u"PREPARE TRANSACTION"_s : parts.isEmpty() ? u"?"_s : plainText(parts.join(u", "_s), 200);
 }

@@ -211,9 +211,9 @@ void each(DatabaseFact &fact, Change &change)
     }
     for (auto &[name, isActive, isLost, bytes, isLogical] : fact.slots)
         change(name);
-    for (auto &[pid, user, application, address, state, statement, seconds, process, isClient, isWaiting] :
+    for (auto &[pid, user, application, address, state, statement, seconds, process, isClient, isWaiting, database] :
          fact.sessions) {
-        for (QString *text : {&user, &application, &address, &state, &statement, &process})
+        for (QString *text : {&user, &application, &address, &state, &statement, &process, &database})
             change(*text);
     }
     for (QString &name : fact.invalidIndexes)
@@ -223,7 +223,7 @@ void each(DatabaseFact &fact, Change &change)
         for (QString &value : *map)
             change(value);
     }
-    for (auto &[pid, seconds, isCommit, blockers, table] : fact.waits)
+    for (auto &[pid, seconds, isCommit, blockers, table, isElsewhere] : fact.waits)
         change(table);
     eachKey(fact.clients, change);
     eachKey(fact.rows, change);

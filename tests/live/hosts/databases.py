@@ -28,10 +28,10 @@ class Server(Host):
         return self.run('cd /; runuser -u postgres -- psql -qAt -v ON_ERROR_STOP=1 mattermost' +
                         ''.join(' -c ' + shlex.quote(each) for each in statements))
 
-    def leave_open(self, name, statement, state):
+    def leave_open(self, name, statement, state, database='mattermost'):
         """Returns the session's pid once its row in pg_stat_activity is in that state."""
         self.run(f'cd /; (echo {shlex.quote(statement + ";")}; sleep 600) 2>&- | '
-                 f'PGAPPNAME={shlex.quote(name)} runuser -u postgres psql mattermost >/dev/null 2>&1 &')
+                 f'PGAPPNAME={shlex.quote(name)} runuser -u postgres psql {database} >/dev/null 2>&1 &')
         query = f"SELECT pid FROM pg_stat_activity WHERE application_name = '{name}' AND {state}"
         return wait_for(lambda: self.sql(query), name)
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Rollcall authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A lock on a real primary, which its replica replays."""
+"""Locks on a real primary: one that its replica replays, and those of another database."""
 from support.desktop import wait_for
 
 
@@ -26,3 +26,23 @@ class Scenes:
         self.assertIn('posts', self.follow(replayed))
         self.follow(blocked)
         self.expect()
+
+    def test_another_database_counts_only_if_it_blocks_ours(self):
+        waiting, idle = "wait_event_type = 'Lock'", "state = 'idle in transaction' AND query ~ 'advisory'"
+        self.db1.sql('CREATE DATABASE billing')
+        lock = 'SELECT pg_advisory_lock(1)'
+        shared = "COMMENT ON ROLE replicator IS 'x'"  # roles belong to all databases
+        root = self.db1.leave_open('pg_dump', f'BEGIN; {lock}', idle, 'billing')
+        self.db1.leave_open('link', f'BEGIN; {shared}; {lock}', waiting, 'billing')
+        for number in range(5):
+            self.db1.leave_open(f'worker{number}', lock, waiting, 'billing')
+        old = f"SELECT count(*) FROM pg_stat_activity WHERE {waiting} AND now() - query_start > '11 s'"
+        wait_for(lambda: self.db1.sql(old) == '6', 'long waits', 60)
+        self.expect()
+        self.assertEqual(self.report['state'], 'ok')
+        self.assertIn('o dump runs', self.rollcall('audit', '--json'))
+
+        self.db1.leave_open('ours', shared, waiting)
+        blocked = self.expect('blocked warning')
+        self.assertIn(f'{root} (postgres, database billing, pg_dump', blocked['message'])
+        self.assertEqual((blocked['evidence']['holderDatabase'], blocked['evidence']['waiters']), ('billing', 1))

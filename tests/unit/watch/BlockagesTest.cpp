@@ -69,6 +69,18 @@ struct Blockages : testing::Test
     }
 };
 
+TEST_F(Blockages, AWaitInAnotherDatabaseIsOnlyALink)
+{
+    QJsonObject foreign = waiter(2, 40, {3});
+    foreign.insert(u"elsewhere"_s, true);
+    QJsonObject holder = client(3, 20);
+    holder.insert(u"database"_s, u"billing"_s);
+    server(1, {foreign}, {holder});
+    EXPECT_EQ(said(), "");
+    server(1, {waiter(1, 12, {2}), foreign}, {holder});
+    EXPECT_EQ(said(), "warning Session 3 (ann, database billing) has blocked other statements on db1 for 12 s | end 3");
+}
+
 TEST_F(Blockages, TheOldestRootOfTheChainIsBlamed)
 {
     server(1, {waiter(1, 12, {2}), waiter(2, 3, {3, 4})}, {client(2, 99, true), client(3, 4), client(4, 20)});
