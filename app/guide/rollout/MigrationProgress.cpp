@@ -67,8 +67,9 @@ std::optional<StepAdvice> migrationOf(const Rollout &rollout)
     for (const auto &[table, phase] : status.builds.asKeyValueRange())
         advice.details.push_back(progressLine(QT_TRANSLATE_NOOP("Wording", "Index build on {table}: {phase}."),
                                               {{u"table"_s, table}, {u"phase"_s, phase}}));
-    if (const auto wait = std::ranges::max_element(status.waits, {}, &DatabaseFact::Wait::seconds);
-        wait != status.waits.end() && !wait->isCommit && wait->seconds >= 1) {
+    const auto ownSeconds = [](const DatabaseFact::Wait &each) { return each.isElsewhere ? 0 : each.seconds; };
+    if (const auto wait = std::ranges::max_element(status.waits, {}, ownSeconds);
+        wait != status.waits.end() && !wait->isCommit && ownSeconds(*wait) >= 1) {
         const DatabaseFact::Session root = rootBlocker(status, *wait);
         advice.details.push_back(
             progressLine(QT_TRANSLATE_NOOP("Wording", "Statements wait for session {pid} ({session})."),
