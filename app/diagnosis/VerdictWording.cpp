@@ -317,13 +317,21 @@ void Verdict::sayAnswering()
 /// Adds nodes with an unknown state that no finding explains.
 void Verdict::sayUnanswered()
 {
+    std::vector<TargetId> unfinished;
     std::vector<TargetId> doubtful;
     std::vector<TargetId> unknown;
     for (const TargetStatePtr &target : m_state.targets) {
         if (target->state != State::Unknown || m_named.contains(target->id))
             continue;
-        (target->facts.reachability.kind == Reachability::Kind::Doubtful ? doubtful : unknown).push_back(target->id);
+        if (target->facts.isUnfinished)
+            unfinished.push_back(target->id);
+        else
+            (target->facts.reachability.kind == Reachability::Kind::Doubtful ? doubtful : unknown)
+                .push_back(target->id);
     }
+    if (!unfinished.empty())
+        m_clauses.append(m_phrases.say({QT_TRANSLATE_NOOP("Wording", "the check of {nodes} did not finish in time")},
+                                       {{"nodes", m_phrases.names(unfinished)}}));
     if (!doubtful.empty())
         m_clauses.append(
             m_phrases.say({QT_TRANSLATE_N_NOOP("Wording", "{nodes} did not answer and is being asked again"),
@@ -335,6 +343,7 @@ void Verdict::sayUnanswered()
     else if (!unknown.empty())
         m_clauses.append(m_phrases.say({QT_TRANSLATE_NOOP("Wording", "nothing is known yet of {nodes}")},
                                        {{"nodes", m_phrases.names(unknown)}}));
+    m_named.insert(unfinished.begin(), unfinished.end());
     m_named.insert(doubtful.begin(), doubtful.end());
     m_named.insert(unknown.begin(), unknown.end());
 }

@@ -197,6 +197,12 @@ void Evaluator::takeGoroutines(TargetId target, GoroutineTracker::Memory memory)
     past.setMemory(std::move(memory));
 }
 
+void Evaluator::markUnfinished(TargetId target)
+{
+    m->targets[target.index()].facts.isUnfinished = true;
+    m->isDirty = true;
+}
+
 void Evaluator::forgetFailures()
 {
     for (TargetTracker &target : m->targets)

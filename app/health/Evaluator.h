@@ -84,6 +84,8 @@ public:
     void takeGoroutines(TargetId target, GoroutineTracker::Memory memory);
     /// Call after the machine was suspended: earlier failures no longer count towards declaring a target down.
     void forgetFailures();
+    /// See TargetFacts::isUnfinished. Such a target does not count as healthy.
+    void markUnfinished(TargetId target);
     /// Discards what probes yielded that are no longer made, because nothing would ever correct it. `isEnded` is called
     /// with their ids.
     void endProbes(TargetId target, const std::function<bool(const QString &probe)> &isEnded);

@@ -392,7 +392,8 @@ void Evaluator::Private::judge(Evaluation &evaluation) const
         const HealthFact *plain = current(facts.health);
         const HealthFact *deep = current(facts.deepHealth);
         const bool isKnownWell = (plain && plain->healthy.has_value()) || (deep && deep->healthy.has_value());
-        const bool isKnown = facts.reachability.isLive() && (settings[i].isProxy ? saidSo : isKnownWell);
+        const bool isKnown =
+            facts.reachability.isLive() && !facts.isUnfinished && (settings[i].isProxy ? saidSo : isKnownWell);
         evaluation.isKnown.push_back(isKnown);
         const bool isJudged = facts.reachability.kind != Reachability::Kind::Unknown &&
                               facts.reachability.kind != Reachability::Kind::Doubtful;

@@ -319,6 +319,26 @@ void FollowUpProbes::askPrimary(TargetId id)
     }
 }
 
+void FollowUpProbes::endRound(bool isCutShort)
+{
+    Evaluator &evaluator = m_snapshots.builder().evaluator();
+    const bool areListsOpen = isCutShort && evaluator.evaluate(m_clock.now(), m_clock.utc()).areListsOpen;
+    for (const WatchedTarget &target : m_targets) {
+        for (std::size_t i = 0; i < target.specs.size(); ++i) {
+            const ProbeSpec &spec = *target.specs[i];
+            if (spec.isTcp() && spec.tcp().question) // the gossip port is often closed to this computer
+                continue;
+            const TargetFacts &facts = evaluator.facts(spec.target);
+            const auto run = facts.failedRuns.find(spec.id);
+            const bool isAwaited =
+                isCutShort && target.askedAt[i] != TimePoint::min() && !facts.outcomes.contains(spec.id);
+            if (isAwaited || (run != facts.failedRuns.end() && !run->second.isSure) ||
+                (areListsOpen && target.settings.isNode()))
+                evaluator.markUnfinished(spec.target);
+        }
+    }
+}
+
 void FollowUpProbes::keepRefusals()
 {
     for (const WatchedTarget &target : m_targets) {

@@ -33,6 +33,8 @@ public:
     void targetsChanged() { m_concerned.clear(); }
     /// Returns whether there was one.
     bool forgetRefusedPassword() { return std::exchange(m_hasRefusedPassword, false); }
+    /// Marks the targets with a probe that has no result yet, or whose result still needs a second attempt.
+    void endRound(bool isCutShort);
 
 private:
     void askAfterRestart(const WatchedTarget &target);

@@ -415,6 +415,8 @@ void Watch::Private::finish()
     if (m_scheduler)
         m_scheduler->pause();
     m_canary.stop();
+    if (m_followUps)
+        m_followUps->endRound(m_clock.now() >= m_hardEnd);
     m_snapshots.publish(m_snapshots.stateAtOnce());
     const QPointer<Watch> owner(&m_owner);
     Q_EMIT owner->stateChanged();

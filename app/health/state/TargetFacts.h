@@ -128,6 +128,8 @@ struct TargetFacts
     bool isUnidentified = false;
     /// Proxy: a node that it used to reach gets no connections any more, and more of them would show whether by chance.
     bool isShareDoubtful = false;
+    /// A single round ended while an answer or a second attempt was outstanding.
+    bool isUnfinished = false;
 };
 
 /// The value if it is current, otherwise nullptr.

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Cluster.h"
+#include "diagnosis/VerdictWording.h"
 
 // One round for `check`: what is asked, and how long it may take.
 
@@ -81,6 +82,22 @@ TEST_F(WatchTest, ARoundOverAHangingNodeStaysWithinTheBound)
     EXPECT_TRUE(has(Code::NodeUnreachable));
     EXPECT_EQ(stateOfNode(1), State::Critical);
     EXPECT_EQ(stateOfNode(0), State::Ok);
+}
+
+TEST_F(WatchTest, ARoundThatEndsBeforeASecondAttemptIsNotHealthy)
+{
+    ClusterFile file =
+        ClusterFile::parse(R"({"schema": 1, "name": "a", "product": "mattermost", "token": {"env": "TOKEN"},
+        "nodes": [{"name": "app1", "url": "http://10.0.0.1:8065"}],
+        "probes": [{"name": "gateway", "path": "/gateway", "node": "app1"}]})",
+                           u"a.json"_s)
+            .value();
+    m_environment.secrets[u"TOKEN"_s] = "abc";
+    m_environment.after = 1500ms; // the round starts late
+    m_replies[u"/gateway"_s] = FakeHttp::hang();
+    EXPECT_LE(runRound(file), Bound);
+    EXPECT_EQ(m_watch->state()->state, State::Unknown);
+    EXPECT_THAT(verdictOf(*m_watch->state()).toStdString(), testing::HasSubstr("check of app1 did not finish in time"));
 }
 
 TEST_F(WatchTest, ARoundWithEverythingHangingStaysWithinTheBound)
