@@ -19,86 +19,98 @@ struct Section
 };
 
 // The settings of 5.35 and of 11.9 to 12.1 that hold text. The classification is model-labelled, from the server's
-// source. Names, hosts and links that every user sees count as plain.
+// source. Prose such as BannerText is left out, because it may say anything.
 constexpr Section PlainSettings[] = {
-    {"AnnouncementSettings", "BannerColor BannerText BannerTextColor"},
+    {"AnnouncementSettings", "BannerColor BannerTextColor"},
     {"AutoTranslationSettings", "Agents.LLMServiceID Provider TargetLanguages"},
     {"BleveSettings", "IndexDir"},
-    {"CacheSettings", "CacheType RedisAddress RedisCachePrefix"},
+    {"CacheSettings", "CacheType RedisCachePrefix"},
     {"ClientRequirements",
      "AndroidLatestVersion AndroidMinVersion DesktopLatestVersion DesktopMinVersion IosLatestVersion IosMinVersion"},
     {"ClusterSettings", "AdvertiseAddress BindAddress ClusterName NetworkInterface OverrideHostname"},
     {"ComplianceSettings", "Directory"},
-    {"ContentFlaggingSettings",
-     "AdditionalSettings.Reasons NotificationSettings.EventTargetMapping.* ReviewerSettings.CommonReviewerIds "
-     "ReviewerSettings.TeamReviewersSetting.*"},
+    {"ContentFlaggingSettings", "NotificationSettings.EventTargetMapping.* ReviewerSettings.CommonReviewerIds "
+                                "ReviewerSettings.TeamReviewersSetting.*"},
     {"DataRetentionSettings", "DeletionJobStartTime"},
     {"DeliveryTrackingSettings", "DriverName"},
     {"DisplaySettings", "CustomURLSchemes"},
     {"ElasticsearchSettings", "Backend CA ClientCert ClientKey GlobalSearchPrefix IgnoredPurgeIndexes IndexPrefix "
-                              "PostsAggregatorJobStartTime Trace Username"},
-    {"EmailSettings",
-     "ConnectionSecurity EmailNotificationContentsType FeedbackEmail FeedbackName FeedbackOrganization "
-     "LoginButtonBorderColor LoginButtonColor LoginButtonTextColor PushNotificationContents ReplyToAddress "
-     "SMTPPort SMTPServer"},
+                              "PostsAggregatorJobStartTime Trace"},
+    {"EmailSettings", "ConnectionSecurity EmailNotificationContentsType FeedbackEmail LoginButtonBorderColor "
+                      "LoginButtonColor LoginButtonTextColor PushNotificationContents ReplyToAddress SMTPPort"},
     {"ExperimentalAuditSettings", "Certificate FileName"},
     {"ExperimentalSettings", "ClientSideCertCheck"},
     {"ExportSettings", "Directory"},
     {"FeatureFlags", "PluginApps PluginIncidentManagement TestFeature"},
     {"FileSettings",
-     "AmazonS3Bucket AmazonS3Endpoint AmazonS3PathPrefix AmazonS3Region AmazonS3StorageClass AzureAuthMode "
-     "AzureCloud AzureContainer AzurePathPrefix AzureStorageAccount Directory DriverName ExportAmazonS3Bucket "
-     "ExportAmazonS3Endpoint ExportAmazonS3PathPrefix ExportAmazonS3Region ExportAmazonS3StorageClass "
-     "ExportAzureAuthMode ExportAzureCloud ExportAzureContainer ExportAzurePathPrefix ExportAzureStorageAccount "
-     "ExportDirectory ExportDriverName InitialFont"},
-    {"GitLabSettings", "ButtonColor ButtonText Id Scope"},
-    {"GoogleSettings", "ButtonColor ButtonText Id Scope"},
+     "AmazonS3Bucket AmazonS3PathPrefix AmazonS3Region AmazonS3StorageClass AzureAuthMode AzureCloud AzureContainer "
+     "AzurePathPrefix AzureStorageAccount Directory DriverName ExportAmazonS3Bucket ExportAmazonS3PathPrefix "
+     "ExportAmazonS3Region ExportAmazonS3StorageClass ExportAzureAuthMode ExportAzureCloud ExportAzureContainer "
+     "ExportAzurePathPrefix ExportAzureStorageAccount ExportDirectory ExportDriverName InitialFont"},
+    {"GitLabSettings", "ButtonColor Id Scope"},
+    {"GoogleSettings", "ButtonColor Id Scope"},
     {"GuestAccountsSettings", "RestrictCreationToDomains"},
     {"ImageProxySettings", "ImageProxyType"},
     {"ImportSettings", "Directory"},
     {"IntuneSettings", "AuthService ClientId TenantId"},
     {"LdapSettings",
-     "AdminFilter BaseDN BindUsername ConnectionSecurity EmailAttribute FirstNameAttribute "
-     "GroupDisplayNameAttribute GroupFilter GroupIdAttribute GuestFilter IdAttribute LastNameAttribute LdapServer "
-     "LoginButtonBorderColor LoginButtonColor LoginButtonTextColor LoginFieldName LoginIdAttribute "
-     "NicknameAttribute PictureAttribute PositionAttribute PrivateKeyFile PublicCertificateFile UserFilter "
-     "UsernameAttribute"},
+     "BaseDN ConnectionSecurity EmailAttribute FirstNameAttribute GroupDisplayNameAttribute GroupIdAttribute "
+     "IdAttribute LastNameAttribute LoginButtonBorderColor LoginButtonColor LoginButtonTextColor LoginIdAttribute "
+     "NicknameAttribute PictureAttribute PositionAttribute PrivateKeyFile PublicCertificateFile UsernameAttribute"},
     {"LocalizationSettings", "AvailableLocales DefaultClientLocale DefaultServerLocale"},
     {"LogSettings", "ConsoleLevel FileLevel FileLocation"},
     {"MessageExportSettings",
      "DailyRunTime ExportFormat GlobalRelaySettings.CustomHeaderName GlobalRelaySettings.CustomSMTPPort "
-     "GlobalRelaySettings.CustomSMTPServerName GlobalRelaySettings.CustomerType GlobalRelaySettings.EmailAddress "
-     "GlobalRelaySettings.SMTPUsername GlobalRelaySettings.SenderAddress"},
+     "GlobalRelaySettings.CustomerType GlobalRelaySettings.EmailAddress GlobalRelaySettings.SenderAddress"},
     {"MetricsSettings", "ClientSideUserIds ListenAddress"},
-    {"NativeAppSettings", "AndroidAppDownloadLink AppCustomURLSchemes AppDownloadLink IosAppDownloadLink"},
+    {"NativeAppSettings", "AppCustomURLSchemes"},
     {"NotificationLogSettings", "ConsoleLevel FileLevel FileLocation"},
     {"Office365Settings", "DirectoryId Id Scope"},
-    {"OpenIdSettings", "AdditionalScopes ButtonColor ButtonText Id Scope"},
+    {"OpenIdSettings", "AdditionalScopes ButtonColor Id Scope"},
     {"PluginSettings", "ClientDirectory Directory SignaturePublicKeyFiles"},
     {"RateLimitSettings", "VaryByHeader"},
-    {"SamlSettings", "AdminAttribute AssertionConsumerServiceURL CanonicalAlgorithm EmailAttribute FirstNameAttribute "
-                     "GuestAttribute IdAttribute IdpCertificateFile IdpDescriptorURL LastNameAttribute LocaleAttribute "
-                     "LoginButtonBorderColor LoginButtonColor LoginButtonText LoginButtonTextColor NicknameAttribute "
-                     "PositionAttribute PrivateKeyFile PublicCertificateFile ScopingIDPName ScopingIDPProviderId "
-                     "ServiceProviderIdentifier SignatureAlgorithm UsernameAttribute"},
+    {"SamlSettings",
+     "AssertionConsumerServiceURL CanonicalAlgorithm EmailAttribute FirstNameAttribute IdAttribute IdpCertificateFile "
+     "IdpDescriptorURL LastNameAttribute LocaleAttribute LoginButtonBorderColor LoginButtonColor LoginButtonTextColor "
+     "NicknameAttribute PositionAttribute PrivateKeyFile PublicCertificateFile ScopingIDPProviderId "
+     "ServiceProviderIdentifier SignatureAlgorithm UsernameAttribute"},
     {"ServiceSettings",
      "AllowCorsFrom AllowEditPost AllowedUntrustedInternalConnections CollapsedThreads ConnectionSecurity "
-     "CorsExposedHeaders DCRRedirectURIAllowlist DeleteAccountLink DeveloperFlags ExperimentalGroupUnreadChannels "
-     "FrameAncestors ImageProxyType LetsEncryptCertificateCacheFile LicenseFileLocation ListenAddress "
-     "LocalModeSocketLocation ManagedResourcePaths MinimumDesktopAppVersion RefreshPostStatsRunTime "
-     "RestrictCustomEmojiCreation RestrictLinkPreviews RestrictPostDelete TLSCertFile TLSKeyFile TLSMinVer "
-     "TLSOverwriteCiphers TrustedProxyIPHeader WebserverMode"},
+     "CorsExposedHeaders DCRRedirectURIAllowlist DeveloperFlags ExperimentalGroupUnreadChannels FrameAncestors "
+     "ImageProxyType LetsEncryptCertificateCacheFile LicenseFileLocation ListenAddress LocalModeSocketLocation "
+     "ManagedResourcePaths MinimumDesktopAppVersion RefreshPostStatsRunTime RestrictCustomEmojiCreation "
+     "RestrictLinkPreviews RestrictPostDelete TLSCertFile TLSKeyFile TLSMinVer TLSOverwriteCiphers "
+     "TrustedProxyIPHeader WebserverMode"},
     {"SqlSettings", "DriverName"},
-    {"SupportSettings", "AboutLink ForgotPasswordLink HelpLink PrivacyPolicyLink ReportAProblemLink ReportAProblemMail "
-                        "ReportAProblemType SupportEmail TermsOfServiceLink"},
+    {"SupportSettings", "ReportAProblemMail ReportAProblemType SupportEmail"},
     {"TeamSettings",
-     "CustomBrandText CustomDescriptionText ExperimentalDefaultChannels ExperimentalPrimaryTeam "
-     "LockProfileFieldsForEmailUsers RestrictCreationToDomains RestrictDirectMessage "
-     "RestrictPrivateChannelCreation RestrictPrivateChannelDeletion RestrictPrivateChannelManageMembers "
-     "RestrictPrivateChannelManagement RestrictPublicChannelCreation RestrictPublicChannelDeletion "
-     "RestrictPublicChannelManagement RestrictTeamInvite SiteName TeammateNameDisplay"},
+     "ExperimentalDefaultChannels ExperimentalPrimaryTeam LockProfileFieldsForEmailUsers RestrictCreationToDomains "
+     "RestrictDirectMessage RestrictPrivateChannelCreation RestrictPrivateChannelDeletion "
+     "RestrictPrivateChannelManageMembers RestrictPrivateChannelManagement RestrictPublicChannelCreation "
+     "RestrictPublicChannelDeletion RestrictPublicChannelManagement RestrictTeamInvite TeammateNameDisplay"},
     {"ThemeSettings", "AllowedThemes DefaultTheme"},
     {"WranglerSettings", "AllowedEmailDomain PermittedWranglerRoles"},
+};
+
+constexpr Section LabelSettings[] = {
+    {"ContentFlaggingSettings", "AdditionalSettings.Reasons"},
+    {"ElasticsearchSettings", "Username"},
+    {"EmailSettings", "FeedbackName"},
+    {"GitLabSettings", "ButtonText"},
+    {"GoogleSettings", "ButtonText"},
+    {"LdapSettings", "AdminFilter BindUsername GroupFilter GuestFilter LoginFieldName UserFilter"},
+    {"MessageExportSettings", "GlobalRelaySettings.SMTPUsername"},
+    {"OpenIdSettings", "ButtonText"},
+    {"SamlSettings", "AdminAttribute GuestAttribute LoginButtonText ScopingIDPName"},
+    {"TeamSettings", "SiteName"},
+};
+
+constexpr Section HostSettings[] = {
+    {"CacheSettings", "RedisAddress"},
+    {"EmailSettings", "SMTPServer"},
+    {"FileSettings", "AmazonS3Endpoint ExportAmazonS3Endpoint"},
+    {"LdapSettings", "LdapServer"},
+    {"MessageExportSettings", "GlobalRelaySettings.CustomSMTPServerName"},
 };
 
 constexpr Section Addresses[] = {
@@ -111,11 +123,14 @@ constexpr Section Addresses[] = {
     {"GitLabSettings", "AuthEndpoint DiscoveryEndpoint TokenEndpoint UserAPIEndpoint"},
     {"GoogleSettings", "AuthEndpoint DiscoveryEndpoint TokenEndpoint UserAPIEndpoint"},
     {"ImageProxySettings", "RemoteImageProxyURL"},
+    {"NativeAppSettings", "AndroidAppDownloadLink AppDownloadLink IosAppDownloadLink"},
     {"Office365Settings", "AuthEndpoint DiscoveryEndpoint TokenEndpoint UserAPIEndpoint"},
     {"OpenIdSettings", "AuthEndpoint DiscoveryEndpoint TokenEndpoint UserAPIEndpoint"},
     {"PluginSettings", "ChimeraOAuthProxyURL MarketplaceURL"},
     {"SamlSettings", "IdpMetadataURL IdpURL"},
-    {"ServiceSettings", "ImageProxyURL SiteURL WebsocketURL"},
+    {"ServiceSettings", "DeleteAccountLink ImageProxyURL SiteURL WebsocketURL"},
+    {"SupportSettings",
+     "AboutLink ForgotPasswordLink HelpLink PrivacyPolicyLink ReportAProblemLink TermsOfServiceLink"},
 };
 
 QHash<QString, SettingKind> kindsByPath()
@@ -129,6 +144,8 @@ QHash<QString, SettingKind> kindsByPath()
         }
     };
     add(PlainSettings, SettingKind::Plain);
+    add(LabelSettings, SettingKind::Label);
+    add(HostSettings, SettingKind::Host);
     add(Addresses, SettingKind::Address);
     return kinds;
 }

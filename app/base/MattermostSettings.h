@@ -8,7 +8,9 @@ namespace rollcall {
 
 /// What a text in Mattermost's configuration may contain.
 enum class SettingKind {
-    Plain,   ///< never a secret
+    Plain,   ///< no secret, unless it has a URL with a login, query or fragment
+    Label,   ///< likewise, but freely chosen or a user's name, so it stays out of alerts
+    Host,    ///< a host and port, which somebody may have given with a login or options
     Address, ///< a URL, whose login, path or query may be a secret
     Secret,  ///< also every setting that is unknown or belongs to a plugin
 };

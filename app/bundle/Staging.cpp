@@ -140,7 +140,7 @@ public:
     StagedWriter(Private &staging, BundleFile file, qint64 most, Pseudonyms *pseudonyms)
         : m_staging(staging),
           m_file(std::move(file)),
-          m_stream(*staging.redaction, pseudonyms),
+          m_stream(*staging.redaction, pseudonyms, sourceOfFile(m_file.path)),
           m_path(staging.newFile()),
           m_bytes(m_path, most),
           m_isConfiguration(isConfiguration(m_file.path))

@@ -268,7 +268,7 @@ void addUpdateJob(QJsonObject &made, const Objects &objects)
         made.insert(u"message", u"%1, %2: %3"_s.arg(pod[u"reason"].toString(), image, pod[u"message"].toString()));
     }
     QJsonArray lines;
-    for (const QString &line : Redaction().text(objects.jobLog).split(u'\n', Qt::SkipEmptyParts))
+    for (const QString &line : Redaction().text(objects.jobLog, TextSource::ServerLog).split(u'\n', Qt::SkipEmptyParts))
         lines.append(plainText(line, 400));
     made.insert(u"jobLog", lines);
     addLingeringSidecars(made, objects.jobPod, lines.isEmpty() ? QString() : lines.last().toString(), objects.readAt);

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redaction/DatabaseErrors.h"
 
-#include "redaction/SecretNames.h"
 #include "redaction/TextKinds.h"
 #include "redaction/WordComparison.h"
 
@@ -10,14 +9,14 @@
 
 namespace rollcall {
 
-TextRange valueOfPostgresKey(QByteArrayView text, qsizetype sign)
+TextRange valueOfPostgresKey(QByteArrayView text, qsizetype sign, bool (*isWanted)(QByteArrayView))
 {
     if (charIn(text, sign - 1) != ')' || charIn(text, sign + 1) != '(')
         return {};
     qsizetype columns = sign - 1;
-    while (columns > 0 && (is(text[columns - 1], Word | Quote) || text[columns - 1] == ',' || text[columns - 1] == ' '))
+    while (columns > 0 && (is(text[columns - 1], Word | Quote) || QByteArrayView(", :)").contains(text[columns - 1])))
         --columns;
-    if (!mentionsSecret(text.sliced(columns, sign - 1 - columns)))
+    if (!isWanted(text.sliced(columns, sign - 1 - columns)))
         return {};
     constexpr qsizetype Longest = 4096;
     const qsizetype begin = sign + 2;
@@ -29,7 +28,7 @@ TextRange valueOfPostgresKey(QByteArrayView text, qsizetype sign)
     return {begin, end};
 }
 
-TextRange valueOfMysqlKey(QByteArrayView text, qsizetype quote)
+TextRange valueOfMysqlKey(QByteArrayView text, qsizetype quote, bool (*isWanted)(QByteArrayView))
 {
     constexpr std::string_view Middle = "' for key '";
     if (charIn(text, quote) != '\'')
@@ -38,8 +37,7 @@ TextRange valueOfMysqlKey(QByteArrayView text, qsizetype quote)
     if (!beginsWith(text.sliced(end), Middle))
         return {};
     const qsizetype key = end + qsizetype(Middle.size());
-    return namesSecret(text.sliced(key, endOf(Word, text, key) - key), NamePlace::Text) ? TextRange{quote + 1, end}
-                                                                                        : TextRange();
+    return isWanted(text.sliced(key, endOf(Word, text, key) - key)) ? TextRange{quote + 1, end} : TextRange();
 }
 
 } // namespace rollcall

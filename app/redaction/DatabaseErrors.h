@@ -5,14 +5,14 @@
 #include "redaction/Unescape.h"
 
 // A database quotes the value that violates a constraint. Both functions return an empty range unless the name of its
-// column or index indicates a secret.
+// column or index is wanted.
 
 namespace rollcall {
 
 /// PostgreSQL's `Key (token)=(…)`, whose `=` stands at `sign`.
-TextRange valueOfPostgresKey(QByteArrayView text, qsizetype sign);
+TextRange valueOfPostgresKey(QByteArrayView text, qsizetype sign, bool (*isWanted)(QByteArrayView));
 
 /// MySQL's `Duplicate entry '…' for key 'Token'`, whose first quote stands at `quote`.
-TextRange valueOfMysqlKey(QByteArrayView text, qsizetype quote);
+TextRange valueOfMysqlKey(QByteArrayView text, qsizetype quote, bool (*isWanted)(QByteArrayView));
 
 } // namespace rollcall

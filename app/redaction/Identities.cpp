@@ -4,6 +4,7 @@
 
 #include "redaction/IdentityFilter.h"
 #include "redaction/LastLetters.h"
+#include "redaction/MailAddresses.h"
 #include "redaction/TextKinds.h"
 #include "redaction/WordComparison.h"
 #include "redaction/WordSet.h"
@@ -39,10 +40,6 @@ constexpr WordSet Domains{
 /// As Windows and Kerberos write them.
 constexpr WordSet UpperCaseDomains{"COM", "NET", "ORG", "DE", "LOCAL", "LAN", "CORP"};
 
-/// What follows an `@` in the names of files and systemd's units.
-constexpr WordSet NoMailDomains{"service", "slice", "socket", "timer", "mount", "target", "scope",
-                                "device",  "conf",  "png",    "jpg",   "svg",   "js",     "css"};
-
 uchar lower(char c)
 {
     return static_cast<uchar>(c >= 'A' && c <= 'Z' ? c + 32 : c);
@@ -69,16 +66,6 @@ qsizetype endOfName(QByteArrayView text, qsizetype begin, qsizetype end)
     while (end > begin && !isOfLabel(text[end - 1]))
         --end;
     return end;
-}
-
-QByteArrayView lastLabel(QByteArrayView name)
-{
-    return name.sliced(name.lastIndexOf('.') + 1);
-}
-
-bool isOfLetters(QByteArrayView label)
-{
-    return label.size() >= 2 && endOf(Letter, label, 0) == label.size();
 }
 
 /// Whether the text before says that this is the number of a version.
@@ -184,35 +171,6 @@ bool isDashedMac(QByteArrayView word)
     return true;
 }
 
-/// Whether a user's name stands there in a sentence or a path: `for user "joe"`, `/home/joe`.
-bool isBehindUserWord(QByteArrayView text, qsizetype begin)
-{
-    QByteArrayView before = text.first(begin);
-    if (before.endsWith('/'))
-        return hasEnding(before, "/home/") || hasEnding(before, "/username/");
-    if (!before.endsWith('"') && !before.endsWith('\''))
-        return false;
-    before.chop(1);
-    while (before.endsWith('\\'))
-        before.chop(1);
-    return before.endsWith(' ') && (hasEnding(before, "user ") || hasEnding(before, "role "));
-}
-
-std::optional<Identity> mailAt(QByteArrayView text, qsizetype begin, qsizetype end)
-{
-    if (charIn(text, end) == '+')
-        end = endOf(Word, text, end + 1);
-    if (charIn(text, end) != '@' && !text.sliced(end).startsWith("%40"))
-        return {};
-    const qsizetype domain = end + (text[end] == '@' ? 1 : 3);
-    const qsizetype last = endOfName(text, domain, endOf(Word, text, domain));
-    const QByteArrayView name = text.sliced(domain, last - domain);
-    const QByteArrayView ending = lastLabel(name);
-    if (name.size() > LongestHost || !name.contains('.') || !isOfLetters(ending) || NoMailDomains.contains(ending))
-        return {};
-    return Identity{{begin, last}, Kind::Mail};
-}
-
 /// Whether the text before says that a host follows, as in Go's messages: `dial tcp db:5432`, `lookup db on 10.0.0.2`.
 bool isBehindHostWord(QByteArrayView text, qsizetype begin, qsizetype end)
 {
@@ -306,8 +264,9 @@ bool isTopLevelDomain(QByteArrayView label)
 {
     const char next = charIn(text, end);
     if (place != IdentityPlace::Login && (next == '@' || next == '+' || next == '%')) {
-        if (const auto mail = mailAt(text, begin, end))
-            return mail;
+        const qsizetype sign = next == '+' ? endOf(Word, text, end + 1) : end;
+        if (const TextRange mail = mailAround(text, sign); mail.end > 0)
+            return Identity{{std::min(begin, mail.begin), mail.end}, Kind::Mail};
     }
     const char before = charIn(text, begin - 1);
     if (next == ':' && end - begin <= 4 && (before != ':' || !isOfGroups(text, begin - 1)) && isHex(text[begin])) {
@@ -324,8 +283,6 @@ bool isTopLevelDomain(QByteArrayView label)
         return Identity{{begin, last}, Kind::Host};
     if (isDashedMac(name))
         return Identity{{begin, last}, Kind::Mac};
-    if (last > begin && isBehindUserWord(text, begin) && !names.keeps(name))
-        return Identity{{begin, last}, Kind::User};
     for (qsizetype at = begin; at < last; at = isOneLabel ? last : endOf(Letter | Digit, text, at) + 1) {
         if (const LearntNames::Found found = names.at(text, at); found.size > 0)
             return Identity{{at, at + found.size}, found.kind};
@@ -338,19 +295,19 @@ bool isTopLevelDomain(QByteArrayView label)
     return {};
 }
 
-const LastLetters &endingsOfIdentities()
+const LastLetters &endingsOfHosts()
 {
-    static constexpr LastLetters Endings{"host", "name", "fqdn", "node", "server", "user", "login", "loginid"};
+    static constexpr LastLetters Endings{"host", "name", "fqdn", "node", "server"};
     return Endings;
 }
 
-// A new name needs its ending in endingsOfIdentities().
-std::optional<Kind> identityNamed(QByteArrayView name)
+// A new name needs its ending in endingsOfHosts().
+bool namesHost(QByteArrayView name)
 {
     constexpr qsizetype Longest = 16;
     if (name.size() < 2 || !is(name.back(), Letter) || !is(name[name.size() - 2], Letter) ||
-        !endingsOfIdentities().mayEnd(name))
-        return {};
+        !endingsOfHosts().mayEnd(name))
+        return false;
     if (name.size() > Longest)
         name = name.last(Longest);
     std::array<char, Longest> letters{};
@@ -362,14 +319,7 @@ std::optional<Kind> identityNamed(QByteArrayView name)
     const QByteArrayView word(letters.data(), static_cast<qsizetype>(size));
     static constexpr WordSet Hosts{"host",       "hostname",   "servername", "fqdn",       "nodename",
                                    "remotehost", "servernode", "smtpserver", "ldapserver", "dbhost"};
-    static constexpr WordSet Users{"user",      "username", "login",    "loginname",   "nickname",
-                                   "firstname", "lastname", "fullname", "displayname", "remoteuser",
-                                   "loginid",   "dbuser",   "metauser", "sendername",  "authorname"};
-    if (hasEnding(word, "username"))
-        return Kind::User;
-    if (Hosts.contains(word) || hasEnding(word, "hostname"))
-        return Kind::Host;
-    return Users.contains(word) ? std::optional(Kind::User) : std::nullopt;
+    return Hosts.contains(word) || hasEnding(word, "hostname");
 }
 
 } // namespace rollcall

@@ -71,9 +71,9 @@ enum class IdentityPlace {
 std::optional<Identity> identityIn(QByteArrayView text, qsizetype begin, qsizetype end, IdentityPlace place,
                                    const LearntNames &names);
 
-/// What the value of that name is: of `username` and `host`, for example.
-std::optional<Pseudonyms::Kind> identityNamed(QByteArrayView name);
-/// A name needs one of these endings for identityNamed().
-const LastLetters &endingsOfIdentities();
+/// Whether the value of that name is a host.
+bool namesHost(QByteArrayView name);
+/// A name needs one of these endings for namesHost().
+const LastLetters &endingsOfHosts();
 
 } // namespace rollcall

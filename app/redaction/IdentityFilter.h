@@ -10,18 +10,15 @@ namespace rollcall {
 
 bool isTopLevelDomain(QByteArrayView label);
 
-/// Whether the text before `at`, which must be at least 3, may announce a host or user.
+/// Whether the text before `at`, which must be at least 3, may announce a host.
 Q_ALWAYS_INLINE bool mayAnnounceIdentity(QByteArrayView text, qsizetype at)
 {
     const char last = text[at - 1];
     const char beforeLast = text[at - 2];
-    if (last == '"' || last == '\'') // user "joe"
-        return beforeLast == ' ' || beforeLast == '\\';
     if (last == ' ') // tcp, udp, lookup, Suspect, Marking
         return beforeLast == 'p' || (beforeLast == 't' && text[at - 3] == 'c') ||
                (beforeLast == 'g' && hasEnding(text.first(at), "king "));
-    return (last == '/' && beforeLast == 'e' && text[at - 3] == 'm') ||
-           (last == '(' && beforeLast == 'p'); // /home/, /username/, tcp(
+    return last == '(' && beforeLast == 'p'; // tcp(
 }
 
 /// A quick check that rules out most words of plain text. It must accept everything that identityIn() finds there.

@@ -108,6 +108,14 @@ bool isDataSourceAddress(QByteArrayView text, qsizetype at)
     return beginsWith(rest, "@tcp(") || beginsWith(rest, "@unix(") || beginsWith(rest, "@(");
 }
 
+bool isHostWithPort(QByteArrayView text, qsizetype at)
+{
+    const qsizetype colon = endOf(Word, text, at);
+    const qsizetype end = endOf(Digit, text, colon + 1);
+    return colon > at && charIn(text, colon) == ':' && end > colon + 1 && end <= colon + 6 &&
+           !is(charIn(text, end), Letter);
+}
+
 qsizetype dataSourcePasswordBefore(QByteArrayView text, qsizetype address)
 {
     qsizetype password = -1;

@@ -20,6 +20,8 @@ inline bool isQuoteInWord(QByteArrayView text, qsizetype begin, qsizetype end)
 /// Whether the address of a MySQL data source starts there: `@tcp(`, `@unix(` or `@(`.
 bool isDataSourceAddress(QByteArrayView text, qsizetype at);
 
+bool isHostWithPort(QByteArrayView text, qsizetype at);
+
 /// The start of the password in `user:password` before that address, even if it contains blanks; -1: none.
 qsizetype dataSourcePasswordBefore(QByteArrayView text, qsizetype address);
 

@@ -212,10 +212,10 @@ QByteArray Redaction::head(const QByteArray &lines) const
     return replaced(known, found);
 }
 
-std::vector<HiddenRange> Redaction::all(QByteArrayView text) const
+std::vector<HiddenRange> Redaction::allFrom(QByteArrayView text, TextSource source) const
 {
     Ranges ranges = knowsNothing() ? Ranges() : known(text);
-    const Ranges found = findSecretText(text);
+    const Ranges found = findSecretText(text, source);
     ranges.insert(ranges.end(), found.begin(), found.end());
     sortAndJoin(ranges);
     return ranges;
@@ -226,12 +226,12 @@ QByteArray Redaction::body(const QByteArray &bytes) const
     return hidden(withEscapedLineBreaks(bytes), &Redaction::all).value_or(bytes);
 }
 
-QString Redaction::text(const QString &text) const
+QString Redaction::text(const QString &text, TextSource source) const
 {
     const QByteArray given = text.toUtf8();
     const std::optional<QByteArray> plain = withoutTerminalSequences(given);
     const QByteArray &bytes = plain ? *plain : given;
-    const Ranges ranges = all(bytes);
+    const Ranges ranges = allFrom(bytes, source);
     return ranges.empty() && !plain ? text : QString::fromUtf8(replaced(bytes, ranges));
 }
 

@@ -47,7 +47,7 @@ public:
     /// For a body in any format; JSON remains valid.
     QByteArray body(const QByteArray &bytes) const;
     /// For any other text, such as URLs and details.
-    QString text(const QString &text) const;
+    QString text(const QString &text, TextSource source = TextSource::Other) const;
 
     // For RedactionStream.
 
@@ -65,7 +65,8 @@ private:
 
     bool knowsNothing() const { return m_known.isEmpty() && m_short.empty(); }
     Ranges known(QByteArrayView text) const;
-    Ranges all(QByteArrayView text) const;
+    Ranges all(QByteArrayView text) const { return allFrom(text, TextSource::Other); }
+    Ranges allFrom(QByteArrayView text, TextSource source) const;
     std::optional<QByteArray> hidden(QByteArrayView text, Finder find) const;
     QByteArray replaced(QByteArrayView text, const Ranges &ranges) const;
 

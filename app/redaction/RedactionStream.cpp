@@ -176,8 +176,8 @@ void RedactionStream::Private::count(HiddenBy by)
     }
 }
 
-RedactionStream::RedactionStream(const Redaction &redaction, Pseudonyms *pseudonyms)
-    : d(new Private{redaction, pseudonyms, {}, {}, {}, 0, 0, {}, {}})
+RedactionStream::RedactionStream(const Redaction &redaction, Pseudonyms *pseudonyms, TextSource source)
+    : d(new Private{redaction, pseudonyms, {}, SecretScan(source), {}, 0, 0, {}, {}})
 {}
 
 RedactionStream::~RedactionStream() = default;

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "redaction/TextSource.h"
+
 #include <QByteArray>
 #include <memory>
 
@@ -36,7 +38,8 @@ class RedactionStream
 {
 public:
     /// `pseudonyms` null: RedactionMode::Secrets. Both must outlive the stream.
-    explicit RedactionStream(const Redaction &redaction, Pseudonyms *pseudonyms = nullptr);
+    explicit RedactionStream(const Redaction &redaction, Pseudonyms *pseudonyms = nullptr,
+                             TextSource source = TextSource::Other);
     ~RedactionStream();
     RedactionStream(const RedactionStream &) = delete;
     RedactionStream &operator=(const RedactionStream &) = delete;

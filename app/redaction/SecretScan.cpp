@@ -3,6 +3,7 @@
 #include "redaction/SecretScan.h"
 
 #include "redaction/AngleBrackets.h"
+#include "redaction/CalledUrls.h"
 #include "redaction/DataSourceErrors.h"
 #include "redaction/DatabaseErrors.h"
 #include "redaction/ErrorChains.h"
@@ -21,10 +22,10 @@
 
 namespace rollcall {
 
-std::vector<HiddenRange> findSecretText(QByteArrayView text)
+std::vector<HiddenRange> findSecretText(QByteArrayView text, TextSource source)
 {
     std::vector<HiddenRange> found;
-    SecretScan().run(text, text.size(), true, found);
+    SecretScan(source).run(text, text.size(), true, found);
     sortAndJoin(found);
     return found;
 }
@@ -62,7 +63,7 @@ bool isDataSourceScheme(QByteArrayView scheme)
 Q_ALWAYS_INLINE bool mayMatter(QByteArrayView name)
 {
     static const LastLetters endings =
-        endingsOfSecrets() | endingsOfIdentities() | LastLetters{"key", "name", "value", "authorization", "cookie"};
+        endingsOfSecrets() | endingsOfHosts() | LastLetters{"key", "name", "value", "authorization", "cookie"};
     return name.isEmpty() || name.back() < 'a' || name.back() > 'z' || endings.mayEnd(name);
 }
 
@@ -155,6 +156,7 @@ void SecretScan::move(qsizetype size)
     m_cursor.password = moved(m_cursor.password);
     m_cursor.name = {std::max<qsizetype>(0, m_cursor.name.begin - size), m_cursor.name.end - size};
     m_cursor.isNamed = m_cursor.isNamed && m_cursor.name.end > 0;
+    m_urlEnd = moved(m_urlEnd);
     m_values.move(size);
 }
 
@@ -182,6 +184,10 @@ Q_ALWAYS_INLINE void SecretScan::takeWord(QByteArrayView text, qsizetype begin)
         m_hider.hide(begin + token, m_cursor.at, HiddenBy::Pattern);
     if (labelEnd - begin >= MattermostIdSize && isSecretId(text, {begin, labelEnd}))
         m_hider.hide(begin, labelEnd, HiddenBy::Pattern);
+    if (next == '/' && before == '"') // somebody left out the scheme
+        takeUrl(begin, begin);
+    if (m_cursor.names != nullptr && PeopleReader::mayAnnounceUser(word, next))
+        m_people.takeAfterWord();
     if (token == 0) {
         m_hider.hideFrom(begin, Hiding::Token, HiddenBy::Pattern);
     } else if (const qsizetype netrc =
@@ -275,7 +281,8 @@ void SecretScan::takeCommandLine(QByteArrayView word)
         }
         return;
     } else if (equals(word, "entry")) {
-        const TextRange value = valueOfMysqlKey(m_cursor.text, from);
+        const TextRange value =
+            valueOfMysqlKey(m_cursor.text, from, [](QByteArrayView key) { return namesSecret(key, NamePlace::Text); });
         m_hider.hide(value.begin, value.end, HiddenBy::Name);
     } else if (first == 'm' || first == 's') {
         m_isClient = m_isClient || equals(word, "mysql") || equals(word, "mysqldump") || equals(word, "mariadb") ||
@@ -367,6 +374,8 @@ void SecretScan::takeEscaped(char sign, qsizetype escape)
     case '\'':
         break;
     default: // a login goes on, because its signs have to be escaped
+        if (sign == '@' && m_cursor.names != nullptr)
+            m_people.takeAtSign(escape, m_cursor.at);
         m_cursor.isNamed = false;
         if (sign == '\n')
             m_cursor.endRun();
@@ -444,6 +453,8 @@ Q_ALWAYS_INLINE void SecretScan::takeSign()
         break;
     case '@':
         takeLogin();
+        if (m_cursor.names != nullptr)
+            m_people.takeAtSign(m_cursor.at, m_cursor.at + 1);
         break;
     case MarkEnd.data()[0]:
         if (m_cursor.takeMark())
@@ -502,12 +513,20 @@ Q_ALWAYS_INLINE void SecretScan::takeSeparator(char sign)
                 m_cursor.isNamed && isDataSourceScheme(m_cursor.between(m_cursor.name.begin, m_cursor.name.end));
             if (m_isDataSource)
                 m_hider.hide(host, endOfBrokenLogin(m_cursor.text, host), HiddenBy::Pattern);
+            else if (m_cursor.isNamed)
+                takeUrl(m_cursor.name.begin, host);
             m_cursor.login = m_cursor.at = host;
             m_isInHost = true;
             m_cursor.isNamed = false;
             return;
         }
+        // Not a key and its value, but why a call failed: Post "https://host/token": EOF
+        if (m_cursor.name.end == m_urlEnd && is(m_cursor.charAt(m_urlEnd), Quote) &&
+            is(m_cursor.charAt(m_cursor.at + 1), Letter) && m_cursor.charAt(m_cursor.at) == ' ')
+            m_cursor.isNamed = false;
     }
+    if (m_cursor.names != nullptr && (!m_isInHost || m_cursor.login < 0))
+        m_people.takeAfterSeparator(sign);
     if (sign == '=' && takeUnnamedValue())
         return;
     // Only a colon in a login or before a port is no separator. A URL need not have a path that ends its host.
@@ -524,7 +543,7 @@ Q_ALWAYS_INLINE void SecretScan::takeSeparator(char sign)
 inline bool SecretScan::takeUnnamedValue()
 {
     if (!m_cursor.isNamed) {
-        const TextRange value = valueOfPostgresKey(m_cursor.text, m_cursor.at - 1);
+        const TextRange value = valueOfPostgresKey(m_cursor.text, m_cursor.at - 1, mentionsSecret);
         m_hider.hide(value.begin, value.end, HiddenBy::Name);
         m_cursor.at = std::max(m_cursor.at, value.end);
         return value.end > value.begin;
@@ -548,7 +567,16 @@ inline qsizetype SecretScan::behindSlashes(qsizetype at) const
     return at;
 }
 
-/// Handles an `@` after `scheme://user:password`, or in `user:password@tcp(host)`.
+void SecretScan::takeUrl(qsizetype begin, qsizetype host)
+{
+    if (begin < m_urlEnd)
+        return;
+    const TextRange part = privatePartOfUrl(m_cursor.text, begin, host, m_source);
+    m_hider.hide(part.begin, part.end, HiddenBy::Pattern);
+    m_urlEnd = part.end;
+}
+
+/// Handles an `@` after `scheme://user:password`, in `user:password@tcp(host)` or in `user:password@host:port`.
 void SecretScan::takeLogin()
 {
     if (m_cursor.login >= 0) {
@@ -561,6 +589,9 @@ void SecretScan::takeLogin()
             if (password >= 0)
                 m_hider.hide(password, m_cursor.at, HiddenBy::Pattern);
         }
+    } else if (m_cursor.password >= 0 && isHostWithPort(m_cursor.text, m_cursor.at + 1) &&
+               !m_cursor.text.first(m_cursor.at).endsWith(MarkEnd)) {
+        m_hider.hide(m_cursor.password, m_cursor.at, HiddenBy::Pattern);
     }
 }
 

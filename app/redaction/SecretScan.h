@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "redaction/PeopleReader.h"
+#include "redaction/TextSource.h"
 #include "redaction/ValueReader.h"
 #include "redaction/XmlReader.h"
 
@@ -16,7 +18,7 @@ void sortAndJoin(std::vector<HiddenRange> &ranges);
 /// `<secret>…</secret>`, `--password …`, with any quotes and backslashes around it), the login in a URL or data source,
 /// whatever follows `Bearer` and `Basic`, private keys, webhooks and invitations, tokens in well-known formats, and
 /// what an error quotes of a data source or a secret column. The result is sorted and without overlaps.
-std::vector<HiddenRange> findSecretText(QByteArrayView text);
+std::vector<HiddenRange> findSecretText(QByteArrayView text, TextSource source = TextSource::Other);
 
 /// Does the work of findSecretText(), in one pass over text of any format and length, which may arrive in blocks. It
 /// follows quotes through all layers of escapes, so that JSON in a string in JSON is read like JSON, and remains valid.
@@ -24,7 +26,7 @@ std::vector<HiddenRange> findSecretText(QByteArrayView text);
 class SecretScan
 {
 public:
-    SecretScan() = default;
+    explicit SecretScan(TextSource source = TextSource::Other) : m_source(source) {}
     Q_DISABLE_COPY_MOVE(SecretScan) // its parts refer to each other
 
     /// Continues at at() and stops at `limit` or as soon after it as possible; the text behind the limit shows where
@@ -53,12 +55,16 @@ private:
     void takeSeparator(char sign);
     bool takeUnnamedValue();
     void takeLogin();
+    void takeUrl(qsizetype begin, qsizetype host);
     qsizetype behindSlashes(qsizetype at) const;
 
     ScanCursor m_cursor;
     SecretHider m_hider{m_cursor};
     ValueReader m_values{m_cursor, m_hider};
     XmlReader m_xml{m_cursor, m_hider};
+    PeopleReader m_people{m_cursor};
+    TextSource m_source;
+    qsizetype m_urlEnd = 0;      ///< of the last URL that a server called, which may contain others
     bool m_isInHost = false;     ///< between `://` and the next slash
     bool m_isDataSource = false; ///< its password may contain any character, even slashes
     bool m_isClient = false;     ///< the line runs a program that takes its password as `-p`

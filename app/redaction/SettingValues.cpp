@@ -41,6 +41,10 @@ QString markOf(const QString &text, const Redaction &redaction)
 
 QString exportedUrl(const QString &text, const Redaction &redaction)
 {
+    static const QRegularExpression VendorsLink(
+        uR"(\Ahttps://((about|docs)\.)?mattermost\.com/[a-z/.-]*+(#[A-Za-z-]++)?\z)"_s);
+    if (text.contains(VendorsLink))
+        return text;
     const QRegularExpressionMatch url = partsOfUrl(text);
     if (!url.hasMatch())
         return markOf(text, redaction);
@@ -48,6 +52,25 @@ QString exportedUrl(const QString &text, const Redaction &redaction)
     if (url.capturedStart(Login) >= 0)
         exported += markOf(url.captured(Login), redaction) + u'@';
     return exported + url.captured(Host) + url.captured(Separator) + markOf(url.captured(Rest), redaction);
+}
+
+/// The text with marks for the groups of each match.
+QString withGroupsMarked(const QString &text, const QRegularExpression &pattern, const Redaction &redaction)
+{
+    constexpr qsizetype Longest = 16384;
+    if (text.size() > Longest)
+        return markOf(text, redaction);
+    QString marked;
+    qsizetype at = 0;
+    for (const QRegularExpressionMatch &match : pattern.globalMatch(text)) {
+        for (int group = 1; group <= match.lastCapturedIndex(); ++group) {
+            if (match.capturedLength(group) == 0)
+                continue;
+            marked += text.mid(at, match.capturedStart(group) - at) + markOf(match.captured(group), redaction);
+            at = match.capturedEnd(group);
+        }
+    }
+    return marked + text.mid(at);
 }
 
 QJsonValue exportedValue(const QString &path, const QJsonValue &value, const Redaction &redaction, qint64 &hidden)
@@ -78,9 +101,17 @@ QJsonValue exportedValue(const QString &path, const QJsonValue &value, const Red
 
 QString exportedSetting(const QString &path, const QString &text, const Redaction &redaction)
 {
+    // Each word that begins with a scheme, a login or a domain: its login, and its query or fragment.
+    static const QRegularExpression InWords(
+        uR"((?<!\S)(?:\w++://(?:(\S*)@)?|(?!mailto:)([\w.@-]*+:\S*)@|[\w-]++\.)[^\s?#]*+(?:[?#](\S*+))?)"_s);
+    static const QRegularExpression AroundHost(
+        uR"((?s)\A\s*+(?:\w++://)?+(?:(.*)@)?(?:[\p{L}\w.-]++|\[[\w:.]++\])?(?::\d{1,5}\b)?(?:,[\w.-]++:\d{1,5}\b)*+[/?#,;: ]?(.*))"_s);
     switch (kindOfSetting(path)) {
     case SettingKind::Plain:
-        return text;
+    case SettingKind::Label:
+        return withGroupsMarked(text, InWords, redaction);
+    case SettingKind::Host:
+        return withGroupsMarked(text, AroundHost, redaction);
     case SettingKind::Address:
         return exportedUrl(text, redaction);
     case SettingKind::Secret:
@@ -116,9 +147,15 @@ QByteArray exportedClientConfiguration(const QByteArray &bytes, const Redaction 
 {
     const QJsonObject given = QJsonDocument::fromJson(bytes).object();
     QJsonObject settings = given;
-    for (const QLatin1StringView key : {"SiteURL"_L1, "WebsocketURL"_L1}) {
-        if (const QJsonValue url = given.value(key); url.isString())
-            settings.insert(key, exportedUrl(url.toString(), redaction));
+    for (auto it = given.begin(); it != given.end(); ++it) {
+        const QString key = it.key();
+        const QString text = it->toString();
+        if (text.isEmpty() || text == "true"_L1 || text == "false"_L1)
+            continue;
+        if (key.endsWith("URL"_L1) || key.endsWith("Link"_L1))
+            settings.insert(key, exportedUrl(text, redaction));
+        else if (key.endsWith("Text"_L1) && !key.endsWith("ButtonText"_L1))
+            settings.insert(key, markOf(text, redaction));
     }
     return settings == given ? bytes : QJsonDocument(settings).toJson(QJsonDocument::Compact);
 }

@@ -12,8 +12,9 @@ namespace rollcall {
 
 class Redaction;
 
-/// The text of a Mattermost setting as it may be exported: as it is if the setting is plain, reduced to scheme, host
-/// and port if it is a URL, and otherwise a mark. Empty text and text that the server has masked stay.
+/// The text of a Mattermost setting as it may be exported: without logins and queries if it is plain, reduced to
+/// scheme, host and port if it is an address, and otherwise a mark. Empty text and text that the server has masked
+/// stay.
 QString exportedSetting(const QString &path, const QString &text, const Redaction &redaction);
 
 /// The same for every text in a configuration. Adds the number of changed texts to `hidden`, unless that is null.
@@ -29,8 +30,8 @@ struct ExportedConfiguration
 /// The same for a configuration in JSON. Accepts any bytes.
 ExportedConfiguration exportedConfiguration(const QByteArray &bytes, const Redaction &redaction);
 
-/// The same for the configuration that a server gives to browsers. Only the URLs that it repeats change, so that they
-/// still equal those in the server's configuration.
+/// The same for the configuration that a server gives to browsers. Only the URLs and prose that it repeats change, so
+/// that they still equal those in the server's configuration.
 QByteArray exportedClientConfiguration(const QByteArray &bytes, const Redaction &redaction);
 
 /// Whether these bytes look like a Mattermost configuration, or the start of one.

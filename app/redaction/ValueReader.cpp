@@ -202,9 +202,8 @@ void ValueReader::takeNamed(char sign)
     const bool isOfHeader = sign == ':' && !isKey && isHeader(name);
     const bool isMark = isKey && name.back() == '\xbb'; // see m_cursor.takeMark()
     if (!isOfHeader && !isMark && !isNamedKey && !namesSecret(name, isKey ? NamePlace::Key : NamePlace::Text)) {
-        const auto kind = m_cursor.names != nullptr ? identityNamed(name) : std::nullopt;
-        if (kind)
-            takeIdentity(*kind);
+        if (m_cursor.names != nullptr && namesHost(name))
+            takeHost();
         return;
     }
     if (name.size() >= 4 && isAnyOf(name.last(4), {"auth"})) { // often only the kind of it
@@ -409,8 +408,8 @@ void ValueReader::takeContained()
     ++m_cursor.at;
 }
 
-/// Handles the value of a name such as `username`. The scan continues before it, because it may be something else.
-void ValueReader::takeIdentity(Pseudonyms::Kind kind)
+/// Handles the value of a name such as `hostname`. The scan continues before it, because it may be something else.
+void ValueReader::takeHost()
 {
     constexpr qsizetype Longest = 128;
     const qsizetype from = endOfSpaces(m_cursor.text, m_cursor.at);
@@ -426,7 +425,7 @@ void ValueReader::takeIdentity(Pseudonyms::Kind kind)
         identityIn(m_cursor.text, range.begin, range.end, IdentityPlace::Text, *m_cursor.names))
         return;
     m_cursor.found->push_back({range.begin, range.end, HiddenBy::Identity});
-    m_cursor.found->back().kind = kind;
+    m_cursor.found->back().kind = Pseudonyms::Kind::Host;
 }
 
 } // namespace rollcall

@@ -27,7 +27,7 @@ private:
     bool takePair(QByteArrayView name, char sign);
     void takeInDoubledQuotes(QByteArrayView quotes, int layer);
     void takeBare(qsizetype from, bool isKey, Hiding kind);
-    void takeIdentity(Pseudonyms::Kind kind);
+    void takeHost();
 
     ScanCursor &m_cursor;
     SecretHider &m_hider;

@@ -5,6 +5,7 @@
 #include "gossip/MembershipQuery.h"
 #include "health/wording/ObservationTexts.h"
 #include "probe/Session.h"
+#include "redaction/SettingValues.h"
 
 #include <algorithm>
 
@@ -178,11 +179,18 @@ void AnswerRedaction::hideIn(Observation &observation) const
     changeTexts(observation, [this](auto &text) { m_redaction.hideKnown(text); });
     for (Fact &fact : observation.facts) {
         if (auto *job = std::get_if<JobFact>(&fact))
-            job->error = m_redaction.text(job->error);
+            job->error = m_redaction.text(job->error, TextSource::ServerLog);
+        // Findings quote it if it differs. A path alone stays, because it may be the difference.
+        if (auto *settings = std::get_if<SettingsFact>(&fact)) {
+            const QString key = QStringLiteral("ServiceSettings.SiteURL");
+            if (const QString url = settings->values.value(key);
+                url.contains(u'@') || url.contains(u'?') || url.contains(u'#'))
+                settings->values.insert(key, exportedSetting(key, url, m_redaction));
+        }
         // Plugins quote data sources and URLs in their errors, with passwords that are not known here.
         if (auto *plugins = std::get_if<PluginsFact>(&fact)) {
             for (PluginState &plugin : plugins->plugins)
-                plugin.error = m_redaction.text(plugin.error);
+                plugin.error = m_redaction.text(plugin.error, TextSource::ServerLog);
         }
     }
     observation.certificate = without(m_redaction, observation.certificate);

@@ -29,7 +29,7 @@ double costOf(const Redaction &redaction, Pseudonyms *pseudonyms, const QByteArr
     double best = 1e9;
     for (int run = 0; run < runs; ++run) {
         const auto before = processorTime();
-        RedactionStream stream(redaction, pseudonyms);
+        RedactionStream stream(redaction, pseudonyms, TextSource::ServerLog);
         for (qsizetype at = 0; at < text.size(); at += Chunk)
             stream.take(QByteArrayView(text).sliced(at, std::min(Chunk, text.size() - at)));
         stream.finish();

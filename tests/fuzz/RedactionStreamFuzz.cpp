@@ -16,7 +16,7 @@ namespace {
 
 QByteArray redacted(const Redaction &redaction, Pseudonyms *pseudonyms, const QByteArray &text, qsizetype chunk)
 {
-    RedactionStream stream(redaction, pseudonyms);
+    RedactionStream stream(redaction, pseudonyms, TextSource::ServerLog);
     processedBytes += static_cast<std::size_t>(text.size());
     QByteArray out;
     for (qsizetype at = 0; at < text.size(); at += chunk)

@@ -17,6 +17,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size
     require(!exported.isReadable || exported.bytes == bytes || QJsonDocument::fromJson(exported.bytes).isObject());
     exportedClientConfiguration(bytes, redaction);
     isOriginOnly(bytes);
-    exportedSetting(QStringLiteral("ServiceSettings.SiteURL"), QString::fromUtf8(bytes), redaction);
+    for (const char *path : {"ServiceSettings.SiteURL", "ServiceSettings.AllowCorsFrom", "CacheSettings.RedisAddress"})
+        exportedSetting(QString::fromLatin1(path), QString::fromUtf8(bytes), redaction);
     return 0;
 }

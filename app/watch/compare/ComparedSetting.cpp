@@ -50,7 +50,8 @@ ComparedSetting comparedText(const QString &key, const QString &text, PrivateTex
     if (text.contains("****"_L1) || (texts == PrivateTexts::Marks && text.contains(mark)) ||
         (texts == PrivateTexts::All && !text.isEmpty()))
         setting.identity.reset();
-    if (kindOfSetting(key) == SettingKind::Address && texts != PrivateTexts::All)
+    if (const SettingKind kind = kindOfSetting(key);
+        (kind == SettingKind::Address || kind == SettingKind::Host) && texts != PrivateTexts::All)
         setting.origin = QString(shown).remove(mark);
     return setting;
 }

@@ -137,6 +137,14 @@ TEST_F(Leaks, TheAdviceOfEveryFindingStaysAsItIs)
     }
 }
 
+TEST_F(Leaks, LogsKeepOnlyTheOriginOfAUrl)
+{
+    for (const QString &path : {u"nodes/app1/mattermost.log"_s, u"nodes/app1/host/journal.txt"_s}) {
+        add(path, "calling https://hooks.example/MadeUp failed\n");
+        EXPECT_THAT(read(path), testing::AllOf(HasSubstr("https://hooks.example/"), Not(HasSubstr("MadeUp"))));
+    }
+}
+
 TEST_F(Leaks, ConfigurationsKeepPlainTextAndShowWhatDiffers)
 {
     const auto configuration = [](const char *options) -> QByteArray {

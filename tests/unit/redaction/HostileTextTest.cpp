@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // No text takes the redaction much longer than any other of its size.
 #include "redaction/Redaction.h"
+#include "redaction/RedactionStream.h"
 #include "support/HostileTexts.h"
 
 #include <ctime>
@@ -21,6 +22,10 @@ TEST(HostileText, TakesNoLongerThanItsSize)
         const std::clock_t begun = std::clock(); // of the processor: a busy machine does not change it much
         redaction.body(text);
         redaction.body("{\"a\":\"" + text);
+        Pseudonyms pseudonyms;
+        RedactionStream log(redaction, &pseudonyms, TextSource::ServerLog);
+        log.take(text);
+        log.finish();
         return static_cast<double>(std::clock() - begun) / static_cast<double>(text.size());
     };
     const QByteArray plain =

@@ -57,6 +57,43 @@ TEST(Pseudonyms, ReplaceWhatIdentifiesAPersonOrAComputer)
     }
 }
 
+TEST(Pseudonyms, ReplaceAUserWhereverOneIsNamed)
+{
+    for (const QByteArray row : {
+             R"({"to":"|jörg.o'neil+a@bücher.example|"})",
+             R"({"to":"\u003c|ren\u00e9@b\u00fccher.xn--p1ai|\u003e"})",
+             "“|иван@пример.рф|”",
+             R"({"dn":"CN=|Doe\\, Joe|,OU=Staff,DC=example"})",
+             "bind as uid=|joe|, ou=people",
+             "(&(objectClass=user)(badge=|Joe Doe|))",
+             "(sAMAccountName=|joe|)",
+             "Key (username)=(|joe|) already exists",
+             "Key (lower(username::text))=(|joe|) already exists",
+             "Duplicate entry '|joe|' for key 'Users.Username'",
+             "/staff/messages/@|joe.doe|/1",
+             "?to=%2Fmessages%2F%40|joe|",
+             "could not notify @|joe|.",
+             "GET /users/|joe|/calendar.json",
+             "/api/v4/users/username/|joe|",
+             R"({"auth_data":"|joe|"})",
+             R"({"meta.user":"|CORP\\joe|"})",
+             R"({"usernames":["root", "|joe|"]})",
+             R"({"extern_uid"=>"|joe|"})",
+             "user_name=|émile| a=b",
+             "Login failed for user : |PRIMARY/joe|",
+             R"(User "|Joe Doe|" was created)",
+             "Invalid user |joe| from ::1",
+             "Accepted publickey for |joe| from ::1",
+             "::1 - |joe| [31/Dec/2026:01:00:00 +0000]",
+         }) {
+        Pseudonyms pseudonyms;
+        QByteArrayList parts = row.split('|');
+        const QByteArray text = parts.join();
+        parts[1] = parts[1].contains('@') ? "user-1@example.invalid" : "user-1";
+        EXPECT_EQ(without(pseudonyms, text).toStdString(), parts.join().toStdString());
+    }
+}
+
 TEST(Pseudonyms, KeepWhatIdentifiesNobody)
 {
     Pseudonyms pseudonyms;
@@ -66,6 +103,9 @@ TEST(Pseudonyms, KeepWhatIdentifiesNobody)
              "2026-12-17T10:11:12.123Z 10:11:12 std::vector a::b",
              "github.com/mattermost/mattermost-server/v5/store.(*X).Get mlog/log.go:247 app.log",
              "user@1000.service java.io.IOException x@v1.2.3 logo@2x.png",
+             R"({"@timestamp":1,"users":1.5,"user_id":"s3mru3cws3mru3cws3mru3cwab"} node_modules/@scope/x)",
+             "/api/v4/users/status/ids /users/sign_in app/users/users.go uid=1000(x) CN=R3",
+             "failed to get user: context deadline exceeded; GetUser: Unable to find the user account",
              "user: not found, username=, host: \"\"",
          })
         EXPECT_EQ(without(pseudonyms, text), text);

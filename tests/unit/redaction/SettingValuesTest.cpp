@@ -56,6 +56,27 @@ TEST(SettingValues, AUrlKeepsItsSchemeHostAndPort)
         EXPECT_EQ(exported("ElasticsearchSettings.ConnectionUrl", url), expected) << url;
 }
 
+TEST(SettingValues, HostsLinksAndProseLoseWhatMayBeSecret)
+{
+    const std::array<const char *, 3> rows[]{
+        {"CacheSettings.RedisAddress", "default:p@ w/#@cache:6379", "X@cache:6379"},
+        {"CacheSettings.RedisAddress", "redis://cache:6379,pw=a", "redis://cache:6379,X"},
+        {"CacheSettings.RedisAddress", "[::1]:6379,b:6379", "[::1]:6379,b:6379"},
+        {"EmailSettings.SMTPServer", "key@mail.example.com", "X@mail.example.com"},
+        {"SupportSettings.ReportAProblemLink", "https://desk/new#k=a", "https://desk/X"},
+        {"SupportSettings.HelpLink", "https://mattermost.com/pl/help/", "https://mattermost.com/pl/help/"},
+        {"SupportSettings.SupportEmail", "help@example.com", "help@example.com"},
+        {"ServiceSettings.AllowCorsFrom", "https://a/b#k me:pw@c d.example?k", "https://a/b#X X@c d.example?X"},
+        {"AnnouncementSettings.BannerColor", "#f2a93b", "#f2a93b"},
+        {"AnnouncementSettings.BannerText", "Wi-Fi: abc", "X"},
+    };
+    for (const auto &[path, text, expected] : rows)
+        EXPECT_EQ(exported(path, text), expected);
+    const QByteArray client = R"({"BannerText":"a","EnablePublicLink":"true","HelpLink":"https://a/b"})";
+    EXPECT_EQ(withX(QString::fromUtf8(exportedClientConfiguration(client, Redaction()))),
+              R"({"BannerText":"X","EnablePublicLink":"true","HelpLink":"https://a/X"})");
+}
+
 TEST(SettingValues, MarksShowDifferencesButCannotBeRecomputed)
 {
     const Redaction redaction;

@@ -91,6 +91,18 @@ protected:
     QTemporaryDir m_folder;
 };
 
+TEST_F(RepeatedSecretsTest, ASiteUrlThatDiffersIsQuotedWithoutItsKey)
+{
+    m_replies[hostOf(1) + u"/api/v4/config/client"_s] =
+        FakeHttp::answer(200, R"({"Version":"5.35.4","BuildNumber":"5.35.4","SiteURL":"https://odd.example/#madeUp"})");
+    m_replies[u"/api/v4/config/client"_s] =
+        FakeHttp::answer(200, R"({"Version":"5.35.4","BuildNumber":"5.35.4","SiteURL":"https://chat.example"})");
+    runRound(makeFile());
+    const QByteArray report = QJsonDocument(toReport(*m_watch->state())).toJson();
+    EXPECT_TRUE(report.contains("odd.example"));
+    EXPECT_FALSE(report.contains("madeUp"));
+}
+
 TEST_F(RepeatedSecretsTest, AreNeitherShownNorKept)
 {
     const QByteArray token = secretNamed("-T/k+n=&<é> in words");
