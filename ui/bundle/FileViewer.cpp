@@ -90,7 +90,7 @@ QString FileViewer::read(qint64 most)
     if (m_isCut)
         bytes.truncate(bytes.lastIndexOf('\n') + 1);
     const Redaction redaction;
-    RedactionStream stream(redaction);
+    RedactionStream stream(redaction, nullptr, sourceOfFile(m_file.key));
     bytes = stream.take(bytes);
     return words::visible(bytes.append(stream.finish()));
 }
