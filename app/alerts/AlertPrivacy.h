@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "health/state/ClusterState.h"
+
+#include <QJsonObject>
+
+namespace rollcall {
+
+/// An alert reaches more people than the logs and settings that it quotes. Returns it, or what is stored about it,
+/// without e-mail addresses, user names, users' IP addresses and freely chosen settings. The addresses of servers
+/// stay. A step of advice whose command needs a hidden value is left out.
+QJsonObject withoutPeople(const QJsonObject &alert, const ClusterState &state);
+
+} // namespace rollcall
