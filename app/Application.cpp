@@ -11,6 +11,7 @@
 #include "guide/rollout/JournalFolder.h"
 #include "host/SshAccess.h"
 #include "platform/BackgroundTask.h"
+#include "platform/Exit.h"
 #include "platform/Interrupt.h"
 #include "platform/NamedFile.h"
 #include "platform/ProcessPrivacy.h"
@@ -42,7 +43,6 @@
 #include <QIcon>
 #include <QLoggingCategory>
 #include <QStandardPaths>
-#include <cstdlib>
 
 namespace rollcall {
 
@@ -68,7 +68,7 @@ void onMessageWhileStarting(QtMsgType type, const QMessageLogContext &, const QS
     if (type != QtFatalMsg)
         return;
     sayNoDisplay("the display cannot be used");
-    std::_Exit(ExitUnknown);
+    exitNow(ExitUnknown);
 }
 
 /// Qt calls exit() when the display goes away, which would destroy static objects under the threads that still use
@@ -80,7 +80,7 @@ struct ExitGuard
     ~ExitGuard()
     {
         if (isArmed)
-            std::_Exit(ExitUnknown);
+            exitNow(ExitUnknown);
     }
 };
 
@@ -586,6 +586,7 @@ int Application::run(int argc, char **argv, const Invocation &invocation)
                              .startedAgain = [&](const Invocation &second) { window->d->onSecondStart(second); }});
     instance.start(invocation);
     const int status = QApplication::exec();
+    beginExit(status);
     window.reset(); // before the next start may take over its files
     guard.isArmed = false;
     return status;

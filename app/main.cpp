@@ -3,8 +3,8 @@
 #include "Application.h"
 #include "base/OwnLog.h"
 #include "commands/Command.h"
-#include "platform/BackgroundTask.h"
 #include "platform/CrashReport.h"
+#include "platform/Exit.h"
 #include "platform/ProcessPrivacy.h"
 #include "platform/Streams.h"
 
@@ -36,9 +36,9 @@ int main(int argc, char **argv)
         out.write(QString(versionText() + u'\n'));
         return statusAfterOutput(0, out, errors);
     case Invocation::Kind::Command:
-        return exitIfWorkRuns(runCommand(argc, argv, invocation.value()));
+        return finishExit(runCommand(argc, argv, invocation.value()));
     case Invocation::Kind::Window:
-        return exitIfWorkRuns(Application::run(argc, argv, invocation.value()));
+        return finishExit(Application::run(argc, argv, invocation.value()));
     }
     Q_UNREACHABLE();
 }

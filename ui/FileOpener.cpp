@@ -46,20 +46,51 @@ FileOpener::FileOpener(MainWindow &window) : m_window(window), m_parts(window.pa
 
 void FileOpener::openFile(const QString &path)
 {
-    const QString absolute = QFileInfo(path).absoluteFilePath();
-    const std::function<void()> look = [absolute] { QFileInfo::exists(absolute); };
-    if (!runWithTimeout(look, AtOnce)) {
-        // The drive may be spinning up, or no longer exist.
-        Q_EMIT announced(tr("Waiting for %1…").arg(absolute));
-        runInBackground(this, look, [this, absolute] { openFile(absolute); });
+    openAll({path});
+}
+
+FileOpener::Kind FileOpener::kindOf(const QStringList &paths)
+{
+    if (paths.size() == 1 && Replay::isRecording(paths.front()))
+        return Kind::Recording;
+    return std::ranges::all_of(paths, isBundleOrLog) ? Kind::Bundle : Kind::Cluster;
+}
+
+void FileOpener::openAll(const QStringList &paths)
+{
+    if (paths.isEmpty())
         return;
+    QStringList absolute;
+    for (const QString &path : paths)
+        absolute << QFileInfo(path).absoluteFilePath();
+    // Cluster files go one by one, so that a drive that hangs keeps no other cluster from being watched.
+    if (paths.size() > 1 && std::ranges::all_of(paths, [](const QString &path) { return path.endsWith(u".json"); }))
+        return openAs(Kind::Cluster, absolute);
+    const std::function<Kind()> look = [absolute] { return kindOf(absolute); };
+    if (const std::optional<Kind> kind = runWithTimeout(look, AtOnce))
+        return openAs(*kind, absolute);
+    // Silence says nothing about a file: its drive may be spinning up, or no longer exist.
+    Q_EMIT announced(tr("Waiting for %1…").arg(absolute.join(u", ")));
+    runInBackground<Kind>(look, [this, absolute](Kind kind) { openAs(kind, absolute); }).keepIn(this);
+}
+
+void FileOpener::openAs(Kind kind, const QStringList &paths)
+{
+    if (kind == Kind::Bundle && m_parts.bundles) {
+        m_parts.bundles->opened().open(paths);
+        m_window.showPage(u"bundle"_s);
+    } else if (paths.size() > 1) {
+        for (const QString &path : paths)
+            openFile(path);
+    } else if (kind == Kind::Recording || !m_parts.opensClusters) {
+        openRecording(paths.front());
+    } else {
+        openCluster(paths.front());
     }
-    if (Replay::isRecording(absolute) || !m_parts.opensClusters) {
-        openRecording(absolute);
-        return;
-    }
-    if (openBundle({absolute}))
-        return;
+}
+
+void FileOpener::openCluster(const QString &absolute)
+{
     const Result<ClusterKey> key = m_parts.clusters.open(absolute);
     if (!key) {
         m_parts.prompts.showError(&m_window, tr("Cannot open the cluster file"),
@@ -80,24 +111,6 @@ void FileOpener::rememberOnceAsked(ClusterKey key)
         return;
     remember(found->second);
     m_new.erase(found);
-}
-
-bool FileOpener::openBundle(const QStringList &paths)
-{
-    if (!m_parts.bundles ||
-        !runWithTimeout<bool>([paths] { return std::ranges::all_of(paths, isBundleOrLog); }, AtOnce).value_or(false))
-        return false;
-    m_parts.bundles->opened().open(paths);
-    m_window.showPage(u"bundle"_s);
-    return true;
-}
-
-void FileOpener::openAll(const QStringList &paths)
-{
-    if (paths.size() > 1 && openBundle(paths))
-        return;
-    for (const QString &path : paths)
-        openFile(path);
 }
 
 void FileOpener::openRecording(const QString &path)

@@ -38,7 +38,11 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    bool openBundle(const QStringList &paths);
+    enum class Kind { Recording, Bundle, Cluster };
+    /// Reads their beginnings, so it may block. Several files are a Bundle, or else each its own kind.
+    static Kind kindOf(const QStringList &paths);
+    void openAs(Kind kind, const QStringList &paths);
+    void openCluster(const QString &absolute);
     void remember(const QString &path);
     void rememberOnceAsked(ClusterKey key);
     void showEditor(const QString &path, const QByteArray &json);

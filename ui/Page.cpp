@@ -5,6 +5,7 @@
 #include "ui/widgets/NoticeBar.h"
 #include "ui/widgets/PageHead.h"
 
+#include <QDialog>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -16,6 +17,19 @@ Link Link::at(const QDateTime &moment, const QDateTime &now, Link place)
         return {.page = QStringLiteral("trends"), .cluster = place.cluster, .from = moment};
     place.moment = moment;
     return place;
+}
+
+Page::Page(const PageContext &context, QWidget *parent)
+    : QWidget(parent), m_clusters(context.clusters), m_theme(context.theme), m_prompts(context.prompts)
+{
+    m_cluster.onClosed(this, [this] {
+        // An answer to them would be taken for one about the next cluster.
+        for (QDialog *dialog : findChildren<QDialog *>()) {
+            if (dialog->isVisible())
+                dialog->reject();
+        }
+        showCluster({});
+    });
 }
 
 int Page::heightForWidth(int width) const

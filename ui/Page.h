@@ -4,8 +4,8 @@
 
 #include "base/Utc.h"
 #include "ui/Prompts.h"
+#include "ui/models/ClusterHandle.h"
 #include "ui/models/Headline.h"
-#include "ui/models/OpenClusters.h"
 #include "ui/theme/Theme.h"
 
 #include <QWidget>
@@ -64,9 +64,7 @@ class Page : public QWidget
     Q_OBJECT
 
 public:
-    explicit Page(const PageContext &context, QWidget *parent = nullptr)
-        : QWidget(parent), m_clusters(context.clusters), m_theme(context.theme), m_prompts(context.prompts)
-    {}
+    explicit Page(const PageContext &context, QWidget *parent = nullptr);
 
     /// Stable and English; also used as the object name.
     virtual QString id() const = 0;
@@ -81,14 +79,14 @@ public:
     /// Null if it has none.
     NoticeBar *notices() const { return m_notices; }
     /// The cluster it shows; invalid if it shows all.
-    virtual ClusterKey cluster() const { return {}; }
+    virtual ClusterKey cluster() const { return m_cluster; }
     /// The node it shows; invalid if it shows none.
     virtual TargetId target() const { return {}; }
     /// The Link::search that leads back to what it shows.
     virtual QString subject() const { return {}; }
     /// Called before entered(), with the cluster chosen in the rail; invalid if none is open, or if the board shows
-    /// all.
-    virtual void showCluster(ClusterKey) {}
+    /// all. Also called, with an invalid key, when its cluster is closed, even if the page is hidden.
+    virtual void showCluster(ClusterKey cluster) { m_cluster.set(cluster); }
     /// Called when it becomes the current page.
     virtual void entered() {}
     /// Called after entered(), to select what the link was about.
@@ -135,6 +133,7 @@ protected:
     QVBoxLayout *makeBody(double spacing = 1.5, double bottom = 1.5);
 
     OpenClusters &m_clusters;
+    ClusterHandle m_cluster{m_clusters};
     Theme &m_theme;
     Prompts &m_prompts;
     NoticeBar *m_notices = nullptr; ///< created by makeBody() or by the page itself

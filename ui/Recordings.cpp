@@ -68,7 +68,7 @@ void Recordings::open(const QString &path, MainWindow *asker)
         return; // already being opened
     m_loading.push_back(std::make_unique<RecordedCluster>(path, m_clock));
     RecordedCluster *loading = m_loading.back().get();
-    loading->load(this, [this, loading, path, asker = QPointer<MainWindow>(asker)](const Result<void> &done) {
+    const auto loaded = [this, loading, path, asker = QPointer<MainWindow>(asker)](const Result<void> &done) {
         const auto at = std::ranges::find(m_loading, loading, &std::unique_ptr<RecordedCluster>::get);
         std::unique_ptr<RecordedCluster> recording = std::move(*at);
         m_loading.erase(at);
@@ -81,7 +81,8 @@ void Recordings::open(const QString &path, MainWindow *asker)
         m_prompts.showError(asker, tr("Cannot open the recording"), tr("%1 cannot be opened.").arg(path),
                             done.error().message);
         Q_EMIT refused();
-    });
+    };
+    loading->load(loaded).keepIn(this);
 }
 
 void Recordings::show(std::unique_ptr<RecordedCluster> recording)

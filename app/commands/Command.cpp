@@ -3,6 +3,7 @@
 #include "commands/Command.h"
 
 #include "health/wording/Wording.h"
+#include "platform/Exit.h"
 #include "platform/Interrupt.h"
 #include "platform/Streams.h"
 
@@ -55,11 +56,11 @@ int runCommand(int argc, char **argv, const Invocation &invocation)
                      [](int status) { QCoreApplication::exit(status); });
     QObject::connect(&interrupt, &Interrupt::raised, command.get(), &Command::interrupt);
     const Result<void> started = command->start();
-    if (!started.ok()) {
+    if (!started.ok())
         complain(errors, started.error().message);
-        return ExitUnknown;
-    }
-    return statusAfterOutput(QCoreApplication::exec(), out, errors);
+    const int status = started.ok() ? statusAfterOutput(QCoreApplication::exec(), out, errors) : ExitUnknown;
+    beginExit(status);
+    return status;
 }
 
 } // namespace rollcall

@@ -3,9 +3,8 @@
 #include "commands/ReplayCommand.h"
 
 #include "diagnosis/Report.h"
+#include "platform/Exit.h"
 #include "watch/replay/Replay.h"
-
-#include <cstdlib>
 
 namespace rollcall {
 
@@ -36,7 +35,7 @@ ReplayCommand::~ReplayCommand()
 {
     m_isStopped = true;
     if (m_thread && !m_thread->wait(QDeadlineTimer(Patience)))
-        std::_Exit(ExitUnknown); // safe, because this command writes no files
+        exitNow(ExitUnknown); // safe, because this command writes no files
 }
 
 Result<void> ReplayCommand::start()

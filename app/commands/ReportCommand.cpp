@@ -6,6 +6,7 @@
 #include "commands/WindowHistory.h"
 #include "health/wording/Wording.h"
 #include "platform/BackgroundTask.h"
+#include "platform/Exit.h"
 #include "platform/SavedFile.h"
 #include "redaction/Redaction.h"
 #include "report/IncidentReport.h"
@@ -14,7 +15,6 @@
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <cstdlib>
 
 using namespace Qt::StringLiterals;
 
@@ -153,7 +153,7 @@ void ReportCommand::interrupt()
 {
     complain(m_terminal.errors, u"interrupted"_s);
     // The thread may be stuck in the file system. The report is written atomically, so it is never left half done.
-    std::_Exit(ExitUnknown);
+    exitNow(ExitUnknown);
 }
 
 } // namespace rollcall

@@ -41,10 +41,9 @@ ClusterHistory::ClusterHistory(const QString &folder, const ClusterFile &file, c
     connect(m_samples.get(), &SampleStore::troubleChanged, this, &ClusterHistory::troublesChanged);
     connect(m_recorder.get(), &FlightRecorder::troubleChanged, this, &ClusterHistory::troublesChanged);
     m_samples->add(HistoryEvent{m_clock.utc().toMSecsSinceEpoch(), HistoryEvent::Kind::WatchStarted, {}, {}});
-    m_incidents.load(this, [this](IncidentStore::Content &&content) {
+    m_loading = m_incidents.load([this](IncidentStore::Content &&content) {
         m_book.restore(std::move(content.open), content.nextId);
         m_book.setMaintenance(std::move(content.maintenance));
-        m_isLoaded = true;
         Q_EMIT incidentsChanged({});
         Q_EMIT maintenanceChanged();
     });
@@ -72,10 +71,9 @@ FlightRecorder &ClusterHistory::recorder() const
     return *m_recorder;
 }
 
-void ClusterHistory::readIncidents(qint64 from, qint64 to, int most, QObject *context,
-                                   std::function<void(std::vector<Incident> &&)> done)
+Job ClusterHistory::readIncidents(qint64 from, qint64 to, int most, std::function<void(std::vector<Incident> &&)> done)
 {
-    m_incidents.read(from, to, most, context, std::move(done));
+    return m_incidents.read(from, to, most, std::move(done));
 }
 
 void ClusterHistory::answered(const Answer &answer, const Observation &observation, const QString &target)
@@ -125,10 +123,10 @@ void ClusterHistory::published(const ClusterStatePtr &state)
     for (const HistoryEvent &event : m_events.take(*state))
         m_samples->add(event);
     m_samples->flush(state->utc.toMSecsSinceEpoch());
-    if (!m_isLoaded)
+    if (!isLoaded())
         return;
     takeOver(state->at);
-    if (m_isTakingOver)
+    if (m_takingOver.isRunning())
         return; // the next incident ids are not known yet
     m_takenAt = state->at;
     m_takenState = state->state;
@@ -155,14 +153,12 @@ void ClusterHistory::noticeClock(const QDateTime &utc)
 void ClusterHistory::takeOver(TimePoint now)
 {
     const StoreTrouble trouble = m_incidents.trouble();
-    if (m_isTakingOver || (trouble != StoreTrouble::Locked && trouble != StoreTrouble::Unavailable))
+    if (m_takingOver.isRunning() || (trouble != StoreTrouble::Locked && trouble != StoreTrouble::Unavailable))
         return;
     if (isWithin(m_triedAt, now, TakeOverEvery))
         return;
     m_triedAt = now;
-    m_isTakingOver = true;
-    m_incidents.takeOver(this, [this](std::optional<IncidentStore::Content> &&content) {
-        m_isTakingOver = false;
+    m_takingOver = m_incidents.takeOver([this](std::optional<IncidentStore::Content> &&content) {
         if (!content)
             return;
         m_book.restore(std::move(content->open), content->nextId);
@@ -196,7 +192,7 @@ void ClusterHistory::apply(const std::vector<IncidentChange> &changes)
                                     isOpened ? HistoryEvent::Kind::IncidentOpened : HistoryEvent::Kind::IncidentClosed,
                                     incident.targets.size() == 1 ? incident.targets.front() : QString(), facts});
     }
-    if (!m_isTakingOver) // while taking over, all incidents are written at the end
+    if (!m_takingOver.isRunning()) // while taking over, all incidents are written at the end
         m_incidents.write(std::move(incidents));
     Q_EMIT incidentsChanged(changes);
 }
@@ -213,7 +209,7 @@ void ClusterHistory::withdrawAcknowledgement(qint64 id)
 
 void ClusterHistory::setMaintenance(std::vector<MaintenanceWindow> windows)
 {
-    if (m_isTakingOver || m_incidents.trouble() != StoreTrouble::None)
+    if (m_takingOver.isRunning() || m_incidents.trouble() != StoreTrouble::None)
         m_hasUnsavedMaintenance = true;
     m_incidents.writeMaintenance(windows);
     m_book.setMaintenance(std::move(windows));

@@ -41,13 +41,12 @@ public:
     /// Oldest first.
     std::vector<Incident> openIncidents() const { return m_book.open(); }
     /// See IncidentStore::read().
-    void readIncidents(qint64 from, qint64 to, int most, QObject *context,
-                       std::function<void(std::vector<Incident> &&)> done);
+    Job readIncidents(qint64 from, qint64 to, int most, std::function<void(std::vector<Incident> &&)> done);
     void acknowledge(qint64 id, const Acknowledgement &acknowledgement);
     void withdrawAcknowledgement(qint64 id);
     const std::vector<MaintenanceWindow> &maintenance() const { return m_book.maintenance(); }
     /// False until the open incidents and the maintenance windows have been read.
-    bool isLoaded() const { return m_isLoaded; }
+    bool isLoaded() const { return !m_loading.isRunning(); }
     void setMaintenance(std::vector<MaintenanceWindow> windows);
     QDateTime utc() const { return m_clock.utc(); }
     /// Why data cannot be stored, and which damaged files were set aside; one English line each. Empty if all is well.
@@ -79,9 +78,9 @@ private:
     IncidentStore m_incidents;
     std::unique_ptr<SampleStore> m_samples;
     std::unique_ptr<FlightRecorder> m_recorder;
-    bool m_isLoaded = false;
+    Job m_loading;
     bool m_wantsPast = false;
-    bool m_isTakingOver = false; ///< checking whether the other copy of the program has ended
+    Job m_takingOver; ///< checking whether the other copy of the program has ended
     bool m_hasUnsavedMaintenance = false;
     // Monotonic times of the snapshots, because the wall clock may be changed.
     TimePoint m_triedAt = TimePoint::min(); ///< last attempt to take over

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "platform/Job.h"
+
 #include <QObject>
 #include <chrono>
 #include <functional>
@@ -13,11 +15,22 @@
 
 namespace rollcall {
 
-/// `done` runs once on the thread of `context`, never from inside this call, and not at all once `context` is gone. The
-/// number of threads is limited; while all of them are blocked, further work is queued.
+/// `done` runs once on this thread, never from inside this call. The number of threads is limited; while all of them
+/// are blocked, further work is queued.
+Job runInBackground(std::function<void()> work, std::function<void()> done);
+
+/// For work that must not be cancelled, such as saving a file. Only `done` is dropped once `context` is gone.
 void runInBackground(QObject *context, std::function<void()> work, std::function<void()> done);
 
-/// As above, with a result.
+// Both with a result.
+template <class Result>
+Job runInBackground(std::function<Result()> work, std::function<void(Result &&)> done)
+{
+    const auto result = std::make_shared<std::optional<Result>>();
+    return runInBackground([result, work = std::move(work)] { result->emplace(work()); },
+                           [result, done = std::move(done)] { done(*std::move(*result)); });
+}
+
 template <class Result>
 void runInBackground(QObject *context, std::function<Result()> work, std::function<void(Result &&)> done)
 {
@@ -49,8 +62,24 @@ std::optional<Result> runWithTimeout(std::function<Result()> work, std::chrono::
 /// Ends all waiting in runWithTimeout(), now and later, because the program is about to exit. Async-signal-safe.
 void giveUpWaiting();
 
-/// For the end of main(). Returns `status`, or exits with it at once if work is still running, because that work may
-/// use static objects, which a normal exit destroys.
-int exitIfWorkRuns(int status);
+/// A thread for writing, which is waited for as long as it gets anywhere, even after giveUpWaiting().
+class DetachedThread
+{
+public:
+    DetachedThread() = default;
+    explicit DetachedThread(std::function<void()> work);
+
+    bool isDone() const;
+    /// False if it was blocked for that long without a break. It then goes on alone.
+    bool wait(std::chrono::milliseconds patience = Patience) const;
+
+private:
+    friend bool runWithTimeout(std::function<void()> work, std::chrono::milliseconds patience);
+    struct Awaited;
+    std::shared_ptr<Awaited> m_awaited;
+};
+
+/// Whether any work that was started here has not returned yet.
+bool isWorkRunning();
 
 } // namespace rollcall

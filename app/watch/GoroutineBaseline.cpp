@@ -86,7 +86,7 @@ void rememberBatch(const std::shared_ptr<const Reading> &reading, std::size_t fr
                       reading->utc - lookBack,
                       reading->utc,
                       static_cast<int>(lookBack / step)};
-    reading->series.read(std::move(query), &reading->watch, [reading, from](SeriesAnswer &&answer) {
+    const auto remember = [reading, from](SeriesAnswer &&answer) {
         std::vector<GoroutineTracker::Remembered> values;
         for (const SeriesLine &line : answer.lines) {
             const QString &node = line.key.target;
@@ -98,7 +98,8 @@ void rememberBatch(const std::shared_ptr<const Reading> &reading, std::size_t fr
             reading->watch.rememberGoroutines(node, values);
         }
         rememberBatch(reading, from + batch);
-    });
+    };
+    reading->series.read(std::move(query), remember).keepIn(&reading->watch);
 }
 
 qint64 utcOf(const Watch &watch)
@@ -121,10 +122,10 @@ void loadGoroutineBaseline(SeriesSource &series, const std::vector<Incident> &in
 void loadGoroutineBaseline(ClusterHistory &history, Watch &watch)
 {
     const qint64 utc = utcOf(watch);
-    history.readIncidents(utc - lookBack, utc, mostIncidents, &watch,
-                          [&history, &watch](std::vector<Incident> &&incidents) {
-                              loadGoroutineBaseline(history.series(), incidents, watch);
-                          });
+    const auto load = [&history, &watch](std::vector<Incident> &&incidents) {
+        loadGoroutineBaseline(history.series(), incidents, watch);
+    };
+    history.readIncidents(utc - lookBack, utc, mostIncidents, load).keepIn(&watch);
 }
 
 void learnFromPrometheus(Watch &watch, ClusterHistory *history)
@@ -134,11 +135,11 @@ void learnFromPrometheus(Watch &watch, ClusterHistory *history)
     };
     QObject::connect(&watch.prometheus(), &SeriesSource::backfilled, &watch, [&watch, history, load] {
         if (history)
-            history->readIncidents(utcOf(watch) - lookBack, utcOf(watch), mostIncidents, &watch, load);
+            history->readIncidents(utcOf(watch) - lookBack, utcOf(watch), mostIncidents, load).keepIn(&watch);
         else
             load({});
     });
-    watch.prometheus().catalogue(&watch, [](std::vector<SeriesInfo> &&) {}); // it connects when first asked
+    watch.prometheus().catalogue([](std::vector<SeriesInfo> &&) {}).keepIn(&watch); // it connects when first asked
 }
 
 } // namespace rollcall

@@ -205,8 +205,7 @@ void LogTails::judge()
     for (; size > MostKeptBytes || m_tails.size() > MostKeptTails; m_tails.pop_front())
         size -= m_tails.front().text.size();
     using Judged = std::pair<LogIndexPtr, std::map<QString, LogFact>>;
-    runInBackground<Judged>(
-        this,
+    m_judging = runInBackground<Judged>(
         [tails = m_tails, redaction = m_source->redaction(), state = m_watch.state()] {
             LogIndexer indexer({.redaction = redaction});
             for (const LogTail &tail : tails) {

@@ -4,6 +4,7 @@
 
 #include "logs/LogIndex.h"
 #include "logs/LogSelection.h"
+#include "platform/Job.h"
 #include "watch/TailFetch.h"
 #include "watch/Watch.h"
 #include "watch/inspection/Inspector.h"
@@ -69,6 +70,7 @@ private:
     LogIndexPtr m_index;
     std::map<QString, LogFact::Status> m_results;
     QDateTime m_readAt;
+    Job m_judging;
 };
 
 } // namespace rollcall

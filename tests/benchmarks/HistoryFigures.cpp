@@ -221,7 +221,7 @@ Figure handOverFigure(Values &values, const std::vector<SeriesKey> &keys)
         QCoreApplication::processEvents();
         if (sweep % 20 == 19) {
             bool isDone = false;
-            store.catalogue(&store, [&isDone](auto &&) { isDone = true; });
+            store.catalogue([&isDone](auto &&) { isDone = true; }).keepIn(&store);
             while (!isDone)
                 QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
         }

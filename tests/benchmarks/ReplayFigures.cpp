@@ -48,7 +48,7 @@ std::vector<Figure> replayFigures()
     RecordingReader reader(path);
     std::optional<Result<RecordingOutline>> opened;
     const double opening = timeOf([&] {
-        reader.open(&reader, [&](Result<RecordingOutline> &&outline) { opened = std::move(outline); });
+        reader.open([&](Result<RecordingOutline> &&outline) { opened = std::move(outline); }).keepIn(&reader);
         test::waitFor([&] { return opened.has_value(); }, Patience);
     });
     if (!opened || !opened->ok()) {
@@ -61,7 +61,7 @@ std::vector<Figure> replayFigures()
                      [&](const std::vector<Sample> &samples, const std::vector<HistoryEvent> &, const QDateTime &utc) {
                          figures.add(samples);
                          figures.flush(utc.toMSecsSinceEpoch());
-                         figures.read({}, &figures, [&](SeriesAnswer &&) { reader.figuresWritten(); });
+                         figures.read({}, [&](SeriesAnswer &&) { reader.figuresWritten(); }).keepIn(&figures);
                      });
     QDateTime read;
     QObject::connect(&reader, &RecordingReader::readTo, &reader, [&](const QDateTime &utc) { read = utc; });

@@ -42,7 +42,7 @@ protected:
     Result<void> load(RecordedCluster &cluster)
     {
         std::optional<Result<void>> loaded;
-        cluster.load(&cluster, [&](const Result<void> &done) { loaded = done; });
+        cluster.load([&](const Result<void> &done) { loaded = done; }).keepIn(&cluster);
         EXPECT_TRUE(waitFor([&] { return loaded.has_value(); }));
         return *loaded;
     }
@@ -251,7 +251,7 @@ TEST_F(RecordedClusterTest, HasTheTrendsOfTheRecording)
     std::vector<SeriesLine> lines;
     const auto read = [&] {
         std::optional<SeriesAnswer> answer;
-        source->read(query, &cluster, [&](SeriesAnswer &&given) { answer = std::move(given); });
+        source->read(query, [&](SeriesAnswer &&given) { answer = std::move(given); }).keepIn(&cluster);
         EXPECT_TRUE(waitFor([&] { return answer.has_value(); }));
         lines = answer->lines;
         return lines.size() == 2 && !lines[0].points.empty() && lines[0].points.back().at >= query.to - 30'000;

@@ -97,10 +97,10 @@ void RecordingMaker::settle()
     QObject context;
     const auto done = [&open](const auto &) { --open; };
     FlightRecorder &recorder = m_history ? m_history->recorder() : *m_recorder;
-    recorder.readSpan(&context, done);
+    recorder.readSpan(done).keepIn(&context);
     if (m_history) {
-        m_history->series().read({}, &context, done);
-        m_history->readIncidents(0, 0, 1, &context, done);
+        m_history->series().read({}, done).keepIn(&context);
+        m_history->readIncidents(0, 0, 1, done).keepIn(&context);
     }
     if (!waitFor([&open] { return open == 0; }, std::chrono::minutes(1)) || recorder.lost() > 0)
         std::fprintf(stderr, "RecordingMaker: the recorder did not keep up\n");

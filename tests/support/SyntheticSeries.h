@@ -4,7 +4,6 @@
 
 #include "history/samples/Series.h"
 
-#include <QPointer>
 #include <QTimer>
 #include <map>
 
@@ -26,18 +25,18 @@ public:
     {
         series[{target, metric}].push_back({at, value, value, value, 1, isAfterGap, isAfterRestart});
     }
-    void read(SeriesQuery query, QObject *context, std::function<void(SeriesAnswer &&)> done) override
+    Job read(SeriesQuery query, std::function<void(SeriesAnswer &&)> done) override
     {
         queries.push_back(query);
-        later(context, [this, query, done] { done(answer(query)); });
+        return later(std::move(done), [this, query] { return answer(query); });
     }
-    void catalogue(QObject *context, std::function<void(std::vector<SeriesInfo> &&)> done) override
+    Job catalogue(std::function<void(std::vector<SeriesInfo> &&)> done) override
     {
-        later(context, [this, done] {
+        return later(std::move(done), [this] {
             std::vector<SeriesInfo> all;
             for (const auto &[key, points] : series)
                 all.push_back({{key.first, key.second}, points.front().at, points.back().at});
-            done(std::move(all));
+            return all;
         });
     }
     /// Delivers the held answers; newest first if `isReversed`, which can happen with a store that has several readers.
@@ -47,27 +46,24 @@ public:
         m_held.clear();
         if (isReversed)
             std::reverse(all.begin(), all.end());
-        for (const Held &held : all) {
-            if (held.context)
-                held.call();
-        }
+        for (const auto &call : all)
+            call();
     }
     void grow() { Q_EMIT grown(); }
 
 private:
-    struct Held
+    template <class Answer, class Make>
+    Job later(std::function<void(Answer &&)> done, Make make)
     {
-        QPointer<QObject> context;
-        std::function<void()> call;
-    };
-
-    void later(QObject *context, std::function<void()> call)
-    {
+        Job job = Job::start(this);
+        const auto call = [reply = job.replyTo(std::move(done)), make] { reply.deliver(make()); };
         if (isHeld)
-            m_held.push_back({context, std::move(call)});
+            m_held.emplace_back(call);
         else
-            QTimer::singleShot(0, context, std::move(call));
+            job.link().post(call);
+        return job;
     }
+
     SeriesAnswer answer(const SeriesQuery &query) const
     {
         SeriesAnswer result;
@@ -107,7 +103,7 @@ private:
         return out;
     }
 
-    std::vector<Held> m_held;
+    std::vector<std::function<void()>> m_held;
 };
 
 } // namespace rollcall::test

@@ -40,13 +40,13 @@ ChannelSettings::ChannelSettings(const Theme &theme, OpenClusters &clusters, Pro
 
 void ChannelSettings::showCluster(ClusterKey cluster)
 {
-    m_cluster = cluster;
+    m_cluster.set(cluster);
     refresh();
 }
 
 ClusterAlerts *ChannelSettings::alerts() const
 {
-    return m_clusters.contains(m_cluster) ? m_clusters.alerts(m_cluster) : nullptr;
+    return m_cluster.isOpen() ? m_clusters.alerts(m_cluster) : nullptr;
 }
 
 void ChannelSettings::refresh()

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "alerts/ChannelTest.h"
-#include "ui/models/OpenClusters.h"
+#include "ui/models/ClusterHandle.h"
 #include "ui/widgets/SettingRows.h"
 #include <QPushButton>
 
@@ -38,7 +38,7 @@ private:
     OpenClusters &m_clusters;
     Prompts &m_prompts;
     SecretVault &m_vault;
-    ClusterKey m_cluster;
+    ClusterHandle m_cluster{m_clusters};
     std::vector<AlertChannel> m_channels;
     std::vector<Label *> m_results; ///< one for each channel
     std::vector<std::unique_ptr<ChannelTest>> m_tests;

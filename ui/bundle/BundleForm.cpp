@@ -116,7 +116,6 @@ void BundleForm::makeChart()
 
 void BundleForm::setCluster(ClusterKey cluster)
 {
-    m_cluster = cluster;
     m_trends.setCluster(cluster);
     const ClusterStatePtr state = m_clusters.contains(cluster) ? m_clusters.state(cluster) : nullptr;
     m_hosts->setVisible(state && std::ranges::any_of(state->targets, [](const TargetStatePtr &target) {

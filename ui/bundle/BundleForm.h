@@ -48,7 +48,6 @@ private:
     OpenClusters &m_clusters;
     const Theme &m_theme;
     TrendsModel m_trends;
-    ClusterKey m_cluster;
     bool m_isRangeGiven = false; ///< chosen on the chart or for an incident
     TimeChart *m_chart = nullptr;
     QComboBox *m_span = nullptr;

@@ -92,7 +92,7 @@ BundlePage::BundlePage(const PageContext &context, BundleSessions &bundles, QWid
     });
     connect(m_form, &BundleForm::changed, this, [this] {
         m_options->setTitle(tr("Options: %1").arg(m_form->rangeText()));
-        if (m_clusters.contains(m_cluster))
+        if (m_cluster.isOpen())
             m_bundles.prepare(m_cluster, m_form->options());
     });
 }
@@ -198,10 +198,10 @@ void BundlePage::showWarnings(const QStringList &warnings)
 
 void BundlePage::showCluster(ClusterKey cluster)
 {
-    if (std::exchange(m_cluster, cluster) != cluster)
+    if (m_cluster.set(cluster))
         m_report->forgetFile();
     m_form->setCluster(m_cluster);
-    if (m_clusters.contains(m_cluster) && !m_opened.isOpen())
+    if (m_cluster.isOpen() && !m_opened.isOpen())
         m_bundles.prepare(m_cluster, m_form->options());
     refresh();
 }
@@ -282,8 +282,8 @@ void BundlePage::refresh()
     m_collect->setVisible(isIdle);
     m_cancel->setVisible(isBusy);
     m_save->setVisible(phase == BundleJob::Phase::Collected);
-    m_again->setVisible((m_opened.content() && m_clusters.contains(m_cluster)) ||
-                        phase == BundleJob::Phase::Collected || isFinished);
+    m_again->setVisible((m_opened.content() && m_cluster.isOpen()) || phase == BundleJob::Phase::Collected ||
+                        isFinished);
     m_folder->setVisible(isFinished && !shown->result().output.isEmpty());
     m_bar->setVisible(isBusy);
     m_close->setVisible(m_opened.content() != nullptr);
@@ -306,7 +306,7 @@ void BundlePage::refresh()
     if (shown)
         showJob(*shown);
     else
-        setSummary(GuideMark::None, m_clusters.contains(m_cluster)
+        setSummary(GuideMark::None, m_cluster.isOpen()
                                         ? tr("Nothing can be collected here, because the cluster is not being watched.")
                                         : tr("No cluster is open. A bundle collects logs, figures and configurations "
                                              "of all nodes in one archive, without secrets."));
@@ -408,7 +408,7 @@ void BundlePage::showArchive()
 void BundlePage::collect()
 {
     const auto begin = [this, cluster = m_cluster] {
-        if (!m_clusters.contains(cluster) || cluster != m_cluster)
+        if (!cluster.isOpen() || cluster != this->cluster())
             return;
         // Anew, because the time range ends now.
         m_bundles.prepare(m_cluster, m_form->options());

@@ -37,7 +37,6 @@ public:
     void reveal(const Link &link) override;
     /// Asks for a bundle, and shows it.
     void askOpen();
-    ClusterKey cluster() const override { return m_cluster; }
     void showCluster(ClusterKey cluster) override;
     void entered() override;
     void tick() override;
@@ -67,7 +66,6 @@ private:
     BundleJob *job() const { return m_bundles.of(m_cluster); }
 
     BundleSessions &m_bundles;
-    ClusterKey m_cluster;
     OpenedBundle &m_opened = m_bundles.opened(); ///< shown in place of the cluster's own bundle
     bool m_hasShownLines = false;
     BundleJob::Phase m_phase = BundleJob::Phase::Idle; ///< shown last

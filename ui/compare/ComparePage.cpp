@@ -158,7 +158,7 @@ bool ComparePage::takeEscape()
 bool ComparePage::listProducts()
 {
     QStringList products;
-    if (const ClusterStatePtr state = m_clusters.contains(m_cluster) ? m_clusters.state(m_cluster) : nullptr) {
+    if (const ClusterStatePtr state = m_cluster.state()) {
         for (const TargetStatePtr &target : state->targets) {
             if (target->settings.isNode() && !products.contains(target->settings.product))
                 products << target->settings.product;
@@ -175,7 +175,7 @@ bool ComparePage::listProducts()
 void ComparePage::reveal(const Link &link)
 {
     listProducts();
-    if (link.search != subject() && m_clusters.contains(m_cluster)) // Back finds the page as it was
+    if (link.search != subject() && m_cluster.isOpen()) // Back finds the page as it was
         showMismatch(link.target);
     read();
     m_mode->segment(m_mode->currentIndex())->setFocus();
@@ -209,7 +209,7 @@ void ComparePage::read()
 /// By itself, the watch reads whole configurations only while their hashes differ.
 void ComparePage::askForSettings()
 {
-    if (mode() != Mode::Nodes || !m_clusters.contains(m_cluster) || !m_clusters.whyNotAsked(m_cluster).isEmpty())
+    if (mode() != Mode::Nodes || !m_cluster.isOpen() || !m_clusters.whyNotAsked(m_cluster).isEmpty())
         return;
     const ClusterStatePtr state = m_clusters.state(m_cluster);
     const auto isDue = [now = m_clusters.now()](const TargetStatePtr &target) {
@@ -225,7 +225,7 @@ void ComparePage::askForSettings()
 void ComparePage::showNotices()
 {
     QStringList notices;
-    if (mode() != Mode::Bundles && m_clusters.contains(m_cluster))
+    if (mode() != Mode::Bundles && m_cluster.isOpen())
         notices << m_clusters.notice(m_cluster);
     notices.removeAll(QString());
     m_notices->setNotices(notices);
@@ -264,7 +264,7 @@ void ComparePage::showSheet()
     m_product->setVisible(mode() == Mode::Nodes && m_product->count() > 1);
     m_files->setVisible(isOfBundles);
     m_export->setEnabled(!isEmpty);
-    m_open->setVisible(!isOfBundles && !m_clusters.contains(m_cluster));
+    m_open->setVisible(!isOfBundles && !m_cluster.isOpen());
     m_cancel->setVisible(isOfBundles && isReading());
     m_empty->setTexts(whole.emptyTitle, whole.emptyText);
     m_empty->setVisible(isEmpty);

@@ -25,9 +25,7 @@ public:
     QString id() const override { return QStringLiteral("compare"); }
     QString title() const override { return tr("Compare"); }
     QString keywords() const override { return tr("differences, configuration, versions, plugins, what changed"); }
-    ClusterKey cluster() const override { return m_cluster; }
     QString subject() const override { return id(); }
-    void showCluster(ClusterKey cluster) override { m_cluster = cluster; }
     void reveal(const Link &link) override;
     bool takeEscape() override;
     QWidget *filterField() override;
@@ -52,7 +50,6 @@ private:
     void exportSheet();
 
     bool m_hasGuide;
-    ClusterKey m_cluster;
     CompareReader m_reader;
     QString m_before;
     QString m_after;

@@ -54,7 +54,7 @@ QString folderOf()
 
 RecordingDialog::RecordingDialog(const Theme &theme, Prompts &prompts, OpenClusters &clusters, ClusterKey cluster,
                                  const std::optional<Around> &around, QWidget *parent)
-    : WrappingDialog(parent), m_clusters(clusters), m_prompts(prompts), m_cluster(cluster), m_around(around)
+    : WrappingDialog(parent), m_clusters(clusters), m_prompts(prompts), m_cluster(clusters, cluster), m_around(around)
 {
     const QString name = m_clusters.state(m_cluster)->file->name;
     setObjectName(u"exportRecording"_s);
@@ -144,32 +144,22 @@ RecordingDialog::RecordingDialog(const Theme &theme, Prompts &prompts, OpenClust
     connect(m_browse, &QPushButton::clicked, this, &RecordingDialog::browse);
     connect(m_export, &QPushButton::clicked, this, &RecordingDialog::start);
     connect(m_close, &QPushButton::clicked, this, &RecordingDialog::reject);
-    connect(&m_clusters, &OpenClusters::closed, this, [this] {
-        if (m_clusters.contains(m_cluster))
-            return;
-        // The recorder is gone, so the answer that reject() would wait for never comes.
-        if (m_progress)
-            m_progress->isCancelled = true;
+    m_cluster.onClosed(this, [this] {
+        m_exporting = {};
         QDialog::reject();
     });
     resize(std::min(theme.unit(76), screen()->availableSize().width()), 0);
     m_preset->setCurrentIndex(m_around ? 0 : 1);
     takePreset();
-    history()->recorder().readSpan(this, [this](RecordedSpan &&span) {
+    m_readingSpan = history()->recorder().readSpan([this](RecordedSpan &&span) {
         m_recorded = span;
         check();
     });
 }
 
-RecordingDialog::~RecordingDialog()
-{
-    if (m_progress)
-        m_progress->isCancelled = true;
-}
-
 ClusterHistory *RecordingDialog::history() const
 {
-    return m_clusters.contains(m_cluster) ? m_clusters.history(m_cluster) : nullptr;
+    return m_cluster.history();
 }
 
 void RecordingDialog::takePreset()
@@ -246,8 +236,8 @@ void RecordingDialog::start()
         m_export->setEnabled(false);
         m_timer->start();
         showState();
-        now->recorder().exportTo(
-            path, m_from->dateTime().toUTC(), m_to->dateTime().toUTC(), this,
+        m_exporting = now->recorder().exportTo(
+            path, m_from->dateTime().toUTC(), m_to->dateTime().toUTC(),
             [this, path](const Result<void> &result) { finish(path, result); }, m_progress);
     };
     if (!QFileInfo::exists(path)) {

@@ -6,7 +6,7 @@
 #include "history/recording/RecordingFile.h"
 #include "ui/Prompts.h"
 #include "ui/dialogs/WrappingDialog.h"
-#include "ui/models/OpenClusters.h"
+#include "ui/models/ClusterHandle.h"
 #include "ui/theme/Theme.h"
 
 class QComboBox;
@@ -37,7 +37,6 @@ public:
     /// The cluster must have a history.
     RecordingDialog(const Theme &theme, Prompts &prompts, OpenClusters &clusters, ClusterKey cluster,
                     const std::optional<Around> &around, QWidget *parent = nullptr);
-    ~RecordingDialog() override;
 
     void reject() override;
 
@@ -56,7 +55,7 @@ private:
 
     OpenClusters &m_clusters;
     Prompts &m_prompts;
-    ClusterKey m_cluster;
+    ClusterHandle m_cluster;
     std::optional<Around> m_around;
     std::optional<RecordedSpan> m_recorded;     ///< absent: not known yet
     std::shared_ptr<ExportProgress> m_progress; ///< set during the export
@@ -71,6 +70,8 @@ private:
     QProgressBar *m_bar = nullptr;
     QPushButton *m_export = nullptr;
     QPushButton *m_close = nullptr;
+    Job m_readingSpan;
+    Job m_exporting;
 };
 
 } // namespace rollcall

@@ -115,10 +115,8 @@ Badge GossipPage::badge(const std::vector<ClusterKey> &clusters) const
 
 void GossipPage::showCluster(ClusterKey cluster)
 {
-    if (cluster == m_cluster)
-        return;
-    m_cluster = cluster;
-    m_announced.clear();
+    if (m_cluster.set(cluster))
+        m_announced.clear();
 }
 
 void GossipPage::entered()
@@ -147,8 +145,8 @@ void GossipPage::setView(BeliefView view)
 
 void GossipPage::refresh()
 {
-    const bool isOpen = m_clusters.contains(m_cluster);
-    const ClusterStatePtr state = isOpen ? m_clusters.state(m_cluster) : nullptr;
+    const bool isOpen = m_cluster.isOpen();
+    const ClusterStatePtr state = m_cluster.state();
     const std::vector<BeliefBlock> blocks = isOpen ? beliefBlocks(*state) : std::vector<BeliefBlock>{};
     const bool hasMatrix = !blocks.empty();
     const QString whyNot = isOpen ? m_clusters.whyNotAsked(m_cluster) : QString();
@@ -276,7 +274,7 @@ void GossipPage::announce(const QString &sentence)
 
 QString GossipPage::heading() const
 {
-    return m_clusters.contains(m_cluster)
+    return m_cluster.isOpen()
                ? tr("Who sees whom – %1").arg(Wording::plain(m_clusters.state(m_cluster)->file->name, 60))
                : tr("Who sees whom");
 }
@@ -298,7 +296,7 @@ QString GossipPage::plainText() const
 QString GossipPage::markdownText() const
 {
     QString text = u"## " % copy_text::escaped(heading()) % u'\n';
-    if (m_clusters.contains(m_cluster))
+    if (m_cluster.isOpen())
         text += u"\n" % m_clusters.state(m_cluster)->utc.toString(Qt::ISODate) % u'\n';
     for (const BeliefPanel *panel : m_panels)
         text += u'\n' + panel->toMarkdown();

@@ -31,7 +31,6 @@ public:
     QString title() const override { return tr("Gossip"); }
     QString keywords() const override { return tr("who sees whom, members, matrix, split brain, partition"); }
     Badge badge(const std::vector<ClusterKey> &clusters) const override;
-    ClusterKey cluster() const override { return m_cluster; }
     void showCluster(ClusterKey cluster) override;
     void entered() override;
     void tick() override;
@@ -52,7 +51,6 @@ private:
     void copy(const QString &text, const QString &what);
     void announce(const QString &sentence);
 
-    ClusterKey m_cluster;
     BeliefView m_view = BeliefView::Both;
     QString m_announced;
     std::vector<BeliefPanel *> m_panels;

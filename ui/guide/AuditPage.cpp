@@ -65,7 +65,7 @@ AuditPage::AuditPage(const PageContext &context, HostAccess *hosts, QWidget *par
 void AuditPage::entered()
 {
     // Some checks need settings that are not asked for all the time.
-    if (m_clusters.contains(m_cluster) && m_clusters.whyNotAsked(m_cluster).isEmpty())
+    if (m_cluster.isOpen() && m_clusters.whyNotAsked(m_cluster).isEmpty())
         m_clusters.probeNow(m_cluster, {});
     m_hostsRead = {};
     tick();
@@ -75,8 +75,8 @@ void AuditPage::entered()
 void AuditPage::tick()
 {
     for (QWidget *each : std::initializer_list<QWidget *>{m_export, m_again, m_mark})
-        each->setVisible(m_clusters.contains(m_cluster));
-    if (!m_clusters.contains(m_cluster)) {
+        each->setVisible(m_cluster.isOpen());
+    if (!m_cluster.isOpen()) {
         m_subject->setText(title());
         m_summary->setText(tr("No cluster is open"));
         m_sheet->setSections({{.rows = {{.id = u"file"_s, .actions = {{u"open"_s, tr("Open a Cluster…")}}}}}});
@@ -84,13 +84,13 @@ void AuditPage::tick()
     }
     m_draft.setState(m_cluster, m_clusters.state(m_cluster));
     m_draft.setProcedure(GuideDraft::Audit);
-    if (!m_draft.state()->isFirstSweep && std::exchange(m_hostsRead, m_cluster) != m_cluster)
+    if (!m_draft.state()->isFirstSweep && std::exchange(m_hostsRead, cluster()) != m_cluster)
         readHosts();
 }
 
 void AuditPage::showChecks()
 {
-    if (!m_draft.isAudit() || !m_clusters.contains(m_cluster))
+    if (!m_draft.isAudit() || !m_cluster.isOpen())
         return;
     m_subject->setText(title() + u" – " + Wording::plain(m_draft.state()->file->name, 80));
     const auto has = [this](Check::Result result) {
@@ -115,7 +115,7 @@ void AuditPage::showChecks()
 
 void AuditPage::act(const QString &action, const QString &row)
 {
-    if (!m_clusters.contains(m_cluster))
+    if (!m_cluster.isOpen())
         Q_EMIT openWanted();
     else if (action == "output"_L1)
         Q_EMIT announced(m_draft.addOutput(row, m_sheet->fieldText(row)));

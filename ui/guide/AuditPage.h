@@ -23,8 +23,6 @@ public:
     QString id() const override { return QStringLiteral("audit"); }
     QString title() const override { return tr("Audit"); }
     QString keywords() const override { return tr("Check for high availability"); }
-    ClusterKey cluster() const override { return m_cluster; }
-    void showCluster(ClusterKey cluster) override { m_cluster = cluster; }
     void entered() override;
     void tick() override;
 
@@ -36,7 +34,6 @@ private:
 
     HostAccess *m_hosts;
     GuideDraft m_draft;
-    ClusterKey m_cluster;
     ClusterKey m_hostsRead;
     QPushButton *m_export;
     QPushButton *m_again;

@@ -72,7 +72,7 @@ void GuidePage::act(const QString &action, const QString &row)
 {
     if (action == "open"_L1)
         Q_EMIT openWanted();
-    if (!m_clusters.contains(m_cluster))
+    if (!m_cluster.isOpen())
         return;
     if (action == "stage"_L1)
         m_draft.setVersion(row);
@@ -157,7 +157,7 @@ void GuidePage::rehearse()
         if (!done)
             page->m_rehearsed.clear();
         page->showSelectedStep();
-        if (done && page->m_clusters.contains(cluster)) {
+        if (done && cluster.isOpen()) {
             Q_EMIT page->announced(tr("Done on the built-in cluster."));
             page->m_clusters.probeNow(cluster, {});
         }

@@ -74,7 +74,7 @@ GuidePage::GuidePage(const PageContext &context, GuideSessions &guide, QWidget *
             refresh();
     });
     connect(&m_draft, &GuideDraft::changed, this, [this] {
-        if (m_clusters.contains(m_cluster) && !session())
+        if (m_cluster.isOpen() && !session())
             showPlan();
     });
     connect(m_steps, &Stepper::stepChosen, this, [this] {
@@ -162,7 +162,7 @@ QString GuidePage::pasted(const QString &gate) const
 
 void GuidePage::showCluster(ClusterKey cluster)
 {
-    if (std::exchange(m_cluster, cluster) != cluster) {
+    if (m_cluster.set(cluster)) {
         m_announced.clear();
         m_sheet->toTop();
     }
@@ -181,7 +181,7 @@ Badge GuidePage::badge(const std::vector<ClusterKey> &clusters) const
 void GuidePage::entered()
 {
     // Some checks need settings that are not asked for all the time.
-    if (m_cluster.isValid() && !session() && m_clusters.whyNotAsked(m_cluster).isEmpty())
+    if (m_cluster.isOpen() && !session() && m_clusters.whyNotAsked(m_cluster).isEmpty())
         m_clusters.probeNow(m_cluster, {});
     refresh();
     m_guard->restart(); // Enter may have led here
@@ -192,7 +192,7 @@ void GuidePage::reveal(const Link &link)
 {
     QStringList words = link.search.split(u' '); // as on the command line
     const QString procedure = words.takeFirst();
-    if (session() || !m_clusters.contains(m_cluster) ||
+    if (session() || !m_cluster.isOpen() ||
         std::ranges::count(m_draft.procedures(), procedure, &GuideDraft::Choice::id) == 0)
         return;
     m_draft.setProcedure(procedure);
@@ -236,7 +236,7 @@ void GuidePage::setSummary(GuideMark mark, const QString &text)
 void GuidePage::showControls()
 {
     const GuideSession *running = session();
-    const bool isOpen = m_clusters.contains(m_cluster);
+    const bool isOpen = m_cluster.isOpen();
     const bool isOver = running && running->state().isOver();
     m_column->setNarrow(!running || isOver);
     m_position->setVisible(running && !isOver);
@@ -261,7 +261,7 @@ void GuidePage::showControls()
 void GuidePage::refresh()
 {
     GuideSession *running = session();
-    const bool isOpen = m_cluster.isValid() && m_clusters.contains(m_cluster);
+    const bool isOpen = m_cluster.isOpen();
     const bool isOver = running && running->state().isOver();
     // Before its button vanishes, or Qt passes the focus on to whatever comes next, such as Abort.
     const bool isNewPhase = m_form->isHidden() == (isOpen && !running) || m_close->isHidden() == isOver;
@@ -279,7 +279,7 @@ void GuidePage::refresh()
         m_sheet->setSections({{.rows = {{.id = u"file"_s, .actions = {{u"open"_s, tr("Open a Cluster…")}}}}}});
     } else if (!running) {
         m_draft.setState(m_cluster, m_clusters.state(m_cluster)); // leads to showPlan()
-        if (isVisible() && !m_draft.state()->isFirstSweep && std::exchange(m_hostsRead, m_cluster) != m_cluster)
+        if (isVisible() && !m_draft.state()->isFirstSweep && std::exchange(m_hostsRead, cluster()) != m_cluster)
             readHosts(false);
     } else if (isOver) {
         showReport(*running);

@@ -35,7 +35,6 @@ public:
     QString title() const override { return tr("Guide"); }
     QString keywords() const override { return tr("upgrade, update, rolling restart, add node, remove node"); }
     Badge badge(const std::vector<ClusterKey> &clusters) const override;
-    ClusterKey cluster() const override { return m_cluster; }
     void showCluster(ClusterKey cluster) override;
     void entered() override;
     /// `search` names a procedure to choose, and `target` its node. Nothing is started.
@@ -82,7 +81,6 @@ private:
 
     GuideSessions &m_guide;
     GuideDraft m_draft{this};
-    ClusterKey m_cluster;
     QString m_announced; ///< the step announced last
     /// The mark of each of its conditions, as announced, and how many buttons it had.
     QMap<QString, std::pair<GuideMark, std::size_t>> m_marks;

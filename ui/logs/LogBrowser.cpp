@@ -223,7 +223,7 @@ void LogBrowser::setFollowing(bool isFollowing)
 /// One at a time, so that typing does not queue up searches.
 void LogBrowser::refilter()
 {
-    m_isOutdated = std::exchange(m_isFiltering, true);
+    m_isOutdated = m_filtering.isRunning();
     if (m_isOutdated)
         return;
     const LogIndexPtr index = m_index ? m_index : std::make_shared<const LogIndex>();
@@ -234,13 +234,9 @@ void LogBrowser::refilter()
         std::tie(filter.from, filter.to) = m_range;
     else if (m_span->currentIndex() > 0)
         filter.from = index->end() - SpanLengths[m_span->currentIndex()];
-    runInBackground<LogView>(
-        this,
+    m_filtering = runInBackground<LogView>(
         [index, filter, focus = m_focus, nodes = m_clusterNodes] { return LogView::of(index, filter, focus, nodes); },
-        [this](LogView &&view) {
-            m_isFiltering = false;
-            m_isOutdated ? refilter() : showView(std::move(view));
-        });
+        [this](LogView &&view) { m_isOutdated ? refilter() : showView(std::move(view)); });
 }
 
 void LogBrowser::showView(LogView view)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "platform/Job.h"
 #include "ui/logs/LogHistogram.h"
 
 #include <QPointer>
@@ -79,7 +80,6 @@ private:
     LogLinesModel m_lines;
     std::pair<qint64, qint64> m_range;
     std::optional<Place> m_wanted;
-    bool m_isFiltering = false;
     bool m_isOutdated = false;
     bool m_isFollowing = false;
     WrapLayout *m_tools = nullptr;
@@ -98,6 +98,7 @@ private:
     LogEntryCard *m_details;
     QPushButton *m_around;
     QPushButton *m_compare;
+    Job m_filtering;
 };
 
 } // namespace rollcall

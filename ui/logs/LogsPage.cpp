@@ -74,8 +74,8 @@ void LogsPage::showCluster(ClusterKey cluster)
     m_follow->setChecked(false);
     if (m_tails)
         m_tails->disconnect(this);
-    m_cluster = cluster;
-    m_tails = m_clusters.contains(cluster) ? m_clusters.logs(cluster) : nullptr;
+    m_cluster.set(cluster);
+    m_tails = m_cluster.isOpen() ? m_clusters.logs(cluster) : nullptr;
     if (m_tails)
         connect(m_tails, &LogTails::changed, this, [this] {
             if (isVisible())
@@ -136,7 +136,7 @@ void LogsPage::readLive()
 void LogsPage::refresh()
 {
     OpenedBundle &opened = m_bundles.opened();
-    const bool isLive = !showsBundle() && m_tails && m_clusters.contains(m_cluster);
+    const bool isLive = !showsBundle() && m_tails && m_cluster.isOpen();
     m_source->setVisible(m_tails && bundleLogs());
     const bool canGrow = showsBundle() && opened.canGrow();
     m_follow->setVisible(isLive || canGrow);
@@ -157,7 +157,7 @@ void LogsPage::refresh()
 QStringList LogsPage::clusterNodes() const
 {
     QStringList names;
-    if (m_clusters.contains(m_cluster)) {
+    if (m_cluster.isOpen()) {
         const ClusterStatePtr state = m_clusters.state(m_cluster);
         for (const auto &node : state->file->nodes)
             names << node.name;
@@ -200,7 +200,7 @@ void LogsPage::showLive()
     m_summary->setSentence(unread.isEmpty() ? when : QString(when + u' ' + tr("Not read: %1").arg(unread.join(u"; "))));
     m_browser->setLogs(m_tails, m_tails->index(), logFocusOf(*m_clusters.state(m_cluster)), clusterNodes());
     std::map<qint64, QString> marks;
-    if (const ClusterHistory *history = m_clusters.history(m_cluster)) {
+    if (const ClusterHistory *history = m_cluster.history()) {
         for (const Incident &incident : history->openIncidents())
             marks[incident.openedAt.toMSecsSinceEpoch()] = incident.message;
     }

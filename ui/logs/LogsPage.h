@@ -29,7 +29,6 @@ public:
     QString id() const override { return QStringLiteral("logs"); }
     QString title() const override { return tr("Logs"); }
     QString keywords() const override { return tr("errors, journal, patterns, cause, tail"); }
-    ClusterKey cluster() const override { return m_cluster; }
     void showCluster(ClusterKey cluster) override;
     void reveal(const Link &link) override;
     bool takeEscape() override;
@@ -50,7 +49,6 @@ private:
 
     BundleSessions &m_bundles;
     GuideSessions *m_guide;
-    ClusterKey m_cluster;
     QPointer<LogTails> m_tails;
     QComboBox *m_source;
     QPushButton *m_follow;

@@ -17,18 +17,17 @@ CompareReader::CompareReader(OpenClusters &clusters) : m_clusters(clusters)
         if (m_isStale)
             start(false);
     });
-}
-
-CompareReader::~CompareReader()
-{
-    *m_isCancelled = true;
+    connect(&clusters, &OpenClusters::closed, this, [this](ClusterKey key) {
+        if (key == m_subject.cluster && m_subject.mode != Mode::Bundles)
+            start(true);
+    });
 }
 
 void CompareReader::read(const Subject &subject)
 {
     const bool isOther = std::exchange(m_subject, subject) != subject;
     start(true);
-    if (isOther && m_isReading) {
+    if (isOther && isReading()) {
         m_sheet = {.emptyTitle = tr("Comparing…")};
         Q_EMIT changed();
     }
@@ -37,15 +36,14 @@ void CompareReader::read(const Subject &subject)
 void CompareReader::refresh()
 {
     m_isStale = m_subject.mode != Mode::Bundles;
-    if (m_isStale && !m_isReading && !m_rest.isActive())
+    if (m_isStale && !isReading() && !m_rest.isActive())
         start(false);
 }
 
 void CompareReader::start(bool isAwaited)
 {
     constexpr std::size_t MostAtOnce = 12;
-    *std::exchange(m_isCancelled, std::make_shared<std::atomic<bool>>()) = true;
-    m_isReading = true;
+    m_reading = {};
     m_isStale = false;
     m_rest.stop();
     m_took.start();
@@ -55,9 +53,11 @@ void CompareReader::start(bool isAwaited)
                 {.emptyTitle = tr("Choose two bundles"),
                  .emptyText =
                      tr("See which settings, versions and plugins changed between them. Support packets work too.")});
-        return run([subject = m_subject, isCancelled = m_isCancelled] {
+        const auto isCancelled = std::make_shared<std::atomic<bool>>();
+        run([subject = m_subject, isCancelled] {
             return BundleComparison::ofFiles(subject.before, subject.after, *isCancelled);
         });
+        return m_reading.onCancel([isCancelled] { *isCancelled = true; });
     }
     if (!m_clusters.contains(m_subject.cluster))
         return finish({.emptyTitle = tr("No cluster is open"),
@@ -78,24 +78,18 @@ void CompareReader::readEvents(const QDateTime &now)
         return finish(
             {.emptyTitle = tr("No history is kept"), .emptyText = m_clusters.historyTrouble(m_subject.cluster)});
     const SeriesQuery query{{}, now.addDays(-TimeComparison::Days).toMSecsSinceEpoch(), now.toMSecsSinceEpoch()};
-    series->read(query, this,
-                 [this, isCancelled = m_isCancelled, today = now.toLocalTime().date()](SeriesAnswer &&answer) {
-                     if (!*isCancelled)
-                         run([events = std::move(answer.events), today] { return TimeComparison::of(events, today); });
-                 });
+    m_reading = series->read(query, [this, today = now.toLocalTime().date()](SeriesAnswer &&answer) {
+        run([events = std::move(answer.events), today] { return TimeComparison::of(events, today); });
+    });
 }
 
 void CompareReader::run(std::function<CompareSheet()> work)
 {
-    runInBackground<CompareSheet>(this, std::move(work), [this, isCancelled = m_isCancelled](CompareSheet &&sheet) {
-        if (!*isCancelled)
-            finish(std::move(sheet));
-    });
+    m_reading = runInBackground<CompareSheet>(std::move(work), std::bind_front(&CompareReader::finish, this));
 }
 
 void CompareReader::finish(CompareSheet sheet)
 {
-    m_isReading = false;
     m_rest.start(Milliseconds(std::clamp<qint64>(10 * m_took.elapsed(), 250, 10'000)));
     if (sheet == m_sheet)
         return;

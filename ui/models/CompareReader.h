@@ -6,7 +6,6 @@
 #include "ui/models/OpenClusters.h"
 #include <QElapsedTimer>
 #include <QTimer>
-#include <atomic>
 #include <functional>
 #include <memory>
 
@@ -31,14 +30,13 @@ public:
     };
 
     explicit CompareReader(OpenClusters &clusters);
-    ~CompareReader() override;
 
     /// Drops the work on the previous subject.
     void read(const Subject &subject);
     /// Call when the cluster has changed. The longer a comparison takes, the less often it is repeated.
     void refresh();
     const CompareSheet &sheet() const { return m_sheet; }
-    bool isReading() const { return m_isReading; }
+    bool isReading() const { return m_reading.isRunning(); }
 
 Q_SIGNALS:
     void changed();
@@ -52,10 +50,9 @@ private:
     OpenClusters &m_clusters;
     Subject m_subject;
     CompareSheet m_sheet;
-    std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>();
+    Job m_reading;
     QTimer m_rest;
     QElapsedTimer m_took;
-    bool m_isReading = false;
     bool m_isStale = false;
 };
 

@@ -23,7 +23,7 @@ void IncidentBands::setHistory(ClusterHistory *history)
     m_history = history;
     m_bands.clear();
     m_to = 0;
-    ++m_asked;
+    m_reading = {};
     if (history)
         connect(history, &ClusterHistory::incidentsChanged, this, [this] { m_to = 0; });
 }
@@ -35,10 +35,7 @@ void IncidentBands::cover(qint64 from, qint64 to)
         return;
     m_from = from;
     m_to = to + (to - from);
-    m_history->readIncidents(m_from, m_to, Most, this, [this, asked = ++m_asked](std::vector<Incident> &&stored) {
-        if (asked == m_asked && m_history)
-            take(std::move(stored));
-    });
+    m_reading = m_history->readIncidents(m_from, m_to, Most, std::bind_front(&IncidentBands::take, this));
 }
 
 void IncidentBands::take(std::vector<Incident> stored)

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "history/incidents/Incident.h"
+#include "platform/Job.h"
 #include <QObject>
 #include <QPointer>
 #include <vector>
@@ -44,7 +45,7 @@ private:
     std::vector<IncidentBand> m_bands;
     qint64 m_from = 0; ///< of the time that was read
     qint64 m_to = 0;
-    unsigned m_asked = 0; ///< number of the latest request
+    Job m_reading;
 };
 
 } // namespace rollcall

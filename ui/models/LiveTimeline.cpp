@@ -51,15 +51,15 @@ void LiveTimeline::select(ClusterKey cluster)
     toEnd();
     m_cluster = cluster;
     m_history = cluster.isValid() ? m_live.history(cluster) : nullptr;
-    m_outlineContext = std::make_unique<QObject>();
-    m_isReadingOutline = false;
+    disconnect(m_listening);
+    m_readingOutline = {};
     m_outline = {};
     m_moment = m_shown = m_readTo = m_end = {};
     if (!m_history) {
         Q_EMIT readOn();
         return;
     }
-    connect(&m_history->recorder(), &FlightRecorder::changed, m_outlineContext.get(), [this] { readOutline(); });
+    m_listening = connect(&m_history->recorder(), &FlightRecorder::changed, this, &LiveTimeline::readOutline);
     extendTo(m_history->utc());
     readOutline();
 }
@@ -85,19 +85,18 @@ void LiveTimeline::follow()
 
 void LiveTimeline::readOutline()
 {
-    m_isOutlineOld = std::exchange(m_isReadingOutline, true);
+    m_isOutlineOld = m_readingOutline.isRunning();
     if (m_isOutlineOld)
         return;
     const QDateTime now = m_history->utc();
     // One second more, so that a gap at the start includes the first moment.
-    m_history->recorder().readOutline(now.addSecs(-Lengths.back().count() - 1), now, shortestGap(),
-                                      m_outlineContext.get(), [this](RecordingOutline &&outline) {
-                                          m_isReadingOutline = false;
-                                          m_outline = std::move(outline);
-                                          extendTo(m_history->utc());
-                                          if (m_isOutlineOld)
-                                              readOutline();
-                                      });
+    const QDateTime from = now.addSecs(-Lengths.back().count() - 1);
+    m_readingOutline = m_history->recorder().readOutline(from, now, shortestGap(), [this](RecordingOutline &&outline) {
+        m_outline = std::move(outline);
+        extendTo(m_history->utc());
+        if (m_isOutlineOld)
+            readOutline();
+    });
 }
 
 void LiveTimeline::extendTo(const QDateTime &now)
@@ -123,19 +122,17 @@ void LiveTimeline::seek()
     }
     if (!m_reader)
         m_reader = std::make_unique<MomentReader>(storedhistory::recordingIn(m_history->folder()));
-    m_reader->cancel();
+    m_readingDetails = {};
     m_isPending = true;
-    if (!m_isReadingBoard)
+    if (!m_readingBoard.isRunning())
         readBoard();
 }
 
 /// One request at a time, so that a drag skips moments instead of queueing them.
 void LiveTimeline::readBoard()
 {
-    m_isReadingBoard = true;
-    storedboard::read(*m_history, m_live.state(m_cluster), m_moment, m_reader.get(), [this](ClusterStatePtr board) {
+    m_readingBoard = storedboard::read(*m_history, m_live.state(m_cluster), m_moment, [this](ClusterStatePtr board) {
         const QDateTime moment = board->utc;
-        m_isReadingBoard = false;
         m_stored = m_outline.gapAt(moment) ? storedboard::unknown(*m_live.state(m_cluster), moment) : std::move(board);
         if (moment != m_moment)
             readBoard();
@@ -151,12 +148,12 @@ void LiveTimeline::readBoard()
 
 void LiveTimeline::readDetails()
 {
-    if (!m_reader || m_isReadingBoard)
+    if (!m_reader || m_readingBoard.isRunning())
         return;
     m_isPending = m_outline.gapAt(m_moment) == nullptr;
     if (!m_isPending)
         return;
-    m_reader->read(m_moment, m_target, [this](Result<RecordedMoment> &&read) {
+    m_readingDetails = m_reader->read(m_moment, m_target, [this](Result<RecordedMoment> &&read) {
         m_isPending = false;
         m_fault = read ? QString() : read.error().message;
         if (!read || !read.value().state)
@@ -178,7 +175,8 @@ void LiveTimeline::show(ClusterStatePtr state, const QDateTime &moment)
 void LiveTimeline::returnToPresent()
 {
     m_reader.reset();
-    m_isReadingBoard = m_isPending = false;
+    m_readingBoard = {};
+    m_isPending = false;
     m_stored.reset();
     m_fault.clear();
     m_answers = {};

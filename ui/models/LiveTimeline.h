@@ -69,14 +69,15 @@ private:
     OpenClusters &m_live;
     ClusterKey m_cluster;
     QPointer<ClusterHistory> m_history;
-    std::unique_ptr<QObject> m_outlineContext; ///< replaced to drop the answers about another cluster
-    bool m_isReadingOutline = false;
+    QMetaObject::Connection m_listening;
+    Job m_readingOutline;
     bool m_isOutlineOld = false;
     bool m_wasPaused = false;
 
     // Only while a past moment is selected.
     std::unique_ptr<MomentReader> m_reader;
-    bool m_isReadingBoard = false;
+    Job m_readingBoard;
+    Job m_readingDetails;
     ClusterStatePtr m_stored;
     ClusterStatePtr m_past;
     QString m_fault;           ///< why there are no raw answers

@@ -104,7 +104,7 @@ public:
 
 Q_SIGNALS:
     void opened(rollcall::ClusterKey key);
-    /// Emitted when the cluster is already gone.
+    /// Its key is no longer valid, but nothing that it handed out is destroyed yet.
     void closed(rollcall::ClusterKey key);
     void changed(rollcall::ClusterKey key);
 };

@@ -65,12 +65,6 @@ OpenedBundle::OpenedBundle()
     m_tick.callOnTimeout(this, &OpenedBundle::changed);
 }
 
-OpenedBundle::~OpenedBundle()
-{
-    if (m_progress)
-        m_progress->isCancelled = true;
-}
-
 void OpenedBundle::open(const QStringList &paths)
 {
     close();
@@ -85,9 +79,7 @@ void OpenedBundle::open(const QStringList &paths)
 
 void OpenedBundle::read()
 {
-    m_isBusy = true;
-    runInBackground<Reading>(
-        this,
+    m_reading = runInBackground<Reading>(
         [paths = m_paths, progress = m_progress, known = m_stamp] {
             Reading reading;
             reading.stamp = stampOfFiles(paths);
@@ -107,15 +99,12 @@ void OpenedBundle::read()
                 reading.error = content.error().message;
             return reading;
         },
-        [this, progress = m_progress](Reading &&reading) {
-            if (progress == m_progress)
-                take(std::move(reading));
-        });
+        [this](Reading &&reading) { take(std::move(reading)); });
+    m_reading.onCancel([progress = m_progress] { progress->isCancelled = true; });
 }
 
 void OpenedBundle::take(Reading reading)
 {
-    m_isBusy = false;
     m_tick.stop();
     const bool isFirst = isReading();
     if (isFirst && !reading.content) {
@@ -148,7 +137,7 @@ void OpenedBundle::setFollowing(bool isFollowing)
     m_isFollowing = isFollowing && m_canGrow;
     if (!m_isFollowing)
         m_nextLook.stop();
-    else if (!m_isBusy && !m_nextLook.isActive())
+    else if (!m_reading.isRunning() && !m_nextLook.isActive())
         read();
 }
 
@@ -156,7 +145,8 @@ void OpenedBundle::close()
 {
     if (!m_progress)
         return;
-    std::exchange(m_progress, nullptr)->isCancelled = true;
+    m_reading = {};
+    m_progress.reset();
     m_tick.stop();
     setFollowing(false);
     m_canGrow = false;

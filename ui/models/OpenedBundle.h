@@ -3,6 +3,7 @@
 #pragma once
 
 #include "bundle/findings/Judging.h"
+#include "platform/Job.h"
 #include "ui/models/Headline.h"
 
 #include <QTimer>
@@ -17,7 +18,6 @@ class OpenedBundle final : public QObject
 
 public:
     OpenedBundle();
-    ~OpenedBundle() override;
 
     void open(const QStringList &paths);
     /// Also cancels.
@@ -60,7 +60,7 @@ private:
     std::optional<std::size_t> m_stamp; ///< of the files as they were read
     bool m_canGrow = false;
     bool m_isFollowing = false;
-    bool m_isBusy = false;
+    Job m_reading;
 };
 
 } // namespace rollcall

@@ -6,7 +6,6 @@
 #include "history/samples/SampleStore.h"
 #include "ui/models/Words.h"
 
-#include <QPointer>
 #include <algorithm>
 
 namespace rollcall {
@@ -31,7 +30,7 @@ RecordedCluster::RecordedCluster(const QString &path, Clock &clock, QObject *par
                     m_samples->add(event);
                 m_samples->flush(utc.toMSecsSinceEpoch());
                 // This answer arrives once the samples are written, or could not be.
-                m_samples->read({}, m_reader.get(), [this](SeriesAnswer &&) { m_reader->figuresWritten(); });
+                m_samples->read({}, [this](SeriesAnswer &&) { m_reader->figuresWritten(); }).keepIn(this);
             });
     connect(m_reader.get(), &RecordingReader::previewed, this,
             [this](const RecordedMoment &moment) { arrive(moment, true); });
@@ -53,12 +52,11 @@ RecordedCluster::RecordedCluster(const QString &path, Clock &clock, QObject *par
 
 RecordedCluster::~RecordedCluster() = default;
 
-void RecordedCluster::load(QObject *context, std::function<void(const Result<void> &)> done)
+Job RecordedCluster::load(std::function<void(const Result<void> &)> done)
 {
-    m_reader->open(this, [this, context = QPointer<QObject>(context), done = std::move(done)](auto &&outline) {
+    return m_reader->open([this, done = std::move(done)](auto &&outline) {
         if (!outline) {
-            if (context)
-                done(outline.error());
+            done(outline.error());
             return;
         }
         m_outline = std::forward<decltype(outline)>(outline).value();
@@ -67,8 +65,7 @@ void RecordedCluster::load(QObject *context, std::function<void(const Result<voi
         m_end = m_outline.end;
         m_isOpen = true;
         Q_EMIT opened(TheOne);
-        if (context)
-            done(Result<void>());
+        done(Result<void>());
     });
 }
 

@@ -23,8 +23,8 @@ public:
     ~RecordedCluster() override;
 
     /// Call this first, and only once. `done` gets an error that can be shown to the user; on success the cluster is
-    /// open at its first complete state. `done` is not called once `context` is gone.
-    void load(QObject *context, std::function<void(const Result<void> &)> done);
+    /// open at its first complete state.
+    Job load(std::function<void(const Result<void> &)> done);
     /// The path of the recording.
     const QString &file() const { return m_path; }
 

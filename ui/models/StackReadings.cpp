@@ -48,17 +48,14 @@ QString placeKeyOf(const QJsonObject &place)
 
 StackReadings::StackReadings(const OpenClusters &shown, const OpenClusters &live) : m_shown(shown), m_live(live)
 {
-    connect(&live, &OpenClusters::closed, this, [this](ClusterKey key) {
-        if (key == m_cluster)
-            setCluster({});
-    });
+    m_cluster.onClosed(this, [this] { setCluster({}); });
 }
 
 StackReadings::~StackReadings() = default;
 
 void StackReadings::setCluster(ClusterKey cluster)
 {
-    if (std::exchange(m_cluster, cluster) == cluster)
+    if (!m_cluster.set(cluster))
         return;
     m_fetch.reset();
     m_readings.clear();
@@ -106,7 +103,7 @@ QString StackReadings::peerOf(const TargetState &node) const
 
 void StackReadings::read(const TargetState &node)
 {
-    if (m_fetch || !m_live.contains(m_cluster))
+    if (m_fetch || !m_cluster.isOpen())
         return;
     const QString name = node.settings.name;
     if (const Milliseconds rest = restOfPause(name); rest.count() > 0) {

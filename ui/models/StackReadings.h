@@ -3,7 +3,7 @@
 #pragma once
 
 #include "stacks/StackDump.h"
-#include "ui/models/OpenClusters.h"
+#include "ui/models/ClusterHandle.h"
 #include <QJsonObject>
 #include <map>
 #include <memory>
@@ -48,7 +48,7 @@ private:
 
     const OpenClusters &m_shown;
     const OpenClusters &m_live;
-    ClusterKey m_cluster;
+    ClusterHandle m_cluster{m_live};
     std::map<QString, Reading> m_readings; ///< by node
     std::unique_ptr<DumpFetch> m_fetch;
 };

@@ -24,14 +24,12 @@ void StoredTrends::read(ClusterKey key)
         query.keys.push_back({target->settings.seriesName(), figures::Goroutines});
         query.keys.push_back({target->settings.seriesName(), figures::Threads});
     }
-    source->read(std::move(query), this,
-                 [this, key, at = state->at](SeriesAnswer &&answer) { take(key, at, std::move(answer)); });
+    m_reading[key] = source->read(
+        std::move(query), [this, key, at = state->at](SeriesAnswer &&answer) { take(key, at, std::move(answer)); });
 }
 
 void StoredTrends::take(ClusterKey key, TimePoint readAt, SeriesAnswer &&answer)
 {
-    if (!m_clusters.contains(key))
-        return;
     Kept kept{.lines = {}, .readAt = readAt};
     // Goroutines come first, so they take precedence over threads.
     for (SeriesLine &line : answer.lines) {
@@ -47,6 +45,7 @@ void StoredTrends::take(ClusterKey key, TimePoint readAt, SeriesAnswer &&answer)
 
 void StoredTrends::forget(ClusterKey key)
 {
+    m_reading.erase(key);
     m_kept.erase(key);
 }
 

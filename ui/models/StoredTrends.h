@@ -49,6 +49,7 @@ private:
 
     const OpenClusters &m_clusters;
     std::map<ClusterKey, Kept> m_kept;
+    std::map<ClusterKey, Job> m_reading;
 };
 
 } // namespace rollcall

@@ -67,12 +67,12 @@ TrendsModel::TrendsModel(OpenClusters &clusters, QObject *parent)
     : QObject(parent), m_clusters(clusters), m_span(spans()[1])
 {
     connect(&m_bands, &IncidentBands::changed, this, &TrendsModel::changed);
-    connect(&clusters, &OpenClusters::closed, this, [this] { setCluster(m_cluster); });
+    m_cluster.onClosed(this, [this] { setCluster({}); });
 }
 
 qint64 TrendsModel::utcNow() const
 {
-    if (!m_cluster.isValid() || !m_clusters.contains(m_cluster))
+    if (!m_cluster.isOpen())
         return m_range.to;
     // The snapshot may be old. The engine's clock gives its age.
     const ClusterStatePtr state = m_clusters.state(m_cluster);
@@ -82,22 +82,18 @@ qint64 TrendsModel::utcNow() const
 
 void TrendsModel::setCluster(ClusterKey cluster)
 {
-    if (cluster.isValid() && !m_clusters.contains(cluster))
-        cluster = {};
-    SeriesSource *source = cluster.isValid() ? m_clusters.series(cluster) : nullptr;
-    if (cluster == m_cluster && source == m_source) {
+    const bool isOther = m_cluster.set(cluster);
+    SeriesSource *source = m_cluster.isOpen() ? m_clusters.series(cluster) : nullptr;
+    if (!isOther && source == m_source) {
         refresh();
         return;
     }
-    const bool isOther = cluster != m_cluster;
     if (m_source)
         m_source->disconnect(this);
-    m_cluster = cluster;
     m_source = source;
     m_sourceSince = utcNow();
-    ++m_generation;
-    ++m_catalogueGeneration;
-    m_isReading = false;
+    m_reading = {};
+    m_readingCatalogue = {};
     m_wasRead = false;
     m_lines.clear();
     m_events.clear();
@@ -133,7 +129,7 @@ void TrendsModel::setCluster(ClusterKey cluster)
 void TrendsModel::refresh()
 {
     QStringList targets;
-    if (m_cluster.isValid() && m_clusters.contains(m_cluster)) {
+    if (m_cluster.isOpen()) {
         for (const TargetStatePtr &target : m_clusters.state(m_cluster)->targets)
             targets << target->settings.seriesName();
     }
@@ -154,7 +150,7 @@ TrendRange TrendsModel::latest(qint64 span) const
 
 void TrendsModel::tick()
 {
-    if (!m_follows || !m_cluster.isValid())
+    if (!m_follows || !m_cluster.isOpen())
         return;
     const qint64 now = utcNow();
     // Shifts of less than a pixel are invisible.
@@ -165,7 +161,7 @@ void TrendsModel::tick()
 
 TrendsModel::Stage TrendsModel::stage() const
 {
-    if (!m_cluster.isValid())
+    if (!m_cluster.isOpen())
         return Stage::NoCluster;
     if (!m_source)
         return Stage::NoStore;
@@ -176,7 +172,7 @@ TrendsModel::Stage TrendsModel::stage() const
 
 QString TrendsModel::trouble() const
 {
-    return m_cluster.isValid() && m_clusters.contains(m_cluster) ? m_clusters.historyTrouble(m_cluster) : QString();
+    return m_cluster.isOpen() ? m_clusters.historyTrouble(m_cluster) : QString();
 }
 
 bool TrendsModel::isVisible(const QString &target) const
@@ -187,7 +183,7 @@ bool TrendsModel::isVisible(const QString &target) const
 QStringList TrendsModel::sickTargets() const
 {
     QStringList sick;
-    if (!m_follows || !m_clusters.contains(m_cluster))
+    if (!m_follows || !m_cluster.isOpen())
         return sick;
     const ClusterStatePtr state = stableOf(m_clusters.state(m_cluster));
     for (const TargetStatePtr &target : state->targets) {
@@ -371,11 +367,7 @@ void TrendsModel::readCatalogue()
     if (!m_source)
         return;
     m_catalogueAt = utcNow();
-    const int generation = ++m_catalogueGeneration;
-    m_source->catalogue(this, [this, generation](std::vector<SeriesInfo> &&catalogue) {
-        if (generation == m_catalogueGeneration)
-            takeCatalogue(std::move(catalogue));
-    });
+    m_readingCatalogue = m_source->catalogue(std::bind_front(&TrendsModel::takeCatalogue, this));
 }
 
 void TrendsModel::takeCatalogue(std::vector<SeriesInfo> &&catalogue)
@@ -411,7 +403,7 @@ void TrendsModel::grown()
         readCatalogue();
     else if (m_isGlance)
         return;
-    else if (m_isReading)
+    else if (m_reading.isRunning())
         m_isStale = true;
     else if (m_range.to >= m_catalogueAt - Minute)
         read();
@@ -429,8 +421,6 @@ void TrendsModel::read()
     m_lines.removeIf([this](const auto &kept) {
         return std::ranges::none_of(m_due, [&kept](const TrendChart &chart) { return chart.id == kept.key(); });
     });
-    ++m_generation;
-    m_isReading = true;
     m_isStale = false;
     m_bands.cover(m_range.from, m_range.to);
     readNext();
@@ -453,16 +443,13 @@ void TrendsModel::readNext()
         if (metric && !chart.whole.isEmpty())
             query.keys.push_back({target, chart.whole});
     }
-    m_source->read(std::move(query), this, [this, chart, generation = m_generation](SeriesAnswer &&answer) {
-        if (generation != m_generation)
-            return;
+    m_reading = m_source->read(std::move(query), [this, chart](SeriesAnswer &&answer) {
         m_events = std::move(answer.events);
         m_lines[chart.id] = chart.whole.isEmpty() ? std::move(answer.lines) : sharesOfPairs(answer.lines);
         if (m_isGlance && hasPoints(m_lines[chart.id]))
             m_due.clear();
-        m_isReading = !m_due.empty();
-        m_wasRead = m_wasRead || !m_isReading;
-        if (m_isReading)
+        m_wasRead = m_wasRead || m_due.empty();
+        if (!m_due.empty())
             readNext();
         else if (m_isStale)
             read();
@@ -563,7 +550,7 @@ QString TrendsModel::readOut(qint64 at) const
 
 std::optional<int> TrendsModel::threshold() const
 {
-    if (!m_cluster.isValid() || !m_clusters.contains(m_cluster))
+    if (!m_cluster.isOpen())
         return std::nullopt;
     const ClusterStatePtr state = m_clusters.state(m_cluster);
     std::optional<int> lowest = state->file->rules.goroutineThreshold;
@@ -580,7 +567,7 @@ std::optional<int> TrendsModel::threshold() const
 std::vector<TrendForecast> TrendsModel::forecasts() const
 {
     std::vector<TrendForecast> forecasts;
-    if (!m_follows || !m_clusters.contains(m_cluster))
+    if (!m_follows || !m_cluster.isOpen())
         return forecasts;
     const ClusterStatePtr state = m_clusters.state(m_cluster);
     for (const TargetStatePtr &target : state->targets) {

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/models/ClusterHandle.h"
 #include "ui/models/IncidentBands.h"
-#include "ui/models/OpenClusters.h"
 #include "ui/models/TrendCharts.h"
 
 #include <QHash>
@@ -155,7 +155,7 @@ private:
     std::optional<QString> metricOf(const TrendChart &chart, const QString &target) const;
 
     OpenClusters &m_clusters;
-    ClusterKey m_cluster;
+    ClusterHandle m_cluster{m_clusters};
     QPointer<SeriesSource> m_source;
     QStringList m_targets;
     QSet<QString> m_hidden;
@@ -187,9 +187,8 @@ private:
     QHash<QString, std::vector<SeriesLine>> m_lines; ///< data of the visible charts, keyed by chart
     std::vector<HistoryEvent> m_events;
     std::vector<TrendChart> m_due; ///< charts still to read since the last read(), in reverse order
-    int m_generation = 0;
-    int m_catalogueGeneration = 0;
-    bool m_isReading = false;
+    Job m_reading;
+    Job m_readingCatalogue;
     bool m_wasRead = false;
     bool m_isStale = false;
     bool m_isGlance = false;

@@ -21,7 +21,7 @@ WatchedClusters::WatchedClusters(Watches &watches, QObject *parent) : OpenCluste
         const ClusterKey gone = keyAt(index);
         m_keys.erase(m_keys.begin() + index);
         m_unseen.erase(gone);
-        m_alerts.erase(gone);
+        const auto sender = m_alerts.extract(gone); // lives until everybody was told
         Q_EMIT closed(gone);
     });
     connect(&watches, &Watches::changed, this, [this](int index) {
@@ -82,16 +82,17 @@ void WatchedClusters::findLastContacts(ClusterKey key)
     names.removeIf([&known](const QString &name) { return known.contains(name); });
     for (const QString &name : std::as_const(names))
         known.try_emplace(name);
-    storedboard::readLastContacts(history(key)->series(), names, state->utc, this,
-                                  [this, key](const storedboard::LastContacts &found) {
-                                      const auto unseen = m_unseen.find(key);
-                                      if (found.empty() || unseen == m_unseen.end())
-                                          return;
-                                      for (const auto &[name, utc] : found)
-                                          unseen->second.contacts[name] = utc;
-                                      unseen->second.source.reset();
-                                      Q_EMIT changed(key);
-                                  });
+    if (names.isEmpty())
+        return;
+    const auto take = [this, key](const storedboard::LastContacts &found) {
+        if (found.empty())
+            return;
+        for (const auto &[name, utc] : found)
+            m_unseen[key].contacts[name] = utc;
+        m_unseen[key].source.reset();
+        Q_EMIT changed(key);
+    };
+    m_unseen[key].searches.push_back(storedboard::readLastContacts(history(key)->series(), names, state->utc, take));
 }
 
 QString WatchedClusters::path(ClusterKey key) const

@@ -58,6 +58,7 @@ private:
         storedboard::LastContacts contacts; ///< an invalid time: not found, or not yet
         ClusterStatePtr source;
         ClusterStatePtr completed; ///< `source` with the contacts
+        std::vector<Job> searches;
     };
 
     void startAlerts(ClusterKey key);

@@ -74,7 +74,7 @@ void NodeProblemsCard::setTarget(ClusterKey cluster, const ClusterStatePtr &stat
 {
     const QScopedValueRollback updating(m_isUpdating, true);
     const bool hadChoice = hasChoice();
-    m_cluster = cluster;
+    m_cluster.set(cluster);
     m_target = state->targets[target.index()];
     m_findings = causesFirst(*state->file, state->target(target).findings);
     m_texts.setTarget(*state, state->target(target));
@@ -118,7 +118,7 @@ const Finding *NodeProblemsCard::selected() const
 void NodeProblemsCard::showSelected()
 {
     const Finding *finding = selected();
-    if (!finding || !m_clusters.contains(m_cluster))
+    if (!finding || !m_cluster.isOpen())
         return;
     const QStringList &cells = m_texts.row(selectedRow()).cells;
     setCaption(tr("since %1").arg(cells[FindingsModel::Since]));

@@ -38,7 +38,7 @@ private:
     void showSelected();
 
     const OpenClusters &m_clusters;
-    ClusterKey m_cluster;
+    ClusterHandle m_cluster{m_clusters};
     TargetStatePtr m_target;
     std::vector<const Finding *> m_findings; ///< of m_target
     FindingsModel m_texts;

@@ -171,12 +171,12 @@ QLayout *IncidentsPage::makeToolbar()
 
 ClusterHistory *IncidentsPage::history() const
 {
-    return m_cluster.isValid() && m_clusters.contains(m_cluster) ? m_clusters.history(m_cluster) : nullptr;
+    return m_cluster.history();
 }
 
 void IncidentsPage::showCluster(ClusterKey cluster)
 {
-    if (std::exchange(m_cluster, cluster) != cluster) {
+    if (m_cluster.set(cluster)) {
         // Until the store answers, the page neither lists another cluster's past nor says that there is none.
         showIncidents({});
         m_changes->clear();
@@ -277,7 +277,7 @@ void IncidentsPage::read()
     ClusterHistory *of = history();
     if (showsChanges())
         m_changes->showChanges(of, m_span->currentData().toLongLong());
-    const unsigned asked = ++m_asked;
+    m_reading = {};
     if (!of) {
         showIncidents({});
         return;
@@ -290,19 +290,15 @@ void IncidentsPage::read()
     }
     // No upper limit, because incidents may have later times from before the clock was set back.
     const qint64 from = span < 0 ? 0 : of->utc().toMSecsSinceEpoch() - span;
-    of->readIncidents(from, std::numeric_limits<qint64>::max(), MostShown, this,
-                      [this, asked, cluster = m_cluster](std::vector<Incident> &&stored) {
-                          if (asked != m_asked || cluster != m_cluster)
-                              return;
-                          // Open incidents are known here, even if nothing can be stored.
-                          if (const ClusterHistory *source = history()) {
-                              for (const Incident &open : source->openIncidents()) {
-                                  std::erase_if(stored, [&](const Incident &other) { return other.id == open.id; });
-                                  stored.push_back(open);
-                              }
-                          }
-                          showIncidents(std::move(stored));
-                      });
+    const auto take = [this, of](std::vector<Incident> &&stored) {
+        // Open incidents are known here, even if nothing can be stored.
+        for (const Incident &open : of->openIncidents()) {
+            std::erase_if(stored, [&](const Incident &other) { return other.id == open.id; });
+            stored.push_back(open);
+        }
+        showIncidents(std::move(stored));
+    };
+    m_reading = of->readIncidents(from, std::numeric_limits<qint64>::max(), MostShown, take);
 }
 
 void IncidentsPage::showIncidents(std::vector<Incident> incidents)
@@ -317,8 +313,8 @@ void IncidentsPage::showIncidents(std::vector<Incident> incidents)
     m_empty->setVisible(isEmpty);
     m_empty->setTexts(
         of ? tr("No incidents") : QString(),
-        !m_cluster.isValid() ? tr("No cluster is open. Incidents of its nodes would be listed here.")
-        : !of                ? tr("No history is kept for this cluster.")
+        !m_cluster.isOpen() ? tr("No cluster is open. Incidents of its nodes would be listed here.")
+        : !of               ? tr("No history is kept for this cluster.")
         : m_span->currentData().toLongLong() == 0
             ? tr("Nothing is wrong now. Choose a longer span to see earlier incidents.")
             : tr("A finding becomes an incident when it lasts. Choose a longer span to see earlier ones."));
@@ -475,8 +471,8 @@ void IncidentsPage::editMaintenance()
         names.append(target->settings.name);
     auto *dialog = new MaintenanceDialog(m_theme, names, of->maintenance(), of->utc(), this);
     connect(dialog, &MaintenanceDialog::changed, this,
-            [this, cluster = m_cluster](const std::vector<MaintenanceWindow> &windows) {
-                if (ClusterHistory *now = m_clusters.contains(cluster) ? m_clusters.history(cluster) : nullptr)
+            [cluster = m_cluster](const std::vector<MaintenanceWindow> &windows) {
+                if (ClusterHistory *now = cluster.history())
                     now->setMaintenance(windows);
             });
     dialog->open();

@@ -34,7 +34,6 @@ public:
     QString keywords() const override { return tr("what happened, alerts, outages, history, log, acknowledge"); }
     Badge badge(const std::vector<ClusterKey> &clusters) const override;
     void reveal(const Link &link) override;
-    ClusterKey cluster() const override { return m_cluster; }
     void showCluster(ClusterKey cluster) override;
     void entered() override;
     void tick() override;
@@ -71,7 +70,6 @@ private:
     /// Puts list and story side by side, if there is room.
     void arrange();
 
-    ClusterKey m_cluster;
     QMetaObject::Connection m_listening;
     QMetaObject::Connection m_listeningMaintenance;
     QMetaObject::Connection m_listeningChanges;
@@ -79,7 +77,7 @@ private:
     IncidentsModel m_model;
     qint64 m_wanted = 0;
     bool m_wantsFocus = false; ///< focus the table as soon as it has content
-    unsigned m_asked = 0;      ///< number of the latest request
+    Job m_reading;
 
     QBoxLayout *m_halves = nullptr;
     QBoxLayout *m_head = nullptr; ///< of the story

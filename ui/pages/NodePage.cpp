@@ -216,7 +216,7 @@ void NodePage::arrange()
 
 bool NodePage::isThere() const
 {
-    if (!m_cluster.isValid() || !m_clusters.contains(m_cluster))
+    if (!m_cluster.isOpen())
         return false;
     const ClusterStatePtr state = m_clusters.state(m_cluster);
     return m_target.index() < state->targets.size() && state->target(m_target).settings.name == m_targetName;
@@ -229,7 +229,7 @@ QString NodePage::title() const
 
 void NodePage::showCluster(ClusterKey cluster)
 {
-    m_cluster = cluster;
+    m_cluster.set(cluster);
     m_target = {};
 }
 
@@ -293,7 +293,7 @@ void NodePage::tick()
 
 void NodePage::refresh()
 {
-    if (!m_clusters.contains(m_cluster))
+    if (!m_cluster.isOpen())
         return;
     const ClusterStatePtr state = m_clusters.state(m_cluster);
     const auto named = std::ranges::find_if(

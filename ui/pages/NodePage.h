@@ -31,7 +31,6 @@ public:
 
     QString id() const override { return QStringLiteral("node"); }
     QString title() const override;
-    ClusterKey cluster() const override { return m_cluster; }
     TargetId target() const override { return m_target; }
     QString subject() const override { return m_targetName; }
     void tick() override;
@@ -75,7 +74,6 @@ private:
     const ShownAnswer *selectedAnswer() const;
     bool isThere() const;
 
-    ClusterKey m_cluster;
     TargetId m_target;
     QString m_targetName;
     ProbeTableModel m_probes;

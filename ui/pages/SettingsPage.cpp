@@ -238,7 +238,7 @@ void SettingsPage::showRetention()
 {
     if (!m_retentionHint)
         return;
-    m_file = m_clusters.contains(m_cluster) ? m_clusters.state(m_cluster)->file : nullptr;
+    m_file = m_cluster.isOpen() ? m_clusters.state(m_cluster)->file : nullptr;
     m_retentionHint->setText(
         m_file
             ? tr("How long the history of %1 is kept. Saved in its cluster file.").arg(Wording::plain(m_file->name, 60))
@@ -273,8 +273,7 @@ void SettingsPage::changeRetention(std::size_t tier)
         return;
     showRetention(); // the old values, until the cluster has the new ones
     const auto apply = [this, cluster = m_cluster, wanted] {
-        const Result<void> done =
-            m_clusters.contains(cluster) ? m_clusters.setRetention(cluster, wanted) : Result<void>();
+        const Result<void> done = cluster.isOpen() ? m_clusters.setRetention(cluster, wanted) : Result<void>();
         if (!done)
             m_prompts.showError(this, tr("The retention was not changed"), done.error().message, {});
     };
@@ -307,7 +306,7 @@ void SettingsPage::filter()
 
 void SettingsPage::showCluster(ClusterKey cluster)
 {
-    m_cluster = cluster;
+    m_cluster.set(cluster);
     if (!m_search)
         build();
     if (m_channels)

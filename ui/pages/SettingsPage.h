@@ -39,7 +39,6 @@ public:
     QString id() const override { return QStringLiteral("settings"); }
     QString title() const override { return tr("Settings"); }
     QString keywords() const override { return tr("preferences, options, configure"); }
-    ClusterKey cluster() const override { return m_cluster; }
     void showCluster(ClusterKey cluster) override;
     void entered() override;
     void reveal(const Link &link) override;
@@ -60,7 +59,6 @@ private:
     void changeRetention(std::size_t tier);
     void filter();
 
-    ClusterKey m_cluster;
     std::shared_ptr<const ClusterFile> m_file; ///< whose retention is shown; null: no cluster is open
     std::vector<Section> m_sections;
     QLineEdit *m_search = nullptr;

@@ -42,6 +42,8 @@ void HistoryPanel::refresh(ClusterKey cluster)
     const bool isOther = std::exchange(m_until, until) != until || history != m_history;
     if (history != m_history || !history) {
         m_history = history;
+        m_readingStates = {};
+        m_readingEvents = {};
         m_states->setLines(
             {{CardLine::Kind::Note, tr("Problems and changes appear here while the cluster is watched.")}});
         m_events->setLines({});
@@ -84,9 +86,9 @@ void HistoryPanel::readStates()
 {
     constexpr int MostRead = 30;
     constexpr std::size_t MostShown = 8;
-    m_history->recorder().readChanges(
-        0, m_until, MostRead, this, [this, asked = m_history](std::vector<StateChange> &&changes) {
-            if (!asked || asked != m_history || changes.empty())
+    m_readingStates =
+        m_history->recorder().readChanges(0, m_until, MostRead, [this](std::vector<StateChange> &&changes) {
+            if (changes.empty())
                 return;
             const QDateTime now = m_history->utc();
             CardLines lines;
@@ -112,9 +114,7 @@ void HistoryPanel::readEvents()
 {
     const qint64 to = std::min(m_until, m_history->utc().toMSecsSinceEpoch());
     const qint64 from = to - Milliseconds(std::chrono::days(1)).count();
-    m_history->series().read({{}, from, to}, this, [this, asked = m_history](SeriesAnswer &&answer) {
-        if (!asked || asked != m_history)
-            return;
+    m_readingEvents = m_history->series().read({{}, from, to}, [this](SeriesAnswer &&answer) {
         constexpr std::ptrdiff_t MostGrouped = 200;
         std::vector<HistoryEvent> &events = answer.events;
         std::erase_if(events, [](const HistoryEvent &event) { return changeText(event, u""_s, {}).isEmpty(); });

@@ -34,6 +34,8 @@ private:
     CardLinesView *m_states;
     CardLinesView *m_events;
     CardLinesView *m_membership;
+    Job m_readingStates;
+    Job m_readingEvents;
 };
 
 } // namespace rollcall

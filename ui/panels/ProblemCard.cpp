@@ -78,7 +78,7 @@ void ProblemCard::addButtons()
     });
     connect(m_acknowledge, &QPushButton::clicked, this, [this] {
         if (const std::optional<Incident> open = incident())
-            AcknowledgeDialog::ask(m_theme, *m_clusters.history(m_cluster), *open, window());
+            AcknowledgeDialog::ask(m_theme, *m_cluster.history(), *open, window());
     });
     connect(m_bundle, &QPushButton::clicked, this,
             [this] { Q_EMIT wanted({.page = u"bundle"_s, .search = u"new"_s}); });
@@ -97,7 +97,7 @@ std::optional<Code> ProblemCard::cause() const
 
 std::optional<Incident> ProblemCard::incident() const
 {
-    const ClusterHistory *history = m_clusters.history(m_cluster);
+    const ClusterHistory *history = m_cluster.history();
     if (!history || !m_problem || m_clusters.isRecorded())
         return std::nullopt;
     const ClusterStatePtr state = stableOf(m_clusters.state(m_cluster));
@@ -120,7 +120,7 @@ void ProblemCard::refresh(ClusterKey cluster)
     const ClusterStatePtr state = stableOf(m_clusters.state(cluster));
     if (state != m_shown.lock() || width() != m_shownWidth || cluster != m_cluster) {
         const QString before = m_problem ? m_problem->id : QString();
-        m_cluster = cluster;
+        m_cluster.set(cluster);
         m_shown = state;
         m_shownWidth = width();
         m_diagnosis = diagnosisOf(*state);

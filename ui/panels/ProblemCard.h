@@ -4,6 +4,7 @@
 
 #include "diagnosis/Diagnosis.h"
 #include "ui/models/BeliefModel.h"
+#include "ui/models/ClusterHandle.h"
 #include "ui/panels/Panel.h"
 
 namespace rollcall {
@@ -47,7 +48,7 @@ private:
     std::optional<Incident> incident() const;
     int innerWidth() const;
 
-    ClusterKey m_cluster;
+    ClusterHandle m_cluster{m_clusters};
     std::weak_ptr<const ClusterState> m_shown;
     int m_shownWidth = 0;
     DiagnosisPtr m_diagnosis;

@@ -106,7 +106,7 @@ bool StacksView::isOffered(const TargetStatePtr &target)
 
 TargetStatePtr StacksView::shownNode() const
 {
-    if (!m_clusters.contains(m_cluster))
+    if (!m_cluster.isOpen())
         return nullptr;
     const ClusterStatePtr state = m_clusters.state(m_cluster);
     const auto best = std::ranges::max_element(state->targets, {}, [this](const TargetStatePtr &each) {
@@ -118,14 +118,14 @@ TargetStatePtr StacksView::shownNode() const
 
 void StacksView::choose(TargetId target)
 {
-    if (m_clusters.contains(m_cluster) && target.index() < m_clusters.state(m_cluster)->targets.size())
+    if (m_cluster.isOpen() && target.index() < m_clusters.state(m_cluster)->targets.size())
         m_chosen = m_clusters.state(m_cluster)->target(target).settings.name;
     refresh(m_cluster);
 }
 
 void StacksView::refresh(ClusterKey cluster)
 {
-    if (std::exchange(m_cluster, cluster) != cluster) {
+    if (m_cluster.set(cluster)) {
         m_chosen.clear();
         m_status->hide();
     }

@@ -46,7 +46,7 @@ private:
 
     const OpenClusters &m_clusters;
     const Theme &m_theme;
-    ClusterKey m_cluster;
+    ClusterHandle m_cluster{m_clusters};
     StackReadings m_readings;
     StackGroupsModel m_model;
     QStringList m_names; ///< of the nodes that are offered

@@ -65,21 +65,13 @@ TrendsPage::TrendsPage(const PageContext &context, QWidget *parent) : Page(conte
         if (key == m_cluster && isVisible())
             refresh();
     });
-    // Runs even while another page is shown, because the model must not keep the history of a closed cluster.
     for (const auto signal : {&OpenClusters::opened, &OpenClusters::closed})
         connect(&m_clusters, signal, this, [this] {
             if (isVisible())
                 refresh();
-            else if (!m_clusters.contains(m_cluster))
-                m_model.setCluster({});
         });
     connect(&m_theme, &Theme::changed, this, &TrendsPage::restyle);
     restyle();
-}
-
-void TrendsPage::showCluster(ClusterKey cluster)
-{
-    m_cluster = cluster;
 }
 
 void TrendsPage::entered()
@@ -119,10 +111,10 @@ void TrendsPage::tick()
 void TrendsPage::refresh()
 {
     const std::vector<ClusterKey> keys = m_clusters.keys();
-    if (!m_clusters.contains(m_cluster))
-        m_cluster = keys.empty() ? ClusterKey{} : keys.front();
+    if (!m_cluster.isOpen())
+        m_cluster.set(keys.empty() ? ClusterKey{} : keys.front());
     const bool hasStacks =
-        m_cluster.isValid() && std::ranges::any_of(m_clusters.state(m_cluster)->targets, StacksView::isOffered);
+        m_cluster.isOpen() && std::ranges::any_of(m_clusters.state(m_cluster)->targets, StacksView::isOffered);
     m_tools->views().setVisible(hasStacks || showsStacks());
     if (showsStacks())
         m_stacks->refresh(m_cluster);
@@ -155,7 +147,7 @@ void TrendsPage::showStage()
     const TrendsModel::Stage stage = m_model.stage();
     const bool hasData = stage == TrendsModel::Stage::Data;
     QStringList notices;
-    if (m_cluster.isValid() && m_clusters.contains(m_cluster)) {
+    if (m_cluster.isOpen()) {
         if (!m_clusters.notice(m_cluster).isEmpty())
             notices << m_clusters.notice(m_cluster);
         if (hasData && !m_model.trouble().isEmpty())
@@ -302,11 +294,11 @@ void TrendsPage::moveCrosshair(int columns)
 
 void TrendsPage::askThreshold(int threshold)
 {
-    if (!m_clusters.contains(m_cluster) || threshold < 1 || threshold == m_model.threshold())
+    if (!m_cluster.isOpen() || threshold < 1 || threshold == m_model.threshold())
         return;
-    const ClusterKey cluster = m_cluster;
+    const ClusterHandle cluster = m_cluster;
     const auto set = [this, cluster, threshold] {
-        if (!m_clusters.contains(cluster))
+        if (!cluster.isOpen())
             return;
         const Result<void> done = m_clusters.setGoroutineThreshold(cluster, threshold);
         if (!done)
@@ -398,7 +390,7 @@ void TrendsPage::writeExport(Format format, const QString &path)
     } else if (format == Format::Png) {
         m_grid->writePng(buffer);
     } else {
-        const QString name = m_clusters.contains(m_cluster) ? m_clusters.state(m_cluster)->file->name : QString();
+        const QString name = m_cluster.isOpen() ? m_clusters.state(m_cluster)->file->name : QString();
         m_grid->writeSvg(buffer, tr("Trends – %1").arg(Wording::plain(name, 60)));
     }
     if (const Result<void> saved = saveFile(path, bytes); !saved) {

@@ -34,8 +34,6 @@ public:
     }
     Badge badge(const std::vector<ClusterKey> &clusters) const override;
     void reveal(const Link &link) override;
-    ClusterKey cluster() const override { return m_cluster; }
-    void showCluster(ClusterKey cluster) override;
     QString subject() const override { return showsStacks() ? QStringLiteral("goroutines") : QString(); }
     void entered() override;
     void tick() override;
@@ -77,7 +75,6 @@ private:
     void askExport(Format format);
     void writeExport(Format format, const QString &path);
 
-    ClusterKey m_cluster;
     TrendsModel m_model;
     std::optional<qint64> m_moment; ///< of the time strip; absent: the present
 

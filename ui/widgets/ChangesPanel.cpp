@@ -55,7 +55,8 @@ ChangesPanel::ChangesPanel(const Theme &theme, QWidget *parent) : QWidget(parent
 
 void ChangesPanel::clear()
 {
-    ++m_asked;
+    m_readingChanges = {};
+    m_readingSpan = {};
     take({}, {});
     showGone({});
     m_empty->clear();
@@ -63,7 +64,6 @@ void ChangesPanel::clear()
 
 void ChangesPanel::showChanges(ClusterHistory *history, qint64 span)
 {
-    const unsigned asked = ++m_asked;
     if (!history) {
         clear();
         m_empty->setText(tr("No history is kept for this cluster."));
@@ -72,15 +72,10 @@ void ChangesPanel::showChanges(ClusterHistory *history, qint64 span)
     const QDateTime now = history->utc();
     const qint64 from = span > 0 ? now.toMSecsSinceEpoch() - span : 0;
     // No upper limit, because there may be later times from before the clock was set back.
-    history->recorder().readChanges(from, std::numeric_limits<qint64>::max(), span == 0 ? 1 : MostShown, this,
-                                    [this, asked, now](std::vector<StateChange> &&changes) {
-                                        if (asked == m_asked)
-                                            take(std::move(changes), now);
-                                    });
-    history->recorder().readSpan(this, [this, asked](RecordedSpan &&recorded) {
-        if (asked == m_asked)
-            showGone(recorded.changesGoneTo);
-    });
+    m_readingChanges = history->recorder().readChanges(
+        from, std::numeric_limits<qint64>::max(), span == 0 ? 1 : MostShown,
+        [this, now](std::vector<StateChange> &&changes) { take(std::move(changes), now); });
+    m_readingSpan = history->recorder().readSpan([this](RecordedSpan &&recorded) { showGone(recorded.changesGoneTo); });
 }
 
 void ChangesPanel::showGone(const QDateTime &goneTo)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "platform/Job.h"
 #include "ui/models/ChangesModel.h"
 #include "ui/theme/Theme.h"
 
@@ -45,7 +46,8 @@ private:
     const Theme &m_theme;
     ChangesModel m_model;
     QDateTime m_now;
-    unsigned m_asked = 0; ///< number of the latest request
+    Job m_readingChanges;
+    Job m_readingSpan;
     TextTableView *m_table = nullptr;
     QLabel *m_empty = nullptr;
     QLabel *m_gone = nullptr;

@@ -36,7 +36,7 @@ void StepList::setSteps(ClusterKey cluster, const std::vector<Step> &steps, cons
     if (steps == m_steps && asked == m_file && since == m_since)
         return;
     m_steps = steps;
-    m_cluster = cluster;
+    m_cluster.set(cluster);
     m_file = asked;
     m_since = since;
     while (QLayoutItem *item = m_layout->takeAt(0)) {
@@ -150,7 +150,7 @@ void StepList::offerRun(QVBoxLayout &layout, const Step &step)
     layout.addWidget(output);
     const auto run = [this, button, output, listed = *reading] {
         // The steps may have changed while the user was asked.
-        if (!button || !m_context.live.contains(m_cluster))
+        if (!button || !m_cluster.isOpen())
             return;
         output->setOutput(tr("Asking…"));
         output->show();

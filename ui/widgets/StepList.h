@@ -38,7 +38,7 @@ private:
 
     PageContext m_context;
     const Theme &m_theme;
-    ClusterKey m_cluster;
+    ClusterHandle m_cluster{m_context.live};
     std::shared_ptr<const ClusterFile> m_file; ///< whose hosts may be asked; null: none
     QDateTime m_since;                         ///< of the finding, so that the output of an earlier one does not stay
     std::vector<Step> m_steps;

@@ -226,8 +226,8 @@ void CollectJob::complete()
         m_gaps.insert(m_gaps.end(), gaps.begin(), gaps.end());
     }
     addStateGaps(*state, *m_staging, m_gaps);
-    runInBackground<ReadingAids>(
-        this, [staging = m_staging, most = m_options.mostBytes] { return addReadingAids(*staging, most); },
+    m_background = runInBackground<ReadingAids>(
+        [staging = m_staging, most = m_options.mostBytes] { return addReadingAids(*staging, most); },
         [this](ReadingAids &&aids) {
             if (const QString fault = m_staging->fault(); !fault.isEmpty()) {
                 fail({u"bundle.unwritable"_s,
@@ -279,8 +279,7 @@ void CollectJob::write(const QString &path)
     const ArchiveOptions options{std::move(secrets.all), std::move(secrets.openTexts), m_options.encryptTo};
     m_writing = std::make_shared<Writing>();
     setPhase(Phase::Writing);
-    runInBackground<Result<ArchiveSummary>>(
-        this,
+    m_background = runInBackground<Result<ArchiveSummary>>(
         [staging = m_staging, writing = m_writing, head, path, options] {
             return writeArchive(*staging, head, path, options, writing->isCancelled,
                                 [&writing](double share) { writing->share = share; });

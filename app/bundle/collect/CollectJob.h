@@ -7,6 +7,7 @@
 #include "bundle/archive/ArchiveWriter.h"
 #include "bundle/collect/BundleSource.h"
 #include "bundle/collect/Collector.h"
+#include "platform/Job.h"
 
 #include <atomic>
 
@@ -86,6 +87,7 @@ private:
     bool m_isCollecting = false; ///< the collectors have begun
     bool m_isCompleting = false; ///< everything is there, and is being judged
     bool m_isCancelled = false;
+    Job m_background;
 };
 
 } // namespace rollcall

@@ -26,12 +26,11 @@ void HistoryCollector::prepare()
 {
     if (m_options.folder.isEmpty())
         return;
-    runInBackground<qint64>(
-        this, [task = task()] { return estimateHistory(task); },
-        [this](qint64 &&bytes) {
-            m_item.expectedBytes = bytes;
-            Q_EMIT progressed();
-        });
+    m_estimating = runInBackground<qint64>([task = task()] { return estimateHistory(task); },
+                                           [this](qint64 &&bytes) {
+                                               m_item.expectedBytes = bytes;
+                                               Q_EMIT progressed();
+                                           });
 }
 
 void HistoryCollector::collect(const std::shared_ptr<Staging> &staging)
@@ -66,14 +65,14 @@ void HistoryCollector::begin()
     if (!m_staging || m_isDone || !m_source.isSettled() || std::exchange(m_hasBegun, true))
         return;
     m_item.state = BundleItem::State::Running;
-    runInBackground<qint64>(
-        this, [task = task()] { return addHistory(task); },
-        [this](qint64 &&bytes) {
-            m_item.bytes = bytes;
-            m_item.state = *m_isCancelled ? BundleItem::State::Cancelled : BundleItem::State::Done;
-            m_isDone = true;
-            Q_EMIT progressed();
-        });
+    m_adding = runInBackground<qint64>([task = task()] { return addHistory(task); },
+                                       [this](qint64 &&bytes) {
+                                           m_item.bytes = bytes;
+                                           m_item.state =
+                                               *m_isCancelled ? BundleItem::State::Cancelled : BundleItem::State::Done;
+                                           m_isDone = true;
+                                           Q_EMIT progressed();
+                                       });
     Q_EMIT progressed();
 }
 

@@ -4,6 +4,7 @@
 
 #include "bundle/collect/BundleSource.h"
 #include "bundle/collect/Collector.h"
+#include "platform/Job.h"
 
 #include <atomic>
 
@@ -49,6 +50,8 @@ private:
     BundleItem m_item;
     bool m_hasBegun = false;
     bool m_isDone = false;
+    Job m_estimating;
+    Job m_adding;
 };
 
 } // namespace rollcall

@@ -24,11 +24,11 @@ void PrometheusCollector::collect(const std::shared_ptr<Staging> &staging)
     if (!server)
         return onClose();
     connect(server, &QObject::destroyed, this, onClose, Qt::QueuedConnection);
-    server->catalogue(m_reading.get(), [this, server](std::vector<SeriesInfo> &&all) {
+    m_reading = server->catalogue([this, server](std::vector<SeriesInfo> &&all) {
         const QDateTime to = m_task.to.isValid() ? m_task.to : m_source.state()->utc;
         SeriesQuery query{{}, m_task.from.toMSecsSinceEpoch(), to.toMSecsSinceEpoch(), PointsOfASeries};
         std::ranges::transform(all, std::back_inserter(query.keys), &SeriesInfo::key);
-        server->read(std::move(query), m_reading.get(), [this](SeriesAnswer &&answer) { store(std::move(answer)); });
+        m_reading = server->read(std::move(query), [this](SeriesAnswer &&answer) { store(std::move(answer)); });
     });
 }
 
@@ -39,7 +39,8 @@ void PrometheusCollector::cancel(const QString &reason)
 
 void PrometheusCollector::store(SeriesAnswer answer)
 {
-    if (!std::exchange(m_reading, nullptr))
+    m_reading = {};
+    if (m_storing.isRunning() || isDone())
         return;
     // Without the advice, which names machines of other clusters.
     m_item.reason = answer.trouble = answer.trouble.section(u';', 0, 0);
@@ -47,12 +48,12 @@ void PrometheusCollector::store(SeriesAnswer answer)
     file.path = u"history/prometheus.csv"_s;
     file.source = u"GET /api/v1/query_range on Prometheus"_s;
     file.collectedAt = m_source.state()->utc;
-    runInBackground(
-        this, [task = m_task, file, answer = std::move(answer)] { addSeries(task, file, answer); },
-        [this] {
-            m_item.state = m_item.reason.isEmpty() ? BundleItem::State::Done : BundleItem::State::Failed;
-            Q_EMIT progressed();
-        });
+    m_storing = runInBackground([task = m_task, file, answer = std::move(answer)] { addSeries(task, file, answer); },
+                                [this] {
+                                    m_item.state =
+                                        m_item.reason.isEmpty() ? BundleItem::State::Done : BundleItem::State::Failed;
+                                    Q_EMIT progressed();
+                                });
 }
 
 std::vector<BundleGap> PrometheusCollector::gaps() const

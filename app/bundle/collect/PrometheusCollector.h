@@ -4,6 +4,7 @@
 
 #include "bundle/collect/Collector.h"
 #include "bundle/collect/HistoryFiles.h"
+#include "platform/Job.h"
 
 namespace rollcall {
 
@@ -27,7 +28,8 @@ private:
     BundleSource &m_source;
     HistoryTask m_task;
     BundleItem m_item;
-    std::unique_ptr<QObject> m_reading = std::make_unique<QObject>(); ///< destroying it ends the queries
+    Job m_reading;
+    Job m_storing;
 };
 
 } // namespace rollcall

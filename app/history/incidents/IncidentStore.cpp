@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/incidents/IncidentStore.h"
 
-#include "history/StoreThread.h"
 #include "history/StoredHistory.h"
 #include "history/incidents/IncidentJson.h"
 
@@ -74,11 +73,14 @@ Result<std::vector<Incident>> storedhistory::incidents(const QString &folder, qi
 }
 
 /// Lives on the store's thread and opens the file on first use.
-class IncidentStore::Worker final : public QObject
+class IncidentStore::Worker
 {
 public:
     Worker(IncidentStore &owner, QString path)
-        : m_file(std::move(path), schema(), [to = &owner](const StoreFile::Status &status) { tell(to, status); })
+        : m_file(std::move(path), schema(),
+                 [to = &owner, link = owner.m_thread.owner()](const StoreFile::Status &status) {
+                     link.post([to, status] { to->report(status); });
+                 })
     {}
 
     Content load()
@@ -171,76 +173,49 @@ public:
     void close() { m_file.close(); }
 
 private:
-    // The owner waits for this thread before it is destroyed.
-    static void tell(IncidentStore *owner, const StoreFile::Status &status)
-    {
-        QMetaObject::invokeMethod(
-            owner, [owner, status] { owner->report(status); }, Qt::QueuedConnection);
-    }
-
     StoreFile m_file;
 };
 
 IncidentStore::IncidentStore(QString path, QObject *parent)
-    : QObject(parent), m_worker(new Worker(*this, std::move(path)))
-{
-    m_thread.setObjectName(u"incidents"_s);
-    m_worker->moveToThread(&m_thread);
-    // SQLite's connection must be closed on the thread that opened it.
-    connect(&m_thread, &QThread::finished, m_worker, &QObject::deleteLater);
-    m_thread.start();
-}
+    : QObject(parent), m_worker(m_thread.make<Worker>(*this, std::move(path)))
+{}
 
 IncidentStore::~IncidentStore()
 {
-    // This runs after everything that is already queued.
-    QMetaObject::invokeMethod(
-        m_worker,
-        [worker = m_worker, thread = &m_thread] {
-            worker->close();
-            thread->quit();
-        },
-        Qt::QueuedConnection);
-    m_thread.wait();
+    m_thread.post([worker = m_worker] { worker->close(); });
 }
 
-void IncidentStore::load(QObject *context, std::function<void(Content &&)> done)
+Job IncidentStore::load(std::function<void(Content &&)> done)
 {
-    askWorker<Content>(
-        this, m_worker, context, [worker = m_worker] { return worker->load(); }, std::move(done));
+    return m_thread.ask<Content>([worker = m_worker] { return worker->load(); }, std::move(done));
 }
 
-void IncidentStore::takeOver(QObject *context, std::function<void(std::optional<Content> &&)> done)
+Job IncidentStore::takeOver(std::function<void(std::optional<Content> &&)> done)
 {
-    askWorker<std::optional<Content>>(
-        this, m_worker, context, [worker = m_worker] { return worker->takeOver(); }, std::move(done));
+    return m_thread.ask<std::optional<Content>>([worker = m_worker] { return worker->takeOver(); }, std::move(done));
 }
 
-void IncidentStore::read(qint64 from, qint64 to, int most, QObject *context,
-                         std::function<void(std::vector<Incident> &&)> done)
+Job IncidentStore::read(qint64 from, qint64 to, int most, std::function<void(std::vector<Incident> &&)> done)
 {
-    askWorker<std::vector<Incident>>(
-        this, m_worker, context, [worker = m_worker, from, to, most] { return worker->read(from, to, most); },
-        std::move(done));
+    return m_thread.ask<std::vector<Incident>>(
+        [worker = m_worker, from, to, most] { return worker->read(from, to, most); }, std::move(done));
 }
 
 void IncidentStore::write(std::vector<Incident> incidents)
 {
     if (incidents.empty())
         return;
-    QMetaObject::invokeMethod(m_worker,
-                              [worker = m_worker, incidents = std::move(incidents)] { worker->write(incidents); });
+    m_thread.post([worker = m_worker, incidents = std::move(incidents)] { worker->write(incidents); });
 }
 
 void IncidentStore::writeMaintenance(std::vector<MaintenanceWindow> windows)
 {
-    QMetaObject::invokeMethod(m_worker,
-                              [worker = m_worker, windows = std::move(windows)] { worker->writeMaintenance(windows); });
+    m_thread.post([worker = m_worker, windows = std::move(windows)] { worker->writeMaintenance(windows); });
 }
 
 void IncidentStore::forget(qint64 before)
 {
-    QMetaObject::invokeMethod(m_worker, [worker = m_worker, before] { worker->forget(before); });
+    m_thread.post([worker = m_worker, before] { worker->forget(before); });
 }
 
 void IncidentStore::report(const StoreFile::Status &status)

@@ -3,11 +3,11 @@
 #pragma once
 
 #include "history/StoreFile.h"
+#include "history/StoreThread.h"
 #include "history/incidents/Incident.h"
 #include "history/incidents/Maintenance.h"
 
 #include <QObject>
-#include <QThread>
 #include <functional>
 
 namespace rollcall {
@@ -30,14 +30,13 @@ public:
     /// Writes everything that is queued first.
     ~IncidentStore() override;
 
-    /// The incidents that were open when the program ended. `done` is called on the caller's thread,
-    /// unless `context` is gone.
-    void load(QObject *context, std::function<void(Content &&)> done);
+    /// The incidents that were open when the program ended.
+    Job load(std::function<void(Content &&)> done);
     /// Checks whether the copy of the program that was writing the file has ended. If so, this one takes over, and
     /// `done` gets the stored content; otherwise nothing. Cheap, but not meant to be called every second.
-    void takeOver(QObject *context, std::function<void(std::optional<Content> &&)> done);
+    Job takeOver(std::function<void(std::optional<Content> &&)> done);
     /// Incidents that overlap the time range, newest first, at most `most`. Times are UTC in milliseconds since 1970.
-    void read(qint64 from, qint64 to, int most, QObject *context, std::function<void(std::vector<Incident> &&)> done);
+    Job read(qint64 from, qint64 to, int most, std::function<void(std::vector<Incident> &&)> done);
 
     /// Adds incidents, or replaces those with the same id.
     void write(std::vector<Incident> incidents);
@@ -58,7 +57,7 @@ private:
     class Worker;
     void report(const StoreFile::Status &status);
 
-    QThread m_thread;
+    StoreThread m_thread;
     Worker *m_worker;
     StoreFile::Status m_status;
 };

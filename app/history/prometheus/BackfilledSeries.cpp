@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/prometheus/BackfilledSeries.h"
 
-#include <QPointer>
-
 namespace rollcall {
 
 using namespace std::chrono_literals;
@@ -24,7 +22,7 @@ BackfilledSeries::BackfilledSeries(SeriesSource &own, SeriesSource &foreign, con
 
 void BackfilledSeries::renew()
 {
-    m_foreign.catalogue(this, [this](std::vector<SeriesInfo> &&all) {
+    m_renewing = m_foreign.catalogue([this](std::vector<SeriesInfo> &&all) {
         m_blocks.clear();
         m_foreignKeys.clear();
         for (const SeriesInfo &info : all)
@@ -33,24 +31,29 @@ void BackfilledSeries::renew()
     });
 }
 
-void BackfilledSeries::catalogue(QObject *context, std::function<void(std::vector<SeriesInfo> &&)> done)
+Job BackfilledSeries::catalogue(std::function<void(std::vector<SeriesInfo> &&)> done)
 {
-    m_own.catalogue(context, [others = m_foreignKeys, done = std::move(done)](std::vector<SeriesInfo> &&all) mutable {
+    Job job = Job::start(this);
+    const auto reply = job.replyTo(std::move(done));
+    reply.await(m_own.catalogue([others = m_foreignKeys, reply](std::vector<SeriesInfo> &&all) mutable {
         for (SeriesInfo &info : all) {
             if (others.erase(info.key) > 0)
                 info.first = 0; // the other source may reach back any length
         }
         for (const SeriesKey &key : others)
             all.push_back({key});
-        done(std::move(all));
-    });
+        reply.deliver(std::move(all));
+    }));
+    return job;
 }
 
-void BackfilledSeries::read(SeriesQuery query, QObject *context, std::function<void(SeriesAnswer &&)> done)
+Job BackfilledSeries::read(SeriesQuery query, std::function<void(SeriesAnswer &&)> done)
 {
-    if (!query.wantsForeign || m_foreignKeys.empty())
-        return m_own.read(std::move(query), context, std::move(done));
-    m_own.read(query, this, [this, query, context = QPointer(context), done = std::move(done)](SeriesAnswer &&answer) {
+    Job job = Job::start(this);
+    const auto reply = job.replyTo(std::move(done));
+    reply.await(m_own.read(query, [this, query, reply](SeriesAnswer &&answer) {
+        if (!query.wantsForeign)
+            return reply.deliver(std::move(answer));
         Missing missing;
         for (SeriesLine &line : answer.lines) {
             if (m_foreignKeys.contains(line.key))
@@ -59,9 +62,9 @@ void BackfilledSeries::read(SeriesQuery query, QObject *context, std::function<v
         std::erase_if(m_blocks, [this](const auto &each) { return m_clock.now() - each.second.usedAt > 5min; });
         for (auto &[span, keys] : missing)
             fetch(span, std::move(keys));
-        if (context)
-            done(std::move(answer));
-    });
+        reply.deliver(std::move(answer));
+    }));
+    return job;
 }
 
 void BackfilledSeries::fill(SeriesLine &line, const SeriesQuery &query, Missing &missing)
@@ -114,17 +117,17 @@ void BackfilledSeries::fetch(Span span, std::vector<SeriesKey> keys)
 {
     const bool isGrowing = span.to > m_clock.utc().toMSecsSinceEpoch();
     const Milliseconds life = std::max<Milliseconds>(1min, Milliseconds((span.to - span.from) / StepsOfBlock));
-    m_foreign.read({std::move(keys), span.from, span.to, StepsOfBlock}, this,
-                   [this, span, isGrowing, life](SeriesAnswer &&answer) {
-                       for (SeriesLine &line : answer.lines) {
-                           Block &block = m_blocks[{line.key, span}];
-                           block.usedAt = m_clock.now();
-                           block.expiresAt = isGrowing ? block.usedAt + life : TimePoint::max();
-                           if (!line.points.empty()) // a failure takes nothing away
-                               block.points = std::move(line.points);
-                       }
-                       Q_EMIT backfilled();
-                   });
+    const auto take = [this, span, isGrowing, life](SeriesAnswer &&answer) {
+        for (SeriesLine &line : answer.lines) {
+            Block &block = m_blocks[{line.key, span}];
+            block.usedAt = m_clock.now();
+            block.expiresAt = isGrowing ? block.usedAt + life : TimePoint::max();
+            if (!line.points.empty()) // a failure takes nothing away
+                block.points = std::move(line.points);
+        }
+        Q_EMIT backfilled();
+    };
+    m_foreign.read({std::move(keys), span.from, span.to, StepsOfBlock}, take).keepIn(this);
 }
 
 } // namespace rollcall

@@ -20,8 +20,8 @@ public:
     /// All must outlive this object.
     BackfilledSeries(SeriesSource &own, SeriesSource &foreign, const Clock &clock, QObject *parent = nullptr);
 
-    void read(SeriesQuery query, QObject *context, std::function<void(SeriesAnswer &&)> done) override;
-    void catalogue(QObject *context, std::function<void(std::vector<SeriesInfo> &&)> done) override;
+    Job read(SeriesQuery query, std::function<void(SeriesAnswer &&)> done) override;
+    Job catalogue(std::function<void(std::vector<SeriesInfo> &&)> done) override;
 
 private:
     /// A stretch of time on a fixed grid, so that a moving chart finds what it fetched before.
@@ -49,6 +49,7 @@ private:
     const Clock &m_clock;
     std::set<SeriesKey> m_foreignKeys;
     std::map<std::pair<SeriesKey, Span>, Block> m_blocks;
+    Job m_renewing;
 };
 
 } // namespace rollcall

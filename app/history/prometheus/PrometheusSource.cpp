@@ -46,7 +46,7 @@ void PrometheusSource::configure(std::shared_ptr<const ClusterFile> file, Result
     m_access = access ? std::optional(std::move(access).value()) : std::nullopt;
     m_inventory = {};
     m_call.reset();
-    ++m_generation;
+    m_parsing = {};
     for (Reading &reading : m_readings)
         reading.ranges.reset();
     m_discoverAt = m_clock.now();
@@ -62,18 +62,20 @@ QString PrometheusSource::trouble() const
     return text.isEmpty() ? text : QString(u"Prometheus: "_s + text);
 }
 
-void PrometheusSource::read(SeriesQuery query, QObject *context, std::function<void(SeriesAnswer &&)> done)
+Job PrometheusSource::read(SeriesQuery query, std::function<void(SeriesAnswer &&)> done)
 {
-    m_readings.push_back({std::move(query), context, std::move(done)});
+    Job job = Job::start(this);
+    m_readings.push_back({std::move(query), job.replyTo(std::move(done))});
     for (const SeriesKey &key : m_readings.back().query.keys)
         m_readings.back().answer.lines.push_back({key, Tier::Raw, {}});
     m_isWanted = true;
     m_timer->startAt(m_clock.now());
+    return job;
 }
 
-void PrometheusSource::catalogue(QObject *context, std::function<void(std::vector<SeriesInfo> &&)> done)
+Job PrometheusSource::catalogue(std::function<void(std::vector<SeriesInfo> &&)> done)
 {
-    read({}, context, [this, done = std::move(done)](SeriesAnswer &&) {
+    return read({}, [this, done = std::move(done)](SeriesAnswer &&) {
         std::vector<SeriesInfo> all;
         for (const auto &[name, node] : m_inventory.nodes) {
             for (const auto &[metric, family] : node.families)
@@ -97,14 +99,13 @@ void PrometheusSource::proceed()
     Reading &next = m_readings.front();
     if (!next.ranges)
         next.ranges = promapi::rangesFor(next.query, m_inventory);
-    if (next.context && m_failure.isEmpty() && !next.ranges->empty())
+    if (!next.reply.isOver() && m_failure.isEmpty() && !next.ranges->empty())
         return readRange(next.ranges->back());
     Reading finished = std::move(next);
     m_readings.pop_front();
     m_timer->startAt(m_clock.now());
     finished.answer.trouble = trouble();
-    if (finished.context)
-        finished.done(std::move(finished.answer));
+    finished.reply.deliver(std::move(finished.answer));
 }
 
 template <class Value>
@@ -121,14 +122,11 @@ void PrometheusSource::get(const QString &endpoint, const QMap<QString, QString>
     request->timeout = std::max<Milliseconds>(m_file->timeout, 20s);
     request->maxBody = qint64{32} * 1024 * 1024;
     m_call = m_http.start(request, [this, parse = std::move(parse), take = std::move(take)](HttpResult &&result) {
-        runInBackground<Result<Value>>(
-            this,
+        m_parsing = runInBackground<Result<Value>>(
             [parse, failure = failureOf(result), body = result.body] {
                 return failure.isEmpty() ? parse(body) : Error{{}, failure};
             },
-            [this, take, generation = m_generation](Result<Value> &&value) {
-                if (generation != m_generation)
-                    return;
+            [this, take](Result<Value> &&value) {
                 m_call.reset();
                 m_timer->startAt(m_clock.now());
                 value ? take(std::move(value).value()) : fail(value.error().message);

@@ -5,7 +5,6 @@
 #include "history/prometheus/PrometheusApi.h"
 #include "net/HttpClient.h"
 
-#include <QPointer>
 #include <deque>
 
 namespace rollcall {
@@ -26,16 +25,15 @@ public:
     /// One English line; empty if all is well. May quote the server.
     QString trouble() const;
 
-    void read(SeriesQuery query, QObject *context, std::function<void(SeriesAnswer &&)> done) override;
+    Job read(SeriesQuery query, std::function<void(SeriesAnswer &&)> done) override;
     /// Leaves the times of each series open.
-    void catalogue(QObject *context, std::function<void(std::vector<SeriesInfo> &&)> done) override;
+    Job catalogue(std::function<void(std::vector<SeriesInfo> &&)> done) override;
 
 private:
     struct Reading
     {
         SeriesQuery query;
-        QPointer<QObject> context;
-        std::function<void(SeriesAnswer &&)> done;
+        Job::Reply<SeriesAnswer> reply;
         SeriesAnswer answer = {};
         std::optional<std::vector<promapi::Range>> ranges = {}; ///< still to ask
     };
@@ -59,7 +57,7 @@ private:
     std::deque<Reading> m_readings;
     std::unique_ptr<Timer> m_timer;
     std::unique_ptr<HttpCall> m_call; ///< kept until its answer is parsed
-    unsigned m_generation = 0;        ///< of the configuration
+    Job m_parsing;
 };
 
 } // namespace rollcall

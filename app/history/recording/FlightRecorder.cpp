@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/recording/FlightRecorder.h"
 
-#include "history/StoreThread.h"
-
 #include <QDir>
 #include <QFileInfo>
 #include <QMutex>
@@ -33,11 +31,11 @@ struct FlightRecorder::Queue
 };
 
 /// Lives on the recorder's thread.
-class FlightRecorder::Worker final : public QObject
+class FlightRecorder::Worker
 {
 public:
     Worker(FlightRecorder &owner, const QString &path, Options options, std::shared_ptr<Queue> queue)
-        : m_owner(&owner), m_file(path, options), m_queue(std::move(queue))
+        : m_owner(&owner), m_link(owner.m_thread.owner()), m_file(path, options), m_queue(std::move(queue))
     {}
 
     void drain()
@@ -53,14 +51,11 @@ public:
         say(); // report the cause before the losses
         // Entries are not lost if another copy of the program writes them.
         if (!isWritten && m_file.trouble() != StoreTrouble::Locked)
-            QMetaObject::invokeMethod(
-                m_owner,
-                [owner = m_owner, count = items.size(), utc = items.back().utc()] {
-                    owner->lose(static_cast<qint64>(count), utc);
-                },
-                Qt::QueuedConnection);
+            m_link.post([owner = m_owner, count = items.size(), utc = items.back().utc()] {
+                owner->lose(static_cast<qint64>(count), utc);
+            });
         if (std::exchange(m_saidChanges, m_file.changesWritten()) != m_file.changesWritten())
-            QMetaObject::invokeMethod(m_owner, &FlightRecorder::changed, Qt::QueuedConnection);
+            m_link.post([owner = m_owner] { Q_EMIT owner->changed(); });
     }
 
     /// The file, after writing everything that is queued.
@@ -84,17 +79,14 @@ public:
         m_said = m_file.trouble();
         m_saidDetail = m_file.detail();
         m_saidNote = m_file.note();
-        // The owner waits for this thread before it is destroyed.
-        QMetaObject::invokeMethod(
-            m_owner,
-            [owner = m_owner, trouble = m_said, detail = m_saidDetail, note = m_saidNote] {
-                owner->report(trouble, detail, note);
-            },
-            Qt::QueuedConnection);
+        m_link.post([owner = m_owner, trouble = m_said, detail = m_saidDetail, note = m_saidNote] {
+            owner->report(trouble, detail, note);
+        });
     }
 
 private:
-    FlightRecorder *m_owner;
+    FlightRecorder *m_owner; ///< only for calls through m_link
+    Job::Link m_link;
     RecordingFile m_file;
     std::shared_ptr<Queue> m_queue;
     StoreTrouble m_said = StoreTrouble::None;
@@ -107,33 +99,14 @@ FlightRecorder::FlightRecorder(QString path, Options options, QObject *parent)
     : QObject(parent),
       m_path(std::move(path)),
       m_queue(std::make_shared<Queue>()),
-      m_worker(new Worker(*this, m_path, options, m_queue))
-{
-    m_exports.setMaxThreadCount(1);
-    m_exports.setExpiryTimeout(1000);
-    m_thread.setObjectName(u"recorder"_s);
-    m_worker->moveToThread(&m_thread);
-    // SQLite's connection must be closed on the thread that opened it.
-    connect(&m_thread, &QThread::finished, m_worker, &QObject::deleteLater);
-    m_thread.start();
-}
+      m_worker(m_thread.make<Worker>(*this, m_path, options, m_queue))
+{}
 
 FlightRecorder::~FlightRecorder()
 {
     // Cancel exports first, because the log cannot be merged into the file while it is being read.
-    for (const auto &each : m_exporting) {
-        if (const auto progress = each.lock())
-            progress->isCancelled = true;
-    }
-    m_exports.waitForDone();
-    QMetaObject::invokeMethod(
-        m_worker,
-        [worker = m_worker, thread = &m_thread] {
-            worker->close();
-            thread->quit();
-        },
-        Qt::QueuedConnection);
-    m_thread.wait();
+    m_exports.reset();
+    m_thread.post([worker = m_worker] { worker->close(); });
 }
 
 Result<void> FlightRecorder::prepare(const QString &path)
@@ -213,8 +186,7 @@ void FlightRecorder::push(RecordedItem &&item)
     if (isLost)
         lose(1, lostAt);
     if (wakes)
-        QMetaObject::invokeMethod(
-            m_worker, [worker = m_worker] { worker->drain(); }, Qt::QueuedConnection);
+        m_thread.post([worker = m_worker] { worker->drain(); });
 }
 
 void FlightRecorder::lose(qint64 count, const QDateTime &utc)
@@ -253,52 +225,31 @@ QString FlightRecorder::note() const
     return m_note.isEmpty() ? lost : m_note + u"; "_s + lost;
 }
 
-void FlightRecorder::exportTo(const QString &path, const QDateTime &from, const QDateTime &to, QObject *context,
-                              std::function<void(Result<void>)> done, std::shared_ptr<ExportProgress> progress)
+Job FlightRecorder::exportTo(const QString &path, const QDateTime &from, const QDateTime &to,
+                             std::function<void(Result<void> &&)> done, std::shared_ptr<ExportProgress> progress)
 {
     if (!progress)
         progress = std::make_shared<ExportProgress>();
-    // Write everything that is queued first. The result is only delivered if this object still exists.
-    askWorker<Result<void>>(
-        this, m_worker, this,
-        [worker = m_worker] {
-            Result<void> ready = worker->file().prepareReading();
-            worker->say();
-            return ready;
-        },
-        [this, path, begin = from.toMSecsSinceEpoch(), end = to.toMSecsSinceEpoch(),
-         context = QPointer<QObject>(context), done = std::move(done), progress](Result<void> &&ready) {
-            if (ready)
-                startExport(path, begin, end, context, done, progress);
-            else if (context)
-                done(std::move(ready));
-        });
-}
-
-void FlightRecorder::startExport(const QString &path, qint64 from, qint64 to, const QPointer<QObject> &context,
-                                 const std::function<void(Result<void>)> &done,
-                                 const std::shared_ptr<ExportProgress> &progress)
-{
-    std::erase_if(m_exporting, [](const auto &each) { return each.expired(); });
-    m_exporting.push_back(progress);
-    m_exports.start([this, path, from, to, context, done, progress] {
-        const auto result = std::make_shared<Result<void>>(exportRecording(m_path, path, from, to, *progress));
-        // The destructor waits for the pool, and destroying this object discards its posted calls.
-        QMetaObject::invokeMethod(
-            this,
-            [context, done, result] {
-                if (context)
-                    done(std::move(*result));
-            },
-            Qt::QueuedConnection);
+    if (!m_exports)
+        m_exports.emplace();
+    Job job = m_exports->startJob();
+    job.onCancel([progress] { progress->isCancelled = true; });
+    const auto reply = job.replyTo(std::move(done));
+    const auto copy = [=, recording = m_path] {
+        reply.send(exportRecording(recording, path, from.toMSecsSinceEpoch(), to.toMSecsSinceEpoch(), *progress));
+    };
+    // Write everything that is queued first.
+    m_thread.post([worker = m_worker, reply, copy, startExport = m_exports->poster()] {
+        Result<void> ready = worker->file().prepareReading();
+        worker->say();
+        ready ? startExport(copy) : reply.send(std::move(ready));
     });
+    return job;
 }
 
-void FlightRecorder::readChanges(qint64 from, qint64 to, int most, QObject *context,
-                                 std::function<void(std::vector<StateChange> &&)> done)
+Job FlightRecorder::readChanges(qint64 from, qint64 to, int most, std::function<void(std::vector<StateChange> &&)> done)
 {
-    askWorker<std::vector<StateChange>>(
-        this, m_worker, context,
+    return m_thread.ask<std::vector<StateChange>>(
         [worker = m_worker, from, to, most] {
             std::vector<StateChange> changes = worker->file().changes(from, to, most);
             worker->say();
@@ -307,19 +258,17 @@ void FlightRecorder::readChanges(qint64 from, qint64 to, int most, QObject *cont
         std::move(done));
 }
 
-void FlightRecorder::readOutline(const QDateTime &from, const QDateTime &to, Milliseconds shortestGap, QObject *context,
-                                 std::function<void(RecordingOutline &&)> done)
+Job FlightRecorder::readOutline(const QDateTime &from, const QDateTime &to, Milliseconds shortestGap,
+                                std::function<void(RecordingOutline &&)> done)
 {
-    askWorker<RecordingOutline>(
-        this, m_worker, context,
+    return m_thread.ask<RecordingOutline>(
         [worker = m_worker, from, to, shortestGap] { return worker->file().outline(from, to, shortestGap); },
         std::move(done));
 }
 
-void FlightRecorder::readSpan(QObject *context, std::function<void(RecordedSpan &&)> done)
+Job FlightRecorder::readSpan(std::function<void(RecordedSpan &&)> done)
 {
-    askWorker<RecordedSpan>(
-        this, m_worker, context,
+    return m_thread.ask<RecordedSpan>(
         [worker = m_worker] {
             RecordedSpan span = worker->file().span();
             worker->say();

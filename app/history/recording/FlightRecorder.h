@@ -2,14 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "history/StoreThread.h"
 #include "history/WatchObserver.h"
 #include "history/recording/RecordingExport.h"
 #include "history/recording/RecordingFile.h"
 
 #include <QObject>
-#include <QPointer>
-#include <QThread>
-#include <QThreadPool>
 #include <functional>
 
 namespace rollcall {
@@ -42,19 +40,18 @@ public:
     /// Exports a time range as a separate file that can be opened on another machine, with complete state from its
     /// first moment on. An existing file is replaced only once everything is written. Errors: `recording.empty`
     /// (nothing was recorded in that range), `recording.unwritable` and `recording.unavailable` (with path and reason),
-    /// `recording.cancelled`. `done` is called on this thread, unless `context` is gone. Recording continues meanwhile.
+    /// `recording.cancelled`. Recording continues meanwhile.
     /// `progress` may be read at any time, or be null.
-    void exportTo(const QString &path, const QDateTime &from, const QDateTime &to, QObject *context,
-                  std::function<void(Result<void>)> done, std::shared_ptr<ExportProgress> progress = {});
+    Job exportTo(const QString &path, const QDateTime &from, const QDateTime &to,
+                 std::function<void(Result<void> &&)> done, std::shared_ptr<ExportProgress> progress = {});
     /// The newest state changes in the time range, newest first, at most `most`. Times are UTC in
     /// milliseconds since 1970.
-    void readChanges(qint64 from, qint64 to, int most, QObject *context,
-                     std::function<void(std::vector<StateChange> &&)> done);
+    Job readChanges(qint64 from, qint64 to, int most, std::function<void(std::vector<StateChange> &&)> done);
     /// The changes and gaps within that time. What cannot be read is a gap.
-    void readOutline(const QDateTime &from, const QDateTime &to, Milliseconds shortestGap, QObject *context,
-                     std::function<void(RecordingOutline &&)> done);
+    Job readOutline(const QDateTime &from, const QDateTime &to, Milliseconds shortestGap,
+                    std::function<void(RecordingOutline &&)> done);
     /// The time range that can be exported.
-    void readSpan(QObject *context, std::function<void(RecordedSpan &&)> done);
+    Job readSpan(std::function<void(RecordedSpan &&)> done);
 
     StoreTrouble trouble() const { return m_trouble; }
     QString detail() const { return m_detail; }
@@ -77,13 +74,11 @@ private:
     void push(RecordedItem &&item);
     void lose(qint64 count, const QDateTime &utc);
     void tellGap(const QDateTime &now);
-    void startExport(const QString &path, qint64 from, qint64 to, const QPointer<QObject> &context,
-                     const std::function<void(Result<void>)> &done, const std::shared_ptr<ExportProgress> &progress);
     void report(StoreTrouble trouble, const QString &detail, const QString &note);
 
     const QString m_path;
     std::shared_ptr<Queue> m_queue;
-    QThread m_thread;
+    StoreThread m_thread;
     Worker *m_worker;
     StoreTrouble m_trouble = StoreTrouble::None;
     QString m_detail;
@@ -99,8 +94,7 @@ private:
         qint64 told = 0;  ///< how many of `count` have been reported
     };
     std::optional<Gap> m_gap;
-    std::vector<std::weak_ptr<ExportProgress>> m_exporting;
-    QThreadPool m_exports; ///< a single thread, which ends when idle
+    std::optional<StoreThread> m_exports; ///< from the first export on
 };
 
 } // namespace rollcall

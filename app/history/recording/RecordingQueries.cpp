@@ -4,7 +4,6 @@
 
 #include "base/Utc.h"
 #include "history/recording/RecordingFile.h"
-#include "platform/BackgroundTask.h"
 #include "platform/NamedFile.h"
 #include "platform/Streams.h"
 
@@ -23,12 +22,9 @@ Error damaged(const QString &path, const QString &what)
 bool hasHeader(const QString &path)
 {
     constexpr qint64 PlaceOfId = 68; // offset in SQLite's file header
-    const auto head = runWithTimeout<QByteArray>([path] {
-        const Result<NamedFile> file = NamedFile::open(path);
-        const auto bytes = file ? streams::readSome(file.value().descriptor(), PlaceOfId + 4) : std::nullopt;
-        return bytes && bytes->size() == PlaceOfId + 4 ? *bytes : QByteArray();
-    });
-    return head && head->startsWith("SQLite format 3") &&
+    const Result<NamedFile> file = NamedFile::open(path);
+    const auto head = file ? streams::readSome(file.value().descriptor(), PlaceOfId + 4) : std::nullopt;
+    return head && head->size() == PlaceOfId + 4 && head->startsWith("SQLite format 3") &&
            qFromBigEndian<qint32>(head->constData() + PlaceOfId) == recordingSchema().applicationId;
 }
 

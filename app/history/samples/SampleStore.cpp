@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/samples/SampleStore.h"
 
-#include "history/StoreThread.h"
 #include "history/samples/SampleFile.h"
 
 #include <algorithm>
@@ -19,10 +18,15 @@ constexpr qint64 RetryMs = 10'000;
 } // namespace
 
 /// Owns the file on the store's thread.
-class SampleStore::Worker : public QObject
+class SampleStore::Worker
 {
 public:
-    Worker(SampleStore *store, Options options) : m_store(store), m_options(std::move(options)) {}
+    Worker(SampleStore *store, Options options)
+        : m_store(store),
+          m_link(store->m_thread.owner()),
+          m_post(store->m_thread.poster()),
+          m_options(std::move(options))
+    {}
 
     void open()
     {
@@ -77,16 +81,13 @@ public:
         }
         m_waiting.clear();
         m_events.clear();
-        QMetaObject::invokeMethod(
-            m_store,
-            [store = m_store, now, hasNew] {
-                Q_EMIT store->flushed(now);
-                if (hasNew && std::abs(now - store->m_lastGrown) >= 1000) {
-                    store->m_lastGrown = now;
-                    Q_EMIT store->grown();
-                }
-            },
-            Qt::QueuedConnection);
+        m_link.post([store = m_store, now, hasNew] {
+            Q_EMIT store->flushed(now);
+            if (hasNew && std::abs(now - store->m_lastGrown) >= 1000) {
+                store->m_lastGrown = now;
+                Q_EMIT store->grown();
+            }
+        });
         m_tidyNow = now;
         if (!m_isTidying)
             tidy();
@@ -133,12 +134,10 @@ private:
         report(StoreTrouble::None, {});
         if (tidied != SampleFile::Tidied::All) {
             m_isTidying = true;
-            QMetaObject::invokeMethod(
-                this, [this] { goOnTidying(); }, Qt::QueuedConnection);
+            m_post([this] { goOnTidying(); });
             return;
         }
-        QMetaObject::invokeMethod(
-            m_store, [store = m_store, now = m_tidyNow] { Q_EMIT store->tidied(now); }, Qt::QueuedConnection);
+        m_link.post([store = m_store, now = m_tidyNow] { Q_EMIT store->tidied(now); });
     }
 
     void goOnTidying()
@@ -169,11 +168,12 @@ private:
         if (status == m_status)
             return;
         m_status = status;
-        QMetaObject::invokeMethod(
-            m_store, [store = m_store, status] { store->report(status); }, Qt::QueuedConnection);
+        m_link.post([store = m_store, status] { store->report(status); });
     }
 
-    SampleStore *m_store;
+    SampleStore *m_store; ///< only for calls through m_link
+    Job::Link m_link;
+    StoreThread::Post m_post;
     Options m_options;
     std::unique_ptr<SampleFile> m_file;
     std::vector<Sample> m_waiting;
@@ -185,29 +185,20 @@ private:
 };
 
 SampleStore::SampleStore(Options options, QObject *parent)
-    : SeriesSource(parent), m_worker(new Worker(this, std::move(options)))
+    : SeriesSource(parent), m_worker(m_thread.make<Worker>(this, std::move(options)))
 {
-    m_worker->moveToThread(&m_thread);
-    connect(&m_thread, &QThread::finished, m_worker, &QObject::deleteLater);
-    m_thread.setObjectName(u"history"_s);
-    m_thread.start();
     post([](Worker &worker) { worker.open(); });
 }
 
 SampleStore::~SampleStore()
 {
     sendBatch();
-    post([thread = &m_thread](Worker &worker) {
-        worker.finish();
-        thread->quit();
-    });
-    m_thread.wait();
+    post([](Worker &worker) { worker.finish(); });
 }
 
 void SampleStore::post(std::function<void(Worker &)> work)
 {
-    QMetaObject::invokeMethod(
-        m_worker, [worker = m_worker, work = std::move(work)] { work(*worker); }, Qt::QueuedConnection);
+    m_thread.post([worker = m_worker, work = std::move(work)] { work(*worker); });
 }
 
 void SampleStore::sendBatch()
@@ -242,19 +233,17 @@ void SampleStore::setRetention(const Retention &retention)
     post([retention](Worker &worker) { worker.setRetention(retention); });
 }
 
-void SampleStore::read(SeriesQuery query, QObject *context, std::function<void(SeriesAnswer &&)> done)
+Job SampleStore::read(SeriesQuery query, std::function<void(SeriesAnswer &&)> done)
 {
     sendBatch(); // makes earlier samples visible to the query
-    askWorker<SeriesAnswer>(
-        this, m_worker, context, [worker = m_worker, query = std::move(query)] { return worker->read(query); },
-        std::move(done));
+    return m_thread.ask<SeriesAnswer>([worker = m_worker, query = std::move(query)] { return worker->read(query); },
+                                      std::move(done));
 }
 
-void SampleStore::catalogue(QObject *context, std::function<void(std::vector<SeriesInfo> &&)> done)
+Job SampleStore::catalogue(std::function<void(std::vector<SeriesInfo> &&)> done)
 {
     sendBatch();
-    askWorker<std::vector<SeriesInfo>>(
-        this, m_worker, context, [worker = m_worker] { return worker->catalogue(); }, std::move(done));
+    return m_thread.ask<std::vector<SeriesInfo>>([worker = m_worker] { return worker->catalogue(); }, std::move(done));
 }
 
 void SampleStore::report(const StoreFile::Status &status)

@@ -4,10 +4,10 @@
 
 #include "cluster/ClusterFile.h"
 #include "history/StoreFile.h"
+#include "history/StoreThread.h"
 #include "history/samples/Series.h"
 
 #include <QPointer>
-#include <QThread>
 #include <map>
 #include <memory>
 
@@ -46,8 +46,8 @@ public:
     /// Data beyond the new limits is deleted with the next flush.
     void setRetention(const Retention &retention);
 
-    void read(SeriesQuery query, QObject *context, std::function<void(SeriesAnswer &&)> done) override;
-    void catalogue(QObject *context, std::function<void(std::vector<SeriesInfo> &&)> done) override;
+    Job read(SeriesQuery query, std::function<void(SeriesAnswer &&)> done) override;
+    Job catalogue(std::function<void(std::vector<SeriesInfo> &&)> done) override;
 
     StoreTrouble trouble() const { return m_status.trouble; }
     /// English: which file, why, and a remedy; empty without trouble.
@@ -72,7 +72,7 @@ private:
     std::vector<HistoryEvent> m_events;
     StoreFile::Status m_status;
     qint64 m_lastGrown = 0;
-    QThread m_thread;
+    StoreThread m_thread;
     Worker *m_worker = nullptr; ///< lives on the thread and is deleted with it
 };
 

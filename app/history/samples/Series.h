@@ -3,6 +3,7 @@
 #pragma once
 
 #include "diagnosis/HistoryEvent.h"
+#include "platform/Job.h"
 
 #include <QObject>
 #include <QString>
@@ -81,7 +82,7 @@ struct SeriesInfo
 };
 
 /// A source of series: the store of a watched cluster, a recording, or a test. Results arrive asynchronously on the
-/// caller's thread, exactly once, unless `context` is gone.
+/// caller's thread, exactly once, unless the job or the source is gone.
 class SeriesSource : public QObject
 {
     Q_OBJECT
@@ -89,8 +90,8 @@ class SeriesSource : public QObject
 public:
     using QObject::QObject;
 
-    virtual void read(SeriesQuery query, QObject *context, std::function<void(SeriesAnswer &&)> done) = 0;
-    virtual void catalogue(QObject *context, std::function<void(std::vector<SeriesInfo> &&)> done) = 0;
+    virtual Job read(SeriesQuery query, std::function<void(SeriesAnswer &&)> done) = 0;
+    virtual Job catalogue(std::function<void(std::vector<SeriesInfo> &&)> done) = 0;
 
 Q_SIGNALS:
     /// More data can be read; emitted at most once a second.

@@ -2,15 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "platform/BackgroundTask.h"
 
-#include "platform/PrivateFolder.h"
-
 #include <QFile>
 #include <QMutex>
 #include <atomic>
 #include <chrono>
 #include <condition_variable>
-#include <cstdio>
-#include <cstdlib>
 #include <deque>
 #include <mutex>
 #include <thread>
@@ -19,40 +15,6 @@
 namespace rollcall {
 
 namespace {
-
-/// Delivers a result to the context's thread. Deleted with its context, or once the result is delivered.
-class Receiver final : public QObject
-{
-public:
-    struct Place
-    {
-        QMutex mutex;
-        Receiver *receiver = nullptr; ///< null once the context is gone
-    };
-
-    Receiver(QObject *context, std::function<void()> done)
-        : QObject(context), m_done(std::move(done)), m_place(std::make_shared<Place>())
-    {
-        m_place->receiver = this;
-    }
-    ~Receiver() override
-    {
-        const QMutexLocker lock(&m_place->mutex);
-        m_place->receiver = nullptr;
-    }
-
-    std::shared_ptr<Place> place() const { return m_place; }
-    void finish()
-    {
-        const std::function<void()> done = std::move(m_done);
-        deleteLater();
-        done(); // may destroy the context, and this object with it
-    }
-
-private:
-    std::function<void()> m_done;
-    std::shared_ptr<Place> m_place;
-};
 
 /// A pool of detached threads: unlike QThreadPool, it does not wait for them when the program ends.
 class Lanes
@@ -101,33 +63,57 @@ std::atomic<bool> g_isOver = false;
 std::atomic<int> g_hanging = 0;
 std::atomic<int> g_unfinished = 0;
 
-/// A task that a caller is waiting for.
-struct Awaited
-{
-    std::mutex mutex;
-    std::condition_variable finished;
-    bool isDone = false;
-    bool isGivenUp = false;
-    pid_t thread = 0; ///< 0: not started yet
-};
-
-/// Whether the thread is blocked on something other than CPU time.
-bool isAsleep(pid_t thread)
+/// The CPU time that the thread has used, if it is blocked on something else; otherwise nothing.
+std::optional<qint64> asleepAfter(pid_t thread)
 {
     QFile file(QStringLiteral("/proc/self/task/%1/stat").arg(thread));
     if (thread == 0 || !file.open(QFile::ReadOnly))
-        return false;
+        return std::nullopt;
     const QByteArray stat = file.readAll();
-    const char state = stat.mid(stat.lastIndexOf(')') + 2, 1).append(' ').at(0);
-    return state == 'D' || state == 'S';
+    const QByteArrayList fields = stat.mid(stat.lastIndexOf(')') + 2).split(' ');
+    if (fields.value(0) != "D" && fields.value(0) != "S")
+        return std::nullopt;
+    return fields.value(11).toLongLong() + fields.value(12).toLongLong();
+}
+
+Job startInLane(std::function<void()> work, std::function<void()> done, bool mustRun)
+{
+    static Lanes &lanes = *new Lanes; // never destroyed: a thread may still return while the program ends
+    Job job = Job::start(nullptr);
+    const auto reply = job.replyTo<bool>([done = std::move(done)](bool) { done(); });
+    ++g_unfinished;
+    lanes.run([work = std::move(work), reply, mustRun]() mutable {
+        if (mustRun || !reply.isOver())
+            work();
+        work = {}; // destroyed before the caller is notified
+        --g_unfinished;
+        reply.send(true);
+    });
+    return job;
 }
 
 } // namespace
 
-bool runWithTimeout(std::function<void()> work, std::chrono::milliseconds patience)
+struct DetachedThread::Awaited
 {
-    const auto awaited = std::make_shared<Awaited>();
-    std::thread([awaited, work = std::move(work)]() mutable {
+    std::mutex mutex;
+    std::condition_variable finished;
+    bool isDone = false;
+    bool isGivenUp = false; ///< by runWithTimeout()
+    pid_t thread = 0;       ///< 0: not started yet
+    std::thread handle;
+
+    ~Awaited()
+    {
+        if (handle.joinable())
+            handle.detach();
+    }
+};
+
+DetachedThread::DetachedThread(std::function<void()> work) : m_awaited(std::make_shared<Awaited>())
+{
+    ++g_unfinished;
+    m_awaited->handle = std::thread([awaited = m_awaited, work = std::move(work)]() mutable {
         {
             const std::lock_guard lock(awaited->mutex);
             awaited->thread = ::gettid();
@@ -136,15 +122,47 @@ bool runWithTimeout(std::function<void()> work, std::chrono::milliseconds patien
         work = {};
         const std::lock_guard lock(awaited->mutex);
         awaited->isDone = true;
+        --g_unfinished;
         if (awaited->isGivenUp)
             --g_hanging;
         awaited->finished.notify_one();
-    }).detach();
+    });
+}
+
+bool DetachedThread::isDone() const
+{
+    if (!m_awaited)
+        return true;
+    const std::lock_guard lock(m_awaited->mutex);
+    return m_awaited->isDone;
+}
+
+bool DetachedThread::wait(std::chrono::milliseconds patience) const
+{
+    if (!m_awaited)
+        return true;
+    std::optional<qint64> before;
+    std::chrono::milliseconds stuck{0};
+    std::unique_lock lock(m_awaited->mutex);
+    while (!m_awaited->finished.wait_for(lock, Look, [this] { return m_awaited->isDone; })) {
+        const std::optional<qint64> used = asleepAfter(m_awaited->thread);
+        stuck = std::exchange(before, used) == used && used ? stuck + Look : std::chrono::milliseconds(0);
+        if (stuck >= patience)
+            return false;
+    }
+    if (m_awaited->handle.joinable())
+        m_awaited->handle.join(); // its thread-local objects must be gone before the static ones
+    return true;
+}
+
+bool runWithTimeout(std::function<void()> work, std::chrono::milliseconds patience)
+{
+    const auto awaited = DetachedThread(std::move(work)).m_awaited;
     const std::chrono::milliseconds bearable = g_hanging > 0 ? std::min(patience, AtOnce) : patience;
     std::chrono::milliseconds asleep{0};
     std::unique_lock lock(awaited->mutex);
     while (!awaited->finished.wait_for(lock, Look, [&] { return awaited->isDone; })) {
-        if (isAsleep(awaited->thread))
+        if (asleepAfter(awaited->thread))
             asleep += Look;
         if (asleep >= bearable || g_isOver) {
             awaited->isGivenUp = true;
@@ -160,29 +178,19 @@ void giveUpWaiting()
     g_isOver = true;
 }
 
-int exitIfWorkRuns(int status)
+bool isWorkRunning()
 {
-    if (g_unfinished == 0 && g_hanging == 0)
-        return status;
-    PrivateFolder::removeAll();
-    std::fflush(nullptr);
-    std::_Exit(status);
+    return g_unfinished > 0;
+}
+
+Job runInBackground(std::function<void()> work, std::function<void()> done)
+{
+    return startInLane(std::move(work), std::move(done), false);
 }
 
 void runInBackground(QObject *context, std::function<void()> work, std::function<void()> done)
 {
-    static Lanes &lanes = *new Lanes; // never destroyed: a thread may still return while the program ends
-    const auto *receiver = new Receiver(context, std::move(done));
-    ++g_unfinished;
-    lanes.run([work = std::move(work), place = receiver->place()]() mutable {
-        work();
-        work = {}; // destroyed before the caller is notified
-        --g_unfinished;
-        const QMutexLocker lock(&place->mutex);
-        if (Receiver *waiting = place->receiver)
-            QMetaObject::invokeMethod(
-                waiting, [waiting] { waiting->finish(); }, Qt::QueuedConnection);
-    });
+    startInLane(std::move(work), std::move(done), true).keepIn(context);
 }
 
 } // namespace rollcall

@@ -3,7 +3,6 @@
 #include "watch/replay/RecordingReader.h"
 
 #include "diagnosis/EventDetector.h"
-#include "history/StoreThread.h"
 #include "history/samples/ObservationSamples.h"
 #include "watch/replay/ShortReplay.h"
 
@@ -78,11 +77,13 @@ struct RecordingReader::Wishes
 };
 
 /// Lives on the reader's thread. Uses two replays of the same file: one reads ahead, the other one seeks.
-class RecordingReader::Worker final : public QObject
+class RecordingReader::Worker
 {
 public:
     Worker(RecordingReader &owner, QString path, std::shared_ptr<Wishes> wishes)
         : m_owner(&owner),
+          m_link(owner.m_thread.owner()),
+          m_post(owner.m_thread.poster()),
           m_path(std::move(path)),
           m_wishes(std::move(wishes)),
           m_preview(m_path, PreviewLeadIn, [this] { return m_wishes->hasNews(); })
@@ -165,8 +166,7 @@ public:
     void goOn()
     {
         if (!std::exchange(m_isDue, true))
-            QMetaObject::invokeMethod(
-                this, [this] { work(); }, Qt::QueuedConnection);
+            m_post([this] { work(); });
     }
 
 private:
@@ -185,9 +185,7 @@ private:
         if (!read || !read.value().state)
             return;
         m_wish->wasPreviewed = true;
-        QMetaObject::invokeMethod(
-            m_owner, [owner = m_owner, moment = std::move(read).value()] { Q_EMIT owner->previewed(moment); },
-            Qt::QueuedConnection);
+        m_link.post([owner = m_owner, moment = std::move(read).value()] { Q_EMIT owner->previewed(moment); });
     }
 
     void tellFigures()
@@ -196,11 +194,8 @@ private:
         if (!isEnough || (m_samples.empty() && m_events.empty()))
             return;
         ++m_unwritten;
-        QMetaObject::invokeMethod(
-            m_owner,
-            [owner = m_owner, samples = std::exchange(m_samples, {}), events = std::exchange(m_events, {}),
-             utc = m_through->state()->utc] { Q_EMIT owner->figures(samples, events, utc); },
-            Qt::QueuedConnection);
+        m_link.post([owner = m_owner, samples = std::exchange(m_samples, {}), events = std::exchange(m_events, {}),
+                     utc = m_through->state()->utc] { Q_EMIT owner->figures(samples, events, utc); });
     }
 
     /// Reads ahead until `last`, the deadline or a full batch of figures. Returns true if every moment up to `last` has
@@ -247,9 +242,7 @@ private:
     {
         m_isAllRead = true;
         m_end = m_through->state()->utc;
-        QMetaObject::invokeMethod(
-            m_owner, [owner = m_owner, after = m_end, message] { Q_EMIT owner->broken(after, message); },
-            Qt::QueuedConnection);
+        m_link.post([owner = m_owner, after = m_end, message] { Q_EMIT owner->broken(after, message); });
     }
 
     void tellProgress(bool isSure)
@@ -258,8 +251,7 @@ private:
             return;
         m_nextWord.setRemainingTime(BetweenWords);
         const QDateTime utc = m_isAllRead ? m_end : m_through->state()->utc;
-        QMetaObject::invokeMethod(
-            m_owner, [owner = m_owner, utc] { Q_EMIT owner->readTo(utc); }, Qt::QueuedConnection);
+        m_link.post([owner = m_owner, utc] { Q_EMIT owner->readTo(utc); });
     }
 
     /// Continues towards the requested moment until it is reached or the deadline has passed.
@@ -326,12 +318,12 @@ private:
             if (answers)
                 moment.answers = std::move(answers).value();
         }
-        QMetaObject::invokeMethod(
-            m_owner, [owner = m_owner, moment = std::move(moment)] { Q_EMIT owner->arrived(moment); },
-            Qt::QueuedConnection);
+        m_link.post([owner = m_owner, moment = std::move(moment)] { Q_EMIT owner->arrived(moment); });
     }
 
-    RecordingReader *m_owner; ///< waits for this thread before it is destroyed
+    RecordingReader *m_owner; ///< only for calls through m_link
+    Job::Link m_link;
+    StoreThread::Post m_post;
     QString m_path;
     std::shared_ptr<Wishes> m_wishes;
     ShortReplay m_preview;
@@ -354,33 +346,25 @@ private:
 };
 
 RecordingReader::RecordingReader(QString path, QObject *parent)
-    : QObject(parent), m_wishes(std::make_shared<Wishes>()), m_worker(new Worker(*this, std::move(path), m_wishes))
-{
-    m_thread.setObjectName(QStringLiteral("recording"));
-    m_worker->moveToThread(&m_thread);
-    // SQLite's connections must be closed on the thread that opened them.
-    connect(&m_thread, &QThread::finished, m_worker, &QObject::deleteLater);
-    m_thread.start();
-}
+    : QObject(parent),
+      m_wishes(std::make_shared<Wishes>()),
+      m_worker(m_thread.make<Worker>(*this, std::move(path), m_wishes))
+{}
 
 RecordingReader::~RecordingReader()
 {
     // The thread ends after its current slice. If it is still opening the file, that takes at most one pass through it.
     m_wishes->isOver = true;
-    m_thread.quit();
-    m_thread.wait();
 }
 
-void RecordingReader::open(QObject *context, std::function<void(Result<RecordingOutline> &&)> done)
+Job RecordingReader::open(std::function<void(Result<RecordingOutline> &&)> done)
 {
-    askWorker<Result<RecordingOutline>>(
-        this, m_worker, context, [worker = m_worker] { return worker->open(); }, std::move(done));
+    return m_thread.ask<Result<RecordingOutline>>([worker = m_worker] { return worker->open(); }, std::move(done));
 }
 
 void RecordingReader::figuresWritten()
 {
-    QMetaObject::invokeMethod(
-        m_worker, [worker = m_worker] { worker->figuresWritten(); }, Qt::QueuedConnection);
+    m_thread.post([worker = m_worker] { worker->figuresWritten(); });
 }
 
 void RecordingReader::seek(const QDateTime &utc, TargetId target, bool wantsPreview)
@@ -392,8 +376,7 @@ void RecordingReader::seek(const QDateTime &utc, TargetId target, bool wantsPrev
         m_wishes->newest = Wish{utc.toUTC(), target, wantsPreview};
     }
     if (!isAsked)
-        QMetaObject::invokeMethod(
-            m_worker, [worker = m_worker] { worker->goOn(); }, Qt::QueuedConnection);
+        m_thread.post([worker = m_worker] { worker->goOn(); });
 }
 
 } // namespace rollcall

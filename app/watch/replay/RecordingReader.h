@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "history/StoreThread.h"
 #include "history/samples/Series.h"
 #include "watch/replay/Replay.h"
 
 #include <QObject>
-#include <QThread>
 #include <functional>
 #include <memory>
 #include <vector>
@@ -37,8 +37,8 @@ public:
     ~RecordingReader() override;
 
     /// Call once; a seek() waits for it. If the file cannot be read, the error is ready to be shown, and no other
-    /// function may be called. `done` is called on the caller's thread, unless `context` is gone.
-    void open(QObject *context, std::function<void(Result<RecordingOutline> &&)> done);
+    /// function may be called.
+    Job open(std::function<void(Result<RecordingOutline> &&)> done);
     /// Emits arrived() when done, unless a newer request replaces this one. `target`: also return the answers of
     /// this target; may be invalid. With `wantsPreview`, a moment that is far from read yet is previewed() first, and
     /// then waits for figuresWritten() like reading ahead.
@@ -64,7 +64,7 @@ private:
     struct Wishes;
 
     std::shared_ptr<Wishes> m_wishes;
-    QThread m_thread;
+    StoreThread m_thread;
     Worker *m_worker;
 };
 

@@ -26,7 +26,8 @@ public:
     struct Place;
     using PlacePtr = std::shared_ptr<const Place>;
 
-    /// Whether the file's first bytes look like a recording. Reads nothing else, and only from regular files.
+    /// Whether the file's first bytes look like a recording. Reads nothing else, and only from regular files. May
+    /// block.
     static bool isRecording(const QString &path);
 
     /// Fails for files that are no recording, are damaged or empty, or come from a newer version; the error is one

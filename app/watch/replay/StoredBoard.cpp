@@ -102,20 +102,24 @@ ClusterStatePtr compose(const ClusterState &change, const ClusterState &present,
 
 } // namespace
 
-void read(ClusterHistory &history, const ClusterStatePtr &present, const QDateTime &utc, QObject *context,
-          const std::function<void(ClusterStatePtr)> &done)
+Job read(ClusterHistory &history, const ClusterStatePtr &present, const QDateTime &utc,
+         std::function<void(ClusterStatePtr &&)> done)
 {
     SeriesSource *series = &history.series();
-    history.recorder().readChanges(0, utc.toMSecsSinceEpoch(), 1, context, [=](std::vector<StateChange> &&changes) {
+    Job job = Job::start(&history);
+    const auto reply = job.replyTo(std::move(done));
+    reply.await(history.recorder().readChanges(0, utc.toMSecsSinceEpoch(), 1, [=](std::vector<StateChange> &&changes) {
         if (changes.empty() || !changes.front().isWhole)
-            return done(unknown(*present, utc));
+            return reply.deliver(unknown(*present, utc));
         const ClusterStatePtr change = changes.front().state;
-        series->read(figuresAt(*change, utc), context, [=](SeriesAnswer &&samples) {
+        reply.await(series->read(figuresAt(*change, utc), [=](SeriesAnswer &&samples) {
             const ClusterStatePtr state = compose(*change, *present, utc, samples);
-            readLastContacts(*series, unseenTargets(*state), utc, context,
-                             [=](const LastContacts &contacts) { done(withLastContacts(state, contacts)); });
-        });
-    });
+            reply.await(readLastContacts(*series, unseenTargets(*state), utc, [=](const LastContacts &contacts) {
+                reply.deliver(withLastContacts(state, contacts));
+            }));
+        }));
+    }));
+    return job;
 }
 
 ClusterStatePtr unknown(const ClusterState &present, const QDateTime &utc)
@@ -175,11 +179,13 @@ QStringList unseenTargets(const ClusterState &state)
     return names;
 }
 
-void readLastContacts(SeriesSource &series, const QStringList &targets, const QDateTime &before, QObject *context,
-                      const std::function<void(const LastContacts &)> &done)
+Job readLastContacts(SeriesSource &series, const QStringList &targets, const QDateTime &before,
+                     std::function<void(LastContacts &&)> done)
 {
+    Job job = Job::start(&series);
+    const auto reply = job.replyTo(std::move(done));
     if (targets.isEmpty())
-        return done({});
+        reply.deliver({});
     struct Search
     {
         LastContacts found;
@@ -198,16 +204,18 @@ void readLastContacts(SeriesSource &series, const QStringList &targets, const QD
     // A coarse look finds the hour, and a second one the sample.
     for (const QString &target : targets) {
         const SeriesKey key{target, figures::Latency};
-        series.read({{key}, before.addDays(-90).toMSecsSinceEpoch(), to, 1000}, context,
-                    [=, &series](SeriesAnswer &&coarse) {
-                        series.read({{key}, lastOf(coarse).value_or(to - 1), to, 0}, context, [=](SeriesAnswer &&fine) {
-                            if (const auto last = lastOf(fine))
-                                search->found[target] = QDateTime::fromMSecsSinceEpoch(*last, Utc);
-                            if (--search->open == 0)
-                                done(search->found);
-                        });
-                    });
+        const auto take = [=](SeriesAnswer &&fine) {
+            if (const auto last = lastOf(fine))
+                search->found[target] = QDateTime::fromMSecsSinceEpoch(*last, Utc);
+            if (--search->open == 0)
+                reply.deliver(search->found);
+        };
+        const auto lookCloser = [=, &series](SeriesAnswer &&coarse) {
+            reply.await(series.read({{key}, lastOf(coarse).value_or(to - 1), to, 0}, take));
+        };
+        reply.await(series.read({{key}, before.addDays(-90).toMSecsSinceEpoch(), to, 1000}, lookCloser));
     }
+    return job;
 }
 
 ClusterStatePtr withLastContacts(const ClusterStatePtr &state, const LastContacts &contacts)

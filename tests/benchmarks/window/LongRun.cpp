@@ -101,8 +101,10 @@ bool week()
         std::fflush(stdout);
     }
     std::optional<std::vector<Incident>> stored;
-    whole.maker.history().readIncidents(0, whole.maker.utc().toMSecsSinceEpoch(), 100'000, qApp,
-                                        [&stored](std::vector<Incident> &&all) { stored = std::move(all); });
+    whole.maker.history()
+        .readIncidents(0, whole.maker.utc().toMSecsSinceEpoch(), 100'000,
+                       [&stored](std::vector<Incident> &&all) { stored = std::move(all); })
+        .keepIn(qApp);
     if (!waitFor([&stored] { return stored.has_value(); }))
         return false;
     const auto lost = std::ranges::count_if(outages, [&stored](const auto &outage) {

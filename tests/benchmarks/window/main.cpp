@@ -75,7 +75,7 @@ private:
 class Prepared final : public SeriesSource
 {
 public:
-    void read(SeriesQuery query, QObject *, std::function<void(SeriesAnswer &&)> done) override
+    Job read(SeriesQuery query, std::function<void(SeriesAnswer &&)> done) override
     {
         for (const SeriesKey &key : query.keys) {
             SeriesLine line{key, Tier::Raw, {}};
@@ -83,14 +83,16 @@ public:
                 line.points.push_back({query.to - i * 15'000, 300.0 + i % 17, 300.0 + i % 17, 300.0 + i % 17});
             m_answer.lines.push_back(std::move(line));
         }
-        m_done = std::move(done);
+        Job job = Job::start(this);
+        m_reply = job.replyTo(std::move(done));
+        return job;
     }
-    void catalogue(QObject *, std::function<void(std::vector<SeriesInfo> &&)>) override {}
-    void release() { m_done(std::move(m_answer)); }
+    Job catalogue(std::function<void(std::vector<SeriesInfo> &&)>) override { return {}; }
+    void release() { m_reply.deliver(std::move(m_answer)); }
 
 private:
     SeriesAnswer m_answer;
-    std::function<void(SeriesAnswer &&)> m_done;
+    Job::Reply<SeriesAnswer> m_reply;
 };
 
 struct Window

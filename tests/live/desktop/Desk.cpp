@@ -61,11 +61,13 @@ std::vector<Incident> Desk::stored() const
 {
     std::vector<Incident> found;
     bool isRead = false;
-    history->readIncidents(0, clock.utc().toMSecsSinceEpoch(), 100, history.get(),
-                           [&](std::vector<Incident> &&incidents) {
-                               found = std::move(incidents);
-                               isRead = true;
-                           });
+    history
+        ->readIncidents(0, clock.utc().toMSecsSinceEpoch(), 100,
+                        [&](std::vector<Incident> &&incidents) {
+                            found = std::move(incidents);
+                            isRead = true;
+                        })
+        .keepIn(history.get());
     EXPECT_TRUE(waitFor([&isRead] { return isRead; }));
     return found;
 }

@@ -26,8 +26,10 @@ const SeriesKey Filled{u"app1"_s, u"goroutines"_s};
 std::size_t countOf(SampleStore &store)
 {
     std::optional<std::size_t> count;
-    store.read({.keys = {Filled}, .from = Begin, .to = Begin + 86'400'000}, &store,
-               [&count](SeriesAnswer &&answer) { count = answer.lines.at(0).points.size(); });
+    store
+        .read({.keys = {Filled}, .from = Begin, .to = Begin + 86'400'000},
+              [&count](SeriesAnswer &&answer) { count = answer.lines.at(0).points.size(); })
+        .keepIn(&store);
     EXPECT_TRUE(waitFor([&count] { return count.has_value(); }, std::chrono::seconds(60)));
     return count.value_or(0);
 }

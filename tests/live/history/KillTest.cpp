@@ -77,8 +77,10 @@ Found lookThrough(SampleStore &store, qint64 committed, qint64 days)
 {
     const qint64 first = std::max<qint64>(0, committed - days * Day);
     std::optional<SeriesAnswer> answer;
-    store.read({.keys = {All[0].key, All[1].key}, .from = timeOf(first), .to = timeOf(committed + 1'000'000)}, &store,
-               [&](SeriesAnswer &&given) { answer = std::move(given); });
+    store
+        .read({.keys = {All[0].key, All[1].key}, .from = timeOf(first), .to = timeOf(committed + 1'000'000)},
+              [&](SeriesAnswer &&given) { answer = std::move(given); })
+        .keepIn(&store);
     if (!test::waitFor([&] { return answer.has_value(); }, 60s))
         return {.fault = u"it is not read"_s};
     if (store.trouble() != StoreTrouble::None)

@@ -161,10 +161,10 @@ TEST_P(Stored, HistoryHasEverySampleAndEvent)
                       .to = timeOf(window[u"to"_s].toString()).toMSecsSinceEpoch(),
                       .columns = 336};
     for (const SeriesInfo &series : awaited<std::vector<SeriesInfo>>(
-             [&](QObject *context, auto done) { kept->series().catalogue(context, done); }))
+             [&](QObject *context, auto done) { kept->series().catalogue(done).keepIn(context); }))
         query.keys.push_back(series.key);
     const auto answer =
-        awaited<SeriesAnswer>([&](QObject *context, auto done) { kept->series().read(query, context, done); });
+        awaited<SeriesAnswer>([&](QObject *context, auto done) { kept->series().read(query, done).keepIn(context); });
 
     QStringList rows;
     for (const SeriesLine &line : answer.lines) {
@@ -192,7 +192,7 @@ TEST_P(Stored, HistoryHasEveryIncidentAndMaintenanceWindow)
     const qint64 now = clock.utc().toMSecsSinceEpoch();
     QJsonArray incidents;
     for (const Incident &incident : awaited<std::vector<Incident>>(
-             [&](QObject *context, auto done) { kept->readIncidents(0, now, 100, context, done); }))
+             [&](QObject *context, auto done) { kept->readIncidents(0, now, 100, done).keepIn(context); }))
         incidents.append(toJson(incident));
     EXPECT_EQ(incidents.size(), release.incidents);
     EXPECT_TRUE(holdsAllOf(incidents, QJsonDocument::fromJson(bundled(u"incidents.json"_s))[u"incidents"_s]))
@@ -213,7 +213,7 @@ TEST_P(Stored, HistoryHasEveryChangeOfState)
     const auto kept = history();
     const qint64 now = clock.utc().toMSecsSinceEpoch();
     const auto changes = awaited<std::vector<StateChange>>(
-        [&](QObject *context, auto done) { kept->recorder().readChanges(0, now, 100, context, done); });
+        [&](QObject *context, auto done) { kept->recorder().readChanges(0, now, 100, done).keepIn(context); });
     ASSERT_EQ(changes.size(), release.changes);
     EXPECT_TRUE(std::ranges::all_of(changes, &StateChange::isWhole));
     const StateChange &outage = changes[changes.size() - (isFirstRelease() ? 3 : 2)]; // newest first

@@ -100,8 +100,10 @@ protected:
     {
         std::optional<SeriesAnswer> answer;
         const qint64 now = clock.utc().toMSecsSinceEpoch();
-        history->series().read({.keys = {{u"app1"_s, u"goroutines"_s}}, .from = now - 3600000, .to = now, .columns = 0},
-                               history.get(), [&](SeriesAnswer &&given) { answer = std::move(given); });
+        history->series()
+            .read({.keys = {{u"app1"_s, u"goroutines"_s}}, .from = now - 3600000, .to = now, .columns = 0},
+                  [&](SeriesAnswer &&given) { answer = std::move(given); })
+            .keepIn(history.get());
         EXPECT_TRUE(waitFor([&] { return answer.has_value(); }));
         return answer.value_or(SeriesAnswer{});
     }
@@ -154,11 +156,13 @@ TEST_F(ClusterHistoryTest, GoesOnAtOnceWhenTheClockWasSetBackAndLosesNothing)
         EXPECT_TRUE(history->openIncidents().empty()) << "it waits for the clock";
         std::optional<SeriesAnswer> answer;
         const qint64 now = clock.utc().toMSecsSinceEpoch();
-        history->series().read({.keys = {{u"app1"_s, u"goroutines"_s}},
-                                .from = now - 600'000,
-                                .to = now + back / std::chrono::milliseconds(1),
-                                .columns = 0},
-                               history.get(), [&](SeriesAnswer &&given) { answer = std::move(given); });
+        history->series()
+            .read({.keys = {{u"app1"_s, u"goroutines"_s}},
+                   .from = now - 600'000,
+                   .to = now + back / std::chrono::milliseconds(1),
+                   .columns = 0},
+                  [&](SeriesAnswer &&given) { answer = std::move(given); })
+            .keepIn(history.get());
         ASSERT_TRUE(waitFor([&] { return answer.has_value(); }));
         std::set<double> values;
         for (const SeriesPoint &point : answer->lines.at(0).points)
@@ -202,8 +206,10 @@ TEST_F(ClusterHistoryTest, GoesOnWithTheIncidentsOfACopyThatEnded)
     const Finding dead{Code::NodeUnreachable, Severity::Critical, {TargetId{0}}, {}, clock.utc()};
     publish(u"10.11.2"_s, {}, {dead});
     bool isWritten = false;
-    history->readIncidents(0, clock.utc().toMSecsSinceEpoch(), 1, history.get(),
-                           [&](std::vector<Incident> &&incidents) { isWritten = incidents.size() == 1; });
+    history
+        ->readIncidents(0, clock.utc().toMSecsSinceEpoch(), 1,
+                        [&](std::vector<Incident> &&incidents) { isWritten = incidents.size() == 1; })
+        .keepIn(history.get());
     ASSERT_TRUE(waitFor([&] { return isWritten; }));
     auto first = std::move(history);
     history = std::make_unique<ClusterHistory>(folder.filePath(u"h"_s), file, clock);

@@ -47,7 +47,7 @@ protected:
     RecordedSpan span(FlightRecorder &of)
     {
         std::optional<RecordedSpan> found;
-        of.readSpan(&context, [&](RecordedSpan &&given) { found = given; });
+        of.readSpan([&](RecordedSpan &&given) { found = given; }).keepIn(&context);
         EXPECT_TRUE(waitFor([&] { return found.has_value(); }));
         return found.value_or(RecordedSpan{});
     }
@@ -113,7 +113,7 @@ TEST_F(FlightRecorderTest, WaitsForAnotherCopyToEnd)
     EXPECT_EQ(span(*second).to, begin) << "what the other wrote can be read, and exported";
     std::optional<Result<void>> result;
     const QString copy = folder.filePath(u"copy"_s);
-    second->exportTo(copy, begin, begin, &context, [&](Result<void> done) { result = std::move(done); });
+    second->exportTo(copy, begin, begin, [&](Result<void> done) { result = std::move(done); }).keepIn(&context);
     ASSERT_TRUE(waitFor([&] { return result.has_value(); }));
     EXPECT_TRUE(result->ok()) << result->error().message.toStdString();
     first.reset();
@@ -166,7 +166,8 @@ TEST_F(FlightRecorderTest, AnExportCanBeStopped)
     std::optional<Result<void>> result;
     const QString copy = folder.filePath(u"copy"_s);
     one->exportTo(
-        copy, startedAt, clock.utc(), &context, [&](Result<void> done) { result = std::move(done); }, progress);
+           copy, startedAt, clock.utc(), [&](Result<void> done) { result = std::move(done); }, progress)
+        .keepIn(&context);
     ASSERT_TRUE(waitFor([&] { return result.has_value(); }));
     ASSERT_FALSE(result->ok());
     EXPECT_EQ(result->error().code, u"recording.cancelled"_s);
@@ -196,11 +197,12 @@ TEST_F(FlightRecorderTest, ChangesGoWhereAnswersAloneDoNotMakeRoom)
             }
             found.span = span(one);
             bool isRead = false;
-            one.readChanges(0, clock.utc().toMSecsSinceEpoch(), 2 * Minutes, &context,
+            one.readChanges(0, clock.utc().toMSecsSinceEpoch(), 2 * Minutes,
                             [&](std::vector<StateChange> &&given) {
                                 found.changes = std::move(given);
                                 isRead = true;
-                            });
+                            })
+                .keepIn(&context);
             EXPECT_TRUE(waitFor([&] { return isRead; }));
             EXPECT_EQ(one.lost(), 0);
         }
@@ -237,8 +239,9 @@ TEST_F(FlightRecorderTest, TheLastChangeStaysHoweverOld)
     }
     EXPECT_FALSE(span(one).changesGoneTo.isValid());
     std::vector<StateChange> changes;
-    one.readChanges(0, clock.utc().toMSecsSinceEpoch(), 10, &context,
-                    [&](std::vector<StateChange> &&given) { changes = std::move(given); });
+    one.readChanges(0, clock.utc().toMSecsSinceEpoch(), 10,
+                    [&](std::vector<StateChange> &&given) { changes = std::move(given); })
+        .keepIn(&context);
     ASSERT_TRUE(waitFor([&] { return !changes.empty(); }));
     EXPECT_EQ(changes.back().utc, first->utc);
 }
@@ -255,7 +258,8 @@ protected:
         clock.advance(std::chrono::hours(24 * 3000));
         one->published(state());
         one->exportTo(
-            copy, startedAt, clock.utc(), &context, [&](Result<void> done) { result = std::move(done); }, progress);
+               copy, startedAt, clock.utc(), [&](Result<void> done) { result = std::move(done); }, progress)
+            .keepIn(&context);
         EXPECT_TRUE(waitFor([&] { return QFile::exists(copy + u".part"_s) || result; }));
     }
 
@@ -303,7 +307,7 @@ TEST_F(FlightRecorderTest, AnExportHoldsTheNewest)
     // None of these need be written yet.
     std::optional<Result<void>> result;
     const QString copy = folder.filePath(u"copy"_s);
-    one->exportTo(copy, startedAt, clock.utc(), &context, [&](Result<void> done) { result = std::move(done); });
+    one->exportTo(copy, startedAt, clock.utc(), [&](Result<void> done) { result = std::move(done); }).keepIn(&context);
     ASSERT_TRUE(waitFor([&] { return result.has_value(); }));
     ASSERT_TRUE(result->ok()) << result->error().message.toStdString();
     FlightRecorder again(copy, {});

@@ -47,7 +47,7 @@ TEST(IncidentStore, GivesBackWhatLastedAndNeverTheSameIdTwice)
     }
     IncidentStore store(path);
     std::optional<IncidentStore::Content> content;
-    store.load(&store, [&](IncidentStore::Content &&loaded) { content = std::move(loaded); });
+    store.load([&](IncidentStore::Content &&loaded) { content = std::move(loaded); }).keepIn(&store);
     ASSERT_TRUE(waitFor([&] { return content.has_value(); }));
     EXPECT_EQ(content->open, std::vector{incident(1, 0)});
     EXPECT_EQ(content->nextId, 8) << "also after number 7 was forgotten";
@@ -60,8 +60,10 @@ TEST(IncidentStore, ReadsThoseWhoseLifeTouchesTheSpan)
     IncidentStore store(folder.filePath(u"i.sqlite"_s));
     store.write({incident(1, 0, 10), incident(2, 20, 30), incident(3, 40), incident(4, 90)});
     std::optional<std::vector<Incident>> read;
-    store.read(Start.addSecs(25).toMSecsSinceEpoch(), Start.addSecs(50).toMSecsSinceEpoch(), 10, &store,
-               [&](std::vector<Incident> &&incidents) { read = std::move(incidents); });
+    store
+        .read(Start.addSecs(25).toMSecsSinceEpoch(), Start.addSecs(50).toMSecsSinceEpoch(), 10,
+              [&](std::vector<Incident> &&incidents) { read = std::move(incidents); })
+        .keepIn(&store);
     ASSERT_TRUE(waitFor([&] { return read.has_value(); }));
     ASSERT_EQ(read->size(), 2U);
     EXPECT_EQ((*read)[0].id, 3);
@@ -75,11 +77,11 @@ TEST(IncidentStore, ASecondCopySaysThatItOnlyReads)
     IncidentStore first(path);
     first.write({incident(1, 0)});
     bool isLoaded = false;
-    first.load(&first, [&](IncidentStore::Content &&) { isLoaded = true; });
+    first.load([&](IncidentStore::Content &&) { isLoaded = true; }).keepIn(&first);
     ASSERT_TRUE(waitFor([&] { return isLoaded; }));
     IncidentStore second(path);
     std::optional<IncidentStore::Content> content;
-    second.load(&second, [&](IncidentStore::Content &&loaded) { content = std::move(loaded); });
+    second.load([&](IncidentStore::Content &&loaded) { content = std::move(loaded); }).keepIn(&second);
     ASSERT_TRUE(waitFor([&] { return content.has_value() && second.trouble() == StoreTrouble::Locked; }));
     EXPECT_EQ(content->open.size(), 1U);
     EXPECT_TRUE(second.detail().contains(path));
@@ -92,14 +94,15 @@ TEST(IncidentStore, TakesOverWhenTheOtherCopyEnds)
     auto first = std::make_unique<IncidentStore>(path);
     first->write({incident(1, 0)});
     bool isLoaded = false;
-    first->load(first.get(), [&](IncidentStore::Content &&) { isLoaded = true; });
+    first->load([&](IncidentStore::Content &&) { isLoaded = true; }).keepIn(first.get());
     ASSERT_TRUE(waitFor([&] { return isLoaded; }));
     IncidentStore second(path);
     second.write({incident(1, 5)}); // goes nowhere
     ASSERT_TRUE(waitFor([&] { return second.trouble() == StoreTrouble::Locked; }));
     const auto takeOver = [&second] {
         std::optional<std::optional<IncidentStore::Content>> answer;
-        second.takeOver(&second, [&](std::optional<IncidentStore::Content> &&given) { answer = std::move(given); });
+        second.takeOver([&](std::optional<IncidentStore::Content> &&given) { answer = std::move(given); })
+            .keepIn(&second);
         EXPECT_TRUE(waitFor([&] { return answer.has_value(); }));
         return std::move(answer).value_or(std::nullopt);
     };
@@ -115,8 +118,10 @@ TEST(IncidentStore, TakesOverWhenTheOtherCopyEnds)
     EXPECT_TRUE(second.detail().isEmpty());
     second.write({incident(3, 20)});
     std::optional<std::vector<Incident>> read;
-    second.read(0, Start.addSecs(100).toMSecsSinceEpoch(), 10, &second,
-                [&](std::vector<Incident> &&incidents) { read = std::move(incidents); });
+    second
+        .read(0, Start.addSecs(100).toMSecsSinceEpoch(), 10,
+              [&](std::vector<Incident> &&incidents) { read = std::move(incidents); })
+        .keepIn(&second);
     ASSERT_TRUE(waitFor([&] { return read.has_value(); }));
     EXPECT_EQ(read->size(), 3U);
     EXPECT_FALSE(takeOver()) << "it is its own already";

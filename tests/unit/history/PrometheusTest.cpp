@@ -86,7 +86,7 @@ TEST(PrometheusSource, AsksOnlyWhenReadAndRecoversByItself)
     EXPECT_TRUE(http.requests.empty());
 
     QString trouble;
-    source.read({}, &source, [&trouble](SeriesAnswer &&answer) { trouble = answer.trouble; });
+    source.read({}, [&trouble](SeriesAnswer &&answer) { trouble = answer.trouble; }).keepIn(&source);
     ASSERT_TRUE(waitFor([&] { return clock.advance(1ms), trouble.contains("401"_L1); }));
     EXPECT_EQ(http.requests.at(0)->url.path(), u"/prom/api/v1/series"_s);
     reply = FakeHttp::answer(200, seriesOf({"app1 mm", "app2 mm"}));
@@ -108,7 +108,7 @@ TEST(PrometheusSource, PassesOnTheReasonOfAFailedQuery)
     access.url = twoNodes().prometheus->url;
     source.configure(std::make_shared<const ClusterFile>(twoNodes()), access);
     QString trouble;
-    source.read({}, &source, [&trouble](SeriesAnswer &&answer) { trouble = answer.trouble; });
+    source.read({}, [&trouble](SeriesAnswer &&answer) { trouble = answer.trouble; }).keepIn(&source);
     ASSERT_TRUE(waitFor([&] { return clock.advance(1ms), !trouble.isEmpty(); }));
     EXPECT_EQ(trouble, u"Prometheus: the query failed with status 422: query processing would load too many samples "
                        "into memory"_s);
@@ -139,10 +139,12 @@ TEST(BackfilledSeries, OwnSamplesDoNotHideThatThereIsAPast)
     BackfilledSeries series(own, foreign, clock);
     std::map<QString, qint64> first;
     QObject::connect(&series, &SeriesSource::backfilled, &series, [&] {
-        series.catalogue(&series, [&first](std::vector<SeriesInfo> &&all) {
-            for (const SeriesInfo &info : all)
-                first[info.key.target] = info.first;
-        });
+        series
+            .catalogue([&first](std::vector<SeriesInfo> &&all) {
+                for (const SeriesInfo &info : all)
+                    first[info.key.target] = info.first;
+            })
+            .keepIn(&series);
     });
     ASSERT_TRUE(waitFor([&first] { return !first.empty(); }));
     EXPECT_LE(first.at(u"app1"_s), now - 3'600'000);
@@ -164,10 +166,13 @@ TEST(BackfilledSeries, FillsOnlyGapsAndNeverWaitsForThem)
     // `o`: own, `f`: foreign, a blank: the line is interrupted.
     const auto shape = [&](bool wantsForeign) {
         std::string text;
-        series.read({{key}, from, from + 720'000, 100, wantsForeign}, &series, [&text](SeriesAnswer &&answer) {
-            for (const SeriesPoint &point : answer.lines.at(0).points)
-                text.append(point.isAfterGap ? " " : "").append(point.isForeign ? "f" : "o");
-        });
+        series
+            .read({{key}, from, from + 720'000, 100, wantsForeign},
+                  [&text](SeriesAnswer &&answer) {
+                      for (const SeriesPoint &point : answer.lines.at(0).points)
+                          text.append(point.isAfterGap ? " " : "").append(point.isForeign ? "f" : "o");
+                  })
+            .keepIn(&series);
         EXPECT_TRUE(waitFor([&text] { return !text.empty(); }));
         return text;
     };

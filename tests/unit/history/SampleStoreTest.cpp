@@ -40,10 +40,13 @@ protected:
     {
         SeriesAnswer result;
         bool isDone = false;
-        store.read(query, &store, [&](SeriesAnswer &&answer) {
-            result = std::move(answer);
-            isDone = true;
-        });
+        store
+            .read(query,
+                  [&](SeriesAnswer &&answer) {
+                      result = std::move(answer);
+                      isDone = true;
+                  })
+            .keepIn(&store);
         EXPECT_TRUE(waitFor([&] { return isDone; }, std::chrono::seconds(120)));
         return result;
     }
@@ -494,12 +497,14 @@ TEST_F(SampleStoreTest, IsReadWhileItIsWritten)
     int reads = 0;
     for (int hour = 0; hour < 30; ++hour) {
         fill(*store, Begin + hour * HourMs, Begin + (hour + 1) * HourMs, [](qint64) { return 2.0; });
-        store->read({.keys = {Goroutines}, .from = Begin, .to = Begin + 3 * DayMs}, store.get(),
-                    [&](SeriesAnswer &&answer) {
-                        EXPECT_GT(answer.lines.at(0).points.size(), before);
-                        before = answer.lines.at(0).points.size();
-                        ++reads;
-                    });
+        store
+            ->read({.keys = {Goroutines}, .from = Begin, .to = Begin + 3 * DayMs},
+                   [&](SeriesAnswer &&answer) {
+                       EXPECT_GT(answer.lines.at(0).points.size(), before);
+                       before = answer.lines.at(0).points.size();
+                       ++reads;
+                   })
+            .keepIn(store.get());
     }
     EXPECT_TRUE(waitFor([&] { return reads == 30; }, std::chrono::seconds(60)));
     EXPECT_EQ(before, 30U * 240);
@@ -534,7 +539,7 @@ TEST_F(SampleStoreTest, KnowsWhatThereIs)
     auto store = open();
     fill(*store, Begin, Begin + 3 * HourMs, [](qint64) { return 2.0; });
     std::vector<SeriesInfo> all;
-    store->catalogue(store.get(), [&](std::vector<SeriesInfo> &&infos) { all = std::move(infos); });
+    store->catalogue([&](std::vector<SeriesInfo> &&infos) { all = std::move(infos); }).keepIn(store.get());
     EXPECT_TRUE(waitFor([&] { return !all.empty(); }));
     ASSERT_EQ(all.size(), 1U);
     EXPECT_EQ(all[0].first, Begin);

@@ -126,12 +126,12 @@ protected:
     SeriesAnswer read(SeriesQuery query)
     {
         return wait<SeriesAnswer>(
-            [&](auto done) { m_history->series().read(std::move(query), m_history.get(), std::move(done)); });
+            [&](auto done) { m_history->series().read(std::move(query), std::move(done)).keepIn(m_history.get()); });
     }
     std::vector<SeriesInfo> catalogue()
     {
         return wait<std::vector<SeriesInfo>>(
-            [&](auto done) { m_history->series().catalogue(m_history.get(), std::move(done)); });
+            [&](auto done) { m_history->series().catalogue(std::move(done)).keepIn(m_history.get()); });
     }
 
     /// Until it is through with all that is to be folded: days are told faster than a slice at a time can follow.

@@ -42,7 +42,7 @@ protected:
         make(makeFile(nodes), {.history = m_recorder.get()}).start();
         loadGoroutineBaseline(m_series, {}, *m_watch);
         bool isAnswered = false;
-        m_series.read({}, m_watch.get(), [&](SeriesAnswer &&) { isAnswered = true; });
+        m_series.read({}, [&](SeriesAnswer &&) { isAnswered = true; }).keepIn(m_watch.get());
         ASSERT_TRUE(waitFor([&] { return isAnswered; }));
     }
     /// What it was at this hour on the three days before: `highest` at the hour's end.
@@ -68,7 +68,7 @@ protected:
     void exportTo(const QString &path, const QDateTime &from, const QDateTime &to)
     {
         std::optional<Result<void>> result;
-        m_recorder->exportTo(path, from, to, &m_context, [&](Result<void> done) { result = std::move(done); });
+        m_recorder->exportTo(path, from, to, [&](Result<void> done) { result = std::move(done); }).keepIn(&m_context);
         ASSERT_TRUE(waitFor([&] { return result.has_value(); }));
         EXPECT_TRUE(*result);
     }
@@ -164,10 +164,12 @@ TEST_F(RecordedPastTest, AWindowOnARecordingGoesOnFromIt)
     const auto climbAt = [this](const QString &path) {
         RecordingReader reader(path);
         std::optional<RecordingOutline> outline;
-        reader.open(&m_context, [&](Result<RecordingOutline> &&given) {
-            ASSERT_TRUE(given);
-            outline = std::move(given).value();
-        });
+        reader
+            .open([&](Result<RecordingOutline> &&given) {
+                ASSERT_TRUE(given);
+                outline = std::move(given).value();
+            })
+            .keepIn(&m_context);
         EXPECT_TRUE(waitFor([&] { return outline.has_value(); }));
         ClusterStatePtr state;
         QObject::connect(&reader, &RecordingReader::arrived, &reader,

@@ -1,7 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "platform/BackgroundTask.h"
+#include "platform/Exit.h"
 #include "platform/PrivateFolder.h"
+#include "support/WaitFor.h"
+
+#include <QSemaphore>
 #include <QTemporaryDir>
 #include <cstdlib>
 #include <gtest/gtest.h>
@@ -19,7 +23,7 @@ TEST(BackgroundTask, NothingIsCleanedUpUnderWorkThatStillRuns)
         if (hasWork)
             runInBackground(
                 &context, [] { ::pause(); }, [] {});
-        std::exit(exitIfWorkRuns(Status));
+        std::exit(finishExit(Status));
     };
     EXPECT_EXIT(end(true), testing::ExitedWithCode(Status), "");
     EXPECT_EXIT(end(false), testing::ExitedWithCode(CleanedUp), "");
@@ -34,10 +38,59 @@ TEST(BackgroundTask, TheFolderOfWorkThatStillRunsIsRemoved)
         QObject context;
         runInBackground(
             &context, [folder] { ::pause(); }, [] {});
-        std::exit(exitIfWorkRuns(isWritten ? 0 : 1));
+        std::exit(finishExit(isWritten ? 0 : 1));
     };
     EXPECT_EXIT(end(), testing::ExitedWithCode(0), "");
     EXPECT_TRUE(QDir(parent.path()).isEmpty());
+}
+
+TEST(BackgroundTask, AnExitThatHangsEndsWithItsStatusAndWithoutItsFolders)
+{
+    const QTemporaryDir parent;
+    const auto end = [&parent] {
+        const auto folder = PrivateFolder::make(parent.path(), QStringLiteral("own"));
+        beginExit(folder ? 2 : 1, std::chrono::milliseconds(10));
+        ::pause();
+    };
+    EXPECT_EXIT(end(), testing::ExitedWithCode(2), "");
+    EXPECT_TRUE(QDir(parent.path()).isEmpty());
+}
+
+TEST(BackgroundTask, AReplacedJobIsStoppedWithoutWaitingAndNeverAnswers)
+{
+    QSemaphore begun;
+    QSemaphore disk;
+    std::string told;
+    Job job = runInBackground(
+        [&] {
+            begun.release();
+            disk.acquire();
+        },
+        [&] { told += "first "; });
+    job.onCancel([&] { told += "stopped "; });
+    begun.acquire();
+    job = runInBackground([] {}, [&] { told += job.isRunning() ? "running" : "second"; });
+    job.onCancel([&] { told += "stopped again "; });
+    disk.release();
+    EXPECT_TRUE(test::waitFor([&] { return !job.isRunning() && !isWorkRunning(); }));
+    QCoreApplication::sendPostedEvents();
+    EXPECT_EQ(told, "stopped second");
+}
+
+TEST(BackgroundTask, AnAnswerOnItsWayEndsWithSourceOwnerOrWhole)
+{
+    for (const std::string gone : {"nothing", "source", "owner", "whole"}) {
+        std::map<std::string, QObject> objects;
+        Job whole = Job::start(&objects["whole"]);
+        Job part = Job::start(&objects["source"]);
+        int answer = 0;
+        part.replyTo<int>([&answer](int given) { answer = given; }).send(7);
+        whole.link().await(std::move(part));
+        std::move(whole).keepIn(&objects["owner"]);
+        objects.erase(gone);
+        QCoreApplication::sendPostedEvents();
+        EXPECT_EQ(answer, gone == "nothing" ? 7 : 0) << gone;
+    }
 }
 
 } // namespace rollcall

@@ -33,7 +33,7 @@ protected:
     void waitForAnswers()
     {
         bool isAnswered = false;
-        m_series.read({}, m_watch.get(), [&](SeriesAnswer &&) { isAnswered = true; });
+        m_series.read({}, [&](SeriesAnswer &&) { isAnswered = true; }).keepIn(m_watch.get());
         ASSERT_TRUE(waitFor([&] { return isAnswered; }));
     }
 
@@ -68,7 +68,7 @@ TEST_F(GoroutineBaselineTest, PrometheusTellsWhatIsUsual)
     m_watch->start();
     for (int turn = 0; turn < 2; ++turn) { // the series, then their values
         bool isAnswered = false;
-        m_watch->prometheus().read({}, m_watch.get(), [&](SeriesAnswer &&) { isAnswered = true; });
+        m_watch->prometheus().read({}, [&](SeriesAnswer &&) { isAnswered = true; }).keepIn(m_watch.get());
         ASSERT_TRUE(waitFor([&] { return m_clock.advance(1ms), isAnswered; }));
     }
     EXPECT_FALSE(isClimbTold());

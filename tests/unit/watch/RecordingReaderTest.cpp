@@ -64,7 +64,7 @@ protected:
     Result<RecordingOutline> open(RecordingReader &reader)
     {
         std::optional<Result<RecordingOutline>> opened;
-        reader.open(&reader, [&](Result<RecordingOutline> &&outline) { opened = std::move(outline); });
+        reader.open([&](Result<RecordingOutline> &&outline) { opened = std::move(outline); }).keepIn(&reader);
         EXPECT_TRUE(waitFor([&] { return opened.has_value(); }));
         return *std::move(opened);
     }
@@ -160,7 +160,7 @@ TEST_F(RecordingReaderTest, CanBeClosedWhileItOpensOrReads)
     int told = 0;
     for (int i = 0; i < 20; ++i) {
         RecordingReader reader(m_path);
-        reader.open(&context, [&](Result<RecordingOutline> &&) { ++told; });
+        reader.open([&](Result<RecordingOutline> &&) { ++told; }).keepIn(&context);
         if (i % 2 == 1)
             reader.seek(m_end, TargetId{0});
     }

@@ -107,15 +107,17 @@ protected:
     Result<void> exportTo(const QString &path, const QDateTime &from, const QDateTime &to)
     {
         std::optional<Result<void>> result;
-        m_recorder->exportTo(path, from, to, &m_context, [&](Result<void> done) { result = std::move(done); });
+        m_recorder->exportTo(path, from, to, [&](Result<void> done) { result = std::move(done); }).keepIn(&m_context);
         EXPECT_TRUE(waitFor([&] { return result.has_value(); }));
         return result.value_or(Error{});
     }
     std::vector<StateChange> changes()
     {
         std::optional<std::vector<StateChange>> result;
-        m_recorder->readChanges(0, m_clock.utc().toMSecsSinceEpoch(), 1000, &m_context,
-                                [&](std::vector<StateChange> &&given) { result = std::move(given); });
+        m_recorder
+            ->readChanges(0, m_clock.utc().toMSecsSinceEpoch(), 1000,
+                          [&](std::vector<StateChange> &&given) { result = std::move(given); })
+            .keepIn(&m_context);
         EXPECT_TRUE(waitFor([&] { return result.has_value(); }));
         return result.value_or(std::vector<StateChange>());
     }

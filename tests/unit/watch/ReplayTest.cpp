@@ -47,7 +47,7 @@ protected:
     {
         bool isWritten = false;
         QObject context;
-        m_recorder->readSpan(&context, [&isWritten](RecordedSpan &&) { isWritten = true; });
+        m_recorder->readSpan([&isWritten](RecordedSpan &&) { isWritten = true; }).keepIn(&context);
         return waitFor([&isWritten] { return isWritten; });
     }
     void end()
@@ -129,7 +129,7 @@ TEST_F(ReplayTest, AnExportIsWholeFromItsFirstMoment)
     const QString path = m_folder.filePath(u"window"_s);
     std::optional<Result<void>> result;
     QObject context;
-    m_recorder->exportTo(path, m_middle.addSecs(20), m_end, &context, [&](Result<void> done) { result = done; });
+    m_recorder->exportTo(path, m_middle.addSecs(20), m_end, [&](Result<void> done) { result = done; }).keepIn(&context);
     ASSERT_TRUE(waitFor([&] { return result.has_value(); }));
     ASSERT_TRUE(result->ok()) << result->error().message.toStdString();
     end();

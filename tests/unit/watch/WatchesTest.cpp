@@ -60,8 +60,10 @@ TEST_F(WatchesTest, TwoClustersOfOneNameHaveAHistoryEach)
     m_clock.advance(std::chrono::minutes(1));
     for (int i = 0; i < 2; ++i) {
         std::optional<std::vector<SeriesInfo>> known;
-        watches.at(i).history->series().catalogue(
-            &watches, [&known](std::vector<SeriesInfo> &&infos) { known = std::move(infos); });
+        watches.at(i)
+            .history->series()
+            .catalogue([&known](std::vector<SeriesInfo> &&infos) { known = std::move(infos); })
+            .keepIn(&watches);
         ASSERT_TRUE(waitFor([&known] { return known.has_value(); }));
         EXPECT_FALSE(known->empty()) << i;
         EXPECT_EQ(watches.at(i).history->troubles(), QStringList()) << i;
@@ -76,8 +78,10 @@ TEST_F(WatchesTest, TakesUpHowLongThingsAreKeptAndTheHistoryOfARenamedCluster)
     SeriesSource &series = watches.at(0).history->series();
     const auto read = [&](qint64 from, qint64 to) {
         std::optional<std::size_t> count;
-        series.read({.keys = {{u"n0"_s, u"latency_ms"_s}}, .from = from, .to = to}, &watches,
-                    [&count](SeriesAnswer &&answer) { count = answer.lines.at(0).points.size(); });
+        series
+            .read({.keys = {{u"n0"_s, u"latency_ms"_s}}, .from = from, .to = to},
+                  [&count](SeriesAnswer &&answer) { count = answer.lines.at(0).points.size(); })
+            .keepIn(&watches);
         EXPECT_TRUE(waitFor([&count] { return count.has_value(); }));
         return count.value_or(0);
     };
