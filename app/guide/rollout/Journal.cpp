@@ -9,6 +9,7 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QJsonDocument>
+#include <atomic>
 #include <cerrno>
 
 namespace rollcall {
@@ -101,9 +102,32 @@ Error unwritable(const QString &path)
     return {u"journal.unwritable"_s, u"%1 cannot be written: %2"_s.arg(path, qt_error_string(errno))};
 }
 
+Error silentDisk(const QString &path)
+{
+    return {u"journal.unwritable"_s, u"%1 cannot be written: its disk does not answer"_s.arg(path)};
+}
+
+Result<Journal> openOnThread(Result<Journal> (*open)(const QString &), const QString &path)
+{
+    const auto opened = std::make_shared<Result<Journal>>(Error{});
+    if (!DetachedThread([=] { *opened = open(path); }).wait())
+        return silentDisk(path);
+    return std::move(*opened);
+}
+
 } // namespace
 
 Result<Journal> Journal::create(const QString &path)
+{
+    return openOnThread(createHere, path);
+}
+
+Result<Journal> Journal::open(const QString &path)
+{
+    return openOnThread(openHere, path);
+}
+
+Result<Journal> Journal::createHere(const QString &path)
 {
     OpenFile file = OpenFile::createPrivate(path);
     if (!file && errno == EEXIST)
@@ -112,13 +136,13 @@ Result<Journal> Journal::create(const QString &path)
         return unwritable(path);
     Journal journal(path, std::move(file));
     journal.m_hash = NoHash;
-    if (!tryLock(journal.m_file.descriptor()))
+    if (!tryLock(journal.m_file->descriptor()))
         return unwritable(path);
     syncFolderOf(path);
     return journal;
 }
 
-Result<Journal> Journal::open(const QString &path)
+Result<Journal> Journal::openHere(const QString &path)
 {
     // Opened without waiting, and looked at before anything is read: the name may be that of a pipe.
     OpenFile file = OpenFile::forUpdate(path);
@@ -126,15 +150,15 @@ Result<Journal> Journal::open(const QString &path)
         return errno == ENOENT ? Error{u"journal.unreadable"_s, u"there is no journal %1"_s.arg(path)}
                                : unwritable(path);
     Journal journal(path, std::move(file));
-    const std::optional<FileStatus> status = fileStatus(journal.m_file.descriptor());
+    const std::optional<FileStatus> status = fileStatus(journal.m_file->descriptor());
     if (!status || !status->isRegular)
         return Error{u"journal.unreadable"_s, u"%1 is not a regular file"_s.arg(path)};
-    if (!tryLock(journal.m_file.descriptor()))
+    if (!tryLock(journal.m_file->descriptor()))
         return Error{u"journal.in_use"_s, u"another process is working with %1"_s.arg(path)};
     if (status->size > Largest)
         return Error{u"journal.unreadable"_s, u"%1 is too large to be a journal"_s.arg(path)};
     QFile reader;
-    if (!reader.open(journal.m_file.descriptor(), QFile::ReadOnly, QFile::DontCloseHandle))
+    if (!reader.open(journal.m_file->descriptor(), QFile::ReadOnly, QFile::DontCloseHandle))
         return Error{u"journal.unreadable"_s, u"%1 cannot be read: %2"_s.arg(path, reader.errorString())};
     Result<Content> content = readLines(reader.read(Largest), path);
     if (!content)
@@ -142,10 +166,10 @@ Result<Journal> Journal::open(const QString &path)
     journal.m_entries = std::move(content.value().entries);
     journal.m_hash = content.value().hash;
     journal.m_size = content.value().size;
-    if (!journal.m_file.truncate(journal.m_size))
+    if (!journal.m_file->truncate(journal.m_size))
         return unwritable(path);
     if (content.value().isEndMissing) {
-        if (!journal.m_file.writeAll("\n"))
+        if (!journal.m_file->writeAll("\n"))
             return unwritable(path);
         ++journal.m_size;
     }
@@ -173,16 +197,28 @@ Result<void> Journal::append(const QJsonObject &entry)
     const QByteArray line = lineOf(entry, m_hash);
     if (m_size + line.size() + 1 > Largest)
         return Error{u"journal.unwritable"_s, u"%1 is full"_s.arg(m_path)};
-    if (m_file.writeAll(QByteArray(line + '\n')) && m_file.sync()) {
+    if (!m_writing.isDone())
+        return silentDisk(m_path);
+    struct Outcome
+    {
+        std::atomic<bool> isDecided = false; ///< by the disk's answer or by the end of patience, whichever is first
+        Result<void> written;
+    };
+    const auto outcome = std::make_shared<Outcome>();
+    m_writing = DetachedThread([outcome, line, file = m_file, path = m_path, size = m_size] {
+        if (!file->writeAll(QByteArray(line + '\n')) || !file->sync())
+            outcome->written = unwritable(path);
+        // A line that took no effect, or a part of it, must not stand before the next one.
+        if ((outcome->isDecided.exchange(true) || !outcome->written) && file->truncate(size))
+            file->sync();
+    });
+    if (!m_writing.wait() && !outcome->isDecided.exchange(true))
+        return silentDisk(m_path);
+    if (outcome->written) {
         m_size += line.size() + 1;
         m_hash = line.sliced(line.size() - 2 - HashLength, HashLength);
-        return {};
     }
-    const Error error = unwritable(m_path);
-    // A part of the line may be there, and must not stand before the next one.
-    if (!m_file.truncate(m_size))
-        return unwritable(m_path);
-    return error;
+    return outcome->written;
 }
 
 } // namespace rollcall

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "base/Result.h"
+#include "platform/BackgroundTask.h"
 #include "platform/OpenFile.h"
 
 #include <QByteArray>
@@ -15,7 +16,7 @@ namespace rollcall {
 /// An append-only file of JSON lines, each with the SHA-256 of itself and of the line before it. That finds and locates
 /// accidents and careless edits. It proves nothing against a forger, who can compute the hashes anew: what an entry
 /// says is a claim that others have to check. What append() returned from is on the disk. Mode 0600; one writer at a
-/// time.
+/// time. Another thread does the writing; a disk that stays silent for `Patience` gives `journal.unwritable`.
 class Journal
 {
 public:
@@ -31,6 +32,9 @@ public:
     /// The same of a text.
     static Result<std::vector<QJsonObject>> parse(const QByteArray &text, const QString &fileName);
 
+    Journal(Journal &&) = default;
+    Journal &operator=(Journal &&) = default;
+
     const QString &path() const { return m_path; }
     /// As they were when it was opened.
     const std::vector<QJsonObject> &entries() const { return m_entries; }
@@ -39,12 +43,16 @@ public:
     Result<void> append(const QJsonObject &entry);
 
 private:
-    Journal(QString path, OpenFile file) : m_path(std::move(path)), m_file(std::move(file)) {}
+    Journal(QString path, OpenFile file) : m_path(std::move(path)), m_file(std::make_shared<OpenFile>(std::move(file)))
+    {}
+    static Result<Journal> createHere(const QString &path);
+    static Result<Journal> openHere(const QString &path);
 
     QString m_path;
-    OpenFile m_file;
-    qint64 m_size = 0; ///< up to the end of the last whole line
-    QByteArray m_hash; ///< of that line
+    std::shared_ptr<OpenFile> m_file;
+    DetachedThread m_writing; ///< of the last entry
+    qint64 m_size = 0;        ///< up to the end of the last whole line
+    QByteArray m_hash;        ///< of that line
     std::vector<QJsonObject> m_entries;
 };
 

@@ -3,11 +3,24 @@
 #include "guide/rollout/Journal.h"
 
 #include "support/PrintTo.h"
+#include "support/WaitFor.h"
 
 #include <QFile>
 #include <QTemporaryDir>
 #include <gtest/gtest.h>
+#include <mutex>
 #include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+static std::mutex g_journalDisk;
+
+/// Replaces that of the C library, and hangs while a test holds the disk.
+extern "C" int fsync(int descriptor)
+{
+    const std::lock_guard lock(g_journalDisk);
+    return static_cast<int>(::syscall(SYS_fsync, descriptor));
+}
 
 namespace rollcall {
 namespace {
@@ -60,6 +73,26 @@ TEST_F(JournalTest, IsReadBackAndGoesOn)
     const auto entries = Journal::read(m_path);
     ASSERT_TRUE(entries) << entries.error().message.toStdString();
     EXPECT_EQ(entries.value().size(), 4U);
+}
+
+TEST_F(JournalTest, AnEntryForASilentDiskNeverHappened)
+{
+    write(1);
+    Journal journal = Journal::open(m_path).value();
+    {
+        const std::lock_guard hanging(g_journalDisk);
+        for (const int n : {2, 3}) {
+            const Result<void> written = journal.append({{u"n"_s, n}});
+            ASSERT_FALSE(written);
+            EXPECT_TRUE(written.error().message.endsWith(u"its disk does not answer"));
+        }
+    }
+    ASSERT_TRUE(test::waitFor([] { return !isWorkRunning(); }));
+    ASSERT_TRUE(journal.append({{u"n"_s, 4}}));
+    const auto entries = Journal::read(m_path);
+    ASSERT_TRUE(entries);
+    ASSERT_EQ(entries.value().size(), 2U);
+    EXPECT_EQ(entries.value().back().value(u"n").toInt(), 4);
 }
 
 TEST_F(JournalTest, OneFlippedBitIsFoundAndLocated)
