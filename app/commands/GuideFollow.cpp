@@ -284,6 +284,7 @@ void GuideFollow::answer(const QString &line)
     } else if (word == "resume"_L1) {
         report(m_rollout->resume());
     } else if (word == "abort"_L1) {
+        m_session->runner().dropUnsent();
         if (m_session->runner().isFollowing())
             complain(m_terminal.errors, u"a command is still running; type cancel or abandon first"_s);
         else

@@ -174,7 +174,7 @@ void RemoteRun::take(const QString &state, const QByteArray &bytes)
     bool isNumber = false;
     const int exitStatus = state.toInt(&isNumber);
     for (const RunStatus known :
-         {RunStatus::Cancelled, RunStatus::TimedOut, RunStatus::Rebooted, RunStatus::NoRecord}) {
+         {RunStatus::Cancelled, RunStatus::TimedOut, RunStatus::Rebooted, RunStatus::NoRecord, RunStatus::NotStarted}) {
         if (state == runStatusName(known))
             return finish(known);
     }

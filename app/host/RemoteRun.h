@@ -27,6 +27,7 @@ public:
     void follow();
     /// Asks the host to stop it, as soon as there is a connection.
     void cancel();
+    bool isUnsent() const { return m_unsent.has_value(); }
     bool isCancelling() const { return m_isCancelling; }
     /// Why there is no connection, in English; empty: nothing is wrong.
     const QString &trouble() const { return m_trouble; }

@@ -15,7 +15,7 @@ enum class RunStatus {
     TimedOut,      ///< the same
     Killed,        ///< it is gone, and left no exit status
     Rebooted,      ///< the same, and the host has booted since
-    NotStarted,    ///< there was no login, so it was never sent
+    NotStarted,    ///< there was no login, or the host could not keep a record of it
     NoRecord,      ///< it may have been sent, but the host does not know it
     NeedsPassword, ///< for the login or for sudo
     Abandoned,     ///< a person stopped waiting; it may still be running

@@ -41,13 +41,22 @@ greet() {
   printf '\nrollcall-run ready\n'
 }
 
+# refuse WHY: answers the first poll for a command that has not started, and ends.
+refuse() {
+  printf '\nrollcall-run not-started %s\n' "$(printf '%s\n' "$1" | base64 | tr -d '\n')"
+  exit 1
+}
+
 # attach ID [SECONDS COMMAND]: starts the command, unless this ID has been seen before.
 attach() {
-  mkdir -p "$HOME/.rollcall-runs/$1" && cd "$HOME/.rollcall-runs/$1" || exit 1
+  run=$HOME/.rollcall-runs/$1
+  [ -e "$run/lock" ] || why=$({ mkdir -p "$run" && touch "$run/lock"; } 2>&1) || refuse "$why"
+  cd "$run" || exit 1
   {
     if flock -n 9 && [ ! -e boot ]; then
-      cat /proc/sys/kernel/random/boot_id >boot || exit 1
-      printf '%16s' '' >status.new # the command may fill the disk
+      # The status gets its space now, because the command may fill the disk.
+      why=$({ touch output && env printf '%16s' '' >status.new && cat /proc/sys/kernel/random/boot_id >boot; } 2>&1) ||
+        { rm -f boot; refuse "$why"; }
       sync boot . ..
       if [ $# -eq 3 ]; then
         setsid sh -c "$supervisor" rollcall-run "$2" "$mask" "$(command -v bash || echo sh)" \

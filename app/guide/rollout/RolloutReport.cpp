@@ -299,7 +299,9 @@ GuideText outcomeText(const CommandRun &run)
             return QT_TRANSLATE_NOOP("Wording",
                                      "{host} rebooted before the command had a result. It may be partly done.");
         case RunStatus::NotStarted:
-            return QT_TRANSLATE_NOOP("Wording", "Could not log in to {host}. The command did not run.");
+            return run.output.contains("No space left on device"_L1)
+                       ? QT_TRANSLATE_NOOP("Wording", "The command did not run, because the disk of {host} is full.")
+                       : QT_TRANSLATE_NOOP("Wording", "The command did not run on {host}.");
         case RunStatus::NoRecord:
             return QT_TRANSLATE_NOOP("Wording", "{host} has no record of the command. It probably never started.");
         case RunStatus::NeedsPassword:

@@ -226,6 +226,12 @@ bool StepRunner::isCancelling() const
     return m_remote && m_remote->isCancelling();
 }
 
+void StepRunner::dropUnsent()
+{
+    if (m_remote && m_remote->isUnsent())
+        end(RunStatus::NotStarted, 0);
+}
+
 void StepRunner::abandon()
 {
     if (m_rollout.state().openRun())

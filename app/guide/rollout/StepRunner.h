@@ -57,6 +57,8 @@ public:
     /// Stops the running command, and drops those after it.
     void cancel();
     bool isCancelling() const;
+    /// Ends a command at once if it still waits for its login, and so cannot have run.
+    void dropUnsent();
     /// Whether it is connected to the running command, or trying to.
     bool isFollowing() const { return m_remote != nullptr; }
     /// Gives up on a command whose host does not come back.

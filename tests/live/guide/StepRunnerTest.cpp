@@ -175,6 +175,19 @@ TEST_F(StepRunnerTest, CancelTimeoutAndNoLoginAreToldApart)
     EXPECT_EQ(state().runs.size(), 3U);
 }
 
+TEST_F(StepRunnerTest, ACommandThatAwaitsItsLoginIsDroppedButNotOneThatRuns)
+{
+    plan({untilGo});
+    consent();
+    runner->dropUnsent();
+    EXPECT_EQ(state().runs.back().status, RunStatus::NotStarted);
+    consent();
+    awaitOutput();
+    runner->dropUnsent();
+    runner->cancel();
+    EXPECT_EQ(result().status, RunStatus::Cancelled);
+}
+
 TEST_F(StepRunnerTest, AJournalCannotChooseTheHost)
 {
     plan({u"true"_s});
