@@ -236,6 +236,8 @@ PlannedWork OngoingWork::read(const ClusterFile &file, const QString &folder)
         all.drains.insert(all.drains.end(), told.drains.begin(), told.drains.end());
         all.isUpgrade = all.isUpgrade || told.isUpgrade;
         all.isRollback = all.isRollback || told.isRollback;
+        if (told.reconfiguringUntil.isValid())
+            all.reconfiguringUntil = told.reconfiguringUntil;
         if (!all.upgrade)
             all.upgrade = told.upgrade;
     }

@@ -101,6 +101,7 @@ void applyPlannedWork(const PlannedWork &expectations, const ClusterFile &file, 
     const std::vector<TargetId> overdue = overdueNodes(expectations.works, file, utc);
     const auto &upgrade = expectations.upgrade;
     const bool isUpgrading = upgrade && utc < upgrade->since.addMSecs(file.rules.upgradeLimit.count());
+    const bool isReconfiguring = expectations.reconfiguringUntil.isValid() && utc < expectations.reconfiguringUntil;
     for (ProposedFinding &each : findings) {
         Finding &finding = each.finding;
         if (finding.severity == Severity::Unknown)
@@ -109,6 +110,9 @@ void applyPlannedWork(const PlannedWork &expectations, const ClusterFile &file, 
             finding.code == Code::RolloutStuck)
             continue;
         const bool followsVersion = finding.code == Code::SchemaMismatch || finding.code == Code::PluginMismatch;
+        const bool followsSettings = finding.code == Code::ConfigMismatch ||
+                                     finding.code == Code::ConfigClientMismatch ||
+                                     finding.code == Code::SettingMismatch;
         if (isUpgrading && finding.code == Code::VersionMismatch && isOfUpgrade(finding, *upgrade)) {
             finding.code = Code::UpgradeMixedVersions;
             finding.evidence.insert(u"from"_s, fit(upgrade->from));
@@ -121,7 +125,8 @@ void applyPlannedWork(const PlannedWork &expectations, const ClusterFile &file, 
             finding.evidence.insert(u"stalled"_s, true);
         } else if (arePodsChanging && followsPods(finding.code) && !each.outlastsChurn) {
             expectOfRollout(finding);
-        } else if ((isUpgrading && followsVersion) || isWithin(finding.targets, worked) ||
+        } else if ((isUpgrading && followsVersion) || (isReconfiguring && followsSettings) ||
+                   isWithin(finding.targets, worked) ||
                    (finding.code == Code::ProxyNodeNotReached && isWithin(finding.targets, drained))) {
             expect(finding);
         }

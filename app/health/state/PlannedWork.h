@@ -43,8 +43,10 @@ struct PlannedWork
     bool isUpgrade = false; ///< what the work is for; set before `upgrade` is, which waits for the first new version
     bool isRollback = false;
     bool isRolling = false; ///< users are to be served throughout, so nothing excuses a failing proxy
+    /// Until then the configurations may differ, because they change one node at a time. Invalid: they may not.
+    QDateTime reconfiguringUntil = {};
 
-    bool isEmpty() const { return !upgrade && works.empty() && drains.empty(); }
+    bool isEmpty() const { return !upgrade && works.empty() && drains.empty() && !reconfiguringUntil.isValid(); }
     bool operator==(const PlannedWork &) const = default;
 };
 

@@ -54,6 +54,8 @@ QJsonObject toJson(const PlannedWork &work)
         json.insert(u"isRollback"_s, true);
     if (work.isRolling)
         json.insert(u"isRolling"_s, true);
+    if (work.reconfiguringUntil.isValid())
+        json.insert(u"reconfiguringUntil"_s, timeText(work.reconfiguringUntil));
     if (work.upgrade)
         json.insert(u"upgrade"_s, QJsonObject{{u"from"_s, work.upgrade->from},
                                               {u"to"_s, work.upgrade->to},
@@ -69,6 +71,7 @@ PlannedWork plannedWorkFrom(const QJsonObject &json)
     work.isUpgrade = json.value("isUpgrade"_L1).toBool();
     work.isRollback = json.value("isRollback"_L1).toBool();
     work.isRolling = json.value("isRolling"_L1).toBool();
+    work.reconfiguringUntil = timeFrom(json.value("reconfiguringUntil"_L1));
     const QJsonObject upgrade = json.value("upgrade"_L1).toObject();
     if (const QDateTime since = timeFrom(upgrade.value("since"_L1)); since.isValid())
         work.upgrade = {upgrade.value("from"_L1).toString(), upgrade.value("to"_L1).toString(), since};
