@@ -59,6 +59,8 @@ ProductProfile readProfile(const QString &name, const QJsonObject &json)
     profile.startupGrace = std::chrono::seconds(json[u"startupSeconds"].toInt());
     if (json.contains(u"portOffset"))
         profile.portOffset = json[u"portOffset"].toInt();
+    for (const QJsonValue port : json[u"trafficPorts"].toArray())
+        profile.trafficPorts.append(port.toInt());
     profile.database = json[u"database"][u"name"].toString(u"postgres"_s);
     profile.databaseTables = json[u"database"][u"tables"].toVariant().toStringList();
     profile.containerPath = json[u"containerPath"].toString(json[u"install"].toObject()[u"path"].toString());

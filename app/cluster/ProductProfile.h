@@ -42,6 +42,7 @@ struct ProductProfile
     QStringList databaseTables; ///< that the monitoring role should be allowed to read
     std::chrono::seconds startupGrace{0};
     std::optional<int> portOffset; ///< the default; absent: its ports cannot be shifted
+    QList<int> trafficPorts;       ///< where a proxy sends users, without the offset; empty: to the port of the URL
     QString containerPath;         ///< of the installation in the vendor's image
     QUrl podUrl;                   ///< scheme and port in a pod
     QString healthPath;            ///< empty: the path of the node's URL

@@ -189,6 +189,9 @@ void addWorkloads(QJsonObject &made, const QJsonArray &workloads, const Kubernet
         const bool isHeld = each[u"spec"][u"paused"].toBool() ||
                             each[u"spec"][u"updateStrategy"][u"type"] == "OnDelete"_L1 ||
                             each[u"spec"][u"updateStrategy"][u"rollingUpdate"][u"partition"].toInt() > 0;
+        if (each[u"spec"][u"strategy"][u"type"] == "Recreate"_L1 ||
+            (each[u"kind"] == "StatefulSet"_L1 && each[u"spec"][u"replicas"].toInt(1) == 1))
+            made.insert(u"stopsAllPods", true);
         if (isRolling(each))
             made.insert(isHeld ? u"paused"_s : u"rolling"_s, true);
         if (const QJsonValue progress = conditionOf(each, "Progressing"_L1);

@@ -45,6 +45,7 @@ WorkloadFact readWorkload(const QByteArray &json)
     fact.stuck = text(summary[u"stuck"]);
     fact.message = text(summary[u"message"]);
     fact.isRolling = summary[u"rolling"].toBool();
+    fact.stopsAllPods = summary[u"stopsAllPods"].toBool();
     fact.isPaused = summary[u"paused"].toBool();
     fact.isReconciling = summary[u"reconciling"].toBool();
     fact.workload = text(summary[u"workload"]);

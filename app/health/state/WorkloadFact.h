@@ -50,6 +50,7 @@ struct WorkloadFact
     std::vector<Pod> pods;
     std::optional<int> wanted;
     bool isRolling = false;
+    bool stopsAllPods = false;  ///< a rollout ends the last old pod before it starts a new one
     bool isPaused = false;      ///< in the middle of a rollout
     bool isReconciling = false; ///< the operator has not finished
     QString workload;           ///< `deployment/NAME`; empty unless there is exactly one
