@@ -94,6 +94,7 @@ constexpr std::array Commands{
             "  upgrade                 upgrade without downtime; needs --to\n"
             "  upgrade-with-downtime   stop all nodes and upgrade them; needs --to\n"
             "  config-change KEY...    change these settings\n"
+            "  config-repair NAME      give this node the configuration of its peers\n"
             "  add-node NAME=URL       add a node\n"
             "  remove-node NAME        remove a node\n"
             "  restart [NAME]          restart one node at a time, or only this one\n"

@@ -23,6 +23,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+bool takesOneName(const QString &procedure)
+{
+    return procedure == "remove-node"_L1 || procedure == "config-repair"_L1 || procedure == "database-failover"_L1;
+}
+
 /// The node that `add-node` names is added to a copy of the file.
 Result<GuideRequest> guideRequestOf(const GuideWish &wish, const ClusterFile &file)
 {
@@ -31,13 +36,13 @@ Result<GuideRequest> guideRequestOf(const GuideWish &wish, const ClusterFile &fi
     choices.procedure = wish.procedure;
     request.allowsUnknownMajor = wish.allowsUnknownMajor;
     choices.isConfigInDatabase = wish.isConfigInDatabase;
-    if (wish.procedure == "upgrade"_L1)
+    if (wish.strategy)
         choices.strategy = wish.strategy == PlanInput::Strategy::AllButOne ? u"all-but-one"_s : u"one-at-a-time"_s;
     if (wish.to)
         choices.to = wish.to->toString();
     if (wish.procedure == "config-change"_L1)
         choices.keys = wish.subjects;
-    if (wish.procedure == "remove-node"_L1 || wish.procedure == "database-failover"_L1)
+    if (takesOneName(wish.procedure))
         choices.node = wish.subjects.value(0);
     if (wish.procedure == "restart"_L1 && !wish.subjects.isEmpty()) {
         choices.strategy = u"one"_s;
@@ -145,17 +150,16 @@ bool takes(const QString &procedure, const QStringList &subjects)
         return subjects.size() <= 1;
     if (procedure == "add-node"_L1)
         return subjects.size() == 1 && subjects.front().indexOf(u'=') > 0;
-    return subjects.size() == (procedure == "remove-node"_L1 || procedure == "database-failover"_L1 ? 1 : 0);
+    return subjects.size() == (takesOneName(procedure) ? 1 : 0);
 }
 
 /// What follows the cluster file: `PROCEDURE`, and what that is about.
 Result<GuideWish> readGuide(const CommandArguments &arguments, const QStringList &words)
 {
-    static const QStringList procedures{u"upgrade"_s,           u"upgrade-with-downtime"_s,
-                                        u"config-change"_s,     u"add-node"_s,
-                                        u"remove-node"_s,       u"restart"_s,
-                                        u"capture"_s,           u"rollback"_s,
-                                        u"database-failover"_s, u"abort"_s};
+    static const QStringList procedures{
+        u"upgrade"_s,  u"upgrade-with-downtime"_s, u"config-change"_s, u"config-repair"_s,
+        u"add-node"_s, u"remove-node"_s,           u"restart"_s,       u"capture"_s,
+        u"rollback"_s, u"database-failover"_s,     u"abort"_s};
     GuideWish wish;
     wish.resume = expandHome(arguments.value(u"resume"_s));
     wish.journal = expandHome(arguments.value(u"journal"_s));
@@ -178,8 +182,8 @@ Result<GuideWish> readGuide(const CommandArguments &arguments, const QStringList
         wish.soak = soak.value();
     }
     wish.isConfigInDatabase = arguments.isSet(u"config-in-database"_s);
-    if (wish.isConfigInDatabase && words.value(0) != "config-change"_L1)
-        return usageError(u"--config-in-database only applies to config-change"_s);
+    if (wish.isConfigInDatabase && !words.value(0).startsWith("config-"_L1))
+        return usageError(u"--config-in-database only applies to config-change and config-repair"_s);
     // The journal knows which procedure it is about.
     if (words.isEmpty() && !wish.resume.isEmpty())
         return wish;
@@ -194,19 +198,23 @@ Result<GuideWish> readGuide(const CommandArguments &arguments, const QStringList
             wish.resume = expandHome(wish.subjects.takeFirst());
     }
     if (!takes(wish.procedure, wish.subjects))
-        return usageError(u"config-change takes the KEYs that change, add-node one NAME=URL, remove-node and "
-                          u"database-failover one NAME, restart one NAME or none, and the "
-                          "other procedures nothing"_s);
+        return usageError(
+            u"config-change takes the KEYs that change, add-node one NAME=URL, config-repair, remove-node and "
+            u"database-failover one NAME, restart one NAME or none, and the "
+            "other procedures nothing"_s);
     const bool isUpgrade = wish.procedure.startsWith("upgrade"_L1);
     wish.to = Version::parse(typedValue(arguments.value(u"to"_s)));
     if (isUpgrade ? !wish.to : arguments.isSet(u"to"_s))
         return usageError(u"--to takes the version to upgrade to, such as 10.11.2, and only applies to upgrades"_s);
+    if (wish.procedure == "upgrade"_L1)
+        wish.strategy = PlanInput::Strategy::OneAtATime;
     if (arguments.isSet(u"strategy"_s)) {
         const QString strategy = arguments.value(u"strategy"_s);
-        if (wish.procedure != "upgrade"_L1 || (strategy != "one-at-a-time"_L1 && strategy != "all-but-one"_L1))
-            return usageError(u"--strategy takes one-at-a-time or all-but-one, and only applies to upgrade"_s);
-        if (strategy == "all-but-one"_L1)
-            wish.strategy = PlanInput::Strategy::AllButOne;
+        if ((wish.procedure != "upgrade"_L1 && wish.procedure != "config-change"_L1) ||
+            (strategy != "one-at-a-time"_L1 && strategy != "all-but-one"_L1))
+            return usageError(
+                u"--strategy takes one-at-a-time or all-but-one, and only applies to upgrade and config-change"_s);
+        wish.strategy = strategy == "all-but-one"_L1 ? PlanInput::Strategy::AllButOne : PlanInput::Strategy::OneAtATime;
     }
     return wish;
 }
@@ -217,8 +225,8 @@ OptionRows GuideCommand::options()
 {
     return clusterOptions({
         {"to"_L1, "VERSION"_L1, "the version to upgrade to, such as 11.7.9"_L1},
-        {"strategy"_L1, "NAME"_L1, "with upgrade: one-at-a-time (default) or all-but-one"_L1},
-        {"config-in-database"_L1, {}, "with config-change: the configuration is stored in the database"_L1},
+        {"strategy"_L1, "NAME"_L1, "with upgrade or config-change: one-at-a-time or all-but-one"_L1},
+        {"config-in-database"_L1, {}, "the configuration to change or repair is stored in the database"_L1},
         {"allow-unknown-major"_L1, {}, "allow an upgrade to a major version that Rollcall does not know"_L1},
         {"follow"_L1, {}, "go through the procedure, checking the conditions of each step"_L1},
         {"confirm-manual"_L1, {}, "with --follow: answer yes wherever a person would have to confirm"_L1},
@@ -409,7 +417,9 @@ void GuideCommand::finish()
         else // the path is known, and the steps are the vendor's
             complain(m_terminal.errors,
                      u"there are no steps for upgrading %1; follow the vendor's"_s.arg(plan.product));
-    } else if (m_wish.procedure == "database-failover"_L1 && !prepared.steps->ok()) {
+    } else if ((m_wish.procedure == "database-failover"_L1 ||
+                (m_wish.procedure == "config-repair"_L1 && m_invocation.isJson)) &&
+               !prepared.steps->ok()) {
         complain(m_terminal.errors, prepared.steps->error().message);
     }
     if (follows && m_rehearsal && steps) {
@@ -467,7 +477,9 @@ void GuideCommand::print(const Plan &plan, const std::vector<Check> &preflight, 
         answer.insert(u"steps"_s, steps ? stepsToJson(*steps) : QJsonArray());
         m_terminal.out.write(QJsonDocument(answer).toJson(QJsonDocument::Indented));
     } else if (!m_invocation.isQuiet) {
-        const QString title = steps ? steps->title.english() : m_wish.procedure;
+        const QString title =
+            (QStringList{steps ? steps->title.english() : m_wish.procedure} + PlanWording().announcements(plan))
+                .join(u'\n');
         const QString head =
             isUpgradeProcedure(m_wish.procedure)
                 ? PlanWording().plainText(plan, blockers)
@@ -505,7 +517,7 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
     Watch::Options watching;
     watching.readsLogs = true;
     watching.isBuiltIn = m_rehearsal != nullptr;
-    if (m_wish.procedure == "config-change"_L1)
+    if (m_wish.procedure.startsWith("config-"_L1))
         watching.alsoAsked = QStringList{u"config"_s};
     Result<std::unique_ptr<CommandWatch>> made = CommandWatch::make(m_invocation, watching);
     if (!made)

@@ -24,7 +24,7 @@ struct GuideWish
     QString procedure;         ///< one of the contract; empty only with `resume`
     QStringList subjects;      ///< `config-change`: keys; `add-node`: `NAME=URL`; `remove-node`: a name
     std::optional<Version> to; ///< of the upgrades, and there alone
-    PlanInput::Strategy strategy = PlanInput::Strategy::OneAtATime;
+    std::optional<PlanInput::Strategy> strategy; ///< absent: as the settings need it
     bool isConfigInDatabase = false;
     bool follows = false;
     bool allowsUnknownMajor = false;

@@ -4,6 +4,7 @@
 
 #include "base/ShellQuoting.h"
 #include "guide/gates/GateWording.h"
+#include "guide/plan/PlanWording.h"
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
@@ -124,6 +125,8 @@ void GuidePrinter::opened(bool isNew)
                        .evidence = state.changedAt == state.step && !state.isOver() ? changedStepsNotice()
                                                                                     : schemaNotice(*state.plan)};
     say(state.plan->title.english());
+    if (isNew && !state.plan->request.undo.isEmpty() && state.plan->hasDowntime()) // a rollback prints no plan
+        say(PlanWording().reason({PlanReason::Kind::Downtime}));
     say(u"journal: "_s + m_rollout->journalPath());
     if (!first.evidence.isEmpty())
         say(first.evidence.english());
@@ -173,7 +176,7 @@ void GuidePrinter::happened(const RolloutEvent &event)
         for (const QString &line : event.run.output.split(u'\n', Qt::SkipEmptyParts))
             say(u"  | "_s + line);
         if (event.run.status != RunStatus::Running)
-            say(u"%1   %2"_s.arg(time, outcomeText(event.run).english()));
+            say(u"%1   %2"_s.arg(time, outcomeText(state.runs.back()).english()));
         break;
     case Kind::Paused:
         say(u"%1   paused"_s.arg(time));

@@ -121,10 +121,12 @@ void GuidePage::start()
         return;
     const ClusterFile &file = *m_clusters.state(m_cluster)->file;
     const bool isProduction = file.environment == ClusterFile::Environment::Production;
-    Prompts::Confirmation question{.title = tr("Start"),
-                                   .text = guide_words::text(m_draft.steps()->title),
-                                   .confirm = tr("&Start"),
-                                   .typed = isProduction ? file.name : QString()};
+    const QStringList announcements = m_draft.announcements();
+    Prompts::Confirmation question{
+        .title = tr("Start"),
+        .text = (announcements + QStringList{guide_words::text(m_draft.steps()->title)}).join(u"\n\n"_s),
+        .confirm = tr("&Start"),
+        .typed = isProduction ? file.name : QString()};
     Prompts::Confirmation::Section warnings{tr("Warnings"), {}};
     for (const Check &check : m_draft.checks()) {
         if (check.result == Check::Result::Fail)
@@ -139,7 +141,7 @@ void GuidePage::start()
         question.sections.push_back(
             {tr("Before the upgrade"), {tr("%n task(s) are not ticked as done.", nullptr, open)}});
     const auto begin = [this, plan = *m_draft.steps()] { report(m_guide.start(m_cluster, plan, m_form->soak())); };
-    if (isProduction || !question.sections.empty())
+    if (isProduction || !announcements.isEmpty() || !question.sections.empty())
         m_prompts.confirm(this, question, begin);
     else
         begin();
@@ -211,6 +213,7 @@ void GuidePage::abort()
     const GuideSession *running = session();
     if (!running)
         return;
+    session()->runner().dropUnsent();
     if (running->state().openRun())
         return report(Error{{}, tr("A command is still running. Wait for it or stop it before you abort.")});
     QStringList lines = linesOf(guide_sections::undo(running->rollout()));
@@ -242,6 +245,8 @@ void GuidePage::rollBack()
         tr("This ends the procedure, and guides you back step by step. Nothing runs without your consent.")};
     if (const GuideText schema = schemaNotice(back.value()); !schema.isEmpty())
         text.prepend(guide_words::text(schema));
+    if (back.value().hasDowntime())
+        text.prepend(PlanWording(words::wording()).reason({PlanReason::Kind::Downtime}));
     m_prompts.confirm(this,
                       {.title = guide_words::text(back.value().title),
                        .text = text.join(u' '),

@@ -215,7 +215,7 @@ void GuideForm::refresh()
     m_strategy->parentWidget()->setVisible(!strategies.empty());
     m_node->parentWidget()->setVisible(m_draft.needsNode());
     m_keys->parentWidget()->setVisible(m_draft.needsKeys());
-    m_inDatabase->setVisible(m_draft.needsKeys());
+    m_inDatabase->setVisible(m_draft.needsKeys() || m_draft.isRepair());
 
     m_soak->parentWidget()->setVisible(m_draft.steps() != nullptr);
 }

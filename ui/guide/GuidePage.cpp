@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/guide/GuidePage.h"
 
+#include "guide/plan/ConfigSource.h"
 #include "guide/plan/PlanWording.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/StepAdvice.h"
@@ -200,9 +201,10 @@ void GuidePage::reveal(const Link &link)
         m_draft.setStrategy(u"one"_s);
     if (!words.isEmpty())
         m_form->setKeys(words);
+    const TargetId chosen = m_draft.isRepair() && !link.target.isValid() ? oddNodeOf(*m_draft.state()) : link.target;
     QString node;
     for (const TargetStatePtr &target : m_draft.state()->targets) {
-        if (target->id == link.target && m_draft.needsNode() && m_draft.nodes().contains(target->settings.name))
+        if (target->id == chosen && m_draft.needsNode() && m_draft.nodes().contains(target->settings.name))
             node = target->settings.name;
     }
     m_draft.setNode(node);

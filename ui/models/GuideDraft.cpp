@@ -3,6 +3,7 @@
 #include "ui/models/GuideDraft.h"
 
 #include "base/TypedText.h"
+#include "guide/plan/PlanWording.h"
 #include "platform/BackgroundTask.h"
 #include "ui/models/GuideWords.h"
 #include "ui/models/Words.h"
@@ -196,8 +197,9 @@ bool GuideDraft::isUpgrade() const
 
 bool GuideDraft::needsNode() const
 {
-    return m_request.choices.procedure == "add-node"_L1 || m_request.choices.procedure == "remove-node"_L1 ||
-           m_request.choices.procedure == "database-failover"_L1 || m_request.choices.strategy == "one"_L1;
+    return isRepair() || m_request.choices.procedure == "add-node"_L1 ||
+           m_request.choices.procedure == "remove-node"_L1 || m_request.choices.procedure == "database-failover"_L1 ||
+           m_request.choices.strategy == "one"_L1;
 }
 
 bool GuideDraft::needsKeys() const
@@ -277,6 +279,11 @@ std::vector<OpenQuestion> GuideDraft::questions(std::size_t mostNodes) const
 std::vector<Blocker> GuideDraft::blockers() const
 {
     return m_prepared ? blockersOf(*m_prepared, words::wording()) : std::vector<Blocker>();
+}
+
+QStringList GuideDraft::announcements() const
+{
+    return m_prepared ? PlanWording(words::wording()).announcements(m_prepared->plan) : QStringList();
 }
 
 Plan::Decision GuideDraft::decision() const

@@ -62,6 +62,7 @@ public:
 
     bool isUpgrade() const;
     bool isAudit() const { return request().procedure == Audit; }
+    bool isRepair() const { return request().procedure == u"config-repair"; }
     bool needsNode() const;
     bool needsKeys() const;
 
@@ -69,6 +70,8 @@ public:
     const Plan *plan() const { return m_prepared && m_prepared->hasUpgradePlan ? &m_prepared->plan : nullptr; }
     const std::vector<Check> &checks() const;
     std::vector<Blocker> blockers() const;
+    /// What has to be read first, such as downtime.
+    QStringList announcements() const;
     /// Commands whose output would answer the unknown checks.
     std::vector<OpenQuestion> questions(std::size_t mostNodes = SIZE_MAX) const;
     /// The steps of the first stage. Null: `objection()` says why.

@@ -73,6 +73,7 @@ public:
             return std::move(m_sections);
         }
         addBlockers();
+        addAnnouncements();
         addFailed();
         addOutlook();
         addSteps();
@@ -97,12 +98,21 @@ private:
     {
         std::vector<GuideRow> rows;
         for (const PlanReason &reason : reasons) {
-            if (reason.weight != PlanReason::Weight::Refusal)
+            if (reason.weight != PlanReason::Weight::Refusal && !reason.isAnnouncement())
                 rows.push_back({.mark = markOf(reason.weight),
                                 .text = shown(m_wording.reason(reason)),
                                 .details = sourceLine(reason.source)});
         }
         return rows;
+    }
+
+    void addAnnouncements()
+    {
+        const GuideMark mark = m_draft.isRepair() ? GuideMark::None : GuideMark::Warning;
+        GuideSection section{.id = u"announcements"_s, .alert = mark};
+        for (const QString &sentence : m_draft.announcements())
+            section.rows.push_back({.mark = mark, .text = shown(sentence)});
+        add(std::move(section));
     }
 
     void addOutlook()
@@ -330,7 +340,7 @@ private:
     /// Below what blocks the plan, they would mostly repeat it.
     void addFailed()
     {
-        const bool isFirst = m_sections.empty();
+        const bool isFirst = m_sections.empty() || m_sections.front().id != "blockers"_L1;
         addGroup(GuideMark::Bad, {.id = u"failed"_s,
                                   .heading = GuideSections::tr("Checks that failed (%1)"),
                                   .isFolded = !isFirst,

@@ -34,6 +34,7 @@ constexpr std::array Procedures{
     Name{"upgrade"_L1, QT_TRANSLATE_NOOP("GuideWords", "Rolling upgrade")},
     Name{"upgrade-with-downtime"_L1, QT_TRANSLATE_NOOP("GuideWords", "Upgrade with downtime")},
     Name{"config-change"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configuration change")},
+    Name{"config-repair"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configuration repair")},
     Name{"restart"_L1, QT_TRANSLATE_NOOP("GuideWords", "Restart")},
     Name{"add-node"_L1, QT_TRANSLATE_NOOP("GuideWords", "Add a node")},
     Name{"database-failover"_L1, QT_TRANSLATE_NOOP("GuideWords", "Database failover")},
@@ -60,6 +61,12 @@ constexpr std::array Phases{
     Name{"start-again"_L1, QT_TRANSLATE_NOOP("GuideWords", "Start")},
     Name{"start-new"_L1, QT_TRANSLATE_NOOP("GuideWords", "Start")},
     Name{"backup-config"_L1, QT_TRANSLATE_NOOP("GuideWords", "Backup")},
+    Name{"find-variables"_L1, QT_TRANSLATE_NOOP("GuideWords", "Variables")},
+    Name{"stage-config"_L1, QT_TRANSLATE_NOOP("GuideWords", "Prepare")},
+    Name{"edit-config"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configure")},
+    Name{"apply-config"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configure")},
+    Name{"undo-edit-config"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configure")},
+    Name{"undo-apply-config"_L1, QT_TRANSLATE_NOOP("GuideWords", "Configure")},
     Name{"verify-running"_L1, QT_TRANSLATE_NOOP("GuideWords", "Verify")},
     Name{"verify-changed"_L1, QT_TRANSLATE_NOOP("GuideWords", "Verify")},
     Name{"verify-back"_L1, QT_TRANSLATE_NOOP("GuideWords", "Verify")},
@@ -81,7 +88,7 @@ constexpr std::array Strategies{
     Name{"all-but-one"_L1, QT_TRANSLATE_NOOP("GuideWords", "All but one together")},
     Name{"reload"_L1, QT_TRANSLATE_NOOP("GuideWords", "Reload")},
     Name{"reload-in-database"_L1, QT_TRANSLATE_NOOP("GuideWords", "Reload, configuration in the database")},
-    Name{"restart"_L1, QT_TRANSLATE_NOOP("GuideWords", "Restart")},
+    Name{"restart"_L1, QT_TRANSLATE_NOOP("GuideWords", "All but one together, with downtime")},
     Name{"restart-in-database"_L1, QT_TRANSLATE_NOOP("GuideWords", "Restart, configuration in the database")},
     Name{"interruption"_L1, QT_TRANSLATE_NOOP("GuideWords", "Stop all nodes")},
     Name{"interruption-in-database"_L1,
@@ -190,6 +197,8 @@ QString markdown(const GuideDraft &draft)
                    copy_text::escaped(GuideWords::tr("%1: %2").arg(procedure(draft.request().procedure),
                                                                    Wording::plain(draft.state()->file->name, 80))) +
                    u'\n';
+    for (const QString &sentence : draft.plan() ? QStringList() : draft.announcements())
+        markdown += u'\n' + copy_text::escaped(sentence) + u'\n';
     markdown += checksMarkdown(draft.checks());
     if (draft.steps())
         markdown += stepsMarkdown(*draft.steps());

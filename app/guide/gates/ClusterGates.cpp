@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What several nodes have to agree on: who is a member, which configuration, which migrations.
 #include "guide/gates/Judging.h"
+#include "guide/gates/OwnSettings.h"
 #include "health/tracking/MemberMatcher.h"
 
 #include <QCoreApplication>
@@ -88,6 +89,20 @@ NodeResult withoutPeers(const Judging &judging, const TargetState &node)
             nullptr,
             {},
             oldest};
+}
+
+/// Whether own settings explain that the hashes differ. They do not if nodes with the same hash have them too.
+bool areHashesExplained(const Judging &judging, const TargetState &one, const TargetState &other)
+{
+    for (const TargetState *node : {&one, &other}) {
+        if (!node->facts.config || (judging.context.since && node->facts.config->at <= *judging.context.since))
+            return false;
+        for (const TargetState *peer : judging.livePeers(*node)) {
+            if (peer->configHash == node->configHash && differOnlyInOwnSettings(*node, *peer))
+                return false;
+        }
+    }
+    return differOnlyInOwnSettings(one, other);
 }
 
 QString listed(const std::set<int> &numbers)
@@ -229,6 +244,7 @@ GateResult sameConfiguration(const Judging &judging)
     std::map<QString, First> versions;
     std::optional<TimePoint> oldest;
     const TargetState *untold = nullptr;
+    bool doHashesDiffer = false;
     for (const TargetState *node : judging.nodes) {
         if (!node)
             return judging.eachNode(configurationChanged); // says which one is missing
@@ -243,7 +259,10 @@ GateResult sameConfiguration(const Judging &judging)
         }
         oldest = std::min(oldest.value_or(list->at), list->at);
         const auto [first, isNew] = versions.try_emplace(*node->version, First{node, *node->configHash});
-        if (!isNew && first->second.hash != *node->configHash)
+        if (isNew || first->second.hash == *node->configHash)
+            continue;
+        doHashesDiffer = true;
+        if (!areHashesExplained(judging, *first->second.node, *node))
             return result(Verdict::NotYet,
                           QT_TRANSLATE_NOOP("Wording", "{one} and {other} run the same version with different "
                                                        "configurations."),
@@ -255,8 +274,11 @@ GateResult sameConfiguration(const Judging &judging)
     if (versions.empty())
         return result(Verdict::Unknown, QT_TRANSLATE_NOOP("Wording", "None of the nodes answers."));
     return result(Verdict::Holds,
-                  QT_TRANSLATE_NOOP("Wording", "All nodes of one version that answer have the same configuration."), {},
-                  oldest);
+                  doHashesDiffer ? QT_TRANSLATE_NOOP("Wording", "The readable settings differ only in each node's own "
+                                                                "addresses and folders. Secrets cannot be compared.")
+                                 : QT_TRANSLATE_NOOP(
+                                       "Wording", "All nodes of one version that answer have the same configuration."),
+                  {}, oldest);
 }
 
 GateResult migrations(const Judging &judging)

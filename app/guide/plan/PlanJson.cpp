@@ -82,6 +82,8 @@ QJsonObject toJson(const Plan &plan)
         {u"decision"_s, decisionName(plan.decision)},
         {u"reasons"_s, toJson(plan.reasons)},
         {u"path"_s, path},
+        {u"downtime"_s,
+         !isRolling || std::ranges::count(plan.remarks, PlanReason::Kind::Downtime, &PlanReason::kind) > 0},
         {u"way"_s, isRolling ? u"rolling"_s : u"interruption"_s},
         {u"strategy"_s, !isRolling ? QJsonValue() : QJsonValue(isOneByOne ? u"one-at-a-time"_s : u"all-but-one"_s)},
         {u"remarks"_s, toJson(plan.remarks)},

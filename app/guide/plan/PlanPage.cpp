@@ -91,6 +91,8 @@ public:
     QString write(const std::vector<Blocker> &blockers)
     {
         m_page.title(m_wording.title(m_plan));
+        for (const QString &sentence : m_wording.announcements(m_plan))
+            m_page.line(sentence);
         m_page.line(m_phrases.say({QT_TRANSLATE_NOOP("Wording", "{decision}. {way}.")},
                                   {{"decision", m_wording.decision(m_plan.decision)}, {"way", m_wording.way(m_plan)}}));
         writePath();
@@ -112,7 +114,9 @@ public:
         writeFollowUp();
         writeNotes(QT_TRANSLATE_NOOP("Wording", "Does not concern this cluster ({count})"), m_plan.notes,
                    [](const PlanNote &row) { return row.part == PlanNote::Part::NotConcerned; });
-        writeReasons(QT_TRANSLATE_NOOP("Wording", "Good to know"), m_plan.remarks);
+        std::vector<PlanReason> remarks = m_plan.remarks;
+        std::erase_if(remarks, [](const PlanReason &each) { return each.isAnnouncement(); });
+        writeReasons(QT_TRANSLATE_NOOP("Wording", "Good to know"), remarks);
         m_page.line({});
         m_page.line(m_phrases.say({QT_TRANSLATE_NOOP("Wording", "Upgrade rules as of {date}, from {source}")},
                                   {{"date", m_plan.asOf.toString(Qt::ISODate)}, {"source", m_plan.source}}));

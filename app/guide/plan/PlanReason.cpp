@@ -62,6 +62,14 @@ QString PlanReason::code() const
         return u"plan.proxy_assumed"_s;
     case Kind::NodesLeftOut:
         return u"plan.nodes_left_out"_s;
+    case Kind::CannotStart:
+        return u"plan.cannot_start"_s;
+    case Kind::Downtime:
+        return u"plan.downtime"_s;
+    case Kind::AppsReload:
+        return u"plan.apps_reload"_s;
+    case Kind::Repair:
+        return u"plan.repair"_s;
     case Kind::NoChecksum:
         return u"plan.no_checksum"_s;
     case Kind::BackgroundMigrations:

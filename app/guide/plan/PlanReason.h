@@ -40,6 +40,10 @@ struct PlanReason
         ProxyAssumed,
         NodesLeftOut,
         MinimumUnmet,
+        CannotStart, ///< a service that would be stopped
+        Downtime,
+        AppsReload,
+        Repair, ///< what it copies, and from where
     };
     /// Ascending.
     enum class Weight {
@@ -56,6 +60,8 @@ struct PlanReason
 
     /// `plan.nothing_to_do`
     QString code() const;
+    /// Whether this remark has to be read before anything else.
+    bool isAnnouncement() const { return kind == Kind::Downtime || kind == Kind::AppsReload || kind == Kind::Repair; }
     bool operator==(const PlanReason &) const = default;
 };
 

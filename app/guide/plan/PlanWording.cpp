@@ -102,6 +102,27 @@ const char *sentenceOf(const PlanReason &reason)
             "Wording", "The steps assume that the proxy is nginx. If it is not, set proxy.kind in the cluster file.");
     case Kind::NodesLeftOut:
         return QT_TRANSLATE_NOOP("Wording", "Not restarted, because no other node has the same role: {names}.");
+    case Kind::CannotStart:
+        return reason.values.value(u"state"_s) == "masked"_L1
+                   ? QT_TRANSLATE_NOOP("Wording", "The service on {node} is masked, so it could not be started again. "
+                                                  "Unmask it first: sudo systemctl unmask {service}")
+                   : QT_TRANSLATE_NOOP("Wording", "systemd cannot load the unit {service} on {node} ({state}), so it "
+                                                  "could not be started again. Repair the unit first.");
+    case Kind::Downtime:
+        return reason.values.contains(u"setting"_s)
+                   ? QT_TRANSLATE_NOOP("Wording", "There will be downtime, because the nodes must not differ in "
+                                                  "{setting}. All users are cut off until the first node is back.")
+                   : QT_TRANSLATE_NOOP("Wording",
+                                       "There will be downtime: for a part of this procedure, all users are cut off.");
+    case Kind::AppsReload:
+        return QT_TRANSLATE_NOOP("Wording",
+                                 "Clients see {settings}, so users' apps may reload until all nodes have the change.");
+    case Kind::Repair:
+        return reason.values.value(u"settings"_s).isEmpty()
+                   ? QT_TRANSLATE_NOOP("Wording", "{node} gets the configuration of {source}, and keeps its own name "
+                                                  "and addresses. Which settings differ cannot be seen from outside.")
+                   : QT_TRANSLATE_NOOP("Wording", "{node} gets the configuration of {source}, and keeps its own name "
+                                                  "and addresses. They differ in {settings}.");
     case Kind::NoChecksum:
         return QT_TRANSLATE_NOOP(
             "Wording",
@@ -129,6 +150,16 @@ QString PlanWording::reason(const PlanReason &reason) const
         return value.isEmpty() ? u""_s : Wording::plain(value, LongestValue);
     });
     return sentence.trimmed();
+}
+
+QStringList PlanWording::announcements(const Plan &plan) const
+{
+    QStringList sentences;
+    for (const PlanReason &remark : plan.remarks) {
+        if (remark.isAnnouncement())
+            sentences.append(reason(remark));
+    }
+    return sentences;
 }
 
 QString PlanWording::title(const Plan &plan) const

@@ -16,6 +16,8 @@ public:
 
     /// One sentence or two.
     QString reason(const PlanReason &reason) const;
+    /// The remarks that come before everything else, such as downtime.
+    QStringList announcements(const Plan &plan) const;
     /// `Upgrade of production from 10.11.15 to 11.7.9`
     QString title(const Plan &plan) const;
     /// `Go, with warnings`

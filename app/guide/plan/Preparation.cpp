@@ -3,10 +3,15 @@
 #include "guide/plan/Preparation.h"
 
 #include "audit/Audit.h"
+#include "base/ShellQuoting.h"
+#include "cluster/ProductProfile.h"
+#include "guide/gates/OwnSettings.h"
 #include "guide/gates/Stickiness.h"
+#include "guide/plan/ConfigSource.h"
 #include "guide/plan/Failover.h"
 #include "guide/plan/WorkloadValues.h"
 #include "health/state/Balancer.h"
+#include "health/state/Workload.h"
 
 #include <algorithm>
 
@@ -75,6 +80,85 @@ void addSiteValues(ProcedureRequest &stage, const ClusterState &state, const Clu
         stage.values.insert(gates::StickyNode, sticky);
 }
 
+/// What only some procedures need of the running cluster. An error refuses the plan.
+Result<void> completeStage(ProcedureRequest &stage, const ClusterState &state)
+{
+    const bool isFailover = stage.procedure == "database-failover"_L1;
+    if (isFailover || state.file->kubernetes) {
+        const Result<QMap<QString, QString>> values =
+            isFailover ? failoverValues(state, stage.node) : workloadValues(state);
+        if (!values)
+            return values.error();
+        stage.values.insert(values.value());
+    } else if (stage.procedure == "config-repair"_L1 && profileOf(state.file->product).hasSettingsAudit) {
+        return chooseConfigSource(stage, state);
+    } else if (stage.procedure == "config-change"_L1) {
+        keepOwnSettings(stage, state);
+    }
+    return {};
+}
+
+/// Whether a check fails only for the difference that a repair mends.
+bool isMendedByRepair(const Check &check)
+{
+    const QStringList codes = check.evidence[u"codes"].toVariant().toStringList();
+    const auto isMismatch = [](const QString &name) {
+        return isSettingsMismatch(codeFromName(name).value_or(Code::NodeUnreachable));
+    };
+    return check.id == "same.configuration"_L1 || check.id == "same.client_configuration"_L1 ||
+           (!codes.isEmpty() && std::ranges::all_of(codes, isMismatch));
+}
+
+/// Says what users will notice of the steps.
+void announce(Plan &plan, const ProcedurePlan &steps, const ProcedureBook &book, const ClusterState &state)
+{
+    const auto add = [&plan](PlanReason::Kind kind, QMap<QString, QString> values) {
+        plan.remarks.insert(plan.remarks.begin(), {kind, PlanReason::Weight::Remark, std::move(values)});
+    };
+    const WorkloadFact *workload = state.file->kubernetes ? workloadOf(state) : nullptr;
+    const bool isAllButOne = steps.strategy == "restart"_L1 || steps.strategy == "reload"_L1;
+    if (isAllButOne)
+        plan.strategy = PlanInput::Strategy::AllButOne;
+    if (steps.hasDowntime() || (workload && workload->stopsAllPods)) {
+        const ProcedureBook::Need need = book.needOf(steps.keys);
+        add(PlanReason::Kind::Downtime, {});
+        if (need.strategy == "interruption"_L1 && steps.nodes.size() > 1)
+            plan.remarks.front().values.insert(u"setting"_s, need.key);
+        if (steps.strategy.startsWith("interruption"_L1))
+            plan.way = PlanInput::Way::Interruption;
+    }
+    if (const QStringList seen = book.seenByClients(steps.keys);
+        !seen.isEmpty() && steps.strategy == "one-at-a-time"_L1)
+        add(PlanReason::Kind::AppsReload, {{u"settings"_s, seen.join(u", "_s)}});
+    if (steps.procedure == "config-repair"_L1)
+        add(PlanReason::Kind::Repair, {{u"node"_s, steps.request.node},
+                                       {u"source"_s, steps.request.keep},
+                                       {u"settings"_s, steps.request.keys.join(u", "_s)}});
+}
+
+/// systemd stops a unit that it cannot load, but does not start it.
+void refuseUnstartable(Plan &plan, const ProcedurePlan &steps, const ClusterState &state, const HostAnswers &answers)
+{
+    for (const TargetStatePtr &target : state.targets) {
+        const QString &node = target->settings.name;
+        const HostFacts *host = answers.host(node);
+        if (!host || steps.procedure == "remove-node"_L1)
+            continue;
+        const QString load = host->unitFileState.startsWith("masked"_L1) ? u"masked"_s : host->loadState;
+        const bool isBroken = load == "masked"_L1 || load == "bad-setting"_L1 || load == "error"_L1 ||
+                              (load == "not-found"_L1 && host->activeState == "active"_L1);
+        if (!isBroken ||
+            std::ranges::none_of(steps.steps, [&node](const auto &step) { return step.worked.contains(node); }))
+            continue;
+        plan.decision = Plan::Decision::Refuse;
+        plan.reasons.insert(
+            plan.reasons.begin(),
+            {PlanReason::Kind::CannotStart,
+             PlanReason::Weight::Refusal,
+             {{u"node"_s, node}, {u"state"_s, load}, {u"service"_s, shellWord(target->settings.install.service)}}});
+    }
+}
+
 } // namespace
 
 GuideRules GuideRules::load(const QString &product)
@@ -131,23 +215,25 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
     }
 
     made.checks = preflightOf(choices.procedure, state, request.answers, wording);
+    if (choices.procedure == "config-repair"_L1)
+        std::erase_if(made.checks, isMendedByRepair);
     made.decision = decisionWith(made.plan, made.checks);
 
-    if (state.file->kubernetes || choices.procedure == "database-failover"_L1) {
-        const Result<QMap<QString, QString>> values =
-            choices.procedure == "database-failover"_L1 ? failoverValues(state, choices.node) : workloadValues(state);
-        if (!values) {
-            made.decision = Plan::Decision::Refuse;
-            made.steps = std::make_shared<const Result<ProcedurePlan>>(values.error());
-            return made;
-        }
-        made.stage.values.insert(values.value());
+    if (const Result<void> complete = completeStage(made.stage, state); !complete) {
+        made.decision = Plan::Decision::Refuse;
+        made.steps = std::make_shared<const Result<ProcedurePlan>>(complete.error());
+        return made;
     }
     if (earlier && earlier->file == made.file && earlier->stage == made.stage)
         made.steps = earlier->steps;
     else
         made.steps = std::make_shared<const Result<ProcedurePlan>>(
             rules.book ? rules.book.value().plan(*made.file, made.stage) : rules.book.error());
+    if (made.steps->ok()) {
+        announce(made.plan, made.steps->value(), rules.book.value(), state);
+        refuseUnstartable(made.plan, made.steps->value(), state, request.answers);
+        made.decision = decisionWith(made.plan, made.checks);
+    }
     if (made.steps->ok() && !state.file->kubernetes && made.steps->value().strategy != "container"_L1) {
         QStringList alone;
         bool isProxySeen = false;

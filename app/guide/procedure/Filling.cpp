@@ -101,7 +101,8 @@ private:
             return refusal(
                 "procedure.node",
                 u"this takes %1 nodes at least, and there are %2"_s.arg(m_procedure.leastNodes).arg(m_order.size()));
-        m_kept = m_request.keep.isEmpty() ? m_order.back() : m_request.keep;
+        const QString &usual = m_procedure.strategy == "one-at-a-time"_L1 ? m_order.front() : m_order.back();
+        m_kept = m_request.keep.isEmpty() ? usual : m_request.keep;
         if (hasPart(Part::For::Kept)) {
             m_order.removeAll(m_kept);
             m_order.append(m_kept);
@@ -349,6 +350,10 @@ private:
         if (scope == Scope::Own && nodes.size() == 1 && m_order.contains(nodes.front()))
             return nodes;
         const QStringList own = nodes.isEmpty() ? m_order : nodes;
+        if (scope == Scope::First)
+            return own.mid(0, 1);
+        if (scope == Scope::WithSource)
+            return own.contains(m_kept) ? own : QStringList(own + QStringList{m_kept});
         const QSet<QString> away = m_effects.value(u"drain"_s) + m_effects.value(u"work"_s);
         const QSet<QString> changed = m_effects.value(u"mix"_s) + QSet<QString>(own.begin(), own.end());
         const QString role = m_settings[own.front()].role;
@@ -366,25 +371,6 @@ private:
         return result;
     }
 
-    static QString scopeName(Scope scope)
-    {
-        switch (scope) {
-        case Scope::Own:
-            return {};
-        case Scope::Others:
-            return u".others"_s;
-        case Scope::Serving:
-            return u".serving"_s;
-        case Scope::Peers:
-            return u".peers"_s;
-        case Scope::Changed:
-            return u".changed"_s;
-        case Scope::All:
-            return u".all"_s;
-        }
-        return {};
-    }
-
     std::vector<Gate> gates(const std::vector<GateTemplate> &from, const QString &prefix, const QStringList &nodes)
     {
         std::vector<Gate> made;
@@ -396,7 +382,9 @@ private:
             Gate gate;
             const bool isPersons = each.kind == GateKind::Confirmed || each.kind == GateKind::Proved;
             const bool isProxys = each.kind == GateKind::ProxyUp || each.kind == GateKind::ProxyDown;
-            gate.id = prefix + u'.' + gateKindName(each.kind) + scopeName(each.of);
+            gate.id = prefix + u'.' + gateKindName(each.kind);
+            if (each.of != Scope::Own)
+                gate.id += u'.' + scopeName(each.of);
             if (each.kind == GateKind::Proved)
                 gate.id += u'.' + proofKindName(each.proof);
             gate.kind = each.kind;
@@ -528,7 +516,7 @@ private:
     /// Empty: a value is missing.
     QString filled(const QString &line, bool isOptional, const QString &node)
     {
-        const QString run = withKubectl(withCompose(line, m_settings[node].install), m_file);
+        const QString run = withKubectl(withCompose(m_values->withMerge(line, node), m_settings[node].install), m_file);
         for (const QString &name : placeholdersIn(run)) {
             // Empty is a value for those that may be a part of a word; a missing one is null.
             if (!m_values->value(name, node).isNull())
@@ -543,7 +531,7 @@ private:
     QString placesOf(QStringList nodes) const
     {
         for (QString &node : nodes)
-            node = m_values->filledText(u"{node} ({ip}:{port})"_s, node);
+            node = m_values->filledText(u"{node} ({ip}:{trafficPorts})"_s, node);
         return nodes.join(u", "_s);
     }
 

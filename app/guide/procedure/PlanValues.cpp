@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/procedure/PlanValues.h"
 
+#include "base/ShellQuoting.h"
 #include "cluster/ClusterKeys.h"
 #include "cluster/ProductProfile.h"
+#include "guide/gates/OwnSettings.h"
 #include "redaction/Redaction.h"
 
 #include <QHostAddress>
@@ -32,6 +34,38 @@ std::pair<QString, int> placeOf(const TargetSettings &settings)
     return {withoutBrackets(settings.url.host()), settings.url.port(settings.url.scheme() == "https"_L1 ? 443 : 80)};
 }
 
+/// The ports to which a proxy may send the node's users. `known` is the one in its address.
+QStringList trafficPortsOf(const TargetSettings &node, int known, const QMap<QString, TargetSettings> &all)
+{
+    const ProductProfile &profile = profileOf(node.product);
+    // Then the ports are mapped, and the usual ones may be those of the neighbour.
+    const auto sharesPorts = [&node](const TargetSettings &other) {
+        return other.name != node.name && other.portOffset == node.portOffset &&
+               placeOf(other).first == placeOf(node).first;
+    };
+    if (profile.trafficPorts.isEmpty() || std::ranges::any_of(all, sharesPorts))
+        return {QString::number(known)};
+    QStringList ports;
+    for (const int base : profile.trafficPorts)
+        ports.append(QString::number(base + node.portOffset));
+    const int healthPort = profile.podUrl.port() - profile.portOffset.value_or(0) + node.portOffset;
+    if (known != healthPort)
+        ports.append(QString::number(known));
+    ports.removeDuplicates();
+    return ports;
+}
+
+/// Whether each node may need a value of its own. A whole section may hold such a setting.
+bool mayBeOwn(const QString &key)
+{
+    return isOwnByNature(key) || key.section(u'.', 1).isEmpty();
+}
+
+QString anyOfPattern(const QStringList &words)
+{
+    return words.size() == 1 ? words.front() : QString(u'(' + words.join(u'|') + u')');
+}
+
 QString bracketed(const QString &host)
 {
     return host.contains(u':') ? QString(u'[' + host + u']') : host;
@@ -55,10 +89,13 @@ QString patternOf(const QString &host)
     return pattern;
 }
 
-/// For grep -E: the variables that override these settings, or any below them.
+/// For grep -E: the variables that override these settings, or any below them. For none or too many: all.
 QString variablesOf(QStringList keys)
 {
     static const QRegularExpression Other(u"[^A-Z0-9]+"_s);
+    constexpr qsizetype LongestList = 350; // a value in a command is cut at 400 characters
+    if (keys.isEmpty() || keys.join(u'|').size() > LongestList)
+        return u"MM_[A-Z0-9_]+"_s;
     for (QString &key : keys)
         key = key.toUpper().split(Other, Qt::SkipEmptyParts).join(u'_');
     return u"MM_(%1)(_[A-Z0-9_]*)?"_s.arg(keys.join(u'|'));
@@ -109,6 +146,18 @@ QString PlanValues::sourceFor(const QString &node) const
     return m_kept == node ? value(u"peer"_s, node, 0) : m_kept;
 }
 
+QString PlanValues::withMerge(QString command, const QString &node) const
+{
+    if (!command.contains("{merge}"_L1))
+        return command;
+    // Never from the request, which a journal could forge.
+    command.replace("{merge}"_L1, u'\'' + m_book.values.value(u"merge"_s) + u'\'');
+    const QString list = command.contains("{ownSettings}"_L1) ? u"ownSettings"_s : u"namedSettings"_s;
+    QStringList words = value(list, node).split(u' ');
+    std::ranges::transform(words, words.begin(), shellWord);
+    return command.replace(u'{' + list + u'}', words.join(u' '));
+}
+
 QString PlanValues::filledText(const QString &text, const QString &node, int depth) const
 {
     QString result = text;
@@ -148,17 +197,24 @@ QString PlanValues::ofNode(const QString &name, const TargetSettings &node) cons
         const bool isShared = std::ranges::count(m_file.nodes, own, &Node::proxyName) > (isWritten ? 1 : 0);
         return isShared || own.contains(u';') || own.contains(u' ') ? QString() : own;
     }
+    if (name == "trafficPorts"_L1)
+        return trafficPortsOf(node, port, m_settings).join(u'/');
     if (name == "upstream"_L1 || name == "upstreamPattern"_L1) {
         const QString written = ofNode(u"proxyName"_s, node);
         const bool isPattern = name != "upstream"_L1;
         if (written.isEmpty())
-            return filledText(isPattern ? u"{ipPattern}:{port}"_s : u"{ip}:{port}"_s, node.name);
+            return isPattern ? QString(value(u"ipPattern"_s, node.name) + u':' +
+                                       anyOfPattern(trafficPortsOf(node, port, m_settings)))
+                             : filledText(u"{ip}:{port}"_s, node.name);
         // It becomes part of a sed script.
         static const QRegularExpression Address(uR"(\A[][\w.:-]+\z)"_s);
         static const QRegularExpression Special(uR"(([][.]))"_s);
         if (!Address.match(written).hasMatch())
             return {};
-        return isPattern ? QString(written).replace(Special, uR"(\\1)"_s) : written;
+        QString pattern = QString(written).replace(Special, uR"(\\1)"_s);
+        if (const int named = written.section(u':', -1).toInt(); named > 0 && written.contains(u':'))
+            pattern = pattern.section(u':', 0, -2) + u':' + anyOfPattern(trafficPortsOf(node, named, m_settings));
+        return isPattern ? pattern : written;
     }
     for (const auto &[key, written] :
          {std::pair("user"_L1, node.install.user), {"group"_L1, node.install.group}, {"arch"_L1, node.install.arch}}) {
@@ -240,8 +296,6 @@ QString PlanValues::ofRequest(const QString &name, const QString &node) const
     if (name == "isHashed"_L1)
         return answer(std::ranges::any_of(
             m_request.keys, [this](const QString &key) { return isComparable(key, m_order.size() > 1); }));
-    if (name == "variables"_L1)
-        return variablesOf(m_request.keys);
     if (name == "sourcePath"_L1)
         return value(u"installPath"_s, sourceFor(node), 0);
     if (name == "peer"_L1) {
@@ -249,6 +303,32 @@ QString PlanValues::ofRequest(const QString &name, const QString &node) const
             std::find_if(m_order.begin(), m_order.end(), [&node](const QString &other) { return other != node; });
         return peer == m_order.end() ? QString() : *peer;
     }
+    return ofConfiguration(name, node);
+}
+
+QString PlanValues::ofConfiguration(const QString &name, const QString &node) const
+{
+    const bool isRepair = m_request.procedure == "config-repair"_L1;
+    if (name == "isRepair"_L1)
+        return isRepair ? u"yes"_s : u"no"_s;
+    if (name == "strategy"_L1)
+        return m_request.strategy;
+    if (name == "variables"_L1)
+        return variablesOf(wholeSettings(m_request.keys));
+    if (name == "isEdited"_L1) // by hand; the other nodes get their settings from the source
+        return !isRepair && (node == m_kept || std::ranges::any_of(m_request.keys, mayBeOwn)) ? u"yes"_s : u"no"_s;
+    if (name == "source"_L1)
+        return sourceFor(node);
+    if (name == "namedSettings"_L1)
+        return wholeSettings(m_request.keys).join(u' ');
+    if (name == "ownSettings"_L1)
+        return identitySettings().join(u' ');
+    if (name == "configFile"_L1)
+        return filledText(value(u"install"_s, node) == u"compose" ? u"{configFolder}/config.json"_s
+                                                                  : u"{installPath}/config/config.json"_s,
+                          node);
+    if (name == "sourceFile"_L1)
+        return value(u"configFile"_s, sourceFor(node));
     return {};
 }
 

@@ -23,6 +23,8 @@ public:
     QString value(const QString &name, const QString &node, int depth = 0) const;
     /// Values within a text, unquoted.
     QString filledText(const QString &text, const QString &node, int depth = 0) const;
+    /// Fills in the script that merges two configurations, and its lists of settings. They are too long for one value.
+    QString withMerge(QString command, const QString &node) const;
     /// Whose configuration a node gets: that of the one where it is edited; a new one, that of any other.
     QString sourceFor(const QString &node) const;
     const Operations &proxy() const;
@@ -30,6 +32,7 @@ public:
 private:
     QString ofNode(const QString &name, const TargetSettings &node) const;
     QString ofRequest(const QString &name, const QString &node) const;
+    QString ofConfiguration(const QString &name, const QString &node) const;
 
     const Book &m_book;
     const ClusterFile &m_file;

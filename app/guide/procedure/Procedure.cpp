@@ -277,6 +277,33 @@ private:
     bool m_isGood = true;
 };
 
+/// Whether two dotted paths are the same, or one lies below the other.
+bool doPathsOverlap(const QString &one, const QString &other)
+{
+    const auto closed = [](const QString &path) { return path.endsWith(u'.') ? path : QString(path + u'.'); };
+    return closed(one).startsWith(closed(other), Qt::CaseInsensitive) ||
+           closed(other).startsWith(closed(one), Qt::CaseInsensitive);
+}
+
+/// The strategy of a configuration change. Journals know the vendor's order as `reload` and `restart`.
+Result<QString> changeStrategy(const QString &wanted, const ProcedureBook::Need &need, bool isInDatabase)
+{
+    if (wanted == "all-but-one"_L1) {
+        if (isInDatabase)
+            return Error{u"procedure.strategy"_s, u"all-but-one only applies to a configuration in files"_s};
+        return need.strategy == "reload"_L1 ? need.strategy : u"restart"_s;
+    }
+    if (wanted == "one-at-a-time"_L1 && need.strategy == "interruption"_L1)
+        return Error{u"procedure.strategy"_s,
+                     u"%1 cannot change one node at a time, because the nodes must not differ in it"_s.arg(
+                         Wording::plain(need.key))};
+    if (wanted == "one-at-a-time"_L1 || (wanted.isEmpty() && need.strategy == "restart"_L1))
+        return isInDatabase ? u"restart-in-database"_s : u"one-at-a-time"_s;
+    if (!wanted.isEmpty())
+        return wanted;
+    return isInDatabase ? QString(need.strategy + u"-in-database"_s) : need.strategy;
+}
+
 } // namespace
 
 QString performerName(ProcedureStep::Performer performer)
@@ -307,6 +334,11 @@ const Gate *ProcedurePlan::gate(const QString &id) const
         }
     }
     return nullptr;
+}
+
+bool ProcedurePlan::hasDowntime() const
+{
+    return std::ranges::any_of(steps, [this](const ProcedureStep &each) { return isDowntime(each); });
 }
 
 QJsonObject ProcedurePlan::toJson() const
@@ -394,10 +426,8 @@ ProcedureBook::Need ProcedureBook::needOf(const QStringList &keys) const
     static const QStringList Ascending{u"reload"_s, u"restart"_s, u"interruption"_s};
     Need most{Ascending.front(), {}, {}};
     for (const QString &key : keys) {
-        const auto listed = std::ranges::find_if(d->book.settings, [&key](const auto &setting) {
-            return setting.key.endsWith(u'.') ? key.startsWith(setting.key, Qt::CaseInsensitive)
-                                              : key.compare(setting.key, Qt::CaseInsensitive) == 0;
-        });
+        const auto listed = std::ranges::find_if(
+            d->book.settings, [&key](const auto &setting) { return doPathsOverlap(key, setting.key); });
         // A node that reloads a setting which it reads only at startup reports the new value and uses the old one.
         const Need need = listed == d->book.settings.end() ? Need{u"restart"_s, key, {}}
                                                            : Need{listed->strategy, key, listed->source};
@@ -405,6 +435,15 @@ ProcedureBook::Need ProcedureBook::needOf(const QStringList &keys) const
             most = need;
     }
     return most;
+}
+
+QStringList ProcedureBook::seenByClients(QStringList keys) const
+{
+    keys.removeIf([this](const QString &key) {
+        return std::ranges::none_of(d->book.clientSettings,
+                                    [&key](const QString &seen) { return doPathsOverlap(key, seen); });
+    });
+    return keys;
 }
 
 Result<ProcedurePlan> ProcedureBook::plan(const ClusterFile &file, const ProcedureRequest &request) const
@@ -433,25 +472,23 @@ Result<ProcedurePlan> ProcedureBook::plan(const ClusterFile &file, const Procedu
                      u"add the key kubernetes to the cluster file, so that the pods can be followed"_s};
     if (file.nodes.size() == 1 && request.procedure == "upgrade"_L1)
         return Error{u"procedure.node"_s, u"a rolling upgrade takes 2 nodes at least; use upgrade-with-downtime"_s};
-    QString strategy = request.strategy;
-    if (strategy.isEmpty()) {
-        const QString needed = request.keys.isEmpty() ? QString() : needOf(request.keys).strategy;
-        const QString inDatabase = needed + u"-in-database"_s;
-        strategy = procedures::isConfigInDatabase(file, request) && known.contains(inDatabase) ? inDatabase
-                   : known.contains(needed)                                                    ? needed
-                                                                                               : known.front();
+    ProcedureRequest resolved = request;
+    if (request.procedure == "config-change"_L1) {
+        const Result<QString> strategy =
+            changeStrategy(request.strategy, needOf(request.keys), procedures::isConfigInDatabase(file, request));
+        if (!strategy)
+            return strategy.error();
+        resolved.strategy = strategy.value();
+    } else if (request.strategy.isEmpty()) {
+        resolved.strategy = known.front();
     }
     for (const auto &each : d->book.procedures) {
-        if (each.id == request.procedure && each.strategy == strategy && each.site.isEmpty()) {
-            Result<ProcedurePlan> made = procedures::fillIn(d->book, each, file, request);
-            if (!made)
-                return made;
-            made.value().request.strategy = strategy;
-            return made;
-        }
+        if (each.id == request.procedure && each.strategy == resolved.strategy && each.site.isEmpty())
+            return procedures::fillIn(d->book, each, file, resolved);
     }
-    return Error{u"procedure.strategy"_s, u"%1 cannot be done as %2, but as %3"_s.arg(
-                                              request.procedure, Wording::plain(strategy), known.join(u", "_s))};
+    return Error{u"procedure.strategy"_s,
+                 u"%1 cannot be done as %2, but as %3"_s.arg(request.procedure, Wording::plain(resolved.strategy),
+                                                             known.join(u", "_s))};
 }
 
 } // namespace rollcall

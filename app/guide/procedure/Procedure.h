@@ -71,7 +71,7 @@ struct ProcedureRequest
     QString to = {};        ///< the wanted version
     QString node = {};      ///< add-node, remove-node: its name; it stands in the cluster file in both cases
     QStringList order = {}; ///< of the nodes; those that are not named follow in the order of the file
-    QString keep = {};      ///< `all-but-one`: the node that goes on serving and is changed last; empty: the last one
+    QString keep = {};      ///< the node that goes on serving, or whose configuration is copied; empty: the usual one
     QStringList keys = {};  ///< config-change: dotted paths
     bool isConfigInDatabase = false;
     /// Whatever else stands in commands, where it is not as usual: `user`, `site`, `dbName`, `sha256`, …; for one node
@@ -98,6 +98,9 @@ struct ProcedurePlan
 
     const ProcedureStep *step(const QString &id) const;
     const Gate *gate(const QString &id) const;
+    /// Whether no node serves during this step, or during any.
+    bool isDowntime(const ProcedureStep &during) const { return during.drained.size() >= nodes.size(); }
+    bool hasDowntime() const;
     QJsonObject toJson() const;
     /// Strict and bounded: `plan.malformed`.
     static Result<ProcedurePlan> fromJson(const QJsonObject &object);
@@ -129,6 +132,8 @@ public:
         QString source;
     };
     Need needOf(const QStringList &keys) const;
+    /// Those of the settings that the servers pass on to apps.
+    QStringList seenByClients(QStringList keys) const;
 
     /// Refuses what cannot be filled in: `procedure.unknown`, `procedure.strategy`, `procedure.node`,
     /// `procedure.value` (one that is missing or cannot be used), `procedure.install`.

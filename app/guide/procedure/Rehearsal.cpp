@@ -43,6 +43,10 @@ QStringList rehearsalOf(const ProcedurePlan &plan, const ProcedureStep &step)
         Row{"start-proxy"_L1, "start proxy"_L1},
         Row{"edit-config"_L1, "change {node} {key}"_L1},
         Row{"copy-config"_L1, "change {node} {key}"_L1},
+        Row{"apply-config"_L1, "change {node} {key}"_L1},
+        Row{"repair"_L1, "mend config-mismatch:{node}"_L1},
+        Row{"repair"_L1, "mend config-mismatch-masked:{node}"_L1},
+        Row{"repair"_L1, "mend config-not-copied:{node}"_L1},
         Row{"reload"_L1, "reload {node}"_L1},
         Row{"undo-drain"_L1, "undrain {node}"_L1},
         Row{"undo-undrain"_L1, "drain {node}"_L1},
@@ -57,7 +61,8 @@ QStringList rehearsalOf(const ProcedurePlan &plan, const ProcedureStep &step)
         Row{"set-config"_L1, "change {node} {key}"_L1},
         Row{"set-config"_L1, "reload {node}"_L1},
     };
-    const QString name = step.id.section(u'.', -1);
+    const bool repairs = plan.procedure == "config-repair"_L1 && step.name() == "apply-config"_L1;
+    const QString name = repairs ? u"repair"_s : step.name();
     const QStringList nodes = step.nodes.isEmpty() ? plan.nodes : step.nodes;
     QStringList commands;
     for (const Row &row : Rows) {

@@ -123,7 +123,9 @@ private:
     std::set<QString> m_read;
 };
 
-constexpr std::array<std::pair<QLatin1StringView, Scope>, 6> Scopes{{{"peers"_L1, Scope::Peers},
+constexpr std::array<std::pair<QLatin1StringView, Scope>, 8> Scopes{{{"first"_L1, Scope::First},
+                                                                     {"with-source"_L1, Scope::WithSource},
+                                                                     {"peers"_L1, Scope::Peers},
                                                                      {"own"_L1, Scope::Own},
                                                                      {"others"_L1, Scope::Others},
                                                                      {"serving"_L1, Scope::Serving},
@@ -204,6 +206,11 @@ private:
 
     void readSettings(Object &object)
     {
+        const QJsonObject sections = object.value("clientSettings").toObject();
+        for (auto it = sections.begin(); it != sections.end(); ++it) {
+            for (const QString &name : it->toString().split(u' '))
+                m_book.clientSettings.append(it.key() + u'.' + name);
+        }
         const QJsonArray settings = object.array("settings");
         for (qsizetype i = 0; i < settings.size(); ++i) {
             Object setting(m_reader, settings[i], u"%1[%2]"_s.arg(object.at("settings")).arg(i));
@@ -404,6 +411,11 @@ private:
 
 } // namespace
 
+QString scopeName(Scope scope)
+{
+    return std::ranges::find(Scopes, scope, &decltype(Scopes)::value_type::second)->first;
+}
+
 Result<Book> readBook(const QByteArray &json, const QString &fileName)
 {
     if (json.size() > LargestBook)
@@ -436,10 +448,12 @@ const QStringList &ownPlaceholders()
 {
     static const QStringList names =
         nodePlaceholders() +
-        QStringList{u"nodes"_s,   u"others"_s,     u"serving"_s,   u"from"_s,          u"to"_s,          u"keys"_s,
-                    u"key"_s,     u"cluster"_s,    u"peer"_s,      u"configIn"_s,      u"publicUrl"_s,   u"isHashed"_s,
-                    u"product"_s, u"places"_s,     u"hasProxy"_s,  u"hasStatistics"_s, u"hasChecksum"_s, u"isFirst"_s,
-                    u"kubectl"_s, u"databaseIn"_s, u"procedure"_s, u"variables"_s};
+        QStringList{u"nodes"_s,         u"others"_s,        u"serving"_s,     u"from"_s,       u"to"_s,
+                    u"keys"_s,          u"key"_s,           u"cluster"_s,     u"peer"_s,       u"configIn"_s,
+                    u"publicUrl"_s,     u"isHashed"_s,      u"product"_s,     u"places"_s,     u"hasProxy"_s,
+                    u"hasStatistics"_s, u"hasChecksum"_s,   u"isFirst"_s,     u"kubectl"_s,    u"databaseIn"_s,
+                    u"procedure"_s,     u"variables"_s,     u"strategy"_s,    u"isEdited"_s,   u"isRepair"_s,
+                    u"source"_s,        u"namedSettings"_s, u"ownSettings"_s, u"configFile"_s, u"sourceFile"_s};
     return names;
 }
 

@@ -13,13 +13,16 @@ namespace rollcall::procedures {
 
 /// Whom a gate or a command is about, seen from its step.
 enum class Scope {
-    Own,     ///< the step's nodes
-    Others,  ///< all but those
-    Serving, ///< those that users are sent to just then
-    Changed, ///< those that already run what is new, the step's included
-    Peers,   ///< those that serve and have the same role
+    Own,        ///< the step's nodes
+    Others,     ///< all but those
+    Serving,    ///< those that users are sent to just then
+    Changed,    ///< those that already run what is new, the step's included
+    Peers,      ///< those that serve and have the same role
+    First,      ///< the first of the step's nodes
+    WithSource, ///< the step's nodes, and the one whose configuration they get
     All,
 };
+QString scopeName(Scope scope);
 
 struct CommandTemplate
 {
@@ -112,6 +115,7 @@ struct Book
     QString product;
     QMap<QString, QString> values; ///< the usual ones; null: there is none
     std::vector<SettingNeed> settings;
+    QStringList clientSettings; ///< those that the servers pass on to apps
     std::map<QString, StepTemplate> steps;
     std::vector<ProcedureTemplate> procedures;
 };

@@ -37,11 +37,6 @@ QDateTime dueTimeOf(const RolloutState &state, const QString &node, const Cluste
 
 } // namespace
 
-bool isDowntime(const ProcedurePlan &plan, const ProcedureStep &step)
-{
-    return step.drained.size() >= plan.nodes.size();
-}
-
 std::optional<std::size_t> firstOfItsKind(const RolloutState &state)
 {
     for (std::size_t i = 0; i < state.step; ++i) {
@@ -91,8 +86,12 @@ PlannedWork expectationsOf(const RolloutState &state, const ClusterFile *file)
         expected.upgrade = {plan.from, plan.to, mixed};
     expected.isUpgrade = !expected.isEmpty() && !plan.to.isEmpty() && plan.procedure.startsWith(u"upgrade");
     expected.isRollback = !plan.request.undo.isEmpty();
-    expected.isRolling =
-        std::ranges::none_of(plan.steps, [&plan](const ProcedureStep &step) { return isDowntime(plan, step); });
+    expected.isRolling = !plan.hasDowntime();
+    if (plan.request.procedure == "config-change"_L1 && plan.strategy == "one-at-a-time"_L1) {
+        const QDateTime changing = since(state, [](const ProcedureStep &step) { return step.round != 0; });
+        if (changing.isValid())
+            expected.reconfiguringUntil = changing.addMSecs(limit);
+    }
     return expected;
 }
 

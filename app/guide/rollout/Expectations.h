@@ -9,8 +9,6 @@ namespace rollcall {
 
 /// What the current step does to the cluster on purpose. `file` is null until the cluster has been seen.
 PlannedWork expectationsOf(const RolloutState &state, const ClusterFile *file);
-/// Whether the step leaves no node to serve.
-bool isDowntime(const ProcedurePlan &plan, const ProcedureStep &step);
 /// The same step of the first node, if that is done.
 std::optional<std::size_t> firstOfItsKind(const RolloutState &state);
 /// How long the current step may take before it counts as stalled.

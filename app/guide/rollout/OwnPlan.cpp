@@ -146,7 +146,10 @@ Result<ProcedurePlan> ownPlanFor(const RolloutState &journal, const ClusterFile 
 {
     const ProcedurePlan &recorded = *journal.plan;
     const Result<ProcedureBook> book = ProcedureBook::builtIn(recorded.product);
-    Result<ProcedurePlan> own = book ? book.value().plan(file, recorded.request) : book.error();
+    ProcedureRequest request = recorded.request;
+    if (request.strategy.isEmpty() && book && book.value().strategies(request.procedure).contains(recorded.strategy))
+        request.strategy = recorded.strategy; // the default may be another one by now
+    Result<ProcedurePlan> own = book ? book.value().plan(file, request) : book.error();
     if (own && isElsewhere(recorded, own.value()))
         own = Error{{}, u"it was written for nodes at other addresses"_s};
     if (own && isSameWork(own.value(), recorded))

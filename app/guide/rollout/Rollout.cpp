@@ -3,6 +3,7 @@
 #include "guide/rollout/Rollout.h"
 
 #include "base/Utc.h"
+#include "guide/gates/OwnSettings.h"
 #include "guide/gates/Stickiness.h"
 #include "guide/rollout/OwnPlan.h"
 #include "guide/rollout/Statements.h"
@@ -388,6 +389,8 @@ bool Rollout::advanceSoak()
             disturbance = disturbance.value_or(m_state.gates.at(gate.id).evidence);
     }
     for (const Finding &finding : m_cluster->findings) {
+        if (m_state.plan->procedure == "config-repair"_L1 && isSettingsMismatch(finding.code))
+            continue; // another node may still await its repair
         if (finding.severity == Severity::Critical && !finding.isPlanned)
             disturbedBy(QT_TRANSLATE_NOOP("Wording", "The watch reports: {finding}"),
                         {{u"finding"_s, Wording().message(*m_cluster->file, finding)}});

@@ -6,6 +6,7 @@
 #include "cluster/Operations.h"
 #include "cluster/ProductProfile.h"
 #include "guide/rollout/Expectations.h"
+#include "guide/rollout/RolloutReport.h"
 #include "health/catalogue/SafeCommands.h"
 #include "health/wording/CauseWording.h"
 
@@ -62,6 +63,10 @@ const char *likelyReason(const GateStatus &awaited, bool isFirstStart)
         return QT_TRANSLATE_NOOP(
             "Wording",
             "The service runs from other files than those that were replaced. Check install.path in the cluster file.");
+    case GateKind::SameConfiguration:
+    case GateKind::ConfigurationChanged:
+        return QT_TRANSLATE_NOOP("Wording", "Compare the nodes' settings. A variable in the service's environment "
+                                            "overrides the file; after changing one, restart the node.");
     case GateKind::InCluster:
         return QT_TRANSLATE_NOOP("Wording", "The nodes probably cannot reach each other's gossip port. Check the "
                                             "firewall, and the cluster name on each node.");
@@ -114,7 +119,7 @@ const ProcedureStep *stepBefore(const Outage &outage, const RolloutState &state,
 bool isEndOfDowntime(const Outage &outage, const RolloutState &state, const QDateTime &utc)
 {
     for (std::size_t i = state.step; i-- > 0;) {
-        if (isDowntime(*state.plan, state.plan->steps[i]))
+        if (state.plan->isDowntime(state.plan->steps[i]))
             return outage.lastGood <= state.times[i].doneAt && utc < state.times[i].doneAt.addSecs(60);
     }
     return false;
@@ -199,7 +204,7 @@ std::optional<StepAdvice> outageOf(const Rollout &rollout)
 {
     const RolloutState &state = rollout.state();
     const ProcedureStep *step = state.current();
-    if (!step || !rollout.outage() || isDowntime(*state.plan, *step))
+    if (!step || !rollout.outage() || state.plan->isDowntime(*step))
         return std::nullopt;
     const Outage &outage = *rollout.outage();
     if (isEndOfDowntime(outage, state, rollout.cluster()->utc))
@@ -209,7 +214,7 @@ std::optional<StepAdvice> outageOf(const Rollout &rollout)
         return each.gate.kind == GateKind::Healthy && each.result.verdict == GateResult::Verdict::NotYet;
     });
     const ProcedureStep *last = stepBefore(outage, state, rollout.cluster()->file->interval);
-    if (last && isDowntime(*state.plan, *last))
+    if (last && state.plan->isDowntime(*last))
         last = nullptr;
     if (hazard && (!last || areNodesFailing || !hazard->commands.empty()))
         return std::nullopt; // it says what to do
@@ -269,6 +274,11 @@ std::optional<StepAdvice> stallOf(const Rollout &rollout, const QDateTime &utc)
     if (isOnlyRunning) {
         advice.details.push_back(aboutStep(
             QT_TRANSLATE_NOOP("Wording", "A command is still running. Read its output before you stop it."), *step));
+        return advice;
+    }
+    if (!state.runs.empty() && state.runs.back().step == step->id &&
+        state.runs.back().status == RunStatus::NotStarted) {
+        advice.details.push_back(outcomeText(state.runs.back()));
         return advice;
     }
     advice.details.push_back(awaited->result.evidence);

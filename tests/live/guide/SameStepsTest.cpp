@@ -39,6 +39,7 @@ std::vector<FrontEndRequest> frontEndRequests()
         {u"config-change "_s + key, {.procedure = u"config-change"_s, .keys = {key}}},
         {u"config-change --config-in-database "_s + key,
          {.procedure = u"config-change"_s, .keys = {key}, .isConfigInDatabase = true}},
+        {u"config-repair app3"_s, {.procedure = u"config-repair"_s, .node = u"app3"_s}},
         {u"add-node app3=http://127.0.0.1"_s, {.procedure = u"add-node"_s, .node = u"app3"_s}},
         {u"remove-node app3"_s, {.procedure = u"remove-node"_s, .node = u"app3"_s}},
         {u"restart"_s, {.procedure = u"restart"_s}},
@@ -134,7 +135,7 @@ protected:
         if (form.isConfigInDatabase)
             draft.setConfigInDatabase(true);
 
-        FrontEndAnswer answer{{}, draft.objection()};
+        FrontEndAnswer answer{{}, draft.blockers().empty() ? draft.objection() : draft.blockers().front().text};
         if (!answer.refusal.isEmpty())
             return answer;
         for (const ProcedureStep &step : draft.steps()->steps) {
@@ -180,7 +181,9 @@ TEST_P(SameSteps, FromCommandAndWindow)
             EXPECT_TRUE(all.contains(u"our-own"));
         if (request.form.strategy == u"all-but-one" && proxy() != u"nginx" && !all.isEmpty())
             EXPECT_TRUE(all.contains(u"id-app2")) << "each node of a group is drained";
-        if (installation() != u"docker" || request.form.procedure == u"restart")
+        if (request.form.procedure == u"config-repair")
+            EXPECT_THAT(window.refusal.toStdString(), testing::HasSubstr("needs a token"));
+        else if (installation() != u"docker" || request.form.procedure == u"restart")
             EXPECT_FALSE(window.steps.isEmpty()) << window.refusal.toStdString();
     }
     const QStringList known = ProcedureBook::builtIn(QStringLiteral("mattermost")).value().procedures();

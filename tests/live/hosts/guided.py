@@ -213,6 +213,26 @@ class Scenes:
         guide.walk()
         self.assert_unnoticed(guide, OLD, status=2)
 
+    def test_a_masked_unit_is_not_stopped_and_a_full_disk_does_not_prevent_an_abort(self):
+        self.open(start_nginx, 2)
+        node = self.site.hosts['node1']
+        node.run(r"printf 'LoadState=masked\nActiveState=active\nUnitFileState=masked\n' >/etc/unit-properties")
+        guide = Guide(self.site, 'restart')
+        guide.see('(?s)Refused.*node1 is masked')
+        self.assertEqual(guide.process.wait(), 2)
+        runs = '/home/deploy/.rollcall-runs'
+        node.run(f'rm /etc/unit-properties; mkdir {runs}')
+        guide = Guide(self.site, 'restart')
+        guide.walk(r'\] Stop Mattermost on node1')
+        guide.see('Type run to')
+        for room in ('nr_inodes=1', 'nr_inodes=3', 'size=4k'):
+            node.run(f'mount -t tmpfs -o {room} tmpfs {runs}')
+            guide.run()
+            guide.see('did not run, because the disk of .* is full')
+        guide.type('abort')
+        guide.see('aborted')
+        self.assertEqual(node.jobs(), [])
+
     def test_a_dump_of_mariadb_and_one_that_fails(self):
         self.open(start_nginx, 2)
         database = self.site.hosts['database']

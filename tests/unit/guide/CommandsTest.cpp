@@ -8,6 +8,7 @@
 #include <QDir>
 #include <QDirIterator>
 #include <QFile>
+#include <QJsonDocument>
 #include <QProcess>
 #include <QTemporaryDir>
 #include <gtest/gtest.h>
@@ -261,7 +262,10 @@ TEST_F(CommandsTest, TheConfigurationReachesTheOtherServers)
 {
     install();
     program(u"ssh"_s, "shift\ncd \"$HOME\" && exec sh -c \"$*\"\n");
-    write(u"opt/other/config/config.json"_s, "old");
+    write(
+        u"opt/matter most/config/config.json"_s,
+        R"({"TeamSettings": {"SiteName": "new"}, "FeatureFlags": null, "ClusterSettings": {"OverrideHostname": "app3", "BindAddress": "10.0.0.3"}})");
+    write(u"opt/other/config/config.json"_s, R"({"ClusterSettings": {"OverrideHostname": "app1"}})");
     m_request.procedure = u"config-change"_s;
     m_request.keys = {u"TeamSettings.SiteName"_s};
     m_request.values.insert(u"app1.installPath"_s, path(u"opt/other"_s));
@@ -270,8 +274,42 @@ TEST_F(CommandsTest, TheConfigurationReachesTheOtherServers)
         if (!command.run.contains(u"10.0.0.2") && command.host != u"app2")
             run(command.run);
     }
-    EXPECT_EQ(content(u"opt/other/config/config.json"_s), "ours");
+    EXPECT_EQ(QJsonDocument::fromJson(content(u"opt/other/config/config.json"_s)).toJson(QJsonDocument::Compact),
+              R"({"ClusterSettings":{"OverrideHostname":"app1"},"TeamSettings":{"SiteName":"new"}})");
+    EXPECT_FALSE(QFile::exists(path(u"mattermost-peer.json"_s)));
     EXPECT_FALSE(QFile::exists(path(u"mattermost-config.json"_s))) << "it holds passwords";
+}
+
+TEST_F(CommandsTest, AnIntegratorIsDrainedOnItsTrafficPorts)
+{
+    m_file.product = u"wso2-mi"_s;
+    m_file.nodes[0].url = QUrl(u"http://10.0.0.1:9201"_s);
+    m_file.nodes[1].url = QUrl(u"http://10.0.0.1:9202"_s);
+    m_file.nodes[1].portOffset = 11;
+    m_request.procedure = u"restart"_s;
+    const QByteArray site = "upstream plain {\nserver 10.0.0.1:8290;\nserver 10.0.0.1:8291;\n}\n"
+                            "upstream secure {\nserver 10.0.0.1:8253;\nserver 10.0.0.1:8254;\n}\n";
+    write(u"site.conf"_s, site);
+    for (const QString &proxyName : {QString(), u"10.0.0.1:8290"_s}) {
+        m_file.nodes[0].proxyName = proxyName;
+        const ProcedurePlan restart = ProcedureBook::builtIn(m_file.product).value().plan(m_file, m_request).value();
+        run(restart.step(u"app1.drain"_s)->commands.front().run);
+        EXPECT_EQ(content(u"site.conf"_s), QByteArray(site).replace("8290", "8290 down").replace("8253", "8253 down"));
+        run(restart.step(u"app1.undrain"_s)->commands.front().run);
+        EXPECT_EQ(content(u"site.conf"_s), site);
+    }
+}
+
+TEST_F(CommandsTest, AVariableOfComposeIsNamedWithItsPlaceButNotItsValue)
+{
+    m_file.install = {.kind = InstallSettings::Kind::Docker};
+    m_file.install->composeFiles = {path(u"opt/compose.yml"_s)};
+    write(u"opt/compose.yml"_s,
+          "# MM_SQLSETTINGS_TRACE: old\n  MM_SQLSETTINGS_TRACE: secret\n  MM_SQLSETTINGS_TRACER: 1\n");
+    m_request.procedure = u"config-change"_s;
+    m_request.keys = {u"SqlSettings.Trace"_s};
+    EXPECT_EQ(run(plan().step(u"find-variables"_s)->commands, u"app1"_s).section(u' ', 1),
+              path(u"opt/compose.yml:2:MM_SQLSETTINGS_TRACE\n"_s));
 }
 
 TEST_F(CommandsTest, ANewServerIsInstalledAsTheOthersAre)

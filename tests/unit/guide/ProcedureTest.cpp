@@ -204,7 +204,7 @@ TEST(Procedure, TheKeysDecideHowAConfigurationIsChanged)
     EXPECT_EQ(book.needOf({u"SqlSettings.DataSource"_s, u"ClusterSettings.EnableGossipEncryption"_s}).strategy,
               u"interruption");
     ProcedureRequest asked = request(u"config-change"_s);
-    EXPECT_EQ(book.plan(cluster(2), asked).value().strategy, u"restart") << "one key is not known to reload";
+    EXPECT_EQ(book.plan(cluster(2), asked).value().strategy, u"one-at-a-time") << "one key is not known to reload";
     asked.keys = {u"TeamSettings.MaxUsersPerTeam"_s};
     EXPECT_EQ(book.plan(cluster(2), asked).value().strategy, u"reload");
     asked.isConfigInDatabase = true;
@@ -218,7 +218,7 @@ TEST(Procedure, AConfigurationHasToBeSeenToHaveChanged)
     for (const QString &strategy : mattermost().strategies(u"config-change"_s)) {
         // The hash that the servers compare leaves out ClusterSettings: there only a person can tell.
         for (const auto &[key, seen] : {std::pair(u"TeamSettings.SiteName"_s, GateKind::ConfigurationChanged),
-                                        std::pair(u"ClusterSettings.ClusterName"_s, GateKind::Confirmed)}) {
+                                        std::pair(u"ClusterSettings.ReadOnlyConfig"_s, GateKind::Confirmed)}) {
             ProcedureRequest asked = request(u"config-change"_s, strategy);
             asked.keys = {key};
             const ProcedurePlan plan = mattermost().plan(cluster(3), asked).value();

@@ -186,6 +186,8 @@ public:
             cluster.isProxyRunning = true;
         else if (step == "edit-config"_L1 || step == "copy-config"_L1)
             all([](Node &node) { node.fileHash = u"h1"_s; });
+        else if (step == "apply-config"_L1)
+            all([this](Node &node) { node.fileHash = cluster.nodes.front().fileHash; });
         else if (step == "reload"_L1)
             all([](Node &node) { node.configHash = node.fileHash; });
         else if (step == "set-config"_L1)

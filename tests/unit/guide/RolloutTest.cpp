@@ -49,20 +49,24 @@ TEST_P(WholeRolloutTest, EndsWhenEverythingWasSeen)
         EXPECT_TRUE(bench.rollout->state().times[i].doneAt.isValid());
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    All, WholeRolloutTest,
-    testing::Values(Whole{"upgrade", "one-at-a-time", 3}, Whole{"upgrade", "all-but-one", 3},
-                    Whole{"upgrade-with-downtime", "", 3}, Whole{"upgrade-with-downtime", "", 1},
-                    Whole{"restart", "", 2}, Whole{"config-change", "reload", 3}, Whole{"config-change", "restart", 2},
-                    Whole{"config-change", "interruption", 2}, Whole{"config-change", "reload-in-database", 2},
-                    Whole{"config-change", "restart-in-database", 2},
-                    Whole{"config-change", "interruption-in-database", 2}, Whole{"add-node", "", 3},
-                    Whole{"remove-node", "", 3}, Whole{"capture", "", 2}));
+INSTANTIATE_TEST_SUITE_P(All, WholeRolloutTest,
+                         testing::Values(Whole{"upgrade", "one-at-a-time", 3}, Whole{"upgrade", "all-but-one", 3},
+                                         Whole{"upgrade-with-downtime", "", 3}, Whole{"upgrade-with-downtime", "", 1},
+                                         Whole{"restart", "", 2}, Whole{"config-change", "reload", 3},
+                                         Whole{"config-change", "restart", 2},
+                                         Whole{"config-change", "interruption", 2},
+                                         Whole{"config-change", "reload-in-database", 2},
+                                         Whole{"config-change", "restart-in-database", 2},
+                                         Whole{"config-change", "interruption-in-database", 2},
+                                         Whole{"add-node", "", 3}, Whole{"remove-node", "", 3}, Whole{"capture", "", 2},
+                                         Whole{"config-change", "one-at-a-time", 3}, Whole{"config-repair", "", 3}));
 
-/// A running node whose configuration can be compared with that of another of its version; null: there is none.
-SimulatedCluster::SimulatedNode *comparable(SimulatedCluster &cluster)
+/// A running node of the gate whose configuration can be compared with that of another of its version; null: there is
+/// none.
+SimulatedCluster::SimulatedNode *comparable(SimulatedCluster &cluster, const Gate &gate)
 {
-    for (auto &node : cluster.nodes) {
+    for (const QString &name : gate.nodes) {
+        auto &node = cluster.node(name);
         const auto alike = std::count_if(cluster.nodes.begin(), cluster.nodes.end(), [&node](const auto &other) {
             return other.isRunning && other.version == node.version;
         });
@@ -96,7 +100,7 @@ void withhold(RolloutBench &bench, const Gate &gate)
         node.version = node.installed = u"10.11.9"_s;
         break;
     case GateKind::SameConfiguration:
-        if (SimulatedCluster::SimulatedNode *odd = comparable(cluster))
+        if (SimulatedCluster::SimulatedNode *odd = comparable(cluster, gate))
             odd->configHash = u"odd"_s;
         break;
     case GateKind::ConfigurationChanged:
@@ -168,7 +172,8 @@ TEST_P(WholeRolloutTest, NeverPassesAConditionThatIsWithheld)
                 const bool isAlone = isOfPeers && std::ranges::count_if(bench.cluster.nodes, [](const auto &node) {
                                                       return node.isRunning;
                                                   }) < 2;
-                const bool isIncomparable = gate.kind == GateKind::SameConfiguration && !comparable(bench.cluster);
+                const bool isIncomparable =
+                    gate.kind == GateKind::SameConfiguration && !comparable(bench.cluster, gate);
                 // What was said cannot be taken back.
                 if (isAlone || isIncomparable || bench.rollout->state().statements.contains(gate.id))
                     continue;

@@ -157,15 +157,17 @@ TEST_P(UndoTest, EveryStepThatIsWatchedCanBeRehearsed)
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    All, UndoTest,
-    testing::Values(Whole{"upgrade", "one-at-a-time", 3}, Whole{"upgrade", "all-but-one", 3},
-                    Whole{"upgrade-with-downtime", "", 3}, Whole{"upgrade-with-downtime", "", 1},
-                    Whole{"restart", "", 2}, Whole{"config-change", "reload", 3}, Whole{"config-change", "restart", 3},
-                    Whole{"config-change", "interruption", 3}, Whole{"config-change", "reload-in-database", 2},
-                    Whole{"config-change", "restart-in-database", 2},
-                    Whole{"config-change", "interruption-in-database", 2}, Whole{"add-node", "", 3},
-                    Whole{"remove-node", "", 3}, Whole{"capture", "", 2}));
+INSTANTIATE_TEST_SUITE_P(All, UndoTest,
+                         testing::Values(Whole{"upgrade", "one-at-a-time", 3}, Whole{"upgrade", "all-but-one", 3},
+                                         Whole{"upgrade-with-downtime", "", 3}, Whole{"upgrade-with-downtime", "", 1},
+                                         Whole{"restart", "", 2}, Whole{"config-change", "reload", 3},
+                                         Whole{"config-change", "restart", 3},
+                                         Whole{"config-change", "interruption", 3},
+                                         Whole{"config-change", "reload-in-database", 2},
+                                         Whole{"config-change", "restart-in-database", 2},
+                                         Whole{"config-change", "interruption-in-database", 2},
+                                         Whole{"add-node", "", 3}, Whole{"remove-node", "", 3}, Whole{"capture", "", 2},
+                                         Whole{"config-change", "one-at-a-time", 3}, Whole{"config-repair", "", 3}));
 
 } // namespace
 } // namespace rollcall::test

@@ -160,7 +160,8 @@ TEST(UsersServed, EveryStepThatTakesANodeAwayHasTheCondition)
     int checked = 0;
     for (const auto &[procedure, strategy] :
          {std::pair(u"upgrade"_s, u"one-at-a-time"_s), std::pair(u"upgrade"_s, u"all-but-one"_s),
-          std::pair(u"config-change"_s, u"reload"_s), std::pair(u"restart"_s, QString()),
+          std::pair(u"config-change"_s, u"reload"_s), std::pair(u"config-change"_s, u"one-at-a-time"_s),
+          std::pair(u"config-repair"_s, QString()), std::pair(u"restart"_s, QString()),
           std::pair(u"add-node"_s, QString()), std::pair(u"remove-node"_s, QString())}) {
         const ProcedurePlan forward = bench.plan(procedure, strategy);
         ProcedureRequest request = forward.request;

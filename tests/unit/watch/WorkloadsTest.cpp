@@ -3,6 +3,8 @@
 // Which workloads make up an installation, and what the guide and the audit make of them.
 #include "audit/Audit.h"
 #include "cluster/Pods.h"
+#include "guide/plan/PlanJson.h"
+#include "guide/plan/Preparation.h"
 #include "guide/plan/WorkloadValues.h"
 #include "guide/procedure/Procedure.h"
 #include "health/state/Workload.h"
@@ -84,6 +86,22 @@ TEST_F(Workloads, EveryFormOfSelectorIsMatched)
     for (const char *selector : {"", "app=a", "app!=chat", "app in (a)", "b in (chat)", "app notin (chat)", "!app", "b",
                                  "app=chat,b=", "app in (chat", "app chat"})
         EXPECT_FALSE(kube::fitsSelector(labels, QString::fromUtf8(selector))) << selector;
+}
+
+TEST_F(Workloads, ThePlanAnnouncesDowntimeIfAllPodsAreRecreatedAtOnce)
+{
+    const auto hasDowntime = [this] {
+        const GuideRequest restart{.choices = {.procedure = u"restart"_s}};
+        return toJson(prepare(*state(), restart, GuideRules::load(u"mattermost"_s)).plan)[u"downtime"].toBool();
+    };
+    deploy(u"chat"_s, u"m:1"_s);
+    EXPECT_FALSE(hasDowntime());
+    QJsonObject deployment = objects.deployments.takeAt(0).toObject();
+    QJsonObject spec = deployment[u"spec"].toObject();
+    spec[u"strategy"] = parsed(uR"({"type":"Recreate"})"_s);
+    deployment[u"spec"] = spec;
+    objects.deployments.append(deployment);
+    EXPECT_TRUE(hasDowntime());
 }
 
 TEST_F(Workloads, AreRememberedIfOnlyTheirPodsFitTheSelector)

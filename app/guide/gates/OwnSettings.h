@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "health/ConfigDifference.h"
+#include "health/state/ClusterState.h"
+
+namespace rollcall {
+
+/// The settings that name a node or say where it listens. With those of a peer, it could not be reached.
+const QStringList &identitySettings();
+
+/// The paths cut down to section and name, each once. Lists and the settings of plugins are only copied whole.
+QStringList wholeSettings(QStringList paths);
+
+/// What two nodes are meant to differ in, and what else they do. Absent unless both configurations were read.
+std::optional<ConfigDifference> differenceBetween(const TargetState &one, const TargetState &other);
+
+/// Whether their own settings are all that can be seen to differ, which explains different hashes.
+bool differOnlyInOwnSettings(const TargetState &one, const TargetState &other);
+
+/// Whether findings with this code are what a repair mends.
+bool isSettingsMismatch(Code code);
+
+} // namespace rollcall
