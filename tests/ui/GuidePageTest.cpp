@@ -429,6 +429,25 @@ TEST_F(GuidePageTest, ALinkRestartsOnlyItsNodeAndBringsItsSettings)
     EXPECT_TRUE(find<QPushButton>(u"guideStart"_s)->isEnabled());
 }
 
+TEST_F(GuidePageTest, PlanAndStartDialogSayFirstThatThereIsDowntime)
+{
+    Q_EMIT open().wanted({.page = u"guide"_s, .search = u"config-change FileSettings.DriverName"_s});
+    settle();
+    EXPECT_TRUE(shows(u"There will be downtime"_s));
+    click(u"guideStart"_s);
+    ASSERT_EQ(prompts.confirmations.size(), 1U);
+    EXPECT_TRUE(prompts.confirmations.front().text.startsWith(u"There will be downtime"_s));
+}
+
+TEST_F(GuidePageTest, TheComparisonLeadsToARepair)
+{
+    window().showPage(u"compare"_s);
+    Q_EMIT find<QPushButton>(u"compareFix"_s)->clicked();
+    settle();
+    EXPECT_EQ(find<QComboBox>(u"guideProcedure"_s)->currentData().toString(), u"config-repair"_s);
+    EXPECT_EQ(summary(), u"Choose the node."_s) << "of two nodes, either may be the odd one";
+}
+
 TEST_F(GuidePageTest, NoDropsATaskAndKeepsTheFocus)
 {
     open();

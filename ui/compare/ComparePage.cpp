@@ -96,14 +96,8 @@ QWidget *ComparePage::makeTools()
     connect(m_scope, &SegmentedSwitch::activated, this, &ComparePage::showSheet);
     connect(m_filter, &QLineEdit::textChanged, this, &ComparePage::showSheet);
     connect(m_export, &QPushButton::clicked, this, &ComparePage::exportSheet);
-    connect(m_fix, &QPushButton::clicked, this, [this] {
-        QStringList words{u"config-change"_s};
-        for (const TextGrid::Row &row : m_reader.sheet().settings.rows) {
-            if (row.severity)
-                words << row.key;
-        }
-        Q_EMIT wanted({.page = u"guide"_s, .search = words.join(u' ')});
-    });
+    connect(m_fix, &QPushButton::clicked, this,
+            [this] { Q_EMIT wanted({.page = u"guide"_s, .search = u"config-repair"_s}); });
     return tools;
 }
 
