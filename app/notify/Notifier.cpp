@@ -121,7 +121,7 @@ void Notifier::takeChange(ClusterKey key, Cluster &cluster, const IncidentChange
 {
     const Incident &incident = change.incident;
     if (!incident.isOpen() || change.kind == IncidentChange::Kind::Closed)
-        takeClosed(key, cluster, incident);
+        takeClosed(key, cluster, change);
     else
         takeOpen(key, cluster, incident);
 }
@@ -173,8 +173,9 @@ void Notifier::takeOpen(ClusterKey key, Cluster &cluster, const Incident &incide
         cluster.gatherAt = m_clock.now() + Gathering;
 }
 
-void Notifier::takeClosed(ClusterKey key, Cluster &cluster, const Incident &incident)
+void Notifier::takeClosed(ClusterKey key, Cluster &cluster, const IncidentChange &change)
 {
+    const Incident &incident = change.incident;
     if (cluster.known.erase(incident.id) == 0)
         return;
     cluster.flapping.erase(incident.id);
@@ -188,6 +189,7 @@ void Notifier::takeClosed(ClusterKey key, Cluster &cluster, const Incident &inci
         if (batch->lasting.erase(incident.id) == 0)
             continue;
         batch->over.push_back(incident);
+        batch->isUnverified = batch->isUnverified || change.isUnverified;
         if (batch->lasting.empty()) {
             const Batch ended = std::move(*batch);
             cluster.batches.erase(batch);
@@ -389,7 +391,9 @@ void Notifier::endBatch(ClusterKey key, Cluster &cluster, const Batch &batch)
     }
     news.kind = Notice::Kind::Ended;
     const QString who = Wording::plain(cluster.name);
-    if (batch.over.size() > 1) {
+    if (batch.isUnverified) {
+        news.title = tr("%1: no longer checked, so this may not be over").arg(who);
+    } else if (batch.over.size() > 1) {
         news.title = tr("%1: %n problems are resolved", nullptr, static_cast<int>(batch.over.size())).arg(who);
     } else {
         const Incident &incident = batch.over.front();

@@ -67,6 +67,7 @@ private:
         QString group;
         std::set<qint64> lasting;
         std::vector<Incident> over;
+        bool isUnverified = false; ///< one of those ended without proof
     };
     struct Cluster
     {
@@ -87,7 +88,7 @@ private:
 
     void takeChange(ClusterKey key, Cluster &cluster, const IncidentChange &change);
     void takeOpen(ClusterKey key, Cluster &cluster, const Incident &incident);
-    void takeClosed(ClusterKey key, Cluster &cluster, const Incident &incident);
+    void takeClosed(ClusterKey key, Cluster &cluster, const IncidentChange &change);
     /// Stops tracking an incident that should no longer be announced although it continues.
     void drop(ClusterKey key, Cluster &cluster, qint64 id);
     void tellFlapping(ClusterKey key, Cluster &cluster, const Incident &incident);

@@ -83,7 +83,8 @@ struct IncidentChange
 {
     enum class Kind { Opened, Worsened, Changed, Folded, FlappingBegan, FlappingEnded, Acknowledged, Closed };
     Kind kind = Kind::Opened;
-    Incident incident; ///< after the change
+    Incident incident;         ///< after the change
+    bool isUnverified = false; ///< closed only because its finding can no longer be seen
 };
 
 } // namespace rollcall

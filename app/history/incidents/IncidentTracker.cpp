@@ -6,6 +6,7 @@
 #include "health/wording/Wording.h"
 #include "history/incidents/IncidentFinding.h"
 #include "history/incidents/IncidentStory.h"
+#include "history/incidents/Recovery.h"
 
 #include <algorithm>
 #include <set>
@@ -72,6 +73,18 @@ void setCause(Incident &incident, qint64 cause, std::vector<IncidentChange> &cha
         note(changes, IncidentChange::Kind::Opened, incident); // its cause is over, but it remains
     else if (before == 0)
         note(changes, IncidentChange::Kind::Folded, incident);
+}
+
+void markUnverified(const ClusterState &state, std::vector<IncidentChange> &changes)
+{
+    std::optional<Recovery> recovery;
+    for (IncidentChange &change : changes) {
+        if (change.kind != IncidentChange::Kind::Closed)
+            continue;
+        const Recovery::Proof proof = (recovery ? *recovery : recovery.emplace(state)).check(change.incident);
+        // Another stage of the fault is an incident of its own.
+        change.isUnverified = proof == Recovery::Proof::Unseen || proof == Recovery::Proof::Removed;
+    }
 }
 
 } // namespace
@@ -277,6 +290,7 @@ std::vector<IncidentChange> IncidentTracker::take(const ClusterState &state)
         const bool isDone = !track.incident && track.absentSince.isValid() && track.flapping.isForgotten();
         it = isDone ? m_tracks.erase(it) : std::next(it);
     }
+    markUnverified(state, changes);
     fold(state, seen, changes);
     describe(state, *diagnosis, changes);
     return changes;

@@ -4,6 +4,7 @@
 #include "Faults.h"
 #include "WatchedDemo.h"
 #include "diagnosis/ProblemWording.h"
+#include "history/incidents/Recovery.h"
 #include "support/PrintTo.h"
 
 #include <random>
@@ -92,8 +93,18 @@ void expectOneProblemEach(int nodes, const std::vector<const FaultRow *> &faults
     watched.runUntil(45s, std::not_fn(isDiagnosed));
     EXPECT_EQ(problemsOf(watched.state()).join(u" | "_s), expected.join(u" | "_s));
     EXPECT_LE(headlineOf(watched.state()).size(), 90);
+    std::vector<TargetFault> causes;
+    const DiagnosisPtr diagnosis = diagnosisOf(watched.state());
+    for (const Problem &problem : diagnosis->problems)
+        std::ranges::copy(faultsOf(*watched.state().file, problem.cause()), std::back_inserter(causes));
+    const auto areAll = [&](Recovery::Proof proof) {
+        const Recovery recovery(*watched.snapshot());
+        return std::ranges::all_of(causes, [&](TargetFault &cause) { return recovery.check(cause) == proof; });
+    };
+    EXPECT_TRUE(areAll(Recovery::Proof::Faulty));
     ASSERT_TRUE(watched.demo.mend().ok());
     EXPECT_TRUE(watched.runUntil(10min, isWell)) << headlineOf(watched.state()).toStdString();
+    EXPECT_TRUE(watched.runUntil(30s, [&] { return areAll(Recovery::Proof::Well); })) << "its end cannot be proven";
     if (faults.front()->areas & Data) // failed requests stay in the counters
         EXPECT_FALSE(watched.runUntil(1min, std::not_fn(isWell))) << headlineOf(watched.state()).toStdString();
 }

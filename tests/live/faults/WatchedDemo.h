@@ -100,6 +100,8 @@ public:
 
     const ClusterState &state() const { return stableOf(*m_watch->state()); }
 
+    ClusterStatePtr snapshot() const { return m_watch->state(); }
+
     /// Whether the condition came true within so much virtual time.
     bool runUntil(Milliseconds longest, const std::function<bool()> &isDone)
     {

@@ -243,6 +243,12 @@ TEST_F(NotifierTest, WhatEndsBeforeItIsToldIsNotTold)
     EXPECT_TRUE(sink.shown.empty());
 }
 
+TEST_F(NotifierTest, AnEndWithoutProofIsNoRecovery)
+{
+    take({{Kind::Closed, told(3), true}});
+    EXPECT_EQ(sink.shown.at(0).title, u"production: no longer checked, so this may not be over"_s);
+}
+
 TEST_F(NotifierTest, RecoveryTakesThePlaceOfTheNotice)
 {
     const Incident down = told(3);
