@@ -2,13 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/AlertCall.h"
 #include "alerts/AlertText.h"
+#include "alerts/Receivers.h"
 #include "base/ChildEnvironment.h"
 #include "base/PlainText.h"
 #include "net/SystemProxy.h"
+#include "platform/BackgroundTask.h"
 #include "platform/Process.h"
 #include "platform/SystemClock.h"
 #include "redaction/KnownSecrets.h"
-#include "trust/ChannelAgreements.h"
 #include "trust/TrustPlan.h"
 #include <QDir>
 #include <QJsonDocument>
@@ -45,6 +46,52 @@ private:
     HttpResult m_result;
 };
 
+/// Waits in place of the main thread, for which a silent server could take minutes.
+HttpResult sendMailBlocking(const std::shared_ptr<const HttpRequest> &request, const std::weak_ptr<bool> &isWanted)
+{
+    MailThread thread(request);
+    if (!isWanted.expired())
+        thread.start();
+    while (!thread.wait(QDeadlineTimer(Milliseconds(200)))) {
+        if (isWanted.expired())
+            thread.quit();
+    }
+    return thread.result();
+}
+
+AlertReceipt::Failure receiptFailureOf(const ChannelAccess &access, const HttpResult &result)
+{
+    using Failure = AlertReceipt::Failure;
+    if (access.channel.isMail()) {
+        if (access.channel.login && result.body.startsWith("53"))
+            return Failure::LoginRefused;
+        return result.body.startsWith("354") ? Failure::Unconfirmed : Failure::NotTaken;
+    }
+    const bool wasSent =
+        (access.address().scheme() == "https"_L1 ? result.timings.tls : result.timings.connect).count() > 0;
+    const bool isSilent =
+        result.status == 504 || (wasSent && result.status == 0 && result.failure == NetFailure::Timeout);
+    // PagerDuty ignores a repeat.
+    return isSilent && !access.channel.isPager() ? Failure::Unconfirmed : Failure::NotTaken;
+}
+
+/// What to change in the channel; empty if unknown.
+QString channelRemedyOf(const AlertChannel &channel, const HttpResult &result)
+{
+    if (result.failure == NetFailure::TlsUntrusted || result.failure == NetFailure::TlsName)
+        return u"; if this is the right server, set the channel's tls.caFile, or its tls.pin%1"_s.arg(
+            result.certificate ? u" to %1"_s.arg(result.certificate->pin) : QString());
+    if (!channel.isMail() || result.answered())
+        return {};
+    const QByteArray reply = result.body.toLower();
+    if (reply.contains("5.7.139") || reply.contains("basic authentication") ||
+        (reply.startsWith("53") && channel.server.host().endsWith(".office365.com"_L1)))
+        return u"; Microsoft 365 turns password logins off by default, so send through a relay"_s;
+    if (reply.contains("helo") || reply.contains("ehlo"))
+        return u"; add this computer's full name to the URL, as in smtp://mail.example.com/monitor.example.com"_s;
+    return {};
+}
+
 /// Services repeat the URL, or a part of it, in their errors.
 QString quotedAnswer(const QByteArray &body, const ChannelAccess &access)
 {
@@ -52,8 +99,10 @@ QString quotedAnswer(const QByteArray &body, const ChannelAccess &access)
     QStringList parts = QString::fromUtf8(access.url.reveal()).split(separators).mid(1);
     parts.removeIf([](const QString &part) { return part.size() < 4; });
     KnownSecrets known;
-    if (!access.password.isEmpty())
-        parts << QString::fromUtf8(access.password.reveal());
+    for (const Secret *secret : {&access.password, &access.key}) {
+        if (!secret->isEmpty())
+            parts << QString::fromUtf8(secret->reveal());
+    }
     for (const QString &part : std::as_const(parts)) {
         known.learn(Secret(part.toUtf8()));
         known.learn(Secret(QByteArray::fromPercentEncoding(part.toUtf8())));
@@ -73,10 +122,10 @@ Milliseconds retryAfterOf(const HttpResult &result, const QDateTime &now)
     return std::chrono::seconds(std::clamp<qint64>(date.isValid() ? now.secsTo(date) + 1 : text.toLongLong(), 0, 3600));
 }
 
-QProcessEnvironment appriseEnvironment(const ChannelAccess &access)
+QProcessEnvironment appriseEnvironment(const ChannelAccess &access, const QJsonObject &alert)
 {
     QProcessEnvironment environment = childEnvironment();
-    environment.insert(u"APPRISE_URLS"_s, QString::fromUtf8(access.url.reveal()));
+    environment.insert(u"APPRISE_URLS"_s, appriseUrlsOf(access, alert));
     environment.insert(u"PYTHONUTF8"_s, u"1"_s);
     if (access.httpProxy == "system"_L1) {
         for (const char *name : {"http_proxy", "https_proxy", "no_proxy", "HTTPS_PROXY", "NO_PROXY"}) {
@@ -105,10 +154,6 @@ AlertCall::AlertCall(const AlertMeans &means, ChannelAccess access, const QJsonO
 AlertCall::~AlertCall()
 {
     m_done = nullptr;
-    if (m_thread) {
-        m_thread->quit();
-        m_thread->wait();
-    }
     if (m_process) {
         m_process->kill();
         m_process->close();
@@ -126,10 +171,10 @@ std::shared_ptr<HttpRequest> AlertCall::newRequest() const
     return request;
 }
 
-void AlertCall::post(HttpClient &http, const QJsonObject &alert)
+std::shared_ptr<HttpRequest> AlertCall::requestFor(const QJsonObject &alert) const
 {
     std::shared_ptr<HttpRequest> request = newRequest();
-    const QUrl url(QString::fromUtf8(m_access.url.reveal()));
+    const auto [url, body] = postOf(m_access, alert);
     request->url = url.adjusted(QUrl::RemoveUserInfo);
     request->proxy = proxyFor(url, m_access.httpProxy);
     if (!url.userInfo().isEmpty())
@@ -137,32 +182,36 @@ void AlertCall::post(HttpClient &http, const QJsonObject &alert)
             "Authorization",
             Secret(u"%1:%2"_s.arg(url.userName(), url.password()).toUtf8().toBase64().prepend("Basic ")));
     if (m_access.channel.kind != "heartbeat"_L1) {
-        QJsonObject body = alert;
-        if (m_access.channel.kind == "chat"_L1) {
-            const AlertText text = inertText(textOfAlert(alert));
-            body = QJsonObject{{u"text"_s, u"%1\n%2"_s.arg(text.title, bodyOf(text))}};
-        }
         request->method = "POST";
         request->headers.push_back({"Content-Type", "application/json"});
         request->body = QJsonDocument(body).toJson(QJsonDocument::Compact);
     }
-    m_call = http.start(std::move(request), [this](HttpResult &&result) { take(result); });
+    return request;
+}
+
+void AlertCall::post(HttpClient &http, const QJsonObject &alert)
+{
+    m_call = http.start(requestFor(alert), [this, &http, alert](HttpResult &&result) {
+        if (!m_access.channel.isPager() || alert["event"_L1] != "test"_L1 || result.status / 100 != 2)
+            return take(result);
+        QJsonObject closing = alert; // a test leaves no incident open
+        closing.insert("event"_L1, u"resolved"_s);
+        m_closingCall = http.start(requestFor(closing), [this](HttpResult &&closed) { take(closed); });
+    });
 }
 
 void AlertCall::mail(const QJsonObject &alert)
 {
     const AlertChannel &channel = m_access.channel;
     std::shared_ptr<HttpRequest> request = newRequest();
-    request->url = channel.server;
-    request->url.setPort(mailPortOf(channel.server));
+    request->url = m_access.address();
     request->body = mailOf(alert, channel);
     request->mail = std::make_shared<const MailEnvelope>(
         MailEnvelope{channel.from, channel.to, channel.login ? channel.login->user : QString(), m_access.password});
-    auto thread = std::make_unique<MailThread>(std::move(request));
-    QObject::connect(thread.get(), &QThread::finished, &m_context,
-                     [this, sent = thread.get()] { take(sent->result()); });
-    m_thread = std::move(thread);
-    m_thread->start();
+    runInBackground<HttpResult>(
+        &m_context, [request, isWanted = std::weak_ptr(m_isWanted)] { return sendMailBlocking(request, isWanted); },
+        [this](HttpResult &&result) { take(result); });
+    giveUpAfter(2 * Timeout, u"the mail server did not confirm the message in time"_s);
 }
 
 void AlertCall::runApprise(const QString &folder, const QJsonObject &alert)
@@ -171,7 +220,7 @@ void AlertCall::runApprise(const QString &folder, const QJsonObject &alert)
     const QString plugins = folder + u"/no-plugins"_s; // or it would run those in the user's home
     QDir().mkpath(plugins);
     m_process = std::make_unique<QProcess>();
-    m_process->setProcessEnvironment(appriseEnvironment(m_access));
+    m_process->setProcessEnvironment(appriseEnvironment(m_access, alert));
     // Its output may contain the URL.
     m_process->setStandardOutputFile(QProcess::nullDevice());
     m_process->setStandardErrorFile(QProcess::nullDevice());
@@ -184,24 +233,34 @@ void AlertCall::runApprise(const QString &folder, const QJsonObject &alert)
         },
         Qt::QueuedConnection);
     QObject::connect(m_process.get(), &QProcess::finished, &m_context, [this](int code, QProcess::ExitStatus status) {
-        const bool isSent = code == 0 && status == QProcess::NormalExit;
-        finish({isSent,
-                isSent ? u"apprise sent it"_s : u"apprise exited with %1; check the URL and the service"_s.arg(code)});
+        if (code == 0 && status == QProcess::NormalExit)
+            return finish({true, isPagerWithoutEnd(m_access)
+                                     ? u"apprise sent it, but cannot close incidents; use the kind pagerduty"_s
+                                     : u"apprise sent it"_s});
+        // It also fails if only one of several targets does.
+        finish(
+            {false,
+             u"apprise exited with %1; check the URL and the service, and give each target its own channel"_s.arg(code),
+             {},
+             AlertReceipt::Failure::Unconfirmed});
     });
-    m_deadline = m_clock.makeTimer([this] {
-        m_process->kill();
-        finish({false, u"apprise did not finish in time"_s});
-    });
-    m_deadline->startAt(m_clock.now() + Timeout);
-    const QString type = alert["event"_L1] == "test"_L1                        ? u"info"_s
-                         : alert["event"_L1] == "resolved"_L1                  ? u"success"_s
-                         : alert["problem"_L1]["severity"_L1] == "critical"_L1 ? u"failure"_s
-                                                                               : u"warning"_s;
-    m_process->start(u"apprise"_s, {u"-P"_s, plugins, u"-n"_s, type, u"-t"_s, text.title});
+    giveUpAfter(Timeout, u"apprise did not finish in time"_s);
+    m_process->start(u"apprise"_s, {u"-P"_s, plugins, u"-n"_s, appriseTypeOf(alert), u"-t"_s, text.title});
     if (m_process->state() != QProcess::NotRunning) {
         m_process->write(bodyOf(text).toUtf8());
         m_process->closeWriteChannel();
     }
+}
+
+void AlertCall::giveUpAfter(Milliseconds time, const QString &answer)
+{
+    m_deadline = m_clock.makeTimer([this, answer] {
+        m_isWanted.reset();
+        if (m_process)
+            m_process->kill();
+        finish({false, answer, {}, AlertReceipt::Failure::Unconfirmed});
+    });
+    m_deadline->startAt(m_clock.now() + time);
 }
 
 void AlertCall::take(const HttpResult &result)
@@ -211,8 +270,9 @@ void AlertCall::take(const HttpResult &result)
                       isRedirect ? u"redirects are not followed; use the final URL"_s
                                  : quotedAnswer(result.body, m_access)};
     parts.removeAll(QString());
-    finish({m_access.channel.isMail() ? result.answered() : result.status / 100 == 2, parts.join(u": "_s),
-            retryAfterOf(result, m_clock.utc())});
+    finish({m_access.channel.isMail() ? result.answered() : result.status / 100 == 2,
+            parts.join(u": "_s) + channelRemedyOf(m_access.channel, result), retryAfterOf(result, m_clock.utc()),
+            receiptFailureOf(m_access, result)});
 }
 
 void AlertCall::finish(const AlertReceipt &receipt)

@@ -13,12 +13,19 @@ namespace rollcall {
 /// How a service took one message.
 struct AlertReceipt
 {
+    enum class Failure {
+        NotTaken,
+        Unconfirmed, ///< it may have arrived, or have reached some of its targets
+        LoginRefused
+    };
+
     bool isAccepted = false;
     QString answer = {}; ///< one English line without secrets
     Milliseconds retryAfter{0};
+    Failure failure = Failure::NotTaken;
 };
 
-/// One attempt to send one alert. Destroying it cancels the attempt.
+/// One attempt to send one alert. Destroying it cancels the attempt, and never waits for a server.
 class AlertCall final
 {
 public:
@@ -35,9 +42,11 @@ public:
 
 private:
     std::shared_ptr<HttpRequest> newRequest() const;
+    std::shared_ptr<HttpRequest> requestFor(const QJsonObject &alert) const;
     void post(HttpClient &http, const QJsonObject &alert);
     void mail(const QJsonObject &alert);
     void runApprise(const QString &folder, const QJsonObject &alert);
+    void giveUpAfter(Milliseconds time, const QString &answer);
     void take(const HttpResult &result);
     void finish(const AlertReceipt &receipt);
 
@@ -46,7 +55,8 @@ private:
     Done m_done;
     QObject m_context;
     std::unique_ptr<HttpCall> m_call;
-    std::unique_ptr<QThread> m_thread;
+    std::unique_ptr<HttpCall> m_closingCall;
+    std::shared_ptr<bool> m_isWanted = std::make_shared<bool>(true); ///< a mail is given up once this is gone
     std::unique_ptr<QProcess> m_process;
     std::unique_ptr<Timer> m_deadline;
 };

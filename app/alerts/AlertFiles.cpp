@@ -40,6 +40,11 @@ QString alertFileName(const QStringList &parts)
         QCryptographicHash::hash(parts.join(u'\n').toUtf8(), QCryptographicHash::Sha256).first(8).toHex());
 }
 
+QString silencesIn(const QString &folder)
+{
+    return folder + u"/silences.json"_s;
+}
+
 std::optional<Acknowledgement> AlertSilences::acknowledgementOf(const Incident &incident) const
 {
     const auto same = std::ranges::find_if(acknowledged, [&incident](const Incident &other) {

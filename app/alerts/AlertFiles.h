@@ -16,6 +16,9 @@ Result<void> writeAlertFile(const QString &path, const QJsonObject &content);
 /// A file name that is the same for the same parts, and does not reveal them.
 QString alertFileName(const QStringList &parts);
 
+/// The file of the AlertSilences in a cluster's folder.
+QString silencesIn(const QString &folder);
+
 /// What people have silenced in the window. It is stored, so that it also holds when another process sends.
 struct AlertSilences
 {

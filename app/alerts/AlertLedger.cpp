@@ -2,183 +2,293 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/AlertLedger.h"
 #include "alerts/AlertText.h"
+#include "diagnosis/Causes.h"
 #include "diagnosis/Report.h"
-#include "history/incidents/IncidentJson.h"
-#include "history/incidents/IncidentStory.h"
+#include "health/catalogue/Entry.h"
 #include "notify/Notifier.h"
 
 using namespace Qt::StringLiterals;
 
 namespace rollcall {
 
+namespace {
+
+QStringList blamedNames(const ClusterFile &file, const Problem &problem)
+{
+    QStringList names;
+    for (const TargetId id : problem.blamed)
+        names << file.targetName(id);
+    return names;
+}
+
+/// The targets of `news` are those that the problem blames.
+bool isUpdateDue(const AlertCase &known, const AlertCase::Told &news, TimePoint now)
+{
+    const AlertCase::Told &told = known.told;
+    const Incident &before = told.incident;
+    const Incident &incident = news.incident;
+    if (incident.severity > before.severity || (incident.isFlapping && !before.isFlapping))
+        return true;
+    const auto hasPassed = [&](Milliseconds pause) { return !known.updatedAt || now >= *known.updatedAt + pause; };
+    if (std::ranges::any_of(incident.targets, [&](const QString &name) { return !before.targets.contains(name); }))
+        return hasPassed(AlertLedger::UpdatePause);
+    const bool isNews = before.code != incident.code || before.isFlapping || news.impact > told.impact ||
+                        (before.targets != incident.targets && !isShared(incident.code)) ||
+                        (news.hasCause && !told.hasCause) ||
+                        (incident.evidence.contains("log"_L1) && !before.evidence.contains("log"_L1));
+    return isNews && !incident.isFlapping &&
+           hasPassed(AlertLedger::UpdatePause * (1 << std::clamp(known.updates - 3, 0, 4)));
+}
+
+} // namespace
+
 AlertLedger::AlertLedger(Severity least, const QJsonObject &stored)
     : m_least(least), m_step(stored["step"_L1].toObject())
 {
     std::vector<Incident> open;
-    for (const QJsonValue each : stored["told"_L1].toArray()) {
-        const std::optional<Incident> current = incidentFrom(each["current"_L1].toObject());
-        const std::optional<Incident> told = incidentFrom(each["incident"_L1].toObject());
-        if (!current || !told)
+    for (const QLatin1StringView list : {"told"_L1, "ended"_L1}) {
+        for (const QJsonValue each : stored[list].toArray()) {
+            if (std::optional<AlertCase> known = AlertCase::from(each.toObject()))
+                m_cases.push_back(*std::move(known));
+        }
+    }
+    for (const AlertCase &known : m_cases) {
+        if (known.status != AlertCase::Status::Open)
             continue;
-        open.push_back(*current);
+        open.push_back(known.told.current);
+        open.back().id = std::ssize(open);
         open.back().isFlapping = false; // the tracker starts counting anew
-        m_told[current->id] = {*told, userImpactFrom(each["impact"_L1].toObject()).level, each["hasCause"_L1].toBool()};
     }
     m_tracker.restore(std::move(open), 1);
 }
 
 QJsonObject AlertLedger::stored() const
 {
-    QJsonArray all;
-    for (const Incident &current : m_tracker.open()) {
-        if (const auto found = m_told.find(current.id); found != m_told.end()) {
-            const Told &told = found->second;
-            all.append(QJsonObject{{u"current"_s, toJson(current)},
-                                   {u"incident"_s, toJson(told.incident)},
-                                   {u"impact"_s, toJson(UserImpact{told.impact, {}, {}})},
-                                   {u"hasCause"_s, told.hasCause}});
-        }
-    }
-    return {{u"told"_s, all}, {u"step"_s, m_step}};
+    QJsonArray open;
+    QJsonArray ended;
+    for (const AlertCase &known : m_cases)
+        (known.status == AlertCase::Status::Open ? open : ended).append(known.stored());
+    return {{u"told"_s, open}, {u"ended"_s, ended}, {u"step"_s, m_step}};
+}
+
+bool AlertLedger::takeChange()
+{
+    return std::ranges::count_if(m_cases, [](AlertCase &known) { return known.takeChange(); }) > 0;
 }
 
 QJsonArray AlertLedger::take(const ClusterStatePtr &state, const AlertSilences &silences, const QJsonObject &step,
-                             TimePoint now)
+                             const Clock &clock)
 {
+    constexpr qint64 LongestTurnSeconds = 10;
     if (state->isPaused || state->isFirstSweep)
         return {};
+    const TimePoint now = clock.now();
     m_tracker.setMaintenance(silences.maintenance);
-    if (std::exchange(m_state, state) != state)
-        follow(*state);
-    for (Incident &incident : m_tracker.open()) {
-        incident.acknowledgement = silences.acknowledgementOf(incident);
-        if (!incident.isRoot())
-            handOver(incident.id, incident.cause);
-        else if (!state->isOffline || incident.code == Code::SelfOffline)
-            consider(incident, now);
+    if (std::exchange(m_state, state) != state) {
+        for (const IncidentChange &change : m_tracker.take(*state)) {
+            if (change.kind == IncidentChange::Kind::Closed)
+                m_settledAt.erase(change.incident.id);
+        }
+    }
+    if (!state->isOffline) {
+        if (std::exchange(m_watchedAt, clock.utc()).secsTo(clock.utc()) > LongestTurnSeconds) {
+            for (AlertCase &known : m_cases)
+                known.interrupt(now, now + timeToNotice(*state->file, Code::NodeUnreachable));
+        }
+        followCases(now);
+    }
+    const DiagnosisPtr diagnosis = diagnosisOf(stableOf(*state));
+    std::vector<Current> problems = currentProblems(*diagnosis);
+    match(problems);
+    for (Current &current : problems) {
+        current.lead.acknowledgement = silences.acknowledgementOf(current.lead);
+        if (!state->isOffline || current.lead.code == Code::SelfOffline)
+            consider(current, now);
     }
     if (m_least <= Severity::Warning)
         takeStep(step);
     return std::exchange(m_due, {});
 }
 
-void AlertLedger::follow(const ClusterState &state)
+std::vector<AlertLedger::Current> AlertLedger::currentProblems(const Diagnosis &diagnosis) const
 {
-    const std::vector<Incident> before = m_tracker.open();
-    const std::vector<IncidentChange> changes = m_tracker.take(state);
-    const std::vector<Incident> after = m_tracker.open();
-    // A problem is not over while a part of it remains, such as the second of two nodes that were down.
-    for (const Incident &each : after) {
-        const auto former = std::ranges::find(before, each.id, &Incident::id);
-        if (!each.isRoot() || each.severity < m_least || former == before.end() || former->isRoot())
-            continue;
-        const auto cause = std::ranges::find(after, former->cause, &Incident::id);
-        if (cause == after.end() || !cause->course.back().severity)
-            handOver(former->cause, each.id);
-    }
-    for (const IncidentChange &change : changes) {
-        if (change.kind == IncidentChange::Kind::Closed) {
-            m_settledAt.erase(change.incident.id);
-            resolve(change.incident);
-        }
-    }
-}
-
-bool AlertLedger::handOver(qint64 from, qint64 to)
-{
-    if (!m_told.contains(from) || m_told.contains(to))
-        return false;
+    const ClusterFile &file = *m_state->file;
     const std::vector<Incident> open = m_tracker.open();
-    if (std::ranges::count(open, to, &Incident::id) == 0)
-        return false;
-    auto entry = m_told.extract(from);
-    entry.key() = to;
-    m_told.insert(std::move(entry));
-    return true;
-}
-
-void AlertLedger::resolve(const Incident &closed)
-{
-    const auto entry = m_told.extract(closed.id);
-    if (!entry)
-        return;
-    const Told &told = entry.mapped();
-    const qint64 seconds = std::max<qint64>(0, told.incident.openedAt.secsTo(closed.closedAt));
-    const QString form = told.wasSeen ? u"It lasted %1."_s : u"It lasted at most %1."_s;
-    QJsonObject alert = alertOn(u"resolved"_s, told.incident.problem);
-    alert.insert(u"durationSeconds"_s, seconds);
-    alert.insert(u"detail"_s, form.arg(Wording().duration(std::chrono::seconds(seconds))));
-    const ClusterState &state = stableOf(*m_state);
-    for (const Finding &finding : state.findings) {
-        if (finding.code != Code::NodeUnreachable && finding.code != Code::DatabaseUnreachable &&
-            finding.code != Code::ProxyUnreachable)
-            continue;
-        if (const QString name = state.file->targetName(finding.targets.front()); closed.targets.contains(name)) {
-            alert.insert(u"unverified"_s, true);
-            alert.insert(u"detail"_s, u"%1 does not answer, so this may not be over."_s.arg(name));
+    QHash<QString, qint64> leads;
+    QHash<qint64, QSet<QString>> filed;
+    for (const Incident &incident : open) {
+        const qint64 lead = incident.isRoot() ? incident.id : incident.cause;
+        for (const TargetFault &fault : faultsOf(incident.code, incident.targets, incident.evidence)) {
+            leads.insert(fault.key(), lead);
+            filed[lead].insert(fault.kin());
         }
     }
-    if (!diagnosisOf(state)->problems.empty())
-        alert.insert(u"stillOpen"_s, headlineOf(state));
-    m_due.append(alert);
+    std::vector<Current> problems;
+    for (const Problem &problem : diagnosis.problems) {
+        Current current{&problem, {}};
+        for (const Finding &root : problem.roots)
+            std::ranges::copy(faultsOf(file, root), std::back_inserter(current.causes));
+        for (const Finding &effect : problem.effects) {
+            if (effect.severity >= m_least)
+                std::ranges::copy(faultsOf(file, effect), std::back_inserter(current.effects));
+        }
+        qint64 id = 0;
+        for (const TargetFault &cause : current.causes) {
+            current.kin.insert(cause.kin());
+            id = id != 0 ? id : leads.value(cause.key());
+        }
+        // A lead with another code is a cause that has just gone, and its effects take a while to end.
+        const auto lead = std::ranges::find(open, id, &Incident::id);
+        if (lead == open.end() || std::ranges::count(problem.roots, lead->code, &Finding::code) == 0)
+            continue;
+        current.lead = *lead;
+        current.explained = filed.value(id);
+        problems.push_back(std::move(current));
+    }
+    return problems;
 }
 
-void AlertLedger::consider(const Incident &incident, TimePoint now)
+/// Gives each problem the case that it continues, by the surest likeness first.
+void AlertLedger::match(std::vector<Current> &problems)
+{
+    using Status = AlertCase::Status;
+    QSet<const AlertCase *> taken;
+    const auto pair = [&](Status status, const auto &fits) {
+        for (Current &current : problems) {
+            for (AlertCase &known : m_cases) {
+                if (!current.known && known.status == status && !taken.contains(&known) && fits(known, current))
+                    taken.insert(current.known = &known);
+            }
+        }
+    };
+    const auto isKin = [](const AlertCase &known, const Current &current) { return known.hasKin(current.kin, false); };
+    pair(Status::Open, [](const AlertCase &known, const Current &current) {
+        const Incident &told = known.told.incident;
+        return told.code == current.lead.code &&
+               std::ranges::any_of(faultsOf(told.code, told.targets, told.evidence),
+                                   [&current](const TargetFault &fault) { return current.kin.contains(fault.kin()); });
+    });
+    pair(Status::Open, isKin);
+    pair(Status::Open, [](const AlertCase &known, const Current &current) {
+        return known.hasKin(current.kin, true) || known.hasKin(current.explained, false);
+    });
+    pair(Status::Unverified, isKin);
+    pair(Status::Resolved, isKin);
+}
+
+/// Whether it is a part of a problem that was told as one, and has been regrouped since.
+bool AlertLedger::isCovered(const Current &current) const
+{
+    const QStringList names = blamedNames(*m_state->file, *current.problem);
+    return std::ranges::any_of(m_cases, [&](const AlertCase &known) {
+        const Incident &told = known.told.incident;
+        return known.status == AlertCase::Status::Open && told.code == current.lead.code &&
+               std::ranges::all_of(names, [&told](const QString &name) { return told.targets.contains(name); }) &&
+               known.hasCauses(current.causes);
+    });
+}
+
+void AlertLedger::consider(Current &current, TimePoint now)
 {
     const ClusterState &state = stableOf(*m_state);
-    const DiagnosisPtr diagnosis = diagnosisOf(state);
-    const Problem *problem = problemOf(incident, *state.file, *diagnosis);
-    const auto known = m_told.find(incident.id);
-    if (problem && known != m_told.end())
-        known->second.wasSeen = true;
-    if (!problem || !Notifier::isWorthTelling(incident, m_state->utc) ||
-        std::max(incident.severity, Severity::Warning) < m_least)
+    const Problem &problem = *current.problem;
+    const bool isOpen = current.known && current.known->status == AlertCase::Status::Open;
+    if (!Notifier::isWorthTelling(current.lead, m_state->utc) ||
+        std::max(problem.severity, Severity::Warning) < m_least ||
+        now < m_settledAt.try_emplace(current.lead.id, now + Settling).first->second || (!isOpen && isCovered(current)))
         return;
-    if (now < m_settledAt.try_emplace(incident.id, now + Settling).first->second)
-        return;
-    const bool hasCause = incident.evidence.contains("log"_L1) ||
-                          std::ranges::count(checksOf(state, *problem, Wording()), ProblemCheck::Result::Found,
-                                             &ProblemCheck::result) > 0;
-    Told news{incident, userImpactFrom(incident.problem["impact"_L1].toObject()).level, hasCause, true};
-    if (known == m_told.end())
-        return tell(u"opened"_s, std::move(news), *problem);
+    AlertCase &known = current.known ? *current.known : m_cases.emplace_back();
+    known.reopen(current.kin);
+    known.add(current.causes, true);
+    known.add(current.effects, false);
 
-    const Told &told = known->second;
-    const Incident &before = told.incident;
-    const bool isNews = Notifier::hasWorsened(before, incident) || before.code != incident.code ||
-                        (before.id != incident.id && before.targets != incident.targets) || news.impact > told.impact ||
-                        (hasCause && !told.hasCause) || incident.isFlapping ||
-                        (incident.evidence.contains("log"_L1) && !before.evidence.contains("log"_L1));
-    const bool isHeld =
-        (before.isFlapping && incident.isFlapping) || (told.updatedAt && now < *told.updatedAt + UpdatePause);
-    if (incident.severity <= before.severity && (!isNews || isHeld))
+    AlertCase::Told news{current.lead, current.lead,
+                         userImpactFrom(current.lead.problem.value("impact"_L1).toObject()).level};
+    news.incident.targets = blamedNames(*state.file, problem);
+    news.incident.isFlapping = known.isFlapping();
+    news.hasCause =
+        known.told.hasCause || current.lead.evidence.contains("log"_L1) ||
+        std::ranges::count(checksOf(state, problem, Wording()), ProblemCheck::Result::Found, &ProblemCheck::result) > 0;
+    // Nodes that it named, and that are still as faulty, stay with it.
+    for (const QString &name : known.faultyTargets(current.lead.code)) {
+        if (known.told.incident.targets.contains(name) && !news.incident.targets.contains(name))
+            news.incident.targets << name;
+    }
+    news.incident.targets.sort();
+    if (!isOpen)
+        return tell(u"opened"_s, known, std::move(news), problem);
+    if (!isUpdateDue(known, news, now))
         return;
-    news.updatedAt = now;
-    news.hasCause = hasCause || told.hasCause;
-    tell(u"changed"_s, std::move(news), *problem);
+    known.updatedAt = now;
+    ++known.updates;
+    tell(u"changed"_s, known, std::move(news), problem);
 }
 
-void AlertLedger::tell(const QString &event, Told told, const Problem &problem)
+void AlertLedger::tell(const QString &event, AlertCase &known, AlertCase::Told news, const Problem &problem)
 {
-    const ProblemStory story = storyOf(stableOf(*m_state), problem);
-    QJsonObject json = toJson(*stableOf(*m_state).file, problem, story);
-    Incident &incident = told.incident;
-    if (incident.problem.isEmpty())
-        incident.problem = json;
-    if (const auto known = m_told.find(incident.id); known != m_told.end())
-        incident.openedAt = known->second.incident.openedAt;
-    Told &entry = m_told[incident.id];
-    for (const QLatin1StringView key : {"id"_L1, "since"_L1}) {
-        json.insert(key, (entry.incident.problem.isEmpty() ? json : entry.incident.problem).value(key));
-        incident.problem.insert(key, json.value(key));
+    const ClusterState &state = stableOf(*m_state);
+    const ProblemStory story = storyOf(state, problem);
+    QJsonObject json = toJson(*state.file, problem, story);
+    Incident &incident = news.incident;
+    QStringList others = incident.targets;
+    for (const QString &name : blamedNames(*state.file, problem))
+        others.removeOne(name);
+    if (const Incident &before = known.told.incident; !before.problem.isEmpty()) {
+        incident.openedAt = before.openedAt;
+        if (incident.isFlapping) { // or each of its turns would be news
+            incident.severity = std::max(incident.severity, before.severity);
+            incident.targets += before.targets;
+            incident.targets.removeDuplicates();
+        }
+        for (const QLatin1StringView key : {"id"_L1, "since"_L1})
+            json.insert(key, before.problem[key]);
+    } else {
+        const auto hasIt = [&json](const AlertCase &other) {
+            return other.status != AlertCase::Status::Resolved &&
+                   other.told.incident.problem["id"_L1] == json.value("id"_L1);
+        };
+        while (std::ranges::any_of(m_cases, hasIt))
+            json.insert("id"_L1, QString(json.value("id"_L1).toString() + u'b'));
     }
-    incident.problem.insert("headline"_L1, story.headline);
     QJsonObject alert = alertOn(event, json);
     alert.insert(u"cause"_s, story.sentence);
+    if (!others.isEmpty())
+        alert.insert(u"stillOpen"_s, u"the same on %1"_s.arg(others.join(u", "_s)));
     if (incident.isFlapping)
-        alert.insert(u"detail"_s, u"It comes and goes. The next message follows when it is over."_s);
+        alert.insert(u"detail"_s, u"It comes and goes. The next message follows when it spreads, stays or is over."_s);
     m_due.append(alert);
-    entry = std::move(told);
+    json.insert("impact"_L1, incident.problem.value("impact"_L1));
+    incident.problem = json;
+    known.told = std::move(news);
+    known.locate(Recovery(*m_state));
+}
+
+void AlertLedger::followCases(TimePoint now)
+{
+    m_cases.remove_if([this](const AlertCase &known) { return known.isForgotten(m_state->utc); });
+    if (m_cases.empty())
+        return;
+    const Recovery recovery(*m_state);
+    for (AlertCase &known : m_cases) {
+        const std::optional<AlertCase::Ending> ending = known.follow(*m_state, recovery, now);
+        if (!ending)
+            continue;
+        const std::chrono::seconds length(std::max<qint64>(0, known.told.incident.openedAt.secsTo(ending->at)));
+        QJsonObject alert = alertOn(u"resolved"_s, known.told.incident.problem);
+        alert.insert(u"durationSeconds"_s, qint64(length.count()));
+        alert.insert(
+            u"detail"_s,
+            (ending->isExact ? u"It lasted %1."_s : u"It lasted at most %1."_s).arg(Wording().duration(length)));
+        if (ending->proof != Recovery::Proof::Well) {
+            alert.insert(u"unverified"_s, true);
+            alert.insert(u"detail"_s, u"%1, so this may not be over."_s.arg(ending->obstacle));
+        }
+        if (ending->proof == Recovery::Proof::Removed)
+            alert.insert(u"removed"_s, true);
+        if (!diagnosisOf(stableOf(*m_state))->problems.empty())
+            alert.insert(u"stillOpen"_s, headlineOf(stableOf(*m_state)));
+        m_due.append(alert);
+    }
 }
 
 void AlertLedger::takeStep(const QJsonObject &step)

@@ -27,6 +27,14 @@ QString inertLine(QString line)
     return line.replace(active, u"\\1\u200b"_s);
 }
 
+/// The step's text explains its command, and makes no sense without it.
+void leaveOutStep(AlertText &text)
+{
+    text.command.clear();
+    if (!text.lines.isEmpty())
+        text.lines.last() = u"First step: Open Rollcall, or run rollcall check, to see what to do."_s;
+}
+
 /// RFC 2047, in words of at most 75 characters that split no letter.
 QByteArray mailSubject(const QString &title)
 {
@@ -68,8 +76,10 @@ AlertText textOfAlert(const QJsonObject &alert)
     const QString event = alert["event"_L1].toString();
     const QJsonObject problem = alert["problem"_L1].toObject();
     const ProblemStory story = storyFrom(problem);
+    const bool isLate = alert["over"_L1].toBool();
     const bool isOpen = event == "opened"_L1 || event == "changed"_L1;
-    const QString label = alert["unverified"_L1].toBool()
+    const QString label = isLate ? u"ALREADY OVER"_s
+                          : alert["unverified"_L1].toBool()
                               ? u"NO LONGER CHECKED"_s
                               : (isOpen ? problem["severity"_L1].toString() : event).toUpper();
     AlertText text;
@@ -81,11 +91,13 @@ AlertText textOfAlert(const QJsonObject &alert)
         if (!line.isEmpty())
             text.lines << lead + plainText(line, 400);
     };
+    if (isLate)
+        add({}, u"This message is late: the problem is over."_s);
     add({}, alert["detail"_L1].toString());
     add(u"Still open: "_s, alert["stillOpen"_L1].toString());
-    add(isOpen ? u"Impact: "_s : u"Now: "_s, alert["impact"_L1]["text"_L1].toString());
+    add(isLate ? u"At the time: "_s : isOpen ? u"Impact: "_s : u"Now: "_s, alert["impact"_L1]["text"_L1].toString());
     if (const int dropped = alert["dropped"_L1].toInt(); dropped > 0)
-        add(u"Earlier messages that did not get through: "_s, QString::number(dropped));
+        add(u"Earlier messages that may not have arrived: "_s, QString::number(dropped));
     if (!isOpen)
         return text;
     if (const QString cause = alert["cause"_L1].toString(); cause.size() > story.headline.size() + 1)
@@ -94,11 +106,12 @@ AlertText textOfAlert(const QJsonObject &alert)
         add(story.evidence.front().result == ProblemCheck::Result::Found ? u"Evidence: "_s : u"Checked: "_s,
             story.evidence.front().text);
     add(u"Since: "_s, alertTime(problem["since"_L1]).toString(u"yyyy-MM-dd HH:mm 'UTC'"_s));
-    if (!story.advice.empty()) {
+    if (!story.advice.empty() && !isLate) {
         const Step &first = story.advice.front();
         add(first.host.isEmpty() ? u"First step: "_s : u"First step, on %1: "_s.arg(plainText(first.host)), first.text);
-        if (plainText(first.command, 500) == first.command)
-            text.command = first.command;
+        text.command = first.command;
+        if (plainText(first.command, 500) != first.command)
+            leaveOutStep(text);
     }
     return text;
 }
@@ -109,7 +122,10 @@ AlertText inertText(AlertText text)
     text.title = inertLine(text.title);
     for (QString &line : text.lines)
         line = inertLine(line);
-    text.command = text.command.isEmpty() || text.command.contains(unsafe) ? QString() : u"`%1`"_s.arg(text.command);
+    if (text.command.contains(unsafe))
+        leaveOutStep(text);
+    else if (!text.command.isEmpty())
+        text.command = u"`%1`"_s.arg(text.command);
     return text;
 }
 

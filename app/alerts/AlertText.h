@@ -18,12 +18,12 @@ struct AlertText
 {
     QString title;
     QStringList lines;
-    QString command; ///< of the first step; may be empty
+    QString command; ///< of the first step, which is the last line; may be empty
 };
 AlertText textOfAlert(const QJsonObject &alert);
 
 /// The same without anything that a chat service takes for a mention, a link or markup. A command is left out rather
-/// than altered.
+/// than altered, and its step with it.
 AlertText inertText(AlertText text);
 /// The lines, then the command.
 QString bodyOf(const AlertText &text);

@@ -8,9 +8,14 @@ using namespace Qt::StringLiterals;
 
 namespace rollcall {
 
+QUrl ChannelAccess::address() const
+{
+    return url.isEmpty() ? serverOfChannel(channel) : QUrl(QString::fromUtf8(url.reveal()));
+}
+
 bool ChannelAccess::hasUsableUrl() const
 {
-    if (channel.isMail())
+    if (!channel.url)
         return true;
     if (channel.kind == "apprise"_L1)
         return url.reveal().indexOf("://") > 0;
@@ -29,9 +34,15 @@ bool ChannelAccess::isOn(const ClusterFile &file) const
     return isSame(file.publicUrl) || std::ranges::any_of(file.nodes, isSame, &Node::url);
 }
 
+QString channelPlace(const AlertChannel &channel)
+{
+    const std::optional<SecretReference> &secret = channel.key ? channel.key : channel.url;
+    return secret ? placeOf(*secret) : channel.to.join(u", "_s);
+}
+
 QString channelLabel(const AlertChannel &channel)
 {
-    return u"%1 (%2)"_s.arg(channel.kind, plainText(channel.url ? placeOf(*channel.url) : channel.to.join(u", "_s)));
+    return u"%1 (%2)"_s.arg(channel.kind, plainText(channelPlace(channel)));
 }
 
 ChannelSecrets::ChannelSecrets(const AlertMeans &means, const ClusterFile &file, const AlertChannel &channel,
@@ -61,6 +72,8 @@ Result<ChannelAccess> ChannelSecrets::access() const
     ChannelAccess access = m_bare;
     if (channel.url)
         access.url = read(*channel.url);
+    if (channel.key)
+        access.key = read(*channel.key);
     if (channel.login)
         access.password = read(channel.login->password);
     if (channel.tls.clientKey)

@@ -15,13 +15,19 @@ struct ChannelAccess
     Secret url = {};
     Secret password = {};
     Secret clientKey = {};
+    Secret key = {};
 
+    bool operator==(const ChannelAccess &) const = default;
+    /// Where its requests go; may be a secret.
+    QUrl address() const;
     /// Whether `url` has the form that the kind needs.
     bool hasUsableUrl() const;
     /// Whether its messages go to the cluster that they are about.
     bool isOn(const ClusterFile &file) const;
 };
 
+/// Where its secret is kept, or its recipients.
+QString channelPlace(const AlertChannel &channel);
 /// Names a channel without giving its secret away: `chat (file /etc/hook)`.
 QString channelLabel(const AlertChannel &channel);
 

@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/ClusterAlerts.h"
 #include "alerts/Outbox.h"
-#include "alerts/WaitingStep.h"
+#include "alerts/Receivers.h"
 #include "history/ClusterHistory.h"
+#include "platform/BackgroundTask.h"
 #include "trust/ChannelAgreements.h"
+#include <QFileInfo>
 
 using namespace Qt::StringLiterals;
 
@@ -23,29 +25,46 @@ QString alertFolderName(const ClusterFile &file)
         {file.name, (file.hasProxy() || file.nodes.empty() ? file.publicUrl : file.nodes.front().url).toString()});
 }
 
+/// What stays the same when a channel's URL, server or severity changes.
+QStringList slotOfChannel(const AlertChannel &channel, const ClusterFile &file)
+{
+    const auto isTwin = [&channel](const AlertChannel &other) { return channelLabel(other) == channelLabel(channel); };
+    QStringList slot{channel.kind, channelPlace(channel)};
+    if (std::ranges::count_if(file.notify, isTwin) > 1)
+        slot << channel.minSeverity << channel.server.toString();
+    return slot;
+}
+
 } // namespace
 
 /// One channel, or the heartbeat.
 struct ClusterAlerts::Line
 {
     AlertChannel channel;
-    std::unique_ptr<ChannelSecrets> secrets;
+    std::unique_ptr<ChannelSecrets> secrets; ///< while they are read
     std::optional<ChannelAccess> access;
     bool isOnCluster = false;
     std::unique_ptr<Outbox> outbox;
     std::unique_ptr<AlertCall> beat;
-    TimePoint dueAt; ///< of reading the secrets again, or of the next beat
+    TimePoint readAt; ///< of the secrets
+    bool isOutdated = true;
+    TimePoint dueAt; ///< of the next beat
     QString failure;
 };
 
-ClusterAlerts::ClusterAlerts(AlertMeans means, const ClusterHistory *history)
-    : m_means(std::move(means)), m_history(history), m_timer(m_means.clock.makeTimer([this] { turn(); }))
+ClusterAlerts::ClusterAlerts(AlertMeans means, QString path, const ClusterHistory *history)
+    : m_means(std::move(means)),
+      m_path(std::move(path)),
+      m_history(history),
+      m_timer(m_means.clock.makeTimer([this] { turn(); }))
 {
     if (!history)
         return;
     const auto share = [this] {
-        m_isHistoryLoaded = true;
-        shareSilences();
+        AlertSilences silences{m_history->maintenance(), m_history->openIncidents()};
+        std::erase_if(silences.acknowledged, [](const Incident &incident) { return !incident.acknowledgement; });
+        if (const QJsonObject now = silences.stored(); std::exchange(m_ownSilences, now) != now && m_state)
+            survey();
     };
     connect(history, &ClusterHistory::incidentsChanged, this, share);
     connect(history, &ClusterHistory::maintenanceChanged, this, share);
@@ -61,12 +80,11 @@ QString ClusterAlerts::ownClusterWarning()
 void ClusterAlerts::take(const ClusterStatePtr &state)
 {
     const ClusterStatePtr before = std::exchange(m_state, state);
-    const auto settingsOf = [](const ClusterFile &file) {
-        return std::tie(file.notify, file.heartbeat, file.httpProxy);
-    };
-    if (!before || (before->file != state->file && (settingsOf(*before->file) != settingsOf(*state->file) ||
+    if (!before || (before->file != state->file && (!hasSameChannels(*before->file, *state->file) ||
                                                     alertFolderName(*before->file) != alertFolderName(*state->file))))
         refresh();
+    if (m_means.clock.now() - m_surveyedAt >= 5s) // without channels there is no timer
+        survey();
 }
 
 void ClusterAlerts::refresh()
@@ -74,27 +92,42 @@ void ClusterAlerts::refresh()
     if (!m_state)
         return;
     m_folder = m_means.folder + u'/' + alertFolderName(*m_state->file);
-    m_lines.clear();
+    m_survey.edited.reset();
+    std::vector<std::unique_ptr<Line>> former = std::exchange(m_lines, {});
     for (const AlertChannel &channel : channelsOf(*m_state->file)) {
-        m_lines.push_back(std::make_unique<Line>());
-        m_lines.back()->channel = channel;
+        const auto same =
+            std::ranges::find_if(former, [&channel](const auto &line) { return line && line->channel == channel; });
+        Line &line = *m_lines.emplace_back(same == former.end() ? std::make_unique<Line>() : std::move(*same));
+        line.channel = channel;
+        line.isOutdated = true;
     }
-    m_silences = {};
-    shareSilences();
     if (!m_lines.empty())
         m_timer->startAt(m_means.clock.now());
 }
 
-void ClusterAlerts::shareSilences()
+void ClusterAlerts::survey()
 {
-    if (!m_isHistoryLoaded || m_lines.empty())
+    using Answer = std::pair<AlertSurvey, QString>;
+    if (std::exchange(m_isSurveying, true))
         return;
-    AlertSilences silences{m_history->maintenance(), m_history->openIncidents()};
-    std::erase_if(silences.acknowledged, [](const Incident &incident) { return !incident.acknowledgement; });
-    if (const QJsonObject now = silences.stored(); std::exchange(m_silences, now) != now) {
-        const Result<void> written = writeAlertFile(m_folder + u"/silences.json"_s, now);
-        Q_UNUSED(written) // the queues beside it report a folder that cannot be written
-    }
+    m_surveyedAt = m_means.clock.now();
+    runInBackground<Answer>(
+        this,
+        [next = m_survey, file = m_state->file, path = m_path, folder = m_lines.empty() ? QString() : m_folder,
+         own = m_ownSilences, utc = m_means.clock.utc()]() mutable {
+            if (!folder.isEmpty())
+                next.refreshFolder(*file, folder, own, utc);
+            next.refreshFile(path);
+            return Answer(next, QFileInfo(path).isFile() ? QFileInfo(path).canonicalFilePath() : folder);
+        },
+        [this](Answer &&answer) {
+            m_isSurveying = false;
+            m_owner = answer.second;
+            const bool isEdited = std::exchange(m_survey, answer.first).edited != answer.first.edited;
+            if (isEdited && m_survey.edited && !hasSameChannels(*m_survey.edited, *m_state->file))
+                Q_EMIT channelsEdited();
+            collectTroubles();
+        });
 }
 
 void ClusterAlerts::turn()
@@ -102,45 +135,60 @@ void ClusterAlerts::turn()
     if (m_lines.empty())
         return collectTroubles();
     const TimePoint now = m_means.clock.now();
-    if (now >= m_stepDueAt) {
-        m_stepDueAt = now + 15s;
-        m_step = waitingStepOf(*m_state->file, m_means.clock.utc());
-    }
-    const Result<QJsonObject> stored = m_isHistoryLoaded ? m_silences : readAlertFile(m_folder + u"/silences.json"_s);
-    const AlertSilences silences = stored ? AlertSilences::from(stored.value()) : AlertSilences();
+    m_timer->startAt(now + 1s);
+    if (now - m_surveyedAt >= QueueFile::VisitInterval)
+        survey();
+    if (m_owner.isEmpty() && now - m_surveyedAt > 10s) // the disk hangs
+        m_owner = m_folder;
+    const AlertSilences silences = AlertSilences::from(m_ownSilences.value_or(m_survey.silences));
     for (const std::unique_ptr<Line> &line : m_lines) {
-        if (!line->access)
-            open(*line);
+        open(*line);
         if (line->outbox)
-            line->outbox->turn(m_state, silences, m_step);
+            line->outbox->turn(m_state, silences, m_survey.step);
         else if (line->access)
             beat(*line);
     }
-    m_timer->startAt(now + 1s);
     collectTroubles();
 }
 
+/// Reads the secrets, and again while the channel fails: its URL or password may have been replaced.
 void ClusterAlerts::open(Line &line)
 {
-    // A keychain is not asked again, because it would prompt each time.
-    const bool isDue = m_means.clock.now() >= line.dueAt;
-    const bool mayRepeat = std::ranges::count(secretsOfChannel(line.channel), SecretReference::Kind::Keychain,
-                                              &SecretReference::kind) == 0;
-    if (!line.secrets || (isDue && mayRepeat && !line.secrets->isPending() && !line.secrets->access())) {
+    const TimePoint now = m_means.clock.now();
+    const bool isFailing = line.outbox ? line.outbox->hasFailed() : !line.failure.isEmpty();
+    // A keychain that refused is not asked again, because it would prompt each time.
+    const bool hasKeychain =
+        std::ranges::count(secretsOfChannel(line.channel), SecretReference::Kind::Keychain, &SecretReference::kind) > 0;
+    const bool isDue = hasKeychain ? line.access && now - line.readAt >= 15min : now - line.readAt >= 10s;
+    if (std::exchange(line.isOutdated, false) || (isFailing && isDue && !line.secrets)) {
         line.secrets = std::make_unique<ChannelSecrets>(m_means, *m_state->file, line.channel, [] {});
-        line.dueAt = m_means.clock.now() + 20s;
+        line.readAt = now;
     }
-    if (line.secrets->isPending() && m_means.clock.now() < line.dueAt)
+    if (!line.secrets || m_owner.isEmpty() || (line.secrets->isPending() && now - line.readAt < 20s))
         return;
     const Result<ChannelAccess> access = line.secrets->access();
-    line.failure = access ? QString() : access.error().message;
-    if (!access)
+    if (!line.secrets->isPending())
+        line.secrets.reset();
+    if (!access) {
+        if (access.error().code == "secret.untrusted"_L1) {
+            line.outbox.reset();
+            line.access.reset();
+        }
+        line.failure = access.error().message;
         return;
-    line.access = access.value();
+    }
+    if (std::exchange(line.access, access.value()) != access.value()) {
+        line.failure.clear();
+        line.dueAt = now;
+    }
     line.isOnCluster = line.access->isOn(*m_state->file);
-    line.dueAt = m_means.clock.now();
-    if (line.channel.kind != "heartbeat"_L1)
-        line.outbox = std::make_unique<Outbox>(m_means, *line.access, m_folder);
+    if (line.outbox) {
+        line.outbox->moveTo(*line.access, m_folder);
+    } else if (line.channel.kind != "heartbeat"_L1) {
+        const QString trail = alertFileName(slotOfChannel(line.channel, *m_state->file) << m_owner);
+        line.outbox =
+            std::make_unique<Outbox>(m_means, *line.access, m_folder, u"%1/%2.trail"_s.arg(m_means.folder, trail));
+    }
 }
 
 void ClusterAlerts::beat(Line &line)
@@ -171,7 +219,14 @@ void ClusterAlerts::collectTroubles()
         // In the window this would stay on the board, so there it ends once the advice is followed.
         if (line->isOnCluster && !(hasOther && m_history))
             troubles << u"%1: %2"_s.arg(channelLabel(line->channel), ownClusterWarning());
+        if (line->access && isPagerWithoutEnd(*line->access))
+            troubles << tr("%1: Apprise cannot close incidents in PagerDuty. Add a PagerDuty channel instead.")
+                            .arg(channelLabel(line->channel));
     }
+    if (m_survey.isFileBroken)
+        troubles << tr("The cluster file has changed and cannot be read. Its earlier content still applies.");
+    else if (m_survey.edited && !hasSameChannels(*m_survey.edited, *m_state->file))
+        troubles << tr("The alert channels in the cluster file have changed. Restart Rollcall to use them.");
     if (std::exchange(m_troubles, troubles) != troubles)
         Q_EMIT troublesChanged();
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "alerts/AlertMeans.h"
+#include "alerts/AlertSurvey.h"
 #include "health/state/ClusterState.h"
 #include <QJsonObject>
 #include <QObject>
@@ -11,14 +12,15 @@ namespace rollcall {
 
 class ClusterHistory;
 
-/// Serves the channels and the heartbeat of one watched cluster. Without any, it does nothing and stores nothing.
+/// Serves the channels and the heartbeat of one watched cluster. Without any, it stores nothing.
 class ClusterAlerts final : public QObject
 {
     Q_OBJECT
 
 public:
     /// `history` has the acknowledgements and maintenance windows; without it, those that a window has stored hold.
-    explicit ClusterAlerts(AlertMeans means, const ClusterHistory *history = nullptr);
+    /// `path` is that of the cluster file, if it has one.
+    explicit ClusterAlerts(AlertMeans means, QString path = {}, const ClusterHistory *history = nullptr);
     ~ClusterAlerts() override;
 
     /// Call with each snapshot.
@@ -33,6 +35,8 @@ public:
 
 Q_SIGNALS:
     void troublesChanged();
+    /// The cluster file has other channels than the watch. Unless it is reloaded, that becomes a trouble.
+    void channelsEdited();
 
 private:
     struct Line;
@@ -40,19 +44,21 @@ private:
     void turn();
     void open(Line &line);
     void beat(Line &line);
-    void shareSilences();
+    void survey();
     void collectTroubles();
 
     AlertMeans m_means;
+    QString m_path;
+    QString m_owner; ///< the same for every spelling of m_path; empty before the first survey
     const ClusterHistory *m_history;
-    bool m_isHistoryLoaded = false;
     ClusterStatePtr m_state;
     QString m_folder;
     std::vector<std::unique_ptr<Line>> m_lines;
-    QJsonObject m_step;
-    TimePoint m_stepDueAt;
+    AlertSurvey m_survey;
+    TimePoint m_surveyedAt;
+    bool m_isSurveying = false;
     QStringList m_troubles;
-    QJsonObject m_silences;
+    std::optional<QJsonObject> m_ownSilences; ///< once the history is loaded
     std::unique_ptr<Timer> m_timer;
 };
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/Outbox.h"
-#include <QDir>
-#include <QRegularExpression>
+#include "alerts/Receivers.h"
+#include "platform/BackgroundTask.h"
 
 using namespace Qt::StringLiterals;
 
@@ -10,126 +10,132 @@ namespace rollcall {
 
 namespace {
 
-/// Short for the first ten minutes or so, because the message is urgent.
-Milliseconds backoffAfter(int failures)
+Severity leastSeverityOf(const AlertChannel &channel)
 {
-    return std::chrono::seconds(failures > 20 ? 300 : std::min(30, 2 << failures));
-}
-
-/// Which message to try. If the service keeps refusing the content of the first, the others get their turn.
-qsizetype placeToSend(qsizetype queued, int failures, const QString &answer)
-{
-    constexpr int Patience = 8; // about three minutes
-    static const QRegularExpression OfContent(uR"(^HTTP 4(00|13|22)|\b55[024]\b)"_s);
-    return failures >= Patience && failures % 2 == 0 && queued > 1 && answer.contains(OfContent)
-               ? 1 + (failures - Patience) / 2 % (queued - 1)
-               : 0;
+    return severityFromName(channel.minSeverity).value_or(Severity::Warning);
 }
 
 } // namespace
 
-Outbox::Outbox(const AlertMeans &means, ChannelAccess access, const QString &folder)
-    : m_means(means), m_access(std::move(access))
+Outbox::Outbox(const AlertMeans &means, const ChannelAccess &access, const QString &folder, const QString &trail)
+    : m_means(means), m_place{{}, trail}, m_queue(means.clock, {})
 {
-    // By its destination, because the window and a service may keep the same URL in different places.
-    const AlertChannel &channel = m_access.channel;
-    m_path =
-        folder + u'/' +
-        alertFileName(QStringList{channel.kind, QString::fromUtf8(m_access.url.reveal()), channel.server.toString(),
-                                  severityName(severityFromName(channel.minSeverity).value_or(Severity::Warning))} +
-                      channel.to) +
-        u".json"_s;
-    QDir().mkpath(folder);
+    moveTo(access, folder);
 }
 
-bool Outbox::takeOver()
+Outbox::~Outbox()
 {
-    Result<std::unique_ptr<FileLock>> lock = FileLock::take(m_path + u".lock"_s);
-    // Without any lock it sends all the same: twice is better than never.
-    const bool isOthers = !lock && lock.error().code == FileLock::Held;
-    const QDateTime version = QFileInfo(m_path).lastModified();
-    if (std::exchange(m_readVersion, version) == version && isOthers)
-        return false;
-    const Result<QJsonObject> read = readAlertFile(m_path);
-    const QJsonObject stored = read ? read.value() : QJsonObject();
-    m_storeTrouble = read ? QString() : read.error().message;
-    m_failures = std::clamp(stored["failures"_L1].toInt(), 0, 2);
-    m_answer = stored["answer"_L1].toString();
-    if (isOthers)
-        return false;
-    if (lock)
-        m_lock = std::move(lock).value();
-    m_queue = stored["queue"_L1].toArray();
-    m_notBefore = QDateTime::fromString(stored["notBefore"_L1].toString(), Qt::ISODateWithMs);
-    m_retryAt = m_means.clock.now() +
-                std::min<Milliseconds>(Milliseconds(m_means.clock.utc().msecsTo(m_notBefore)), std::chrono::hours(1));
-    m_ledger.emplace(severityFromName(m_access.channel.minSeverity).value_or(Severity::Warning), stored);
-    return true;
+    runInBackground(
+        &m_context, [file = std::move(m_file)] {}, [] {}); // unlocking may block
+}
+
+void Outbox::moveTo(const ChannelAccess &access, const QString &folder)
+{
+    if (std::exchange(m_access, access) != access)
+        m_queue.retryNow();
+    // By its destination, because the window and a service may keep the same URL in different places.
+    const AlertChannel &channel = m_access.channel;
+    const QStringList destination{channel.kind,
+                                  QString::fromUtf8(access.url.reveal()) + QString::fromUtf8(access.key.reveal()),
+                                  channel.server.toString(), severityName(leastSeverityOf(channel))};
+    const QString path = u"%1/%2.json"_s.arg(folder, alertFileName(destination + channel.to));
+    if (std::exchange(m_place.path, path) != path)
+        m_mustVisit = true;
+}
+
+QJsonObject Outbox::stored() const
+{
+    QJsonObject content = m_ledger->stored();
+    m_queue.storeIn(content);
+    return content;
+}
+
+void Outbox::load(const QJsonObject &content)
+{
+    m_queue = AlertQueue(m_means.clock, content);
+    m_ledger.emplace(leastSeverityOf(m_access.channel), content);
 }
 
 void Outbox::turn(const ClusterStatePtr &state, const AlertSilences &silences, const QJsonObject &step)
 {
-    const bool isSending = m_call && m_call->isRunning();
-    if (state->isPaused) {
-        if (!isSending) {
-            m_ledger.reset();
-            m_lock.reset();
+    constexpr std::chrono::seconds LongestWait(10);
+    const TimePoint now = m_means.clock.now();
+    if (now - std::exchange(m_turnedAt, now) > LongestWait) {
+        m_mustVisit = true;
+        m_visitedAt = now;
+    }
+    m_isPaused = state->isPaused;
+    m_maySend = true;
+    if (std::exchange(m_wasOffline, state->isOffline) && !state->isOffline && m_access.channel.kind == "apprise"_L1)
+        m_queue.retryNow();
+    const bool isDiskStuck = m_isVisiting && now - m_visitedAt > LongestWait;
+    if (isDiskStuck) {
+        m_storeTrouble = u"%1 does not respond, so a restart may lose messages"_s.arg(m_place.path);
+        if (!m_ledger)
+            load({});
+    }
+    if (m_ledger && (!m_mustVisit || isDiskStuck)) {
+        const QJsonArray alerts = m_ledger->take(state, silences, step, m_means.clock);
+        for (const QJsonValue alert : alerts) {
+            if (isMeantFor(m_access, alert.toObject()))
+                m_queue.add(alert.toObject());
         }
-        return;
+        m_isUnsaved = m_ledger->takeChange() || m_isUnsaved || !alerts.isEmpty();
     }
-    if (!m_ledger && !takeOver())
-        return;
-    enqueue(m_ledger->take(state, silences, step, m_means.clock.now()));
-    if (isSending || m_queue.isEmpty() || m_means.clock.now() < m_retryAt)
-        return;
-    const qsizetype place = placeToSend(m_queue.size(), m_failures, m_answer);
-    QJsonObject alert = m_queue.at(place).toObject();
-    if (place > 0)
-        alert.insert(u"dropped"_s, m_queue.first()["dropped"_L1].toInt() + place);
-    m_call = std::make_unique<AlertCall>(
-        m_means, m_access, alert,
-        [this, id = alert.value("id"_L1)](const AlertReceipt &receipt) { settle(id, receipt); });
+    if (m_isUnsaved || m_mustVisit || now - m_visitedAt >= QueueFile::VisitInterval)
+        visit();
+    if (!m_isVisiting || isDiskStuck)
+        send();
 }
 
-void Outbox::enqueue(const QJsonArray &alerts)
+void Outbox::visit()
 {
-    if (alerts.isEmpty())
+    if (std::exchange(m_isVisiting, true))
         return;
-    for (const QJsonValue alert : alerts)
-        m_queue.append(alert);
-    while (m_queue.size() > MostQueued) {
-        const int dropped = m_queue.takeAt(0)["dropped"_L1].toInt() + 1;
-        QJsonObject next = m_queue.first().toObject();
-        next.insert(u"dropped"_s, dropped);
-        m_queue.replace(0, next);
-    }
-    save();
+    m_visitedAt = m_means.clock.now();
+    m_mustVisit = false;
+    const auto content = std::exchange(m_isUnsaved, false) && m_ledger ? std::optional(stored()) : std::nullopt;
+    runInBackground<QueueFile::Visit>(
+        &m_context,
+        [file = m_file, place = m_place, content, wantsToSend = !m_isPaused || isSending()] {
+            return file->visit(place, content, wantsToSend);
+        },
+        [this](QueueFile::Visit &&result) { takeVisit(result); });
 }
 
-void Outbox::settle(const QJsonValue &id, const AlertReceipt &receipt)
+void Outbox::takeVisit(const QueueFile::Visit &result)
 {
-    m_answer = receipt.answer;
-    m_failures = receipt.isAccepted ? 0 : m_failures + 1;
-    if (!receipt.isAccepted) {
-        m_retryAt = m_means.clock.now() + std::max(backoffAfter(m_failures), receipt.retryAfter);
-        m_notBefore = m_means.clock.utc().addMSecs(receipt.retryAfter.count());
-    } else {
-        const auto isSent = [&id](const QJsonValue &alert) { return alert["id"_L1] == id; };
-        while (std::any_of(m_queue.cbegin(), m_queue.cend(), isSent))
-            m_queue.removeFirst();
+    m_isVisiting = false;
+    m_storeTrouble = result.trouble;
+    if (!result.isSender) {
+        m_call.reset();
+        m_ledger.reset();
+        if (result.content)
+            m_queue = AlertQueue(m_means.clock, *result.content);
+        return;
     }
-    save();
+    if (result.content) {
+        m_isUnsaved = m_ledger.has_value();
+        load(m_ledger ? mergedQueues(stored(), *result.content) : *result.content);
+    }
+    if (m_isUnsaved || m_mustVisit)
+        visit();
+    else
+        send();
 }
 
-void Outbox::save()
+void Outbox::send()
 {
-    QJsonObject stored = m_ledger->stored();
-    stored.insert(u"queue"_s, m_queue);
-    stored.insert(u"failures"_s, m_failures);
-    stored.insert(u"answer"_s, m_answer);
-    stored.insert(u"notBefore"_s, m_notBefore.toString(Qt::ISODateWithMs));
-    const Result<void> written = writeAlertFile(m_path, stored);
-    m_storeTrouble = written ? QString() : written.error().message;
+    if (!m_ledger || m_isPaused || isSending() || !std::exchange(m_maySend, false))
+        return;
+    const QJsonObject alert = m_queue.next();
+    if (alert.isEmpty())
+        return;
+    m_call = std::make_unique<AlertCall>(m_means, m_access, alert, [this, alert](const AlertReceipt &receipt) {
+        m_queue.settle(alert, receipt);
+        m_isUnsaved = true;
+        visit();
+    });
 }
 
 } // namespace rollcall

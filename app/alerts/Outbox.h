@@ -2,47 +2,55 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "alerts/AlertCall.h"
 #include "alerts/AlertLedger.h"
-#include "platform/FileLock.h"
+#include "alerts/AlertQueue.h"
+#include "alerts/QueueFile.h"
 
 namespace rollcall {
 
-/// The messages of one cluster for one channel. They are stored before they are sent, and leave in order. Of all
-/// processes with this channel, the one that holds its lock sends; another takes over when that one ends or pauses.
+/// The messages of one cluster for one channel. They are stored before they are sent, unless the disk fails. Of all
+/// processes with this channel, one sends; another takes over when that one ends, pauses or is suspended.
 class Outbox final
 {
 public:
-    /// Beyond this, the oldest are dropped, and the next message says how many.
-    static constexpr qsizetype MostQueued = 200;
+    /// `folder` belongs to the cluster. `trail`: see QueuePlace.
+    Outbox(const AlertMeans &means, const ChannelAccess &access, const QString &folder, const QString &trail);
+    ~Outbox();
 
-    /// `folder` belongs to the cluster.
-    Outbox(const AlertMeans &means, ChannelAccess access, const QString &folder);
-
+    /// Open alerts and waiting messages follow.
+    void moveTo(const ChannelAccess &access, const QString &folder);
     /// Sends at most one message. Call it once a second, which is the pace that chat services allow.
     void turn(const ClusterStatePtr &state, const AlertSilences &silences, const QJsonObject &step);
     /// Why messages do not arrive or are not safe, whichever process sends them; empty if all is well.
-    QString trouble() const { return m_failures > 1 ? m_answer : m_storeTrouble; }
+    QString trouble() const { return m_queue.trouble().isEmpty() ? m_storeTrouble : m_queue.trouble(); }
+    bool hasFailed() const { return m_queue.hasFailed(); }
+    bool isWaitingForDisk() const { return m_isVisiting; }
 
 private:
-    bool takeOver();
-    void enqueue(const QJsonArray &alerts);
-    void settle(const QJsonValue &id, const AlertReceipt &receipt);
-    void save();
+    QJsonObject stored() const;
+    void load(const QJsonObject &content);
+    void visit();
+    void takeVisit(const QueueFile::Visit &result);
+    void send();
+    bool isSending() const { return m_call && m_call->isRunning(); }
 
     const AlertMeans &m_means;
     ChannelAccess m_access;
-    QString m_path;
-    std::unique_ptr<FileLock> m_lock;
+    QueuePlace m_place;
+    std::shared_ptr<QueueFile> m_file = std::make_shared<QueueFile>();
     std::optional<AlertLedger> m_ledger; ///< absent: it is not this one's turn to send
-    QDateTime m_readVersion;             ///< of the file that another process writes
-    QJsonArray m_queue;
-    int m_failures = 0; ///< in a row
-    QString m_answer;
+    AlertQueue m_queue;
     QString m_storeTrouble;
-    TimePoint m_retryAt;
-    QDateTime m_notBefore; ///< as the service asked
+    TimePoint m_turnedAt;
+    TimePoint m_visitedAt;
+    bool m_isVisiting = false;
+    bool m_mustVisit = true; ///< the turn may have gone to another process
+    bool m_isUnsaved = false;
+    bool m_isPaused = false;
+    bool m_wasOffline = false;
+    bool m_maySend = false; ///< in this turn
     std::unique_ptr<AlertCall> m_call;
+    QObject m_context;
 };
 
 } // namespace rollcall

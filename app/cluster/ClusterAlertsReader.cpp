@@ -34,6 +34,13 @@ void readMailChannel(const ObjectReading &object, AlertChannel &channel)
         object.faults().add(object.at(), FileText::tr("e-mail needs \"from\" and at least one address in \"to\""));
 }
 
+bool isPagerServer(QStringView text)
+{
+    const QUrl url(text.toString(), QUrl::StrictMode);
+    return url.isValid() && (url.scheme() == "http"_L1 || url.scheme() == "https"_L1) && !url.host().isEmpty() &&
+           url.userInfo().isEmpty() && !url.hasQuery();
+}
+
 AlertChannel readAlertChannel(FaultList &faults, const JsonAt &at)
 {
     const ObjectReading object(faults, at, FileSection::Channel, FileText::tr("an object with kind and url"));
@@ -41,10 +48,20 @@ AlertChannel readAlertChannel(FaultList &faults, const JsonAt &at)
     object.readInto(&channel);
     assign(channel.tls, readTls(object));
     checkClientKey(object, channel.tls, {});
+    if (const QLatin1StringView needed = channel.isPager() ? "key"_L1 : "url"_L1;
+        object.isObject() && !object.has(needed))
+        faults.add(at, FileText::tr("this kind of channel needs \"%1\"").arg(needed));
+    if (object.has("key"_L1) && !channel.isPager())
+        object.fault("key"_L1, FileText::tr("this kind of channel does not take this key"));
     if (channel.isMail()) {
         readMailChannel(object, channel);
     } else if (!channel.kind.isEmpty()) {
-        channel.url = object.secret("url"_L1);
+        if (const JsonAt *url = object.find("url"_L1); channel.isPager() && url && url->value.isString())
+            channel.server = QUrl(
+                object.text("url"_L1, isPagerServer, FileText::tr("an http:// or https:// URL without credentials"))
+                    .value_or(QString()));
+        else
+            channel.url = object.secret("url"_L1);
         for (const QLatin1StringView key : {"from"_L1, "to"_L1, "login"_L1, "tls"_L1}) {
             if (object.has(key) && (key != "tls"_L1 || channel.kind == "apprise"_L1))
                 object.fault(key, FileText::tr("this kind of channel does not take this key"));

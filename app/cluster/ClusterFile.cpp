@@ -57,6 +57,7 @@ void visitPaths(ClusterFile &file, const PathVisitor &visit)
         visitSecret(file.gossip->key, visit);
     for (AlertChannel &channel : file.notify) {
         visitSecret(channel.url, visit);
+        visitSecret(channel.key, visit);
         visitLogin(channel.login, visit);
         visitTls(channel.tls, visit);
     }

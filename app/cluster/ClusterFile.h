@@ -146,13 +146,15 @@ struct AlertChannel
     std::optional<SecretReference> url = {}; ///< absent for e-mail
     QString minSeverity = QStringLiteral("warning");
     TlsSettings tls = {};
+    std::optional<SecretReference> key = {}; ///< PagerDuty's integration key
+    QUrl server = {};                        ///< a `url` that is no secret: for e-mail, and optional for PagerDuty
     // Only for e-mail.
-    QUrl server = {};
     QString from = {};
     QStringList to = {};
     std::optional<Login> login = {};
 
     bool isMail() const { return kind == u"email"; }
+    bool isPager() const { return kind == u"pagerduty"; }
     bool operator==(const AlertChannel &) const = default;
 };
 

@@ -235,8 +235,10 @@ private:
         OrderedJson channels(Shape::Array);
         for (const AlertChannel &channel : m_file.notify) {
             OrderedJson json = object(Shape::Object, FileSection::Channel, channel);
-            json.add(u"url"_s,
-                     channel.url ? secretJson(*channel.url) : OrderedJson(channel.server.toString(QUrl::FullyEncoded)));
+            if (channel.url)
+                json.add(u"url"_s, secretJson(*channel.url));
+            else
+                json.addIfSet(u"url"_s, channel.server.toString(QUrl::FullyEncoded));
             json.addIfSet(u"from"_s, channel.from);
             OrderedJson to(Shape::InlineArray);
             for (const QString &address : channel.to)

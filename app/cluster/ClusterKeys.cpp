@@ -106,7 +106,7 @@ const QStringList &probeMethodWords()
 
 const QStringList &channelKindWords()
 {
-    static const QStringList words{u"chat"_s, u"webhook"_s, u"email"_s, u"apprise"_s};
+    static const QStringList words{u"chat"_s, u"webhook"_s, u"email"_s, u"apprise"_s, u"pagerduty"_s};
     return words;
 }
 

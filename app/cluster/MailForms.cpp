@@ -16,9 +16,11 @@ bool isMailAddress(QStringView text)
 
 bool isMailServer(QStringView text)
 {
+    static const QRegularExpression greeting(uR"(\A/?[A-Za-z0-9.-]{0,253}\z)"_s);
     const QUrl url(text.toString(), QUrl::StrictMode);
     return url.isValid() && (url.scheme() == "smtp"_L1 || url.scheme() == "smtps"_L1) && !url.host().isEmpty() &&
-           url.port() != 0 && !text.contains(u'@') && url.path().size() <= 1 && !url.hasQuery() && !url.hasFragment();
+           url.port() != 0 && !text.contains(u'@') && greeting.match(url.path()).hasMatch() && !url.hasQuery() &&
+           !url.hasFragment();
 }
 
 } // namespace rollcall

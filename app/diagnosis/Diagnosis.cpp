@@ -51,14 +51,37 @@ QString faultOf(const Finding &finding)
     return fault;
 }
 
-/// Whether a finding of the same fault is part of this problem: it began with it, and the logs do not tell them apart.
-bool belongsTo(const ClusterFile &file, const Finding &finding, const Problem &problem)
+/// For each root, its fault and the wave in which it came: an outage that takes one node after another is one wave.
+std::vector<QString> wavesOf(const ClusterFile &file, const std::vector<Finding> &findings,
+                             const std::vector<std::size_t> &roots)
+{
+    std::map<QString, std::vector<std::size_t>> byFault;
+    for (std::size_t i = 0; i < findings.size(); ++i) {
+        if (roots[i] == i && findings[i].severity != Severity::Info)
+            byFault[faultOf(findings[i])].push_back(i);
+    }
+    std::vector<QString> waves(findings.size());
+    for (auto &[fault, indexes] : byFault) {
+        std::ranges::sort(indexes, {}, [&findings](std::size_t i) { return findings[i].since; });
+        QDateTime last;
+        int wave = 0;
+        for (const std::size_t i : indexes) {
+            const Finding &finding = findings[i];
+            if (std::exchange(last, finding.since).msecsTo(finding.since) > timeToNotice(file, finding.code).count())
+                ++wave;
+            waves[i] = fault + u'|' + QString::number(wave);
+        }
+    }
+    return waves;
+}
+
+/// Whether a finding of the same wave is part of this problem: the logs do not tell them apart.
+bool belongsTo(const Finding &finding, const Problem &problem)
 {
     const Finding &cause = problem.cause();
     const QJsonValue ours = finding.evidence.value("log"_L1)["code"_L1];
     const QJsonValue theirs = cause.evidence.value("log"_L1)["code"_L1];
-    return (ours.isUndefined() || theirs.isUndefined() || ours == theirs) && isOver(finding) == isOver(cause) &&
-           std::abs(finding.since.msecsTo(cause.since)) <= timeToNotice(file, finding.code).count();
+    return (ours.isUndefined() || theirs.isUndefined() || ours == theirs) && isOver(finding) == isOver(cause);
 }
 
 void addRoot(Problem &problem, const Finding &root)
@@ -90,8 +113,10 @@ void complete(const ClusterFile &file, Problem &problem)
     std::ranges::sort(problem.blamed);
     problem.blamed.erase(std::unique(problem.blamed.begin(), problem.blamed.end()), problem.blamed.end());
     // Without the time, so that repeated checks agree.
-    const QString identity =
-        faultOf(cause) + (problem.blamed.empty() ? QString() : file.targetName(problem.blamed.front()));
+    QString identity = faultOf(cause) + (problem.blamed.empty() ? QString() : file.targetName(problem.blamed.front()));
+    // A pager closes by this id, and may serve two clusters whose nodes have the same names.
+    if (std::ranges::any_of(file.notify, &AlertChannel::isPager))
+        identity += u'|' + file.name;
     problem.id =
         QString::fromLatin1(QCryptographicHash::hash(identity.toUtf8(), QCryptographicHash::Sha1).toHex().left(10));
 }
@@ -155,14 +180,15 @@ Diagnosis diagnose(const ClusterFile &file, const std::vector<Finding> &findings
     const std::vector<std::size_t> roots = rootsOf(file, findings);
     Diagnosis diagnosis{{}, std::vector<int>(findings.size(), -1)};
     std::vector<Problem> &problems = diagnosis.problems;
+    const std::vector<QString> waves = wavesOf(file, findings, roots);
     std::multimap<QString, std::size_t> byFault;
     for (std::size_t i = 0; i < findings.size(); ++i) {
-        if (roots[i] != i || findings[i].severity == Severity::Info)
+        const QString &fault = waves[i];
+        if (fault.isEmpty())
             continue;
-        const QString fault = faultOf(findings[i]);
         const auto [first, last] = byFault.equal_range(fault);
-        auto place = std::find_if(
-            first, last, [&](const auto &each) { return belongsTo(file, findings[i], problems[each.second]); });
+        auto place =
+            std::find_if(first, last, [&](const auto &each) { return belongsTo(findings[i], problems[each.second]); });
         if (place == last) {
             place = byFault.emplace(fault, problems.size());
             problems.emplace_back();

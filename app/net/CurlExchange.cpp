@@ -402,7 +402,8 @@ void CurlExchange::endMail(CURLcode code)
         return;
     if (const QString failure = m_mail->failure(code); !failure.isEmpty())
         return fail(NetFailure::Closed, failure);
-    m_result.body.clear();
+    if (!m_result.body.startsWith("354")) // that reply shows that the message was handed over
+        m_result.body.clear();
     explain(code);
 }
 

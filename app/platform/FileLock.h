@@ -22,6 +22,8 @@ public:
     /// Creates the file for its owner alone and locks it, blocking for at most `patience` while it is held. Errors:
     /// `Held`, and `lock.unavailable` with the system's message and without the path.
     static Result<std::unique_ptr<FileLock>> take(const QString &path, std::chrono::milliseconds patience = {});
+    /// False once somebody has removed the file, after which another lock can be taken.
+    bool isHeld() const;
     /// Removes the file.
     ~FileLock();
     FileLock(const FileLock &) = delete;

@@ -20,6 +20,8 @@ std::vector<SecretReference> secretsOfChannel(const AlertChannel &channel)
     std::vector<SecretReference> secrets;
     if (channel.url)
         secrets.push_back(*channel.url);
+    if (channel.key)
+        secrets.push_back(*channel.key);
     if (channel.login)
         secrets.push_back(channel.login->password);
     if (channel.tls.clientKey)
@@ -30,13 +32,14 @@ std::vector<SecretReference> secretsOfChannel(const AlertChannel &channel)
 std::vector<Agreement> agreementsOfChannel(const AlertChannel &channel, const QString &httpProxy)
 {
     Destination to{.scheme = channel.kind, .host = SecretHost, .pin = channel.tls.pin, .caFile = channel.tls.caFile};
-    if (channel.isMail()) {
-        to.scheme = channel.server.scheme();
-        to.host = channel.server.host(QUrl::FullyEncoded);
-        to.port = mailPortOf(channel.server);
-    } else {
-        to.httpProxy = httpProxy;
+    if (!channel.url) {
+        const QUrl server = serverOfChannel(channel);
+        to.scheme = server.scheme();
+        to.host = server.host(QUrl::FullyEncoded);
+        to.port = server.port(server.scheme() == "https"_L1 ? 443 : 80);
     }
+    if (!channel.isMail())
+        to.httpProxy = httpProxy;
     std::vector<Agreement> agreements;
     for (const QString &address : channel.to)
         agreements.push_back({Agreement::Kind::Request, u"MAIL TO %1 FROM %2"_s.arg(address, channel.from), to});
@@ -47,9 +50,12 @@ std::vector<Agreement> agreementsOfChannel(const AlertChannel &channel, const QS
     return agreements;
 }
 
-int mailPortOf(const QUrl &server)
+QUrl serverOfChannel(const AlertChannel &channel)
 {
-    return server.port(server.scheme() == "smtps"_L1 ? 465 : 25);
+    QUrl server = channel.server;
+    if (channel.isMail())
+        server.setPort(server.port(server.scheme() == "smtps"_L1 ? 465 : 25));
+    return channel.isPager() && server.isEmpty() ? QUrl(u"https://events.pagerduty.com/v2/enqueue"_s) : server;
 }
 
 } // namespace rollcall

@@ -15,6 +15,7 @@ std::vector<AlertChannel> channelsOf(const ClusterFile &file);
 std::vector<SecretReference> secretsOfChannel(const AlertChannel &channel);
 /// What must be agreed before anything is sent through it; never empty.
 std::vector<Agreement> agreementsOfChannel(const AlertChannel &channel, const QString &httpProxy);
-int mailPortOf(const QUrl &server);
+/// Where a channel without a secret URL sends to, with the defaults filled in.
+QUrl serverOfChannel(const AlertChannel &channel);
 
 } // namespace rollcall

@@ -45,6 +45,7 @@ std::map<SecretReference, SecretUse> usesIn(const ClusterFile &file)
         add(file.database.login->password, SecretUse::Password);
     for (const AlertChannel &channel : channelsOf(file)) {
         add(channel.url, SecretUse::Header);
+        add(channel.key, SecretUse::Token);
         if (channel.login)
             add(channel.login->password, SecretUse::Password);
     }

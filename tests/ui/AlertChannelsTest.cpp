@@ -5,12 +5,14 @@
 #include "support/FakeHttp.h"
 #include "support/PrintTo.h"
 #include "support/ScriptedPrompts.h"
+#include "support/Settle.h"
 #include "support/WaitFor.h"
 #include "ui/Notifications.h"
 #include "ui/alerts/ChannelDialog.h"
 #include "ui/alerts/ChannelSettings.h"
 #include "ui/models/WatchedClusters.h"
 #include <QApplication>
+#include <QComboBox>
 #include <QSettings>
 #include <QTemporaryDir>
 #include <gtest/gtest.h>
@@ -88,6 +90,32 @@ TEST_F(AlertChannelsTest, APastedUrlIsTestedSavedAndUsed)
     click(u"testChannels"_s);
     EXPECT_TRUE(says(u"channelResult"_s, u"failed: HTTP 500"_s));
     EXPECT_TRUE(says(u"commandResult"_s, u"ended with 1"_s));
+}
+
+TEST_F(AlertChannelsTest, PagerDutyTakesItsKey)
+{
+    click(u"addChannel"_s);
+    page.findChild<QComboBox *>(u"kind"_s)->setCurrentText(u"PagerDuty"_s);
+    enter(u"0123hidden"_s);
+    click(u"add"_s);
+    status = 500;
+    ASSERT_TRUE(says(u"channelTroubles"_s, u"is failing: HTTP 500"_s));
+    EXPECT_TRUE(std::ranges::any_of(http.requests, [](const auto &request) {
+        return request->url.host() == "events.pagerduty.com"_L1 &&
+               request->body.contains(R"("routing_key":"0123hidden")");
+    }));
+    EXPECT_FALSE(ClusterFile::load(path).value().toJson().contains("hidden"));
+}
+
+TEST_F(AlertChannelsTest, AChannelFromAnotherEditorIsTakenUp)
+{
+    clock.advance(std::chrono::seconds(20));
+    test::settle();
+    ClusterFile file = ClusterFile::load(path).value();
+    file.notify.push_back({u"chat"_s, SecretReference{SecretReference::Kind::Environment, u"HOOK"_s}});
+    ASSERT_TRUE(file.save(path).ok());
+    EXPECT_TRUE(says(u"channelTroubles"_s, u"nobody has agreed"_s));
+    EXPECT_EQ(clusters.state(key)->file->notify, file.notify);
 }
 
 } // namespace

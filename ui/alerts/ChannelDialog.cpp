@@ -30,10 +30,11 @@ struct ChannelKindRow
 };
 
 constexpr std::array ChannelKindRows{
-    ChannelKindRow{"chat"_L1, QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "Chat"),
-                   QT_TRANSLATE_NOOP("rollcall::ChannelDialog",
-                                     "Paste the URL of an incoming webhook of Mattermost, Slack or Rocket.Chat."),
-                   "https://chat.example.com/hooks/KEY"_L1},
+    ChannelKindRow{
+        "chat"_L1, QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "Chat"),
+        QT_TRANSLATE_NOOP("rollcall::ChannelDialog",
+                          "Paste the URL of an incoming webhook of Mattermost, Slack, Rocket.Chat, Teams or Discord."),
+        "https://chat.example.com/hooks/KEY"_L1},
     ChannelKindRow{"email"_L1,
                    QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "E-mail"),
                    QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "The login is optional, and is only sent over TLS."),
@@ -41,9 +42,13 @@ constexpr std::array ChannelKindRows{
     ChannelKindRow{"webhook"_L1, QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "JSON webhook"),
                    QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "Each problem is posted to this URL as JSON."),
                    "https://example.com/alerts"_L1},
+    ChannelKindRow{"pagerduty"_L1, "PagerDuty",
+                   QT_TRANSLATE_NOOP("rollcall::ChannelDialog",
+                                     "Paste the integration key of a service that uses the Events API v2."),
+                   "0123456789abcdef0123456789abcdef"_L1},
     ChannelKindRow{"apprise"_L1, QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "Other service (Apprise)"),
                    QT_TRANSLATE_NOOP("rollcall::ChannelDialog",
-                                     "For ntfy, Telegram, PagerDuty and more. The apprise command must be installed."),
+                                     "For ntfy, Telegram and more. The apprise command must be installed."),
                    "ntfys://ntfy.example.com/TOPIC"_L1},
     ChannelKindRow{
         "heartbeat"_L1, QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "Heartbeat"),
@@ -155,6 +160,8 @@ void ChannelDialog::showKind()
     for (QLineEdit *field : {m_url, m_server, m_from, m_to, m_user, m_password})
         m_form->setRowVisible(field, access.channel.isMail() == (field != m_url));
     m_form->setRowVisible(m_severity, row.kind != "heartbeat"_L1);
+    static_cast<QLabel *>(m_form->labelForField(m_url))
+        ->setText(access.channel.isPager() ? tr("Integration key") : tr("URL"));
     m_url->setPlaceholderText(row.example);
     m_hint->setText(tr(row.hint) + u' ' + tr("Secrets go into the keychain, never into the file."));
     m_warning->setVisible(access.isOn(m_file));
@@ -169,8 +176,8 @@ ChannelAccess ChannelDialog::entered() const
     channel.kind = ChannelKindRows.at(std::size_t(m_kind->currentIndex())).kind;
     channel.minSeverity = m_severity->currentData().toString();
     if (!channel.isMail()) {
-        channel.url = m_entry;
-        access.url = Secret(m_url->text().trimmed().toUtf8());
+        (channel.isPager() ? channel.key : channel.url) = m_entry;
+        (channel.isPager() ? access.key : access.url) = Secret(m_url->text().trimmed().toUtf8());
         return access;
     }
     QString server = m_server->text().trimmed();
@@ -191,6 +198,8 @@ bool ChannelDialog::check(const ChannelAccess &access)
     const auto expect = [this](QLineEdit *field) {
         return refuse(tr("Enter something like %1").arg(field->placeholderText()), field);
     };
+    if (channel.isPager())
+        return (!access.key.isEmpty() && !access.key.reveal().contains('/')) || expect(m_url);
     if (!channel.isMail())
         return access.hasUsableUrl() || expect(m_url);
     if (!isMailServer(channel.server.toString()))
@@ -229,7 +238,9 @@ void ChannelDialog::store()
     const ChannelAccess access = entered();
     if (!check(access))
         return;
-    const Secret &secret = access.channel.isMail() ? access.password : access.url;
+    const Secret &secret = access.channel.isMail()    ? access.password
+                           : access.channel.isPager() ? access.key
+                                                      : access.url;
     if (secret.isEmpty()) {
         finish(access.channel);
         return;

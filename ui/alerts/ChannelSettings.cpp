@@ -81,7 +81,7 @@ void ChannelSettings::list()
         connect(button, &QPushButton::clicked, this, [this, channel] { remove(channel); });
         m_list->addRow(new QLabel(ChannelDialog::kindTitle(channel.kind)), {button});
         setTabOrder(std::exchange(previous, button), button);
-        QStringList facts{plainText(channel.url ? placeOf(*channel.url) : channel.to.join(u", "_s))};
+        QStringList facts{plainText(channelPlace(channel))};
         if (channel.minSeverity == "critical"_L1)
             facts << tr("Critical problems only");
         if (std::ranges::any_of(secretsOfChannel(channel),

@@ -43,7 +43,11 @@ void WatchedClusters::startAlerts(ClusterKey key)
 {
     if (!m_alertMeans || entry(key).path.isEmpty())
         return;
-    m_alerts[key] = std::make_unique<ClusterAlerts>(*m_alertMeans, entry(key).history.get());
+    m_alerts[key] = std::make_unique<ClusterAlerts>(*m_alertMeans, entry(key).path, entry(key).history.get());
+    connect(m_alerts[key].get(), &ClusterAlerts::channelsEdited, this, [this, key] {
+        const Result<void> reloaded = reload(key);
+        Q_UNUSED(reloaded) // the alerts report a file that cannot be read
+    });
     connect(m_alerts[key].get(), &ClusterAlerts::troublesChanged, this, [this, key] { Q_EMIT changed(key); });
 }
 

@@ -58,6 +58,11 @@ Result<std::unique_ptr<FileLock>> FileLock::take(const QString &path, std::chron
     }
 }
 
+bool FileLock::isHeld() const
+{
+    return !wasRemoved(m_descriptor, m_path);
+}
+
 FileLock::~FileLock()
 {
     // While it is still locked, or this could remove the next holder's file.

@@ -8,10 +8,9 @@
 #include "alerts/ClusterAlerts.h"
 #include "secrets/SecretStore.h"
 #include "support/FakeHttp.h"
+#include "support/Settle.h"
 #include "trust/Agreements.h"
 #include "watch/replay/Replay.h"
-
-#include <QCoreApplication>
 
 namespace rollcall::test {
 namespace {
@@ -35,7 +34,7 @@ protected:
     {
         for (; time > 0s; time -= 1s) {
             clock.advance(std::min<Milliseconds>(time, 1s));
-            QCoreApplication::processEvents(); // delivers the secret
+            settle();
         }
     }
     /// Shows what the window saw last: another version on node3, and a locked database.

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/AlertText.h"
+#include "alerts/Receivers.h"
 #include "alerts/WaitingStep.h"
 #include "support/PrintTo.h"
 #include "support/StateFixtures.h"
@@ -24,7 +25,9 @@ Result<ClusterFile> fileWithChannels(const QByteArray &channels)
 TEST(Channels, AreWrittenAsTheyWereRead)
 {
     const auto file = fileWithChannels(R"({"kind": "chat", "url": {"file": "hook"}, "minSeverity": "critical"},
-    {"kind": "email", "url": "smtps://mail", "from": "a@b", "to": ["c@d"], "tls": {"caFile": "ca"},
+    {"kind": "pagerduty", "key": {"env": "A"}}, {"kind": "pagerduty", "key": {"env": "A"}, "url": {"env": "B"}},
+    {"kind": "pagerduty", "key": {"env": "A"}, "url": "https://pager/v2/enqueue"},
+    {"kind": "email", "url": "smtps://mail/a.example", "from": "a@b", "to": ["c@d"], "tls": {"caFile": "ca"},
      "login": {"user": "a", "password": {"env": "MAIL"}}})");
     ASSERT_TRUE(file.ok());
     const auto again = ClusterFile::parse(file.value().toJson(), u"a.json"_s);
@@ -34,6 +37,8 @@ TEST(Channels, AreWrittenAsTheyWereRead)
 TEST(Channels, MistakesAreRefusedWithoutTheirValue)
 {
     for (const char *channel : {R"({"kind": "chat", "url": "https://chat/hooks/hidden"})", R"({"kind": "chat"})", "7",
+                                R"({"kind": "pagerduty"})", R"({"kind": "pagerduty", "key": "hidden"})",
+                                R"({"kind": "chat", "url": {"env": "A"}, "key": {"env": "A"}})",
                                 R"({"kind": "chat", "url": {"env": "A"}, "to": ["a@b"]})",
                                 R"({"kind": "email", "url": "smtp://a:hidden@mail", "from": "a@b", "to": ["a@b"]})",
                                 R"({"kind": "email", "url": "smtp://mail", "from": "a@b", "to": []})",
@@ -54,7 +59,43 @@ TEST(Channels, TextFromServersStaysText)
     for (const auto active : {"@all"_L1, "<"_L1, "]("_L1, "://"_L1, "`"_L1, "*"_L1, " _e"_L1, "\n"_L1})
         EXPECT_FALSE(title.contains(active)) << active.data();
     EXPECT_FALSE(mailOf(alert, {}).contains("\nBcc"));
-    EXPECT_EQ(inertText({{}, {}, u"a > b"_s}).command, QString());
+}
+
+TEST(Channels, AStepIsLeftOutWithItsCommand)
+{
+    EXPECT_EQ(bodyOf(inertText({{}, {u"First step: This lists them."_s}, u"a > b"_s})),
+              u"First step: Open Rollcall, or run rollcall check, to see what to do."_s);
+}
+
+TEST(Channels, TeamsGetsACardAndDiscordItsSlackAddress)
+{
+    const auto post = [](const char *url) {
+        return postOf({{.kind = u"chat"_s}, {}, Secret(url)}, testAlert(u"a"_s, {}));
+    };
+    for (const char *url :
+         {"https://a.logic.azure.com/workflows/1/triggers/manual/paths/invoke?sig=a",
+          "https://a.api.powerplatform.com/powerautomate/automations/direct/workflows/1/triggers/manual/paths/invoke"})
+        EXPECT_EQ(post(url).body.value("attachments"_L1)[0]["content"_L1]["type"_L1].toString(), u"AdaptiveCard"_s);
+    for (const char *url :
+         {"https://discord.com/api/webhooks/1/a?thread_id=2", "https://discord.com/api/webhooks/1/a/slack?thread_id=2"})
+        EXPECT_EQ(post(url).url.toString(), u"https://discord.com/api/webhooks/1/a/slack?thread_id=2"_s);
+    EXPECT_EQ(post("https://chat/hooks/a").body.keys(), QStringList{u"text"_s});
+}
+
+TEST(Channels, AppriseCanCloseInOpsgenieAndNeverPagesForAnEnd)
+{
+    const auto alert = [](const QString &event, const QString &id) {
+        return QJsonObject{{u"event"_s, event}, {u"problem"_s, QJsonObject{{u"id"_s, id}}}};
+    };
+    ChannelAccess access{{.kind = u"apprise"_s}, {}, Secret("opsgenie://key/?region=eu")};
+    const QString url = appriseUrlsOf(access, alert(u"opened"_s, u"1"_s));
+    EXPECT_TRUE(url.startsWith(u"opsgenie://key/?region=eu&alias="));
+    EXPECT_EQ(appriseUrlsOf(access, alert(u"resolved"_s, u"1"_s)), url);
+    EXPECT_NE(appriseUrlsOf(access, alert(u"opened"_s, u"2"_s)), url);
+    EXPECT_EQ(appriseTypeOf(testAlert(u"a"_s, {})), u"warning"_s);
+    access.url = Secret("pagerduty://a@b");
+    EXPECT_TRUE(isMeantFor(access, alert(u"opened"_s, u"1"_s)));
+    EXPECT_FALSE(isMeantFor(access, alert(u"resolved"_s, u"1"_s)));
 }
 
 TEST(Channels, AnOverdueStepIsToldUnlessPaused)

@@ -4,7 +4,9 @@
 #include "alerts/AlertText.h"
 #include "support/FakeHttp.h"
 #include "support/PrintTo.h"
+#include "support/Settle.h"
 #include "support/StateFixtures.h"
+#include "support/WaitFor.h"
 #include <QJsonDocument>
 #include <QTemporaryDir>
 #include <gtest/gtest.h>
@@ -21,21 +23,38 @@ class OutboxTest : public testing::Test
 {
 protected:
     OutboxTest() { start(); }
+    ~OutboxTest() override { stop(); }
 
-    void start() { outboxes.push_back(std::make_unique<Outbox>(means, access, folder.path())); }
-    void restart()
+    void start()
+    {
+        outboxes.push_back(
+            std::make_unique<Outbox>(means, access, folder.filePath(clusterFolder), folder.filePath(trail)));
+    }
+    void stop()
     {
         outboxes.clear();
+        test::settle();
+    }
+    void restart()
+    {
+        stop();
         start();
     }
     void mend() { cluster = test::ClusterFixture(u"production"_s, 3, clock); }
     void run(std::chrono::seconds length)
     {
         for (; length > 0s; --length) {
-            for (const auto &outbox : outboxes)
+            for (const auto &outbox : outboxes) {
                 outbox->turn(cluster.state(), silences, step);
+                waitForDisk();
+            }
             clock.advance(1s);
+            waitForDisk();
         }
+    }
+    void waitForDisk()
+    {
+        ASSERT_TRUE(test::waitFor([this] { return std::ranges::none_of(outboxes, &Outbox::isWaitingForDisk); }));
     }
     QString events() const
     {
@@ -46,6 +65,8 @@ protected:
     }
 
     QTemporaryDir folder;
+    QString clusterFolder = u"production"_s;
+    QString trail = u"first.trail"_s;
     test::FakeClock clock;
     test::FakeHttp::Reply reply = test::FakeHttp::answer(200, "ok");
     QList<QJsonObject> got;
@@ -72,6 +93,7 @@ TEST_F(OutboxTest, AnotherProcessTakesOverWithoutRepeating)
     run(4s);
     EXPECT_EQ(events(), u"opened"_s);
     outboxes.erase(outboxes.begin());
+    test::settle();
     run(60s);
     mend();
     run(40s);
@@ -124,6 +146,7 @@ TEST_F(OutboxTest, OneAddressGetsWhatEachOfItsEntriesAsksFor)
     access.channel.minSeverity = u"critical"_s;
     restart();
     access.channel.minSeverity.clear();
+    trail = u"second.trail"_s;
     start();
     cluster.clockSkew(0);
     run(60s);
@@ -153,8 +176,93 @@ TEST_F(OutboxTest, RetriesInOrderAndSaysThatItFails)
     EXPECT_EQ(outboxes[0]->trouble(), u"HTTP 500: no hook …"_s);
     reply = test::FakeHttp::answer(200, "ok");
     run(33s);
-    EXPECT_EQ(events(), u"opened resolved"_s);
+    ASSERT_EQ(events(), u"opened resolved"_s);
     EXPECT_EQ(outboxes[0]->trouble(), QString());
+    EXPECT_TRUE(textOfAlert(got.first()).title.startsWith(u"ALREADY OVER"));
+    EXPECT_FALSE(bodyOf(textOfAlert(got.first())).contains(u"First step"));
+}
+
+TEST_F(OutboxTest, WhatMayHaveArrivedIsSeldomRepeatedAndLetsOthersPass)
+{
+    reply = test::FakeHttp::failure(NetFailure::Timeout);
+    reply.result.timings.connect = 1ms;
+    reply.after = 19s;
+    cluster.breakDown(1);
+    run(240s);
+    EXPECT_EQ(http.requests.size(), 2U);
+    mend();
+    run(35s);
+    EXPECT_EQ(http.requests.size(), 3U);
+    reply = test::FakeHttp::answer(200, "ok");
+    run(300s);
+    EXPECT_EQ(events(), u"resolved"_s);
+}
+
+TEST_F(OutboxTest, AProcessThatIsSuspendedLosesItsTurn)
+{
+    start();
+    run(5s);
+    std::unique_ptr<Outbox> suspended = std::move(outboxes.front());
+    outboxes.erase(outboxes.begin());
+    cluster.breakDown(1);
+    run(30s);
+    EXPECT_EQ(events(), u"opened"_s);
+    outboxes.push_back(std::move(suspended));
+    run(30s);
+    mend();
+    run(40s);
+    EXPECT_EQ(events(), u"opened resolved"_s);
+}
+
+TEST_F(OutboxTest, OpenAndWaitingAlertsFollowANewUrlAndANewName)
+{
+    reply = test::FakeHttp::answer(404, "gone");
+    cluster.breakDown(1);
+    run(10s);
+    access.url = Secret("http://127.0.0.1/hooks/second");
+    outboxes[0]->moveTo(access, folder.filePath(clusterFolder));
+    run(3s);
+    EXPECT_EQ(http.requests.back()->url.path(), u"/hooks/second"_s);
+    access.url = Secret("http://127.0.0.1/hooks/third");
+    clusterFolder = u"renamed"_s;
+    reply = test::FakeHttp::answer(200, "ok");
+    mend();
+    restart();
+    run(40s);
+    EXPECT_EQ(events(), u"opened resolved"_s);
+    EXPECT_EQ(QDir(folder.filePath(u"production"_s)).entryList(QDir::Files), QStringList());
+}
+
+TEST_F(OutboxTest, PagerDutyIsResolvedOnlyWithProof)
+{
+    access.channel.kind = u"pagerduty"_s;
+    access.key = Secret("made-up");
+    restart();
+    cluster.clockSkew(0);
+    run(10s);
+    mend();
+    cluster.target(0).facts.clock->isCurrent = false;
+    run(60s);
+    ASSERT_EQ(got.size(), 1);
+    mend();
+    run(40s);
+    ASSERT_EQ(got.size(), 2);
+    EXPECT_EQ(got.at(0)["event_action"_L1].toString(), u"trigger"_s);
+    EXPECT_EQ(got.at(1), (QJsonObject{{u"routing_key"_s, u"made-up"_s},
+                                      {u"event_action"_s, u"resolve"_s},
+                                      {u"dedup_key"_s, got.at(0)["dedup_key"_L1]}}));
+}
+
+TEST_F(OutboxTest, ARefusedLoginWaitsForLongOrForANewPassword)
+{
+    AlertQueue queue(clock, {});
+    queue.add(testAlert(u"a"_s, clock.utc()));
+    queue.settle(queue.next(), {false, u"535"_s, {}, AlertReceipt::Failure::LoginRefused});
+    clock.advance(29min);
+    EXPECT_TRUE(queue.next().isEmpty());
+    EXPECT_EQ(queue.trouble(), u"535"_s);
+    queue.retryNow();
+    EXPECT_FALSE(queue.next().isEmpty());
 }
 
 TEST_F(OutboxTest, RetryAfterHoldsAcrossARestart)
@@ -175,6 +283,7 @@ TEST_F(OutboxTest, RetryAfterHoldsAcrossARestart)
 TEST_F(OutboxTest, AFullQueueSaysWhatItDropped)
 {
     reply = test::FakeHttp::answer(429, {}, "Retry-After: 110\r\n");
+    run(1s);
     for (int i = 0; i < 103; ++i) {
         step = QJsonObject{{u"id"_s, i}};
         run(1s);

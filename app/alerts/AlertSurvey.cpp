@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/AlertSurvey.h"
+#include "alerts/WaitingStep.h"
+#include <QFileInfo>
+
+namespace rollcall {
+
+bool hasSameChannels(const ClusterFile &one, const ClusterFile &other)
+{
+    return one.notify == other.notify && one.heartbeat == other.heartbeat && one.httpProxy == other.httpProxy;
+}
+
+void AlertSurvey::refreshFolder(const ClusterFile &file, const QString &folder, const std::optional<QJsonObject> &own,
+                                const QDateTime &now)
+{
+    constexpr qint64 StepSeconds = 15;
+    if (!m_stepReadAt.isValid() || std::abs(m_stepReadAt.secsTo(now)) >= StepSeconds) {
+        m_stepReadAt = now;
+        step = waitingStepOf(file, now);
+    }
+    if (!own) {
+        const Result<QJsonObject> stored = readAlertFile(silencesIn(folder));
+        silences = stored ? stored.value() : QJsonObject();
+    } else if ((m_folder != folder || silences != *own) && writeAlertFile(silencesIn(folder), *own)) {
+        m_folder = folder;
+        silences = *own;
+    }
+}
+
+void AlertSurvey::refreshFile(const QString &path)
+{
+    const QFileInfo info(path);
+    if (!info.isFile())
+        return;
+    const QDateTime before = std::exchange(m_fileVersion, info.lastModified());
+    if (!before.isValid() || before == m_fileVersion)
+        return;
+    const Result<ClusterFile> file = ClusterFile::load(path);
+    isFileBroken = !file;
+    edited = file ? std::make_shared<const ClusterFile>(file.value()) : nullptr;
+}
+
+} // namespace rollcall

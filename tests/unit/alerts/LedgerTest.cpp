@@ -1,0 +1,274 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// From answers through the real rules to the messages, at the default intervals.
+#include "alerts/AlertLedger.h"
+#include "alerts/AlertText.h"
+#include "support/FakeClock.h"
+#include "unit/health/Bench.h"
+#include <random>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace rollcall::test {
+namespace {
+
+class AlertedSite
+{
+public:
+    explicit AlertedSite(int nodes) : file(Bench(nodes).file) { restart(); }
+
+    ClusterFile file;
+    std::set<int> down;
+    int odd = 0; ///< the node whose configuration differs
+    bool isTokenRevoked = false;
+    QList<QJsonObject> got;
+
+    void restart()
+    {
+        m_ledger = AlertLedger(Severity::Warning, m_ledger.stored());
+        m_bench = std::make_unique<Bench>(0);
+        m_bench->file = file;
+    }
+    void sleep(Milliseconds length) { m_clock.sleep(length); }
+    /// In rounds of 15 seconds.
+    void run(std::chrono::seconds length)
+    {
+        for (; length > 0s; length -= 15s) {
+            m_bench->elapsed = std::chrono::duration_cast<Milliseconds>(m_clock.now() - FakeClock().now());
+            m_bench->clockSet = m_clock.suspended();
+            for (int node = 1; node <= std::ssize(file.nodes); ++node)
+                ask(node);
+            m_bench->told();
+            for (int turn = 0; turn < 2; ++turn, m_clock.advance(7500ms)) {
+                for (const QJsonValue alert : m_ledger.take(m_bench->lastTold, {}, {}, m_clock))
+                    got << alert.toObject();
+            }
+        }
+    }
+    std::string events() const
+    {
+        QStringList names;
+        for (const QJsonObject &alert : got)
+            names << (alert["unverified"_L1].toBool() ? u"unverified"_s : alert["event"_L1].toString());
+        return names.join(u' ').toStdString();
+    }
+    std::string transcript() const
+    {
+        QString text;
+        for (const QJsonObject &alert : got)
+            text += alert["at"_L1].toString() + u' ' + alert["problem"_L1]["id"_L1].toString() + u' ' +
+                    textOfAlert(alert).title + u' ' + alert["detail"_L1].toString() + u'\n';
+        return text.toStdString();
+    }
+
+private:
+    void ask(int node)
+    {
+        if (down.contains(node)) {
+            m_bench->fail(node, NetFailure::Refused);
+            return m_bench->fail(node, NetFailure::Refused, u"cluster.status"_s);
+        }
+        m_bench->ping(node);
+        if (isTokenRevoked)
+            return m_bench->observe(node, u"cluster.status"_s, m_bench->outcome(Outcome::Kind::Rejected, 401));
+        std::vector<Member> members;
+        for (int other = 1; other <= std::ssize(file.nodes); ++other) {
+            if (!down.contains(other))
+                members.push_back(m_bench->member(other, other == odd ? u"h1"_s : u"h0"_s));
+        }
+        m_bench->list(node, members);
+    }
+
+    FakeClock m_clock;
+    std::unique_ptr<Bench> m_bench;
+    AlertLedger m_ledger{Severity::Warning, {}};
+};
+
+TEST(Ledger, NodesThatFailInTurnAreOneOutageUntilTheLastIsBack)
+{
+    for (const auto &returning : {std::array{1, 2, 3}, std::array{2, 3, 4}}) {
+        AlertedSite site(6);
+        site.run(30s);
+        for (int node = 1; node <= 6; ++node) {
+            site.down.insert(node);
+            site.run(15s);
+        }
+        site.run(2min);
+        for (const int node : returning) {
+            site.down.erase(node);
+            site.run(30s);
+        }
+        site.run(3min);
+        EXPECT_THAT(site.events(), testing::MatchesRegex("opened( changed){1,4}")) << site.transcript();
+        site.got.clear();
+        site.down.clear();
+        site.run(1min);
+        EXPECT_EQ(site.events(), "resolved") << site.transcript();
+    }
+}
+
+TEST(Ledger, ARevokedTokenResolvesNoDifference)
+{
+    AlertedSite site(3);
+    site.odd = 2;
+    site.run(2min);
+    site.isTokenRevoked = true;
+    site.run(3min);
+    ASSERT_EQ(site.events(), "opened opened unverified") << site.transcript();
+    site.odd = 0;
+    site.isTokenRevoked = false;
+    site.run(3min);
+    EXPECT_EQ(site.events(), "opened opened unverified resolved resolved") << site.transcript();
+}
+
+TEST(Ledger, ARenamedNodeKeepsItsAlertAndARemovedOneEndsItWithoutAnAllClear)
+{
+    AlertedSite site(3);
+    site.down = {3};
+    site.run(1min);
+    site.file.nodes.back().name = u"third"_s;
+    site.restart();
+    site.run(3min);
+    EXPECT_EQ(site.events(), "opened changed") << site.transcript();
+    site.file.nodes.pop_back();
+    site.restart();
+    site.run(1min);
+    ASSERT_EQ(site.events(), "opened changed unverified") << site.transcript();
+    EXPECT_TRUE(site.got.last().value("removed"_L1).toBool());
+}
+
+TEST(Ledger, ANodeThatKeepsFailingComesAndGoes)
+{
+    AlertedSite site(3);
+    for (int i = 0; i < 9; ++i) {
+        site.run(75s);
+        site.down = {2};
+        site.run(45s);
+        site.down.clear();
+    }
+    EXPECT_EQ(site.events(), "opened resolved opened resolved opened") << site.transcript();
+    EXPECT_THAT(site.transcript(), testing::HasSubstr("comes and goes"));
+    site.got.clear();
+    site.run(15min);
+    EXPECT_EQ(site.events(), "resolved") << site.transcript();
+}
+
+TEST(Ledger, AnEndDuringSleepHasNoExactTime)
+{
+    for (const bool sleeps : {false, true}) {
+        AlertedSite site(3);
+        site.down = {2};
+        site.run(45s);
+        site.sleep(sleeps ? 3min : 0min);
+        site.run(15s); // the state from before
+        site.down.clear();
+        site.run(1min);
+        ASSERT_EQ(site.events(), "opened resolved");
+        EXPECT_EQ(site.got.last().value("detail"_L1).toString().contains("at most"_L1), sleeps);
+    }
+}
+
+/// Follows the messages as their reader would, and holds them against the truth.
+class AlertReader
+{
+public:
+    void read(const AlertedSite &site)
+    {
+        for (; m_read < site.got.size(); ++m_read)
+            take(site.got.at(m_read), site);
+    }
+    bool knowsOf(const QString &fault) const
+    {
+        return std::ranges::any_of(
+            m_named, [&](const auto &each) { return m_open.contains(each.first) && each.second.contains(fault); });
+    }
+    bool isAllResolved() const { return m_named.empty(); }
+
+    static QStringList faultsOf(const AlertedSite &site)
+    {
+        QStringList faults;
+        for (const int node : site.down)
+            faults << u"node.unreachable app%1"_s.arg(node);
+        if (site.odd)
+            faults << u"config.mismatch app%1"_s.arg(site.odd);
+        for (const Node &node : site.isTokenRevoked ? site.file.nodes : std::vector<Node>())
+            faults << u"auth.rejected %1"_s.arg(node.name);
+        return faults;
+    }
+
+private:
+    void take(const QJsonObject &alert, const AlertedSite &site)
+    {
+        const QJsonValue problem = alert["problem"_L1];
+        const QString id = problem["id"_L1].toString();
+        if (alert["event"_L1] != "resolved"_L1) {
+            EXPECT_EQ(m_open.insert(id).second, alert["event"_L1] == "opened"_L1);
+            for (const QJsonValue node : problem["nodes"_L1].toArray())
+                m_named[id] << problem["code"_L1].toString() + u' ' + node.toString();
+            return;
+        }
+        m_open.erase(id);
+        if (alert["unverified"_L1].toBool())
+            return;
+        for (const QString &fault : faultsOf(site))
+            EXPECT_FALSE(m_named[id].contains(fault)) << "resolved during " << fault.toStdString();
+        m_named.erase(id);
+    }
+
+    qsizetype m_read = 0;
+    std::set<QString> m_open;
+    std::map<QString, QStringList> m_named;
+};
+
+/// ROLLCALL_SEEDS asks for more histories.
+TEST(Ledger, RandomHistoriesGetTrueAndFewMessages)
+{
+    constexpr int Changes = 24;
+    for (int seed = 0; seed < std::max(6, qEnvironmentVariableIntValue("ROLLCALL_SEEDS")); ++seed) {
+        std::mt19937 random(seed);
+        AlertedSite site(5);
+        AlertReader reader;
+        for (int change = 0; change < Changes; ++change) {
+            const int node = 1 + int(random() % 5);
+            const auto kind = random() % 10;
+            if (kind < 2)
+                site.down.insert(node);
+            else if (kind < 4)
+                site.down.insert(1 + node % 2);
+            else if (kind < 7 && !site.down.empty())
+                site.down.erase(std::next(site.down.begin(), node % std::ssize(site.down)));
+            else if (kind < 8)
+                site.odd = site.odd ? 0 : node;
+            else if (kind < 9)
+                site.isTokenRevoked = !site.isTokenRevoked;
+            else
+                site.restart();
+            const int rounds = std::array{1, 1, 2, 4, 12}.at(random() % 5);
+            for (int round = 0; round < rounds; ++round) {
+                site.run(15s);
+                reader.read(site);
+            }
+            for (const QString &fault : rounds == 12 ? AlertReader::faultsOf(site) : QStringList()) {
+                const bool isUp = !site.down.contains(fault.back().digitValue());
+                const bool isVisible = fault.startsWith("node"_L1) || (isUp && fault.startsWith("auth"_L1)) ||
+                                       (isUp && !site.isTokenRevoked && site.down.size() < 3);
+                EXPECT_TRUE(!isVisible || reader.knowsOf(fault)) << "no open alert for " << fault.toStdString();
+            }
+            ASSERT_FALSE(HasFailure()) << "seed " << seed << '\n' << site.transcript();
+        }
+        site.down.clear();
+        site.odd = 0;
+        site.isTokenRevoked = false;
+        for (int minute = 0; minute < 45 && !reader.isAllResolved(); ++minute) {
+            site.run(1min);
+            reader.read(site);
+        }
+        EXPECT_TRUE(reader.isAllResolved());
+        EXPECT_LE(site.got.size(), Changes * 3 / 2);
+        ASSERT_FALSE(HasFailure()) << "seed " << seed << '\n' << site.transcript();
+    }
+}
+
+} // namespace
+} // namespace rollcall::test
