@@ -9,6 +9,8 @@
 #include "history/recording/FlightRecorder.h"
 #include "watch/GoroutineBaseline.h"
 
+#include <cerrno>
+
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
@@ -46,9 +48,10 @@ Result<void> WatchCommand::start()
 {
     Watch::Options options;
     options.readsLogs = true;
+    const Result<void> prepared =
+        m_wish.recording.isEmpty() ? Result<void>() : FlightRecorder::prepare(m_wish.recording);
     if (!m_wish.recording.isEmpty()) {
-        const Result<void> prepared = FlightRecorder::prepare(m_wish.recording);
-        if (!prepared)
+        if (!prepared && prepared.error().code != "recording.no_space"_L1)
             return prepared.error();
         m_recorder = std::make_unique<FlightRecorder>(m_wish.recording,
                                                       FlightRecorder::Options{.retries = m_invocation.retries});
@@ -64,6 +67,10 @@ Result<void> WatchCommand::start()
     if (!engine.ok())
         return engine.error();
     m_engine = std::move(engine).value();
+    if (!prepared && m_engine->watch().file().notify.empty())
+        return prepared.error();
+    if (!prepared)
+        complain(m_terminal.errors, u"cannot record for now, but alerts are sent: "_s + prepared.error().message);
     if (Result<void> serving = m_wish.metrics ? serveMetrics() : Result<void>(); !serving)
         return serving;
     sendAlerts();
@@ -92,7 +99,7 @@ Result<void> WatchCommand::serveMetrics()
 
 void WatchCommand::sendAlerts()
 {
-    m_alerts = std::make_unique<ClusterAlerts>(m_engine->alertMeans());
+    m_alerts = std::make_unique<ClusterAlerts>(m_engine->alertMeans(), m_invocation.file);
     connect(&m_engine->watch(), &Watch::stateChanged, m_alerts.get(),
             [this] { m_alerts->take(m_engine->watch().state()); });
     connect(m_alerts.get(), &ClusterAlerts::troublesChanged, this, [this] {
@@ -122,10 +129,20 @@ void WatchCommand::look()
     const ClusterStatePtr state = m_engine->watch().state();
     if (const std::optional<QString> line = m_lines.lineFor(*state, m_terminal.out)) {
         if (!m_terminal.out.write(*line))
-            finish();
+            loseOutput();
     } else if (!state->isFirstSweep && m_terminal.out.hasLostReader()) {
-        finish();
+        loseOutput();
     }
+}
+
+/// A reader that leaves has seen enough. A full disk must not end the alerts.
+void WatchCommand::loseOutput()
+{
+    const int failure = m_terminal.out.failure();
+    if (failure == 0 || failure == EPIPE || m_engine->watch().file().notify.empty())
+        finish();
+    else if (!std::exchange(m_isOutputLost, true))
+        complain(m_terminal.errors, u"nothing more is printed, but alerts are sent: "_s + qt_error_string(failure));
 }
 
 void WatchCommand::interrupt()

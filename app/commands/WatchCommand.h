@@ -41,6 +41,7 @@ private:
     Result<void> serveMetrics();
     void sendAlerts();
     void look();
+    void loseOutput();
     void finish();
 
     Invocation m_invocation;
@@ -56,6 +57,7 @@ private:
     std::unique_ptr<ClusterAlerts> m_alerts;
     QStringList m_alertTroubles; ///< already printed
     ChangeLines m_lines;
+    bool m_isOutputLost = false;
     bool m_isFinished = false;
 };
 

@@ -5,6 +5,8 @@
 #include <QDir>
 #include <QFileInfo>
 #include <QMutex>
+#include <QTemporaryFile>
+#include <QtEndian>
 #include <algorithm>
 
 namespace rollcall {
@@ -109,6 +111,23 @@ FlightRecorder::~FlightRecorder()
     m_thread.post([worker = m_worker] { worker->close(); });
 }
 
+/// Whether only a full disk or a quota is in the way. SQLite cannot even read then, so the header tells the file's
+/// kind.
+static bool lacksSpace(const QFileInfo &recording)
+{
+    constexpr qint64 ApplicationIdAt = 68;
+    constexpr qsizetype Needed = qsizetype{128} * 1024;
+    if (QFile file(recording.filePath()); recording.size() > 0) {
+        const QByteArray head = file.open(QFile::ReadOnly) ? file.read(ApplicationIdAt + 4) : QByteArray();
+        if (!head.startsWith("SQLite") || head.size() != ApplicationIdAt + 4 ||
+            qFromBigEndian<qint32>(head.constData() + ApplicationIdAt) != recordingSchema().applicationId)
+            return false;
+    }
+    QTemporaryFile trial(recording.absoluteFilePath());
+    return QFileInfo(recording.absolutePath()).isWritable() &&
+           !(trial.open() && trial.write(QByteArray(Needed, 'x')) == Needed && trial.flush());
+}
+
 Result<void> FlightRecorder::prepare(const QString &path)
 {
     const QFileInfo file(path);
@@ -119,6 +138,8 @@ Result<void> FlightRecorder::prepare(const QString &path)
         return refused(u"it is not a file"_s);
     if (!file.absoluteDir().exists())
         return refused(u"there is no such folder"_s);
+    if (lacksSpace(file))
+        return Error{u"recording.no_space"_s, u"%1: there is no space left"_s.arg(path)};
     if (file.exists() && file.size() > 0) {
         const auto known = Database::open(path, recordingSchema(), Database::Mode::ReadOnly);
         if (!known)

@@ -29,7 +29,8 @@ public:
     ~FlightRecorder() override;
 
     /// Whether a recording can be written there: the path is free, or it is an existing recording. Changes nothing
-    /// else. For commands; it opens the file, so do not call it on a thread that must not block.
+    /// else. For commands; it opens the file, so do not call it on a thread that must not block. After the error
+    /// `recording.no_space`, a recorder may be started, and writes once there is space.
     static Result<void> prepare(const QString &path);
 
     void answered(const Answer &answer, const Observation &observation, const QString &target) override;

@@ -25,7 +25,7 @@ from support.patience import patient_cluster
 
 PROGRAM = os.path.abspath(sys.argv.pop(1))
 KEY = 'k3yOfTheHook9431'
-KINDS = ('chat', 'webhook', 'email', 'apprise')
+KINDS = ('chat', 'webhook', 'email', 'apprise', 'pagerduty')
 
 
 class Hook(BaseHTTPRequestHandler):
@@ -56,6 +56,7 @@ class User:
         self.home = Path(test.enterContext(tempfile.TemporaryDirectory()))
         self.got = defaultdict(list)
         self.logins = []
+        self.refusal = None
         self.http = test.enterContext(HookServer(('127.0.0.1', 0), Hook, bind_and_activate=False))
         self.http.server_bind()
         self.http.got = self.got
@@ -71,6 +72,8 @@ class User:
         self.cluster = cluster | {
             'notify': [self.mail if kind == 'email' else {'kind': kind, 'url': self.url(kind)} for kind in KINDS],
             'heartbeat': {'url': self.url('heartbeat'), 'interval': '1s'}}
+        self.cluster['notify'][-1] |= {'key': self.secret('key', KEY),
+                                       'url': f'http://127.0.0.1:{self.http.server_address[1]}/pagerduty'}
 
     def secret(self, name, value):
         (self.home / f'{name}.secret').touch(0o600)
@@ -97,17 +100,17 @@ class User:
 
     def log_in(self, server, session, envelope, mechanism, data):
         self.logins.append(data)
-        return AuthResult(success=data.password == KEY.encode(), handled=False)
+        return AuthResult(success=data.password == KEY.encode(), handled=False, message=self.refusal)
 
     async def handle_DATA(self, server, session, envelope):
         self.got['email'].append(email.message_from_bytes(envelope.content, policy=email.policy.strict))
         return '250 queued'
 
-    def start(self, command, *options, out=subprocess.DEVNULL):
+    def start(self, command, *options, out=subprocess.DEVNULL, within=()):
         (self.home / 'new').write_text(json.dumps(self.cluster))
         file = (self.home / 'new').replace(self.home / 'cluster.json')
         with open(self.home / 'errors', 'a') as errors:
-            return self.test.spawn([command, file, *options], self.home, stdout=out, stderr=errors)
+            return self.test.spawn([command, file, *options], self.home, within, stdout=out, stderr=errors)
 
     def queues(self):
         return [path.read_text() for path in self.home.glob('.local/share/rollcall/alerts/*/*.json')]
@@ -124,6 +127,9 @@ class User:
 
     def events(self, kind):
         """Openings and closings; updates may come between them."""
+        if kind == 'pagerduty':
+            return ['resolved' if each['event_action'] == 'resolve' else 'opened' for each in self.got[kind]
+                    if '(update)' not in str(each)]
         key = {'chat': 'text', 'webhook': 'event', 'email': 'Subject', 'apprise': 'title'}[kind]
         titles = [each[key].lower() for each in self.got[kind]]
         return ['resolved' if title.startswith('resolved') else 'opened' for title in titles
@@ -136,10 +142,10 @@ class User:
 class Alerts(unittest.TestCase):
     UNASKED = {'schema': 1, 'name': 'Zürich 本番', 'nodes': [{'name': 'app1', 'url': 'http://127.0.0.2:8065'}]}
 
-    def spawn(self, arguments, home, **streams):
+    def spawn(self, arguments, home, within=(), **streams):
         environment = {key: value for key, value in os.environ.items() if not key.startswith('XDG_')}
-        process = self.enterContext(subprocess.Popen([PROGRAM, *arguments], env=environment | {'HOME': str(home)},
-                                                     stdin=subprocess.PIPE, text=True, **streams))
+        process = self.enterContext(subprocess.Popen([*within, PROGRAM, *arguments], stdin=subprocess.PIPE, text=True,
+                                                     env=environment | {'HOME': str(home)}, **streams))
         self.addCleanup(process.terminate)
         return process
 
@@ -157,7 +163,8 @@ class Alerts(unittest.TestCase):
         self.assertFalse(user.got)
         self.assertEqual(user.start('trust', '--json').wait(), 0)
         self.assertEqual(user.send_test(0)['email'], '250 queued')
-        self.assertEqual([len(user.got[kind]) for kind in KINDS], [1] * 4)
+        self.assertEqual([len(user.got[kind]) for kind in KINDS], [1, 1, 1, 1, 2])
+        self.assertEqual(user.events('pagerduty'), ['opened', 'resolved'])
         self.assertEqual(user.got['email'][0]['Subject'], 'TEST Zürich 本番: a test message from Rollcall')
         user.mail['to'].append('other@example.com')
         self.assertIn('rollcall trust', user.send_test(2)['email'])
@@ -165,7 +172,7 @@ class Alerts(unittest.TestCase):
     def test_no_redirect_and_no_login_without_tls(self):
         user = User(self, self.UNASKED).listen(has_tls=False)
         del user.mail['tls']
-        user.cluster['notify'].pop()
+        user.cluster['notify'].pop(KINDS.index('apprise'))
         user.http.status = 302
         answers = user.send_test(2, '--trust')
         self.assertIn('redirect', answers['chat'])
@@ -180,10 +187,31 @@ class Alerts(unittest.TestCase):
         self.assertIn('HTTP 404: this is', answers['chat'])
         self.assertIn('refused the login', answers['email'])
         self.assertIn('exited with 1', answers['apprise'])
+        user.refusal = '535 5.7.139 Authentication unsuccessful'
+        self.assertIn('relay', user.send_test(2, '--trust')['email'])
         del user.mail['tls']
         user.logins.clear()
-        self.assertIn('certificate', user.send_test(2, '--trust')['email'])
+        self.assertRegex(user.send_test(2, '--trust')['email'], 'certificate.*caFile.*sha256//')
         self.assertFalse(user.logins)
+
+    def test_alerts_outlast_a_full_disk_and_replaced_secrets(self):
+        user = User(self, self.UNASKED | {'interval': '1s', 'retryAfter': '1s'}).listen()
+        user.secret('password', 'not-the-password')
+        user.secret('chat', 'http://127.0.0.1:1/gone')
+        disk = user.home / '.local'
+        disk.mkdir()
+        full = ['bwrap', '--die-with-parent', '--dev-bind', '/', '/', '--size', '4096', '--tmpfs', disk,
+                'sh', '-c', 'echo >"$0/filler"; exec "$@" >"$0/log"', disk]
+        user.start('watch', '--trust', '--record', disk / 'recording', within=full)
+        self.until(lambda: user.got['webhook'] and 'refused the login' in user.errors())
+        self.assertRegex(user.errors(), '(?s)cannot record.*nothing more is printed')
+        user.url('chat')
+        self.until(lambda: user.got['chat'])
+        self.assertEqual(len(user.logins), 1)
+        user.secret('password', KEY)
+        self.until(lambda: user.has('opened'))
+        (user.home / 'cluster.json').write_text(json.dumps(self.UNASKED))
+        self.until(lambda: 'Restart Rollcall' in user.errors())
 
     def test_one_fault_opens_and_closes_once(self):
         demo = self.spawn(['demo'], self.enterContext(tempfile.TemporaryDirectory()), stdout=subprocess.PIPE,
@@ -212,6 +240,8 @@ class Alerts(unittest.TestCase):
             for kind in KINDS:
                 self.assertEqual(user.events(kind), ['opened', 'resolved'], kind)
             self.assertEqual(len({each['problem']['id'] for each in user.got['webhook']}), 1)
+            self.assertEqual({each['dedup_key'] for each in user.got['pagerduty']},
+                             {user.got['webhook'][0]['problem']['id']})
             self.assertRegex(user.got['email'][0].get_content(), '(?s)node2.*Impact: .*First step')
             self.assertEqual(len(user.queues()), len(KINDS))
             self.assertNotIn(KEY, user.errors() + ''.join(user.queues()))
