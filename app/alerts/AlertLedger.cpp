@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/AlertLedger.h"
+#include "alerts/AlertPrivacy.h"
 #include "alerts/AlertText.h"
 #include "diagnosis/Causes.h"
 #include "diagnosis/Report.h"
@@ -68,7 +69,8 @@ QJsonObject AlertLedger::stored() const
     QJsonArray ended;
     for (const AlertCase &known : m_cases)
         (known.status == AlertCase::Status::Open ? open : ended).append(known.stored());
-    return {{u"told"_s, open}, {u"ended"_s, ended}, {u"step"_s, m_step}};
+    const QJsonObject json{{u"told"_s, open}, {u"ended"_s, ended}, {u"step"_s, m_step}};
+    return m_state ? withoutPeople(json, *m_state) : json;
 }
 
 bool AlertLedger::takeChange()
@@ -107,6 +109,8 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, const AlertSilences &
     }
     if (m_least <= Severity::Warning)
         takeStep(step);
+    for (QJsonValueRef alert : m_due)
+        alert = withoutPeople(alert.toObject(), *state);
     return std::exchange(m_due, {});
 }
 

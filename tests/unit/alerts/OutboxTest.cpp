@@ -233,6 +233,17 @@ TEST_F(OutboxTest, OpenAndWaitingAlertsFollowANewUrlAndANewName)
     EXPECT_EQ(QDir(folder.filePath(u"production"_s)).entryList(QDir::Files), QStringList());
 }
 
+TEST_F(OutboxTest, NeitherMessageNorQueueNamesAPerson)
+{
+    cluster.add(Code::NodeUnhealthy, {0}, {{u"message"_s, u"no mail to joe@example.com"_s}});
+    run(10s);
+    ASSERT_EQ(events(), u"opened"_s);
+    QFile queue(QDir(folder.filePath(clusterFolder)).entryInfoList({u"*.json"_s}).at(0).filePath());
+    ASSERT_TRUE(queue.open(QFile::ReadOnly));
+    for (const QByteArray &text : {http.requests.at(0)->body, queue.readAll()})
+        EXPECT_TRUE(text.contains("no mail to") && !text.contains("joe")) << text.constData();
+}
+
 TEST_F(OutboxTest, PagerDutyIsResolvedOnlyWithProof)
 {
     access.channel.kind = u"pagerduty"_s;
