@@ -3,7 +3,7 @@
 // What the window promises, measured under the offscreen platform: scrolling, a thousand changes at once, the first
 // frame. A program of its own, because the others link no Gui. `--first-frame bare|board` is one start, for itself.
 #include "WindowFigures.h"
-#include "platform/BackgroundTask.h"
+#include "platform/Exit.h"
 #include "support/FixtureClusters.h"
 #include "support/ScriptedPrompts.h"
 #include "support/WholeWindow.h"
@@ -390,5 +390,5 @@ int main(int argc, char **argv)
         areReached &= manyClusters(application);
     if (isWanted(u"clicks"_s))
         areReached &= clicks();
-    return exitIfWorkRuns(areReached ? 0 : 1);
+    return finishExit(areReached ? 0 : 1);
 }
