@@ -1407,6 +1407,14 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Name in the certificate</source>
         <translation>Name im Zertifikat</translation>
     </message>
+    <message>
+        <source>this kind of channel needs &quot;%1&quot;</source>
+        <translation>diese Art von Kanal braucht &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>an http:// or https:// URL without credentials</source>
+        <translation>eine URL mit http:// oder https:// ohne Zugangsdaten</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -3214,6 +3222,26 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Only one node</source>
         <translation>Nur ein Knoten</translation>
     </message>
+    <message>
+        <source>Configuration repair</source>
+        <translation>Konfigurationsreparatur</translation>
+    </message>
+    <message>
+        <source>Variables</source>
+        <translation>Variablen</translation>
+    </message>
+    <message>
+        <source>Prepare</source>
+        <translation>Vorbereiten</translation>
+    </message>
+    <message>
+        <source>Configure</source>
+        <translation>Konfigurieren</translation>
+    </message>
+    <message>
+        <source>All but one together, with downtime</source>
+        <translation>Alle bis auf einen zusammen, mit Ausfallzeit</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -3681,6 +3709,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
             <numerusform>Tritt wiederholt auf: bisher %n-mal</numerusform>
             <numerusform>Tritt wiederholt auf: bisher %n-mal</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1: no longer checked, so this may not be over</source>
+        <translation>%1: wird nicht mehr geprüft und besteht vielleicht weiter</translation>
     </message>
 </context>
 <context>
@@ -8610,10 +8642,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
         <translation>Ist es gelöscht?</translation>
     </message>
     <message>
-        <source>Is the checksum the same on every server?</source>
-        <translation>Ist die Prüfsumme auf allen Servern gleich?</translation>
-    </message>
-    <message>
         <source>Is the file saved?</source>
         <translation>Ist die Datei gespeichert?</translation>
     </message>
@@ -8806,10 +8834,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
         <translation>Die Logs werden mit der Zeit überschrieben.</translation>
     </message>
     <message>
-        <source>The same checksum on every server.</source>
-        <translation>Dieselbe Prüfsumme auf jedem Server.</translation>
-    </message>
-    <message>
         <source>The server does not list its migrations. Does its log say that they were applied without an error?</source>
         <translation>Der Server nennt seine Migrationen nicht. Steht in seinem Log, dass sie ohne Fehler ausgeführt wurden?</translation>
     </message>
@@ -8832,10 +8856,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
     <message>
         <source>There are no metrics that count requests. Does the log of {nodes} show no more requests of users?</source>
         <translation>Es gibt keine Metriken, die Anfragen zählen. Zeigt das Log von {nodes} keine Anfragen von Benutzern mehr?</translation>
-    </message>
-    <message>
-        <source>These settings are read only at startup: {keys}. Users are cut off for about five seconds.</source>
-        <translation>Diese Einstellungen werden nur beim Start gelesen: {keys}. Benutzer sind etwa fünf Sekunden lang getrennt.</translation>
     </message>
     <message>
         <source>This is done only when Rollcall has seen it: every server healthy, with one configuration, seen by the others, and reached by users.</source>
@@ -8919,10 +8939,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
     <message>
         <source>Put the old file back on {nodes} and load it.</source>
         <translation>Spielen Sie auf {nodes} die alte Datei zurück und laden Sie sie.</translation>
-    </message>
-    <message>
-        <source>Put the old file back on {nodes} and restart Mattermost there. Users are cut off for about five seconds.</source>
-        <translation>Spielen Sie auf {nodes} die alte Datei zurück und starten Sie Mattermost dort neu. Benutzer sind etwa fünf Sekunden lang getrennt.</translation>
     </message>
     <message>
         <source>Remove Mattermost from {nodes}. Unmount shared files first.</source>
@@ -9463,10 +9479,6 @@ nfs oder ein anderes Netzwerk-Dateisystem, auf allen Knoten dasselbe: alles in O
     <message>
         <source>{host} rebooted before the command had a result. It may be partly done.</source>
         <translation>{host} wurde neu gestartet, bevor der Befehl ein Ergebnis hatte. Ein Teil kann schon ausgeführt sein.</translation>
-    </message>
-    <message>
-        <source>Could not log in to {host}. The command did not run.</source>
-        <translation>Die Anmeldung an {host} ist fehlgeschlagen. Der Befehl wurde nicht ausgeführt.</translation>
     </message>
     <message>
         <source>{host} has no record of the command. It probably never started.</source>
@@ -13054,6 +13066,114 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
         <source>{step} Replace HOST and ADMIN with the database&apos;s address and admin user.</source>
         <translation>{step} Ersetzen Sie HOST und ADMIN durch Adresse und Admin-Benutzer der Datenbank.</translation>
     </message>
+    <message>
+        <source>the check of {nodes} did not finish in time</source>
+        <translation>die Prüfung von {nodes} wurde nicht rechtzeitig abgeschlossen</translation>
+    </message>
+    <message>
+        <source>The readable settings differ only in each node&apos;s own addresses and folders. Secrets cannot be compared.</source>
+        <translation>Die lesbaren Einstellungen unterscheiden sich nur in den eigenen Adressen und Ordnern der Knoten. Geheimnisse lassen sich nicht vergleichen.</translation>
+    </message>
+    <message>
+        <source>The service on {node} is masked, so it could not be started again. Unmask it first: sudo systemctl unmask {service}</source>
+        <translation>Der Dienst auf {node} ist maskiert und ließe sich nicht wieder starten. Heben Sie zuerst die Maskierung auf: sudo systemctl unmask {service}</translation>
+    </message>
+    <message>
+        <source>systemd cannot load the unit {service} on {node} ({state}), so it could not be started again. Repair the unit first.</source>
+        <translation>systemd kann die Unit {service} auf {node} nicht laden ({state}); sie ließe sich nicht wieder starten. Reparieren Sie zuerst die Unit.</translation>
+    </message>
+    <message>
+        <source>There will be downtime, because the nodes must not differ in {setting}. All users are cut off until the first node is back.</source>
+        <translation>Es gibt eine Ausfallzeit, weil sich die Knoten in {setting} nicht unterscheiden dürfen. Alle Benutzer sind getrennt, bis der erste Knoten wieder läuft.</translation>
+    </message>
+    <message>
+        <source>There will be downtime: for a part of this procedure, all users are cut off.</source>
+        <translation>Es gibt eine Ausfallzeit: Alle Benutzer sind zeitweise getrennt.</translation>
+    </message>
+    <message>
+        <source>Clients see {settings}, so users&apos; apps may reload until all nodes have the change.</source>
+        <translation>Clients sehen {settings}. Die Apps der Benutzer laden daher eventuell neu, bis alle Knoten die Änderung haben.</translation>
+    </message>
+    <message>
+        <source>{node} gets the configuration of {source}, and keeps its own name and addresses. Which settings differ cannot be seen from outside.</source>
+        <translation>{node} erhält die Konfiguration von {source} und behält den eigenen Namen und die eigenen Adressen. Welche Einstellungen abweichen, ist von außen nicht zu sehen.</translation>
+    </message>
+    <message>
+        <source>{node} gets the configuration of {source}, and keeps its own name and addresses. They differ in {settings}.</source>
+        <translation>{node} erhält die Konfiguration von {source} und behält den eigenen Namen und die eigenen Adressen. Die beiden unterscheiden sich in {settings}.</translation>
+    </message>
+    <message>
+        <source>The command did not run, because the disk of {host} is full.</source>
+        <translation>Der Befehl wurde nicht ausgeführt, weil der Datenträger von {host} voll ist.</translation>
+    </message>
+    <message>
+        <source>The command did not run on {host}.</source>
+        <translation>Der Befehl wurde auf {host} nicht ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Compare the nodes&apos; settings. A variable in the service&apos;s environment overrides the file; after changing one, restart the node.</source>
+        <translation>Vergleichen Sie die Einstellungen der Knoten. Eine Umgebungsvariable des Dienstes hat Vorrang vor der Datei; starten Sie den Knoten neu, wenn Sie eine ändern.</translation>
+    </message>
+    <message>
+        <source>A variable in the environment overrides the configuration. The commands name each one with its file and line, but not its value. Correct it there on {nodes}, without restarting. After editing a unit, run sudo systemctl daemon-reload.</source>
+        <translation>Eine Umgebungsvariable hat Vorrang vor der Konfiguration. Die Befehle nennen jede mit Datei und Zeile, aber ohne Wert. Korrigieren Sie sie dort auf {nodes}, ohne neu zu starten. Führen Sie nach dem Bearbeiten einer Unit sudo systemctl daemon-reload aus.</translation>
+    </message>
+    <message>
+        <source>Change settings that are read only at startup, one server after the other</source>
+        <translation>Einstellungen, die nur beim Start gelesen werden, Server für Server ändern</translation>
+    </message>
+    <message>
+        <source>Delete the prepared file on {nodes}.</source>
+        <translation>Löschen Sie die vorbereitete Datei auf {nodes}.</translation>
+    </message>
+    <message>
+        <source>Give one server the configuration of its peers</source>
+        <translation>Einem Server die Konfiguration der anderen geben</translation>
+    </message>
+    <message>
+        <source>Look for variables that override the configuration</source>
+        <translation>Variablen suchen, die die Konfiguration überschreiben</translation>
+    </message>
+    <message>
+        <source>No output if there is none. A line with /proc means that the running server has the variable.</source>
+        <translation>Keine Ausgabe, wenn es keine gibt. Eine Zeile mit /proc bedeutet, dass der laufende Server die Variable hat.</translation>
+    </message>
+    <message>
+        <source>Prepare the new file for {nodes}</source>
+        <translation>Neue Datei für {nodes} vorbereiten</translation>
+    </message>
+    <message>
+        <source>Put the new file in place on {nodes}</source>
+        <translation>Neue Datei auf {nodes} einspielen</translation>
+    </message>
+    <message>
+        <source>Put the old file back on {nodes} and restart Mattermost there. Users are cut off meanwhile.</source>
+        <translation>Spielen Sie auf {nodes} die alte Datei zurück und starten Sie Mattermost dort neu. Benutzer sind währenddessen getrennt.</translation>
+    </message>
+    <message>
+        <source>The names of the settings that change. If {source} cannot log in to {nodes}, copy its file to ~/mattermost-peer.json yourself and run the rest.</source>
+        <translation>Die Namen der Einstellungen, die sich ändern. Wenn sich {source} nicht bei {nodes} anmelden kann, kopieren Sie seine Datei selbst nach ~/mattermost-peer.json und führen Sie den Rest aus.</translation>
+    </message>
+    <message>
+        <source>The settings come from {source}. The node keeps its own name and addresses, and nothing takes effect yet.</source>
+        <translation>Die Einstellungen kommen von {source}. Der Knoten behält seinen Namen und seine Adressen, und noch wird nichts wirksam.</translation>
+    </message>
+    <message>
+        <source>These settings are read only at startup: {keys}. Users are cut off until the server is back and the proxy uses it again.</source>
+        <translation>Diese Einstellungen werden nur beim Start gelesen: {keys}. Benutzer sind getrennt, bis der Server wieder läuft und der Proxy ihn wieder nutzt.</translation>
+    </message>
+    <message>
+        <source>Users are already being served by {serving}.</source>
+        <translation>Benutzer werden bereits von {serving} bedient.</translation>
+    </message>
+    <message>
+        <source>Wait for {nodes}</source>
+        <translation>Auf {nodes} warten</translation>
+    </message>
+    <message>
+        <source>Was no variable named, or is each one now as it should be on {nodes}?</source>
+        <translation>Wurde keine Variable genannt, oder stimmt jetzt jede auf {nodes}?</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -13944,10 +14064,6 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
         <translation>Chat</translation>
     </message>
     <message>
-        <source>Paste the URL of an incoming webhook of Mattermost, Slack or Rocket.Chat.</source>
-        <translation>Fügen Sie die URL eines eingehenden Webhooks von Mattermost, Slack oder Rocket.Chat ein.</translation>
-    </message>
-    <message>
         <source>E-mail</source>
         <translation>E-Mail</translation>
     </message>
@@ -13966,10 +14082,6 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
     <message>
         <source>Other service (Apprise)</source>
         <translation>Anderer Dienst (Apprise)</translation>
-    </message>
-    <message>
-        <source>For ntfy, Telegram, PagerDuty and more. The apprise command must be installed.</source>
-        <translation>Für ntfy, Telegram, PagerDuty und weitere. Der Befehl apprise muss installiert sein.</translation>
     </message>
     <message>
         <source>Heartbeat</source>
@@ -14063,6 +14175,22 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
         <source>Not stored: %1</source>
         <translation>Nicht gespeichert: %1</translation>
     </message>
+    <message>
+        <source>Paste the URL of an incoming webhook of Mattermost, Slack, Rocket.Chat, Teams or Discord.</source>
+        <translation>Fügen Sie die URL eines eingehenden Webhooks von Mattermost, Slack, Rocket.Chat, Teams oder Discord ein.</translation>
+    </message>
+    <message>
+        <source>Paste the integration key of a service that uses the Events API v2.</source>
+        <translation>Fügen Sie den Integrationsschlüssel eines Dienstes ein, der die Events API v2 nutzt.</translation>
+    </message>
+    <message>
+        <source>For ntfy, Telegram and more. The apprise command must be installed.</source>
+        <translation>Für ntfy, Telegram und weitere. Der Befehl apprise muss installiert sein.</translation>
+    </message>
+    <message>
+        <source>Integration key</source>
+        <translation>Integrationsschlüssel</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ChannelSettings</name>
@@ -14123,6 +14251,18 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
     <message>
         <source>The alert channel %1 is failing: %2</source>
         <translation>Der Alarmkanal %1 funktioniert nicht: %2</translation>
+    </message>
+    <message>
+        <source>%1: Apprise cannot close incidents in PagerDuty. Add a PagerDuty channel instead.</source>
+        <translation>%1: Apprise kann in PagerDuty keine Vorfälle schließen. Fügen Sie stattdessen einen PagerDuty-Kanal hinzu.</translation>
+    </message>
+    <message>
+        <source>The cluster file has changed and cannot be read. Its earlier content still applies.</source>
+        <translation>Die Clusterdatei wurde geändert und lässt sich nicht lesen. Ihr bisheriger Inhalt gilt weiter.</translation>
+    </message>
+    <message>
+        <source>The alert channels in the cluster file have changed. Restart Rollcall to use them.</source>
+        <translation>Die Alarmkanäle in der Clusterdatei wurden geändert. Starten Sie Rollcall neu, um sie zu nutzen.</translation>
     </message>
 </context>
 <context>

@@ -1407,6 +1407,14 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Name in the certificate</source>
         <translation>Nombre en el certificado</translation>
     </message>
+    <message>
+        <source>this kind of channel needs &quot;%1&quot;</source>
+        <translation>este tipo de canal necesita &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>an http:// or https:// URL without credentials</source>
+        <translation>una URL http:// o https:// sin credenciales</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -3214,6 +3222,26 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Only one node</source>
         <translation>Solo un nodo</translation>
     </message>
+    <message>
+        <source>Configuration repair</source>
+        <translation>Reparación de la configuración</translation>
+    </message>
+    <message>
+        <source>Variables</source>
+        <translation>Variables</translation>
+    </message>
+    <message>
+        <source>Prepare</source>
+        <translation>Preparar</translation>
+    </message>
+    <message>
+        <source>Configure</source>
+        <translation>Configurar</translation>
+    </message>
+    <message>
+        <source>All but one together, with downtime</source>
+        <translation>Todos a la vez, menos uno, con interrupción</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -3681,6 +3709,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Still %1</source>
         <translation>Persiste: %1</translation>
+    </message>
+    <message>
+        <source>%1: no longer checked, so this may not be over</source>
+        <translation>%1: ya no se comprueba, así que el problema puede continuar</translation>
     </message>
 </context>
 <context>
@@ -5801,10 +5833,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>{host} rebooted before the command had a result. It may be partly done.</source>
         <translation>{host} se reinició antes de que el comando tuviera un resultado. Puede haberse ejecutado en parte.</translation>
-    </message>
-    <message>
-        <source>Could not log in to {host}. The command did not run.</source>
-        <translation>No se pudo iniciar sesión en {host}. El comando no se ejecutó.</translation>
     </message>
     <message>
         <source>{host} has no record of the command. It probably never started.</source>
@@ -9157,10 +9185,6 @@ Sin filas: no es un bloqueo.</translation>
         <translation>¿Se eliminó?</translation>
     </message>
     <message>
-        <source>Is the checksum the same on every server?</source>
-        <translation>¿La suma de comprobación es igual en todos los servidores?</translation>
-    </message>
-    <message>
         <source>Is the file saved?</source>
         <translation>¿Está guardado el archivo?</translation>
     </message>
@@ -9251,10 +9275,6 @@ Sin filas: no es un bloqueo.</translation>
     <message>
         <source>Put the old file back on {nodes} and load it.</source>
         <translation>Restaure el archivo anterior en {nodes} y cárguelo.</translation>
-    </message>
-    <message>
-        <source>Put the old file back on {nodes} and restart Mattermost there. Users are cut off for about five seconds.</source>
-        <translation>Restaure el archivo anterior en {nodes} y reinicie allí Mattermost. Los usuarios se desconectan unos cinco segundos.</translation>
     </message>
     <message>
         <source>Put the old file back on {nodes}.</source>
@@ -9385,10 +9405,6 @@ Sin filas: no es un bloqueo.</translation>
         <translation>Los archivos antiguos se copian y luego se eliminan, para que no quede nada de la versión anterior. No se elimina nada hasta completar la copia. Se conservan la configuración, los datos, los logs y los plugins.</translation>
     </message>
     <message>
-        <source>The same checksum on every server.</source>
-        <translation>La misma suma de comprobación en todos los servidores.</translation>
-    </message>
-    <message>
         <source>The server does not list its migrations. Does its log say that they were applied without an error?</source>
         <translation>El servidor no lista sus migraciones. ¿Indica su log que se aplicaron sin errores?</translation>
     </message>
@@ -9411,10 +9427,6 @@ Sin filas: no es un bloqueo.</translation>
     <message>
         <source>There are no metrics that count requests. Does the log of {nodes} show no more requests of users?</source>
         <translation>No hay métricas que cuenten solicitudes. ¿Han dejado de aparecer solicitudes de usuarios en el log de {nodes}?</translation>
-    </message>
-    <message>
-        <source>These settings are read only at startup: {keys}. Users are cut off for about five seconds.</source>
-        <translation>Estos ajustes solo se leen al arrancar: {keys}. Los usuarios se desconectan unos cinco segundos.</translation>
     </message>
     <message>
         <source>This is done only when Rollcall has seen it: every server healthy, with one configuration, seen by the others, and reached by users.</source>
@@ -13054,6 +13066,114 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
         <source>{step} Replace HOST and ADMIN with the database&apos;s address and admin user.</source>
         <translation>{step} Sustituya HOST y ADMIN por la dirección y el usuario administrador de la base de datos.</translation>
     </message>
+    <message>
+        <source>the check of {nodes} did not finish in time</source>
+        <translation>la comprobación de {nodes} no terminó a tiempo</translation>
+    </message>
+    <message>
+        <source>The readable settings differ only in each node&apos;s own addresses and folders. Secrets cannot be compared.</source>
+        <translation>Los ajustes legibles solo difieren en las direcciones y carpetas propias de cada nodo. Los secretos no se pueden comparar.</translation>
+    </message>
+    <message>
+        <source>The service on {node} is masked, so it could not be started again. Unmask it first: sudo systemctl unmask {service}</source>
+        <translation>El servicio de {node} está enmascarado y no podría volver a iniciarse. Desenmascárelo primero: sudo systemctl unmask {service}</translation>
+    </message>
+    <message>
+        <source>systemd cannot load the unit {service} on {node} ({state}), so it could not be started again. Repair the unit first.</source>
+        <translation>systemd no puede cargar la unidad {service} en {node} ({state}) y no podría volver a iniciarla. Repare primero la unidad.</translation>
+    </message>
+    <message>
+        <source>There will be downtime, because the nodes must not differ in {setting}. All users are cut off until the first node is back.</source>
+        <translation>Habrá una interrupción, porque {setting} debe ser igual en todos los nodos. Todos los usuarios quedan desconectados hasta que vuelva el primer nodo.</translation>
+    </message>
+    <message>
+        <source>There will be downtime: for a part of this procedure, all users are cut off.</source>
+        <translation>Habrá una interrupción: todos los usuarios quedan desconectados durante parte de este procedimiento.</translation>
+    </message>
+    <message>
+        <source>Clients see {settings}, so users&apos; apps may reload until all nodes have the change.</source>
+        <translation>Los clientes ven {settings}, así que las aplicaciones de los usuarios pueden recargarse hasta que todos los nodos tengan el cambio.</translation>
+    </message>
+    <message>
+        <source>{node} gets the configuration of {source}, and keeps its own name and addresses. Which settings differ cannot be seen from outside.</source>
+        <translation>{node} recibe la configuración de {source} y conserva su nombre y sus direcciones. Desde fuera no se ve qué ajustes difieren.</translation>
+    </message>
+    <message>
+        <source>{node} gets the configuration of {source}, and keeps its own name and addresses. They differ in {settings}.</source>
+        <translation>{node} recibe la configuración de {source} y conserva su nombre y sus direcciones. Difieren en {settings}.</translation>
+    </message>
+    <message>
+        <source>The command did not run, because the disk of {host} is full.</source>
+        <translation>El comando no se ejecutó porque el disco de {host} está lleno.</translation>
+    </message>
+    <message>
+        <source>The command did not run on {host}.</source>
+        <translation>El comando no se ejecutó en {host}.</translation>
+    </message>
+    <message>
+        <source>Compare the nodes&apos; settings. A variable in the service&apos;s environment overrides the file; after changing one, restart the node.</source>
+        <translation>Compare los ajustes de los nodos. Una variable de entorno del servicio prevalece sobre el archivo; si cambia una, reinicie el nodo.</translation>
+    </message>
+    <message>
+        <source>A variable in the environment overrides the configuration. The commands name each one with its file and line, but not its value. Correct it there on {nodes}, without restarting. After editing a unit, run sudo systemctl daemon-reload.</source>
+        <translation>Una variable de entorno prevalece sobre la configuración. Los comandos indican cada una con su archivo y línea, pero sin su valor. Corríjala allí en {nodes}, sin reiniciar. Tras editar una unidad, ejecute sudo systemctl daemon-reload.</translation>
+    </message>
+    <message>
+        <source>Change settings that are read only at startup, one server after the other</source>
+        <translation>Cambiar ajustes que solo se leen al arrancar, servidor por servidor</translation>
+    </message>
+    <message>
+        <source>Delete the prepared file on {nodes}.</source>
+        <translation>Elimine el archivo preparado en {nodes}.</translation>
+    </message>
+    <message>
+        <source>Give one server the configuration of its peers</source>
+        <translation>Dar a un servidor la configuración de los demás</translation>
+    </message>
+    <message>
+        <source>Look for variables that override the configuration</source>
+        <translation>Buscar variables que prevalecen sobre la configuración</translation>
+    </message>
+    <message>
+        <source>No output if there is none. A line with /proc means that the running server has the variable.</source>
+        <translation>Sin salida si no hay ninguna. Una línea con /proc significa que el servidor en ejecución tiene la variable.</translation>
+    </message>
+    <message>
+        <source>Prepare the new file for {nodes}</source>
+        <translation>Preparar el nuevo archivo para {nodes}</translation>
+    </message>
+    <message>
+        <source>Put the new file in place on {nodes}</source>
+        <translation>Colocar el nuevo archivo en {nodes}</translation>
+    </message>
+    <message>
+        <source>Put the old file back on {nodes} and restart Mattermost there. Users are cut off meanwhile.</source>
+        <translation>Restaure el archivo anterior en {nodes} y reinicie allí Mattermost. Mientras tanto, los usuarios quedan desconectados.</translation>
+    </message>
+    <message>
+        <source>The names of the settings that change. If {source} cannot log in to {nodes}, copy its file to ~/mattermost-peer.json yourself and run the rest.</source>
+        <translation>Los nombres de los ajustes que cambian. Si {source} no puede iniciar sesión en {nodes}, copie usted su archivo a ~/mattermost-peer.json y ejecute el resto.</translation>
+    </message>
+    <message>
+        <source>The settings come from {source}. The node keeps its own name and addresses, and nothing takes effect yet.</source>
+        <translation>Los ajustes vienen de {source}. El nodo conserva su nombre y sus direcciones, y todavía no se aplica nada.</translation>
+    </message>
+    <message>
+        <source>These settings are read only at startup: {keys}. Users are cut off until the server is back and the proxy uses it again.</source>
+        <translation>Estos ajustes solo se leen al arrancar: {keys}. Los usuarios quedan desconectados hasta que el servidor vuelva y el proxy lo use de nuevo.</translation>
+    </message>
+    <message>
+        <source>Users are already being served by {serving}.</source>
+        <translation>Los usuarios ya son atendidos por {serving}.</translation>
+    </message>
+    <message>
+        <source>Wait for {nodes}</source>
+        <translation>Esperar a {nodes}</translation>
+    </message>
+    <message>
+        <source>Was no variable named, or is each one now as it should be on {nodes}?</source>
+        <translation>¿No se indicó ninguna variable, o ya son todas correctas en {nodes}?</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -13944,10 +14064,6 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
         <translation>Chat</translation>
     </message>
     <message>
-        <source>Paste the URL of an incoming webhook of Mattermost, Slack or Rocket.Chat.</source>
-        <translation>Pegue la URL de un webhook entrante de Mattermost, Slack o Rocket.Chat.</translation>
-    </message>
-    <message>
         <source>E-mail</source>
         <translation>Correo electrónico</translation>
     </message>
@@ -13966,10 +14082,6 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
     <message>
         <source>Other service (Apprise)</source>
         <translation>Otro servicio (Apprise)</translation>
-    </message>
-    <message>
-        <source>For ntfy, Telegram, PagerDuty and more. The apprise command must be installed.</source>
-        <translation>Para ntfy, Telegram, PagerDuty y otros. El comando apprise debe estar instalado.</translation>
     </message>
     <message>
         <source>Heartbeat</source>
@@ -14063,6 +14175,22 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
         <source>Not stored: %1</source>
         <translation>No se guardó: %1</translation>
     </message>
+    <message>
+        <source>Paste the URL of an incoming webhook of Mattermost, Slack, Rocket.Chat, Teams or Discord.</source>
+        <translation>Pegue la URL de un webhook entrante de Mattermost, Slack, Rocket.Chat, Teams o Discord.</translation>
+    </message>
+    <message>
+        <source>Paste the integration key of a service that uses the Events API v2.</source>
+        <translation>Pegue la clave de integración de un servicio que use Events API v2.</translation>
+    </message>
+    <message>
+        <source>For ntfy, Telegram and more. The apprise command must be installed.</source>
+        <translation>Para ntfy, Telegram y otros. El comando apprise debe estar instalado.</translation>
+    </message>
+    <message>
+        <source>Integration key</source>
+        <translation>Clave de integración</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ChannelSettings</name>
@@ -14123,6 +14251,18 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
     <message>
         <source>The alert channel %1 is failing: %2</source>
         <translation>El canal de alertas %1 está fallando: %2</translation>
+    </message>
+    <message>
+        <source>%1: Apprise cannot close incidents in PagerDuty. Add a PagerDuty channel instead.</source>
+        <translation>%1: Apprise no puede cerrar incidentes en PagerDuty. Añada en su lugar un canal de PagerDuty.</translation>
+    </message>
+    <message>
+        <source>The cluster file has changed and cannot be read. Its earlier content still applies.</source>
+        <translation>El archivo del clúster ha cambiado y no se puede leer. Se sigue usando su contenido anterior.</translation>
+    </message>
+    <message>
+        <source>The alert channels in the cluster file have changed. Restart Rollcall to use them.</source>
+        <translation>Los canales de alertas del archivo del clúster han cambiado. Reinicie Rollcall para usarlos.</translation>
     </message>
 </context>
 <context>

@@ -1407,6 +1407,14 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Name in the certificate</source>
         <translation>Nom dans le certificat</translation>
     </message>
+    <message>
+        <source>this kind of channel needs &quot;%1&quot;</source>
+        <translation>ce type de canal nécessite &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>an http:// or https:// URL without credentials</source>
+        <translation>une URL http:// ou https:// sans identifiants</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -3214,6 +3222,26 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Only one node</source>
         <translation>Un seul nœud</translation>
     </message>
+    <message>
+        <source>Configuration repair</source>
+        <translation>Réparation de la configuration</translation>
+    </message>
+    <message>
+        <source>Variables</source>
+        <translation>Variables</translation>
+    </message>
+    <message>
+        <source>Prepare</source>
+        <translation>Préparation</translation>
+    </message>
+    <message>
+        <source>Configure</source>
+        <translation>Configuration</translation>
+    </message>
+    <message>
+        <source>All but one together, with downtime</source>
+        <translation>Tous ensemble, sauf un, avec interruption</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -3681,6 +3709,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Still %1</source>
         <translation>Toujours en cours – %1</translation>
+    </message>
+    <message>
+        <source>%1: no longer checked, so this may not be over</source>
+        <translation>%1 : vérification impossible, le problème persiste peut-être</translation>
     </message>
 </context>
 <context>
@@ -5801,10 +5833,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>{host} rebooted before the command had a result. It may be partly done.</source>
         <translation>{host} a redémarré avant que la commande ait un résultat. Elle a pu s’exécuter en partie.</translation>
-    </message>
-    <message>
-        <source>Could not log in to {host}. The command did not run.</source>
-        <translation>Connexion à {host} impossible. La commande n’a pas été exécutée.</translation>
     </message>
     <message>
         <source>{host} has no record of the command. It probably never started.</source>
@@ -9157,10 +9185,6 @@ Aucune ligne&#xa0;: ce n’est pas un verrou.</translation>
         <translation>Est-ce supprimé&#xa0;?</translation>
     </message>
     <message>
-        <source>Is the checksum the same on every server?</source>
-        <translation>La somme de contrôle est-elle la même sur tous les serveurs&#xa0;?</translation>
-    </message>
-    <message>
         <source>Is the file saved?</source>
         <translation>Le fichier est-il enregistré&#xa0;?</translation>
     </message>
@@ -9251,10 +9275,6 @@ Aucune ligne&#xa0;: ce n’est pas un verrou.</translation>
     <message>
         <source>Put the old file back on {nodes} and load it.</source>
         <translation>Restaurez l’ancien fichier sur {nodes} et chargez-le.</translation>
-    </message>
-    <message>
-        <source>Put the old file back on {nodes} and restart Mattermost there. Users are cut off for about five seconds.</source>
-        <translation>Restaurez l’ancien fichier sur {nodes} et redémarrez-y Mattermost. Les utilisateurs sont déconnectés environ cinq secondes.</translation>
     </message>
     <message>
         <source>Put the old file back on {nodes}.</source>
@@ -9385,10 +9405,6 @@ Aucune ligne&#xa0;: ce n’est pas un verrou.</translation>
         <translation>Les anciens fichiers sont copiés, puis supprimés, pour qu’il ne reste rien de l’ancienne version. Rien n’est supprimé avant la fin de la copie. Configuration, données, logs et plugins sont conservés.</translation>
     </message>
     <message>
-        <source>The same checksum on every server.</source>
-        <translation>La même somme de contrôle sur tous les serveurs.</translation>
-    </message>
-    <message>
         <source>The server does not list its migrations. Does its log say that they were applied without an error?</source>
         <translation>Le serveur ne liste pas ses migrations. Son log indique-t-il qu’elles ont été appliquées sans erreur&#xa0;?</translation>
     </message>
@@ -9411,10 +9427,6 @@ Aucune ligne&#xa0;: ce n’est pas un verrou.</translation>
     <message>
         <source>There are no metrics that count requests. Does the log of {nodes} show no more requests of users?</source>
         <translation>Aucune métrique ne compte les requêtes. Les requêtes d’utilisateurs ont-elles cessé dans le log de {nodes}&#xa0;?</translation>
-    </message>
-    <message>
-        <source>These settings are read only at startup: {keys}. Users are cut off for about five seconds.</source>
-        <translation>Ces paramètres ne sont lus qu’au démarrage&#xa0;: {keys}. Les utilisateurs sont déconnectés environ cinq secondes.</translation>
     </message>
     <message>
         <source>This is done only when Rollcall has seen it: every server healthy, with one configuration, seen by the others, and reached by users.</source>
@@ -13054,6 +13066,114 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
         <source>{step} Replace HOST and ADMIN with the database&apos;s address and admin user.</source>
         <translation>{step} Remplacez HOST et ADMIN par l’adresse et le compte administrateur de la base de données.</translation>
     </message>
+    <message>
+        <source>the check of {nodes} did not finish in time</source>
+        <translation>la vérification de {nodes} ne s’est pas terminée à temps</translation>
+    </message>
+    <message>
+        <source>The readable settings differ only in each node&apos;s own addresses and folders. Secrets cannot be compared.</source>
+        <translation>Les paramètres lisibles ne diffèrent que par les adresses et dossiers propres à chaque nœud. Les secrets ne peuvent pas être comparés.</translation>
+    </message>
+    <message>
+        <source>The service on {node} is masked, so it could not be started again. Unmask it first: sudo systemctl unmask {service}</source>
+        <translation>Le service sur {node} est masqué et ne pourrait pas être redémarré. Démasquez-le d’abord : sudo systemctl unmask {service}</translation>
+    </message>
+    <message>
+        <source>systemd cannot load the unit {service} on {node} ({state}), so it could not be started again. Repair the unit first.</source>
+        <translation>systemd ne peut pas charger l’unité {service} sur {node} ({state}) et ne pourrait pas la redémarrer. Réparez d’abord l’unité.</translation>
+    </message>
+    <message>
+        <source>There will be downtime, because the nodes must not differ in {setting}. All users are cut off until the first node is back.</source>
+        <translation>Il y aura une interruption, car {setting} doit être identique sur tous les nœuds. Tous les utilisateurs sont déconnectés jusqu’au retour du premier nœud.</translation>
+    </message>
+    <message>
+        <source>There will be downtime: for a part of this procedure, all users are cut off.</source>
+        <translation>Il y aura une interruption : tous les utilisateurs sont déconnectés pendant une partie de cette procédure.</translation>
+    </message>
+    <message>
+        <source>Clients see {settings}, so users&apos; apps may reload until all nodes have the change.</source>
+        <translation>Les clients voient {settings}. Les applications des utilisateurs peuvent donc se recharger jusqu’à ce que tous les nœuds soient modifiés.</translation>
+    </message>
+    <message>
+        <source>{node} gets the configuration of {source}, and keeps its own name and addresses. Which settings differ cannot be seen from outside.</source>
+        <translation>{node} reçoit la configuration de {source} et garde son nom et ses adresses. Les paramètres qui diffèrent ne sont pas visibles de l’extérieur.</translation>
+    </message>
+    <message>
+        <source>{node} gets the configuration of {source}, and keeps its own name and addresses. They differ in {settings}.</source>
+        <translation>{node} reçoit la configuration de {source} et garde son nom et ses adresses. Ils diffèrent par {settings}.</translation>
+    </message>
+    <message>
+        <source>The command did not run, because the disk of {host} is full.</source>
+        <translation>La commande n’a pas été exécutée, car le disque de {host} est plein.</translation>
+    </message>
+    <message>
+        <source>The command did not run on {host}.</source>
+        <translation>La commande n’a pas été exécutée sur {host}.</translation>
+    </message>
+    <message>
+        <source>Compare the nodes&apos; settings. A variable in the service&apos;s environment overrides the file; after changing one, restart the node.</source>
+        <translation>Comparez les paramètres des nœuds. Une variable d’environnement du service prime sur le fichier. Après en avoir modifié une, redémarrez le nœud.</translation>
+    </message>
+    <message>
+        <source>A variable in the environment overrides the configuration. The commands name each one with its file and line, but not its value. Correct it there on {nodes}, without restarting. After editing a unit, run sudo systemctl daemon-reload.</source>
+        <translation>Une variable d’environnement prime sur la configuration. Les commandes indiquent chacune avec son fichier et sa ligne, sans sa valeur. Corrigez-la à cet endroit sur {nodes}, sans redémarrer. Après avoir modifié une unité, exécutez sudo systemctl daemon-reload.</translation>
+    </message>
+    <message>
+        <source>Change settings that are read only at startup, one server after the other</source>
+        <translation>Modifier des paramètres lus seulement au démarrage, serveur par serveur</translation>
+    </message>
+    <message>
+        <source>Delete the prepared file on {nodes}.</source>
+        <translation>Supprimez le fichier préparé sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>Give one server the configuration of its peers</source>
+        <translation>Donner à un serveur la configuration des autres</translation>
+    </message>
+    <message>
+        <source>Look for variables that override the configuration</source>
+        <translation>Chercher les variables qui priment sur la configuration</translation>
+    </message>
+    <message>
+        <source>No output if there is none. A line with /proc means that the running server has the variable.</source>
+        <translation>Aucune sortie s’il n’y en a pas. Une ligne avec /proc signifie que le serveur en cours d’exécution a cette variable.</translation>
+    </message>
+    <message>
+        <source>Prepare the new file for {nodes}</source>
+        <translation>Préparer le nouveau fichier pour {nodes}</translation>
+    </message>
+    <message>
+        <source>Put the new file in place on {nodes}</source>
+        <translation>Mettre en place le nouveau fichier sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Put the old file back on {nodes} and restart Mattermost there. Users are cut off meanwhile.</source>
+        <translation>Restaurez l’ancien fichier sur {nodes} et redémarrez-y Mattermost. Les utilisateurs sont déconnectés pendant ce temps.</translation>
+    </message>
+    <message>
+        <source>The names of the settings that change. If {source} cannot log in to {nodes}, copy its file to ~/mattermost-peer.json yourself and run the rest.</source>
+        <translation>Les noms des paramètres qui changent. Si {source} ne peut pas se connecter à {nodes}, copiez vous-même son fichier vers ~/mattermost-peer.json et exécutez la suite.</translation>
+    </message>
+    <message>
+        <source>The settings come from {source}. The node keeps its own name and addresses, and nothing takes effect yet.</source>
+        <translation>Les paramètres viennent de {source}. Le nœud garde son nom et ses adresses, et rien ne prend encore effet.</translation>
+    </message>
+    <message>
+        <source>These settings are read only at startup: {keys}. Users are cut off until the server is back and the proxy uses it again.</source>
+        <translation>Ces paramètres ne sont lus qu’au démarrage : {keys}. Les utilisateurs sont déconnectés jusqu’à ce que le serveur soit revenu et que le proxy l’utilise à nouveau.</translation>
+    </message>
+    <message>
+        <source>Users are already being served by {serving}.</source>
+        <translation>Les utilisateurs sont déjà servis par {serving}.</translation>
+    </message>
+    <message>
+        <source>Wait for {nodes}</source>
+        <translation>Attendre {nodes}</translation>
+    </message>
+    <message>
+        <source>Was no variable named, or is each one now as it should be on {nodes}?</source>
+        <translation>Aucune variable n’a été indiquée, ou chacune est-elle maintenant correcte sur {nodes} ?</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -13944,10 +14064,6 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
         <translation>Messagerie instantanée</translation>
     </message>
     <message>
-        <source>Paste the URL of an incoming webhook of Mattermost, Slack or Rocket.Chat.</source>
-        <translation>Collez l’URL d’un webhook entrant de Mattermost, Slack ou Rocket.Chat.</translation>
-    </message>
-    <message>
         <source>E-mail</source>
         <translation>E-mail</translation>
     </message>
@@ -13966,10 +14082,6 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     <message>
         <source>Other service (Apprise)</source>
         <translation>Autre service (Apprise)</translation>
-    </message>
-    <message>
-        <source>For ntfy, Telegram, PagerDuty and more. The apprise command must be installed.</source>
-        <translation>Pour ntfy, Telegram, PagerDuty et d’autres. La commande apprise doit être installée.</translation>
     </message>
     <message>
         <source>Heartbeat</source>
@@ -14063,6 +14175,22 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
         <source>Not stored: %1</source>
         <translation>Non enregistré&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>Paste the URL of an incoming webhook of Mattermost, Slack, Rocket.Chat, Teams or Discord.</source>
+        <translation>Collez l’URL d’un webhook entrant de Mattermost, Slack, Rocket.Chat, Teams ou Discord.</translation>
+    </message>
+    <message>
+        <source>Paste the integration key of a service that uses the Events API v2.</source>
+        <translation>Collez la clé d’intégration d’un service qui utilise l’API Events v2.</translation>
+    </message>
+    <message>
+        <source>For ntfy, Telegram and more. The apprise command must be installed.</source>
+        <translation>Pour ntfy, Telegram et d’autres. La commande apprise doit être installée.</translation>
+    </message>
+    <message>
+        <source>Integration key</source>
+        <translation>Clé d’intégration</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ChannelSettings</name>
@@ -14123,6 +14251,18 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     <message>
         <source>The alert channel %1 is failing: %2</source>
         <translation>Le canal d’alerte %1 ne fonctionne pas : %2</translation>
+    </message>
+    <message>
+        <source>%1: Apprise cannot close incidents in PagerDuty. Add a PagerDuty channel instead.</source>
+        <translation>%1 : Apprise ne peut pas clore d’incident dans PagerDuty. Ajoutez plutôt un canal PagerDuty.</translation>
+    </message>
+    <message>
+        <source>The cluster file has changed and cannot be read. Its earlier content still applies.</source>
+        <translation>Le fichier de cluster a changé et n’est pas lisible. Son ancien contenu reste en vigueur.</translation>
+    </message>
+    <message>
+        <source>The alert channels in the cluster file have changed. Restart Rollcall to use them.</source>
+        <translation>Les canaux d’alerte du fichier de cluster ont changé. Redémarrez Rollcall pour les utiliser.</translation>
     </message>
 </context>
 <context>

@@ -1403,6 +1403,14 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Name in the certificate</source>
         <translation>証明書内の名前</translation>
     </message>
+    <message>
+        <source>this kind of channel needs &quot;%1&quot;</source>
+        <translation>この種類のチャンネルには &quot;%1&quot; が必要です</translation>
+    </message>
+    <message>
+        <source>an http:// or https:// URL without credentials</source>
+        <translation>認証情報を含まない http:// または https:// の URL</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -3203,6 +3211,26 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Only one node</source>
         <translation>1 ノードのみ</translation>
     </message>
+    <message>
+        <source>Configuration repair</source>
+        <translation>設定の修復</translation>
+    </message>
+    <message>
+        <source>Variables</source>
+        <translation>変数</translation>
+    </message>
+    <message>
+        <source>Prepare</source>
+        <translation>準備</translation>
+    </message>
+    <message>
+        <source>Configure</source>
+        <translation>設定</translation>
+    </message>
+    <message>
+        <source>All but one together, with downtime</source>
+        <translation>1台を残して一括（停止あり）</translation>
+    </message>
 </context>
 <context>
     <name>Headline</name>
@@ -3661,6 +3689,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Still %1</source>
         <translation>継続中: %1</translation>
+    </message>
+    <message>
+        <source>%1: no longer checked, so this may not be over</source>
+        <translation>%1: 確認できなくなったため、問題が続いている可能性があります</translation>
     </message>
 </context>
 <context>
@@ -5732,10 +5764,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>{host} rebooted before the command had a result. It may be partly done.</source>
         <translation>コマンドの結果が出る前に {host} が再起動しました。途中まで実行された可能性があります。</translation>
-    </message>
-    <message>
-        <source>Could not log in to {host}. The command did not run.</source>
-        <translation>{host} にログインできませんでした。コマンドは実行されていません。</translation>
     </message>
     <message>
         <source>{host} has no record of the command. It probably never started.</source>
@@ -8966,10 +8994,6 @@ No rows: no lock is involved.</source>
         <translation>削除しましたか？</translation>
     </message>
     <message>
-        <source>Is the checksum the same on every server?</source>
-        <translation>チェックサムは全サーバーで同じですか？</translation>
-    </message>
-    <message>
         <source>Is the file saved?</source>
         <translation>ファイルを保存しましたか？</translation>
     </message>
@@ -9060,10 +9084,6 @@ No rows: no lock is involved.</source>
     <message>
         <source>Put the old file back on {nodes} and load it.</source>
         <translation>{nodes}のファイルを元に戻して読み込みます。</translation>
-    </message>
-    <message>
-        <source>Put the old file back on {nodes} and restart Mattermost there. Users are cut off for about five seconds.</source>
-        <translation>{nodes}のファイルを元に戻し、Mattermostを再起動します。ユーザーの接続は約5秒間切断されます。</translation>
     </message>
     <message>
         <source>Put the old file back on {nodes}.</source>
@@ -9194,10 +9214,6 @@ No rows: no lock is involved.</source>
         <translation>旧バージョンが残らないよう、古いファイルをコピーしてから削除します。コピーが完了するまでは何も削除しません。設定、データ、ログ、プラグインは残ります。</translation>
     </message>
     <message>
-        <source>The same checksum on every server.</source>
-        <translation>全サーバーでチェックサムが一致します。</translation>
-    </message>
-    <message>
         <source>The server does not list its migrations. Does its log say that they were applied without an error?</source>
         <translation>サーバーからマイグレーションの一覧を取得できません。ログでは、エラーなく適用されていますか？</translation>
     </message>
@@ -9220,10 +9236,6 @@ No rows: no lock is involved.</source>
     <message>
         <source>There are no metrics that count requests. Does the log of {nodes} show no more requests of users?</source>
         <translation>リクエスト数のメトリクスがありません。{nodes}のログにユーザーのリクエストが出なくなりましたか？</translation>
-    </message>
-    <message>
-        <source>These settings are read only at startup: {keys}. Users are cut off for about five seconds.</source>
-        <translation>次の設定項目は起動時にのみ読み込まれます: {keys}。ユーザーの接続は約5秒間切断されます。</translation>
     </message>
     <message>
         <source>This is done only when Rollcall has seen it: every server healthy, with one configuration, seen by the others, and reached by users.</source>
@@ -12845,6 +12857,114 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
         <source>{step} Replace HOST and ADMIN with the database&apos;s address and admin user.</source>
         <translation>{step}HOST と ADMIN は、データベースのアドレスと管理者ユーザーに置き換えてください。</translation>
     </message>
+    <message>
+        <source>the check of {nodes} did not finish in time</source>
+        <translation>{nodes} のチェックが時間内に完了しませんでした</translation>
+    </message>
+    <message>
+        <source>The readable settings differ only in each node&apos;s own addresses and folders. Secrets cannot be compared.</source>
+        <translation>読み取れる設定の違いは、各ノード固有のアドレスとフォルダーだけです。シークレットは比較できません。</translation>
+    </message>
+    <message>
+        <source>The service on {node} is masked, so it could not be started again. Unmask it first: sudo systemctl unmask {service}</source>
+        <translation>{node}のサービスはマスクされているため、停止すると起動できません。先にマスクを解除してください: sudo systemctl unmask {service}</translation>
+    </message>
+    <message>
+        <source>systemd cannot load the unit {service} on {node} ({state}), so it could not be started again. Repair the unit first.</source>
+        <translation>systemdが{node}のユニット{service}を読み込めないため（{state}）、停止すると起動できません。先にユニットを修復してください。</translation>
+    </message>
+    <message>
+        <source>There will be downtime, because the nodes must not differ in {setting}. All users are cut off until the first node is back.</source>
+        <translation>{setting}は全ノードで一致している必要があるため、サービスが停止します。最初のノードが復帰するまで、全ユーザーの接続が切断されます。</translation>
+    </message>
+    <message>
+        <source>There will be downtime: for a part of this procedure, all users are cut off.</source>
+        <translation>サービスが停止します。この手順の途中で、全ユーザーの接続が切断されます。</translation>
+    </message>
+    <message>
+        <source>Clients see {settings}, so users&apos; apps may reload until all nodes have the change.</source>
+        <translation>{settings}はクライアントに渡されるため、全ノードに変更が反映されるまで、ユーザーのアプリが再読み込みされることがあります。</translation>
+    </message>
+    <message>
+        <source>{node} gets the configuration of {source}, and keeps its own name and addresses. Which settings differ cannot be seen from outside.</source>
+        <translation>{node}に{source}の設定を適用します。固有の名前とアドレスは維持されます。どの設定が異なるかは外部から確認できません。</translation>
+    </message>
+    <message>
+        <source>{node} gets the configuration of {source}, and keeps its own name and addresses. They differ in {settings}.</source>
+        <translation>{node}に{source}の設定を適用します。固有の名前とアドレスは維持されます。異なる設定は{settings}です。</translation>
+    </message>
+    <message>
+        <source>The command did not run, because the disk of {host} is full.</source>
+        <translation>{host}のディスクに空きがないため、コマンドは実行されませんでした。</translation>
+    </message>
+    <message>
+        <source>The command did not run on {host}.</source>
+        <translation>{host}でコマンドは実行されませんでした。</translation>
+    </message>
+    <message>
+        <source>Compare the nodes&apos; settings. A variable in the service&apos;s environment overrides the file; after changing one, restart the node.</source>
+        <translation>ノードの設定を比較してください。サービスの環境変数はファイルより優先されます。変数を変更したら、ノードを再起動してください。</translation>
+    </message>
+    <message>
+        <source>A variable in the environment overrides the configuration. The commands name each one with its file and line, but not its value. Correct it there on {nodes}, without restarting. After editing a unit, run sudo systemctl daemon-reload.</source>
+        <translation>環境変数は設定より優先されます。コマンドは各変数の名前、ファイル、行を表示し、値は表示しません。{nodes}の該当箇所を、再起動せずに修正してください。ユニットを編集した後は、sudo systemctl daemon-reloadを実行してください。</translation>
+    </message>
+    <message>
+        <source>Change settings that are read only at startup, one server after the other</source>
+        <translation>起動時にのみ読み込まれる設定を1台ずつ変更</translation>
+    </message>
+    <message>
+        <source>Delete the prepared file on {nodes}.</source>
+        <translation>{nodes}で準備したファイルを削除します。</translation>
+    </message>
+    <message>
+        <source>Give one server the configuration of its peers</source>
+        <translation>1台のサーバーの設定を他のサーバーに合わせる</translation>
+    </message>
+    <message>
+        <source>Look for variables that override the configuration</source>
+        <translation>設定を上書きする変数を探す</translation>
+    </message>
+    <message>
+        <source>No output if there is none. A line with /proc means that the running server has the variable.</source>
+        <translation>該当する変数がなければ出力はありません。/procを含む行は、実行中のサーバーにその変数が設定されていることを示します。</translation>
+    </message>
+    <message>
+        <source>Prepare the new file for {nodes}</source>
+        <translation>{nodes}の新しいファイルを準備</translation>
+    </message>
+    <message>
+        <source>Put the new file in place on {nodes}</source>
+        <translation>{nodes}に新しいファイルを配置</translation>
+    </message>
+    <message>
+        <source>Put the old file back on {nodes} and restart Mattermost there. Users are cut off meanwhile.</source>
+        <translation>{nodes}のファイルを元に戻し、Mattermostを再起動します。その間、ユーザーの接続は切断されます。</translation>
+    </message>
+    <message>
+        <source>The names of the settings that change. If {source} cannot log in to {nodes}, copy its file to ~/mattermost-peer.json yourself and run the rest.</source>
+        <translation>変更される設定の名前が表示されます。{source}から{nodes}にログインできない場合は、ファイルを手動で~/mattermost-peer.jsonにコピーし、残りを実行してください。</translation>
+    </message>
+    <message>
+        <source>The settings come from {source}. The node keeps its own name and addresses, and nothing takes effect yet.</source>
+        <translation>設定は{source}から取得します。ノード固有の名前とアドレスは維持され、この時点では何も反映されません。</translation>
+    </message>
+    <message>
+        <source>These settings are read only at startup: {keys}. Users are cut off until the server is back and the proxy uses it again.</source>
+        <translation>次の設定項目は起動時にのみ読み込まれます: {keys}。サーバーが復帰してプロキシが転送を再開するまで、ユーザーの接続は切断されます。</translation>
+    </message>
+    <message>
+        <source>Users are already being served by {serving}.</source>
+        <translation>すでに{serving}がユーザーに応答しています。</translation>
+    </message>
+    <message>
+        <source>Wait for {nodes}</source>
+        <translation>{nodes}を待機</translation>
+    </message>
+    <message>
+        <source>Was no variable named, or is each one now as it should be on {nodes}?</source>
+        <translation>変数は表示されませんでしたか。または、{nodes}ですべて正しい値になっていますか？</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -13729,10 +13849,6 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
         <translation>チャット</translation>
     </message>
     <message>
-        <source>Paste the URL of an incoming webhook of Mattermost, Slack or Rocket.Chat.</source>
-        <translation>Mattermost、Slack、Rocket.Chat の受信 Webhook の URL を貼り付けてください。</translation>
-    </message>
-    <message>
         <source>E-mail</source>
         <translation>メール</translation>
     </message>
@@ -13751,10 +13867,6 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
     <message>
         <source>Other service (Apprise)</source>
         <translation>その他のサービス (Apprise)</translation>
-    </message>
-    <message>
-        <source>For ntfy, Telegram, PagerDuty and more. The apprise command must be installed.</source>
-        <translation>ntfy、Telegram、PagerDuty などに対応します。apprise コマンドのインストールが必要です。</translation>
     </message>
     <message>
         <source>Heartbeat</source>
@@ -13848,6 +13960,22 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
         <source>Not stored: %1</source>
         <translation>保存されませんでした: %1</translation>
     </message>
+    <message>
+        <source>Paste the URL of an incoming webhook of Mattermost, Slack, Rocket.Chat, Teams or Discord.</source>
+        <translation>Mattermost、Slack、Rocket.Chat、Teams、Discord の受信 Webhook の URL を貼り付けてください。</translation>
+    </message>
+    <message>
+        <source>Paste the integration key of a service that uses the Events API v2.</source>
+        <translation>Events API v2 を使うサービスのインテグレーションキーを貼り付けてください。</translation>
+    </message>
+    <message>
+        <source>For ntfy, Telegram and more. The apprise command must be installed.</source>
+        <translation>ntfy、Telegram などに対応します。apprise コマンドのインストールが必要です。</translation>
+    </message>
+    <message>
+        <source>Integration key</source>
+        <translation>インテグレーションキー</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ChannelSettings</name>
@@ -13908,6 +14036,18 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
     <message>
         <source>The alert channel %1 is failing: %2</source>
         <translation>アラートチャンネル %1 でエラーが続いています: %2</translation>
+    </message>
+    <message>
+        <source>%1: Apprise cannot close incidents in PagerDuty. Add a PagerDuty channel instead.</source>
+        <translation>%1: Apprise では PagerDuty のインシデントをクローズできません。代わりに PagerDuty チャンネルを追加してください。</translation>
+    </message>
+    <message>
+        <source>The cluster file has changed and cannot be read. Its earlier content still applies.</source>
+        <translation>クラスターファイルが変更されましたが、読み込めません。以前の内容を引き続き使用します。</translation>
+    </message>
+    <message>
+        <source>The alert channels in the cluster file have changed. Restart Rollcall to use them.</source>
+        <translation>クラスターファイルのアラートチャンネルが変更されました。反映するには Rollcall を再起動してください。</translation>
     </message>
 </context>
 <context>
