@@ -61,8 +61,9 @@ Interrupt::Interrupt(QObject *parent) : QObject(parent)
 
 Interrupt::~Interrupt()
 {
+    // The exit has a deadline, and a second Ctrl+C must not keep it from removing the private folders.
     for (const int number : {SIGINT, SIGTERM, SIGHUP})
-        install(number, SIG_DFL);
+        install(number, isRaised() ? onSignal : SIG_DFL);
     for (int &end : g_pipe) {
         close(end);
         end = -1;

@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "platform/BackgroundTask.h"
 #include "platform/Exit.h"
+#include "platform/Interrupt.h"
 #include "platform/PrivateFolder.h"
 #include "support/WaitFor.h"
 
 #include <QSemaphore>
 #include <QTemporaryDir>
+#include <csignal>
 #include <cstdlib>
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -54,6 +56,19 @@ TEST(BackgroundTask, AnExitThatHangsEndsWithItsStatusAndWithoutItsFolders)
     };
     EXPECT_EXIT(end(), testing::ExitedWithCode(2), "");
     EXPECT_TRUE(QDir(parent.path()).isEmpty());
+}
+
+TEST(BackgroundTask, ASecondInterruptDoesNotCutTheExitShort)
+{
+    const auto end = [] {
+        {
+            const Interrupt interrupt;
+            std::raise(SIGINT);
+        }
+        std::raise(SIGINT);
+        exitNow(2);
+    };
+    EXPECT_EXIT(end(), testing::ExitedWithCode(2), "");
 }
 
 TEST(BackgroundTask, AReplacedJobIsStoppedWithoutWaitingAndNeverAnswers)
