@@ -101,7 +101,7 @@ void withhold(RolloutBench &bench, const Gate &gate)
         break;
     case GateKind::SameConfiguration:
         if (SimulatedCluster::SimulatedNode *odd = comparable(cluster, gate))
-            odd->configHash = u"odd"_s;
+            odd->configHash = u"odd%1"_s.arg(odd - cluster.nodes.data());
         break;
     case GateKind::ConfigurationChanged:
         node.configHash = u"h0"_s;
