@@ -79,11 +79,8 @@ void markUnverified(const ClusterState &state, std::vector<IncidentChange> &chan
 {
     std::optional<Recovery> recovery;
     for (IncidentChange &change : changes) {
-        if (change.kind != IncidentChange::Kind::Closed)
-            continue;
-        const Recovery::Proof proof = (recovery ? *recovery : recovery.emplace(state)).check(change.incident);
-        // Another stage of the fault is an incident of its own.
-        change.isUnverified = proof == Recovery::Proof::Unseen || proof == Recovery::Proof::Removed;
+        if (change.kind == IncidentChange::Kind::Closed)
+            change.isUnverified = !(recovery ? *recovery : recovery.emplace(state)).hasEnded(change.incident);
     }
 }
 

@@ -29,6 +29,15 @@ bool isComparison(Code code)
            familyOf(code) == Family::Membership || code == Code::GoroutinesAbovePeers || code == Code::ErrorsAbovePeers;
 }
 
+/// A maintenance page, or another program on its port, does not bring a server back.
+bool isAnsweredByStranger(const TargetFault &fault, const TargetFacts &facts)
+{
+    const Outcome::Kind last = lastAnswerOf(facts);
+    return (familyOf(fault.code) == Family::Nodes || entryOf(fault.code).scope == Scope::Proxy) &&
+           facts.reachability.isLive() &&
+           (last == Outcome::Kind::Unexpected || last == Outcome::Kind::Malformed || last == Outcome::Kind::Absent);
+}
+
 QString lastingAddressOf(const TargetSettings &target)
 {
     if (target.isPod()) // another pod may get its address
@@ -163,18 +172,20 @@ Recovery::Proof Recovery::check(TargetFault &fault) const
     }
     if (!target)
         return m_state.file->kubernetes && fault.address.isEmpty() ? ofReplacedPod() : Proof::Removed;
+    if (isAnsweredByStranger(fault, target->facts))
+        return Proof::Faulty;
     const bool isRead = !sources.isEmpty() && std::ranges::all_of(fault.sources, [&sources](const QString &source) {
         return sources.contains(source);
     });
     return isRead && hasPeers(fault, target) ? Proof::Well : Proof::Unseen;
 }
 
-Recovery::Proof Recovery::check(const Incident &incident) const
+bool Recovery::hasEnded(const Incident &incident) const
 {
-    Proof proof = Proof::Well;
-    for (TargetFault &fault : faultsOf(incident.code, incident.targets, incident.evidence))
-        proof = std::max(proof, check(fault));
-    return proof;
+    std::vector<TargetFault> faults = faultsOf(incident.code, incident.targets, incident.evidence);
+    return std::ranges::all_of(faults, [this](TargetFault &fault) {
+        return check(fault) == Proof::Well || m_present.value(fault.kin()) == Proof::Faulty;
+    });
 }
 
 QString Recovery::obstacleTo(const TargetFault &fault) const

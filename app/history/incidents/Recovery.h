@@ -41,8 +41,8 @@ public:
 
     /// Also updates the fault's name, address and sources.
     Proof check(TargetFault &fault) const;
-    /// The result for all its targets.
-    Proof check(const Incident &incident) const;
+    /// Whether its targets are well, or in another stage of the fault, which is an incident of its own.
+    bool hasEnded(const Incident &incident) const;
     /// Whether people are told of this very fault, not only of its kin.
     bool isShown(const TargetFault &fault) const { return m_shown.contains(fault.key()); }
     /// Why the result is Removed or Unseen, as an English clause.

@@ -106,6 +106,18 @@ QStringList answerSources(const TargetFault &fault, const TargetFacts &facts)
 
 } // namespace
 
+Outcome::Kind lastAnswerOf(const TargetFacts &facts)
+{
+    const Outcome *newest = nullptr;
+    for (const auto &[probe, outcome] : facts.outcomes) {
+        const auto spec = facts.specs.find(probe);
+        if (spec != facts.specs.end() && spec->second->isPrimary && outcome.isContact() &&
+            (!newest || outcome.at > newest->at))
+            newest = &outcome;
+    }
+    return newest ? newest->kind : Outcome::Kind::Failed;
+}
+
 QStringList evidenceFor(const TargetFault &fault, const TargetState &target)
 {
     const TargetFacts &facts = target.facts;
@@ -156,9 +168,10 @@ QStringList evidenceFor(const TargetFault &fault, const TargetState &target)
         return sourceIf(facts.certificate != nullptr, "certificate");
     case Family::Pods:
         return sourceIf(!fault.target.isEmpty(), "answer");
-    case Family::Computer:
     case Family::Nodes:
     case Family::Proxy:
+        return sourceIf(lastAnswerOf(facts) == Outcome::Kind::Answered, "answer");
+    case Family::Computer:
     case Family::Logs:
     case Family::Settings:
         break;

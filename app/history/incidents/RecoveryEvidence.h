@@ -10,4 +10,7 @@ namespace rollcall {
 /// The names are stored with open alerts.
 QStringList evidenceFor(const TargetFault &fault, const TargetState &target);
 
+/// The newest result of a probe of the target's own URL.
+Outcome::Kind lastAnswerOf(const TargetFacts &facts);
+
 } // namespace rollcall

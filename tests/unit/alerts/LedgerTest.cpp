@@ -20,7 +20,8 @@ public:
 
     ClusterFile file;
     std::set<int> down;
-    int odd = 0; ///< the node whose configuration differs
+    int odd = 0;              ///< the node whose configuration differs
+    bool isPortTaken = false; ///< on those that are down
     bool isTokenRevoked = false;
     QList<QJsonObject> got;
 
@@ -65,6 +66,8 @@ public:
 private:
     void ask(int node)
     {
+        if (down.contains(node) && isPortTaken)
+            return m_bench->observe(node, u"ping"_s, m_bench->outcome(Outcome::Kind::Unexpected, 404));
         if (down.contains(node)) {
             m_bench->fail(node, NetFailure::Refused);
             return m_bench->fail(node, NetFailure::Refused, u"cluster.status"_s);
@@ -106,6 +109,19 @@ TEST(Ledger, NodesThatFailInTurnAreOneOutageUntilTheLastIsBack)
         site.run(1min);
         EXPECT_EQ(site.events(), "resolved") << site.transcript();
     }
+}
+
+TEST(Ledger, AnotherProgramOnItsPortBringsNoNodeBack)
+{
+    AlertedSite site(1);
+    site.down = {1};
+    site.run(1min);
+    site.isPortTaken = true;
+    site.run(5min);
+    EXPECT_THAT(site.events(), testing::MatchesRegex("opened (opened|changed)")) << site.transcript();
+    site.down.clear();
+    site.run(3min);
+    EXPECT_THAT(site.transcript(), testing::HasSubstr("RESOLVED"));
 }
 
 TEST(Ledger, ARevokedTokenResolvesNoDifference)
