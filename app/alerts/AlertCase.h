@@ -32,6 +32,7 @@ public:
 
     Status status = Status::Resolved;
     Told told;
+    bool isNewToReceiver = false;
     int updates = 0;
     std::optional<TimePoint> updatedAt;
 

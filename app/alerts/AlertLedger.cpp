@@ -78,6 +78,15 @@ bool AlertLedger::takeChange()
     return std::ranges::count_if(m_cases, [](AlertCase &known) { return known.takeChange(); }) > 0;
 }
 
+void AlertLedger::introduce(const QJsonArray &waiting)
+{
+    for (AlertCase &known : m_cases) {
+        known.isNewToReceiver = std::none_of(waiting.begin(), waiting.end(), [&known](const QJsonValue &alert) {
+            return alert["problem"_L1]["id"_L1] == known.told.incident.problem.value("id"_L1);
+        });
+    }
+}
+
 QJsonArray AlertLedger::take(const ClusterStatePtr &state, const AlertSilences &silences, const QJsonObject &step,
                              const Clock &clock)
 {
@@ -221,7 +230,7 @@ void AlertLedger::consider(Current &current, TimePoint now)
     news.incident.targets.sort();
     if (!isOpen)
         return tell(u"opened"_s, known, std::move(news), problem);
-    if (!isUpdateDue(known, news, now))
+    if (!known.isNewToReceiver && !isUpdateDue(known, news, now))
         return;
     known.updatedAt = now;
     ++known.updates;
@@ -264,6 +273,7 @@ void AlertLedger::tell(const QString &event, AlertCase &known, AlertCase::Told n
     json.insert("impact"_L1, incident.problem.value("impact"_L1));
     incident.problem = json;
     known.told = std::move(news);
+    known.isNewToReceiver = false;
     known.locate(Recovery(*m_state));
 }
 

@@ -27,6 +27,8 @@ public:
     QJsonObject stored() const;
     /// Whether stored() has changed without a message since the last call.
     bool takeChange();
+    /// The receiver is another one. It gets an update on each open problem that none of `waiting` is about.
+    void introduce(const QJsonArray &waiting);
 
     /// Returns the alerts that are due. Call it every second or so. `step`: see waitingStepOf().
     QJsonArray take(const ClusterStatePtr &state, const AlertSilences &silences, const QJsonObject &step,

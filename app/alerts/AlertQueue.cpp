@@ -39,6 +39,11 @@ bool isOfSameProblem(const QJsonValue &one, const QJsonValue &other)
 
 } // namespace
 
+bool AlertQueue::Unconfirmed::isResting() const
+{
+    return attempts >= UnconfirmedPauses.size() && alert["event"_L1] == "resolved"_L1;
+}
+
 AlertQueue::AlertQueue(const Clock &clock, const QJsonObject &stored)
     : m_clock(&clock),
       m_waiting(stored["queue"_L1].toArray()),
@@ -48,15 +53,19 @@ AlertQueue::AlertQueue(const Clock &clock, const QJsonObject &stored)
       m_notBefore(QDateTime::fromString(stored["notBefore"_L1].toString(), Qt::ISODateWithMs)),
       m_retryAt(clock.now() + std::min<Milliseconds>(Milliseconds(clock.utc().msecsTo(m_notBefore)), 1h))
 {
-    for (const QJsonValue alert : stored["unconfirmed"_L1].toArray())
-        m_unconfirmed.push_back({alert.toObject(), 1});
+    for (const QJsonValue alert : stored["unconfirmed"_L1].toArray()) {
+        Unconfirmed &each = m_unconfirmed.emplace_back(Unconfirmed{alert.toObject()});
+        each.attempts = std::max(1, each.alert.take("attempts"_L1).toInt());
+    }
 }
 
 void AlertQueue::storeIn(QJsonObject &stored) const
 {
     QJsonArray unconfirmed;
-    for (const Unconfirmed &each : m_unconfirmed)
+    for (Unconfirmed each : m_unconfirmed) {
+        each.alert.insert("attempts"_L1, int(each.attempts));
         unconfirmed.append(each.alert);
+    }
     stored.insert(u"queue"_s, m_waiting);
     stored.insert(u"unconfirmed"_s, unconfirmed);
     stored.insert(u"givenUp"_s, m_givenUp);
@@ -78,8 +87,9 @@ QJsonObject AlertQueue::next() const
     if (now < m_retryAt)
         return {};
     if (m_waiting.isEmpty()) {
-        const auto first = std::ranges::min_element(m_unconfirmed, {}, &Unconfirmed::dueAt);
-        return first != m_unconfirmed.end() && first->dueAt <= now ? first->alert : QJsonObject();
+        const auto first = std::ranges::find_if(
+            m_unconfirmed, [now](const Unconfirmed &each) { return each.dueAt <= now && !each.isResting(); });
+        return first != m_unconfirmed.end() ? first->alert : QJsonObject();
     }
     const qsizetype place = placeToSend(m_waiting.size(), m_failures, m_answer);
     QJsonObject alert = m_waiting.at(place).toObject();
@@ -119,13 +129,18 @@ void AlertQueue::settle(const QJsonObject &alert, const AlertReceipt &receipt)
     const std::size_t attempts =
         earlier == m_unconfirmed.end() ? 1 : std::min(earlier->attempts + 1, UnconfirmedPauses.size());
     std::erase_if(m_unconfirmed, [&alert](const Unconfirmed &each) { return isOfSameProblem(each.alert, alert); });
-    if (receipt.isAccepted)
+    if (receipt.isAccepted) {
+        for (Unconfirmed &each : m_unconfirmed) {
+            if (each.isResting())
+                each = {each.alert, UnconfirmedPauses.size() - 1};
+        }
         return;
-    if ((attempts == UnconfirmedPauses.size() && alert["event"_L1] == "resolved"_L1) ||
-        std::ssize(m_unconfirmed) >= MostQueued)
+    }
+    m_unconfirmed.push_back({alert, attempts, now + UnconfirmedPauses.at(attempts - 1)});
+    if (std::ssize(m_unconfirmed) > MostQueued) {
+        m_unconfirmed.erase(m_unconfirmed.begin());
         ++m_givenUp;
-    else
-        m_unconfirmed.push_back({alert, attempts, now + UnconfirmedPauses.at(attempts - 1)});
+    }
 }
 
 void AlertQueue::retryNow()

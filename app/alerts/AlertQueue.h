@@ -36,6 +36,9 @@ private:
         QJsonObject alert;
         std::size_t attempts = 0;
         TimePoint dueAt = {};
+
+        /// An ending that was tried often enough waits until the channel accepts another message.
+        bool isResting() const;
     };
 
     const Clock *m_clock;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/Outbox.h"
 #include "alerts/Receivers.h"
-#include "platform/BackgroundTask.h"
+#include <QFileInfo>
 
 using namespace Qt::StringLiterals;
 
@@ -25,8 +25,8 @@ Outbox::Outbox(const AlertMeans &means, const ChannelAccess &access, const QStri
 
 Outbox::~Outbox()
 {
-    runInBackground(
-        &m_context, [file = std::move(m_file)] {}, [] {}); // unlocking may block
+    if (m_ledger && (m_isUnsaved || isWaitingForDisk()))
+        m_thread.post([file = m_file, place = m_place, content = stored()] { file->visit(place, content, false); });
 }
 
 void Outbox::moveTo(const ChannelAccess &access, const QString &folder)
@@ -47,6 +47,7 @@ QJsonObject Outbox::stored() const
 {
     QJsonObject content = m_ledger->stored();
     m_queue.storeIn(content);
+    content.insert(u"receiver"_s, m_receiver);
     return content;
 }
 
@@ -54,6 +55,9 @@ void Outbox::load(const QJsonObject &content)
 {
     m_queue = AlertQueue(m_means.clock, content);
     m_ledger.emplace(leastSeverityOf(m_access.channel), content);
+    m_receiver = QFileInfo(m_place.path).baseName();
+    if (content["receiver"_L1].toString(m_receiver) != m_receiver)
+        m_ledger->introduce(content["queue"_L1].toArray());
 }
 
 void Outbox::turn(const ClusterStatePtr &state, const AlertSilences &silences, const QJsonObject &step)
@@ -68,7 +72,7 @@ void Outbox::turn(const ClusterStatePtr &state, const AlertSilences &silences, c
     m_maySend = true;
     if (std::exchange(m_wasOffline, state->isOffline) && !state->isOffline && m_access.channel.kind == "apprise"_L1)
         m_queue.retryNow();
-    const bool isDiskStuck = m_isVisiting && now - m_visitedAt > LongestWait;
+    const bool isDiskStuck = isWaitingForDisk() && now - m_visitedAt > LongestWait;
     if (isDiskStuck) {
         m_storeTrouble = u"%1 does not respond, so a restart may lose messages"_s.arg(m_place.path);
         if (!m_ledger)
@@ -84,19 +88,18 @@ void Outbox::turn(const ClusterStatePtr &state, const AlertSilences &silences, c
     }
     if (m_isUnsaved || m_mustVisit || now - m_visitedAt >= QueueFile::VisitInterval)
         visit();
-    if (!m_isVisiting || isDiskStuck)
+    if (!isWaitingForDisk() || isDiskStuck)
         send();
 }
 
 void Outbox::visit()
 {
-    if (std::exchange(m_isVisiting, true))
+    if (isWaitingForDisk())
         return;
     m_visitedAt = m_means.clock.now();
     m_mustVisit = false;
     const auto content = std::exchange(m_isUnsaved, false) && m_ledger ? std::optional(stored()) : std::nullopt;
-    runInBackground<QueueFile::Visit>(
-        &m_context,
+    m_visit = m_thread.ask<QueueFile::Visit>(
         [file = m_file, place = m_place, content, wantsToSend = !m_isPaused || isSending()] {
             return file->visit(place, content, wantsToSend);
         },
@@ -105,7 +108,6 @@ void Outbox::visit()
 
 void Outbox::takeVisit(const QueueFile::Visit &result)
 {
-    m_isVisiting = false;
     m_storeTrouble = result.trouble;
     if (!result.isSender) {
         m_call.reset();

@@ -5,6 +5,7 @@
 #include "alerts/AlertLedger.h"
 #include "alerts/AlertQueue.h"
 #include "alerts/QueueFile.h"
+#include "history/StoreThread.h"
 
 namespace rollcall {
 
@@ -24,7 +25,7 @@ public:
     /// Why messages do not arrive or are not safe, whichever process sends them; empty if all is well.
     QString trouble() const { return m_queue.trouble().isEmpty() ? m_storeTrouble : m_queue.trouble(); }
     bool hasFailed() const { return m_queue.hasFailed(); }
-    bool isWaitingForDisk() const { return m_isVisiting; }
+    bool isWaitingForDisk() const { return m_visit.isRunning(); }
 
 private:
     QJsonObject stored() const;
@@ -37,20 +38,21 @@ private:
     const AlertMeans &m_means;
     ChannelAccess m_access;
     QueuePlace m_place;
-    std::shared_ptr<QueueFile> m_file = std::make_shared<QueueFile>();
+    StoreThread m_thread;
+    QueueFile *m_file = m_thread.make<QueueFile>();
+    Job m_visit;
     std::optional<AlertLedger> m_ledger; ///< absent: it is not this one's turn to send
     AlertQueue m_queue;
+    QString m_receiver; ///< a hash of the one that knows of the open alerts
     QString m_storeTrouble;
     TimePoint m_turnedAt;
     TimePoint m_visitedAt;
-    bool m_isVisiting = false;
     bool m_mustVisit = true; ///< the turn may have gone to another process
     bool m_isUnsaved = false;
     bool m_isPaused = false;
     bool m_wasOffline = false;
     bool m_maySend = false; ///< in this turn
     std::unique_ptr<AlertCall> m_call;
-    QObject m_context;
 };
 
 } // namespace rollcall

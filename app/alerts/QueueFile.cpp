@@ -29,6 +29,8 @@ QJsonObject mergedQueues(QJsonObject own, const QJsonObject &other)
     }
     if (own.value("step"_L1).toObject().isEmpty())
         own.insert("step"_L1, other["step"_L1]);
+    if (!own.contains("receiver"_L1))
+        own.insert("receiver"_L1, other["receiver"_L1]);
     return own;
 }
 

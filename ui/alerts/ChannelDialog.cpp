@@ -42,10 +42,12 @@ constexpr std::array ChannelKindRows{
     ChannelKindRow{"webhook"_L1, QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "JSON webhook"),
                    QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "Each problem is posted to this URL as JSON."),
                    "https://example.com/alerts"_L1},
-    ChannelKindRow{"pagerduty"_L1, "PagerDuty",
-                   QT_TRANSLATE_NOOP("rollcall::ChannelDialog",
-                                     "Paste the integration key of a service that uses the Events API v2."),
-                   "0123456789abcdef0123456789abcdef"_L1},
+    ChannelKindRow{
+        "pagerduty"_L1, "PagerDuty",
+        QT_TRANSLATE_NOOP(
+            "rollcall::ChannelDialog",
+            "Paste the integration key of a service that uses the Events API v2. A test opens a real incident."),
+        "0123456789abcdef0123456789abcdef"_L1},
     ChannelKindRow{"apprise"_L1, QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "Other service (Apprise)"),
                    QT_TRANSLATE_NOOP("rollcall::ChannelDialog",
                                      "For ntfy, Telegram and more. The apprise command must be installed."),

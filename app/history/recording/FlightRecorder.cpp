@@ -2,11 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/recording/FlightRecorder.h"
 
+#include "history/recording/RecordingQueries.h"
+
 #include <QDir>
 #include <QFileInfo>
 #include <QMutex>
 #include <QTemporaryFile>
-#include <QtEndian>
 #include <algorithm>
 
 namespace rollcall {
@@ -113,18 +114,13 @@ FlightRecorder::~FlightRecorder()
 
 /// Whether only a full disk or a quota is in the way. SQLite cannot even read then, so the header tells the file's
 /// kind.
-static bool lacksSpace(const QFileInfo &recording)
+static bool lacksSpace(const QFileInfo &file)
 {
-    constexpr qint64 ApplicationIdAt = 68;
     constexpr qsizetype Needed = qsizetype{128} * 1024;
-    if (QFile file(recording.filePath()); recording.size() > 0) {
-        const QByteArray head = file.open(QFile::ReadOnly) ? file.read(ApplicationIdAt + 4) : QByteArray();
-        if (!head.startsWith("SQLite") || head.size() != ApplicationIdAt + 4 ||
-            qFromBigEndian<qint32>(head.constData() + ApplicationIdAt) != recordingSchema().applicationId)
-            return false;
-    }
-    QTemporaryFile trial(recording.absoluteFilePath());
-    return QFileInfo(recording.absolutePath()).isWritable() &&
+    if (file.size() > 0 && !recording::hasHeader(file.filePath()))
+        return false;
+    QTemporaryFile trial(file.absoluteFilePath());
+    return QFileInfo(file.absolutePath()).isWritable() &&
            !(trial.open() && trial.write(QByteArray(Needed, 'x')) == Needed && trial.flush());
 }
 

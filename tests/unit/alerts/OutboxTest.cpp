@@ -4,7 +4,6 @@
 #include "alerts/AlertText.h"
 #include "support/FakeHttp.h"
 #include "support/PrintTo.h"
-#include "support/Settle.h"
 #include "support/StateFixtures.h"
 #include "support/WaitFor.h"
 #include <QJsonDocument>
@@ -23,21 +22,15 @@ class OutboxTest : public testing::Test
 {
 protected:
     OutboxTest() { start(); }
-    ~OutboxTest() override { stop(); }
 
     void start()
     {
         outboxes.push_back(
             std::make_unique<Outbox>(means, access, folder.filePath(clusterFolder), folder.filePath(trail)));
     }
-    void stop()
-    {
-        outboxes.clear();
-        test::settle();
-    }
     void restart()
     {
-        stop();
+        outboxes.clear();
         start();
     }
     void mend() { cluster = test::ClusterFixture(u"production"_s, 3, clock); }
@@ -93,7 +86,6 @@ TEST_F(OutboxTest, AnotherProcessTakesOverWithoutRepeating)
     run(4s);
     EXPECT_EQ(events(), u"opened"_s);
     outboxes.erase(outboxes.begin());
-    test::settle();
     run(60s);
     mend();
     run(40s);
@@ -244,6 +236,18 @@ TEST_F(OutboxTest, NeitherMessageNorQueueNamesAPerson)
         EXPECT_TRUE(text.contains("no mail to") && !text.contains("joe")) << text.constData();
 }
 
+TEST_F(OutboxTest, ANewReceiverLearnsOfWhatIsOpen)
+{
+    cluster.breakDown(1);
+    run(10s);
+    access.url = Secret("http://127.0.0.1/hooks/second");
+    for (int restarts = 0; restarts < 2; ++restarts) {
+        restart();
+        run(10s);
+        EXPECT_EQ(events(), u"opened changed"_s);
+    }
+}
+
 TEST_F(OutboxTest, PagerDutyIsResolvedOnlyWithProof)
 {
     access.channel.kind = u"pagerduty"_s;
@@ -262,6 +266,23 @@ TEST_F(OutboxTest, PagerDutyIsResolvedOnlyWithProof)
     EXPECT_EQ(got.at(1), (QJsonObject{{u"routing_key"_s, u"made-up"_s},
                                       {u"event_action"_s, u"resolve"_s},
                                       {u"dedup_key"_s, got.at(0)["dedup_key"_L1]}}));
+}
+
+TEST_F(OutboxTest, AnUnconfirmedEndRestsUntilTheChannelWorks)
+{
+    const QJsonObject end = newAlert(u"resolved"_s, u"a"_s, clock.utc());
+    AlertQueue queue(clock, {});
+    queue.add(end);
+    int attempts = 0;
+    for (; attempts < 10 && !queue.next().isEmpty(); ++attempts, clock.advance(1h))
+        queue.settle(end, {false, {}, {}, AlertReceipt::Failure::Unconfirmed});
+    EXPECT_EQ(attempts, 4);
+    QJsonObject stored;
+    queue.storeIn(stored);
+    queue = AlertQueue(clock, stored);
+    EXPECT_TRUE(queue.next().isEmpty());
+    queue.settle({{u"problem"_s, QJsonObject{{u"id"_s, u"other"_s}}}}, {true});
+    EXPECT_EQ(queue.next(), end);
 }
 
 TEST_F(OutboxTest, ARefusedLoginWaitsForLongOrForANewPassword)
