@@ -13174,6 +13174,14 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
         <source>Was no variable named, or is each one now as it should be on {nodes}?</source>
         <translation>Wurde keine Variable genannt, oder stimmt jetzt jede auf {nodes}?</translation>
     </message>
+    <message>
+        <source>Each node keeps its own name and addresses.</source>
+        <translation>Jeder Knoten behält seinen eigenen Namen und seine Adressen.</translation>
+    </message>
+    <message>
+        <source>{peer} has changed to the configuration that {nodes} had already.</source>
+        <translation>{peer} hat jetzt die Konfiguration, die auf {nodes} schon galt.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -14180,16 +14188,16 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
         <translation>Fügen Sie die URL eines eingehenden Webhooks von Mattermost, Slack, Rocket.Chat, Teams oder Discord ein.</translation>
     </message>
     <message>
-        <source>Paste the integration key of a service that uses the Events API v2.</source>
-        <translation>Fügen Sie den Integrationsschlüssel eines Dienstes ein, der die Events API v2 nutzt.</translation>
-    </message>
-    <message>
         <source>For ntfy, Telegram and more. The apprise command must be installed.</source>
         <translation>Für ntfy, Telegram und weitere. Der Befehl apprise muss installiert sein.</translation>
     </message>
     <message>
         <source>Integration key</source>
         <translation>Integrationsschlüssel</translation>
+    </message>
+    <message>
+        <source>Paste the integration key of a service that uses the Events API v2. A test opens a real incident.</source>
+        <translation>Fügen Sie den Integrationsschlüssel eines Dienstes ein, der die Events API v2 nutzt. Ein Test löst einen echten Vorfall aus.</translation>
     </message>
 </context>
 <context>

@@ -13174,6 +13174,14 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
         <source>Was no variable named, or is each one now as it should be on {nodes}?</source>
         <translation>¿No se indicó ninguna variable, o ya son todas correctas en {nodes}?</translation>
     </message>
+    <message>
+        <source>Each node keeps its own name and addresses.</source>
+        <translation>Cada nodo conserva su nombre y sus direcciones.</translation>
+    </message>
+    <message>
+        <source>{peer} has changed to the configuration that {nodes} had already.</source>
+        <translation>{peer} tiene ahora la configuración que ya había en {nodes}.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -14180,16 +14188,16 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
         <translation>Pegue la URL de un webhook entrante de Mattermost, Slack, Rocket.Chat, Teams o Discord.</translation>
     </message>
     <message>
-        <source>Paste the integration key of a service that uses the Events API v2.</source>
-        <translation>Pegue la clave de integración de un servicio que use Events API v2.</translation>
-    </message>
-    <message>
         <source>For ntfy, Telegram and more. The apprise command must be installed.</source>
         <translation>Para ntfy, Telegram y otros. El comando apprise debe estar instalado.</translation>
     </message>
     <message>
         <source>Integration key</source>
         <translation>Clave de integración</translation>
+    </message>
+    <message>
+        <source>Paste the integration key of a service that uses the Events API v2. A test opens a real incident.</source>
+        <translation>Pegue la clave de integración de un servicio que use Events API v2. La prueba abre un incidente real.</translation>
     </message>
 </context>
 <context>

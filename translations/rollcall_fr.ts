@@ -3712,7 +3712,7 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
     <message>
         <source>%1: no longer checked, so this may not be over</source>
-        <translation>%1 : vérification impossible, le problème persiste peut-être</translation>
+        <translation>%1&#xa0;: vérification impossible, le problème persiste peut-être</translation>
     </message>
 </context>
 <context>
@@ -13076,7 +13076,7 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     </message>
     <message>
         <source>The service on {node} is masked, so it could not be started again. Unmask it first: sudo systemctl unmask {service}</source>
-        <translation>Le service sur {node} est masqué et ne pourrait pas être redémarré. Démasquez-le d’abord : sudo systemctl unmask {service}</translation>
+        <translation>Le service sur {node} est masqué et ne pourrait pas être redémarré. Démasquez-le d’abord&#xa0;: sudo systemctl unmask {service}</translation>
     </message>
     <message>
         <source>systemd cannot load the unit {service} on {node} ({state}), so it could not be started again. Repair the unit first.</source>
@@ -13088,7 +13088,7 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     </message>
     <message>
         <source>There will be downtime: for a part of this procedure, all users are cut off.</source>
-        <translation>Il y aura une interruption : tous les utilisateurs sont déconnectés pendant une partie de cette procédure.</translation>
+        <translation>Il y aura une interruption&#xa0;: tous les utilisateurs sont déconnectés pendant une partie de cette procédure.</translation>
     </message>
     <message>
         <source>Clients see {settings}, so users&apos; apps may reload until all nodes have the change.</source>
@@ -13160,7 +13160,7 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     </message>
     <message>
         <source>These settings are read only at startup: {keys}. Users are cut off until the server is back and the proxy uses it again.</source>
-        <translation>Ces paramètres ne sont lus qu’au démarrage : {keys}. Les utilisateurs sont déconnectés jusqu’à ce que le serveur soit revenu et que le proxy l’utilise à nouveau.</translation>
+        <translation>Ces paramètres ne sont lus qu’au démarrage&#xa0;: {keys}. Les utilisateurs sont déconnectés jusqu’à ce que le serveur soit revenu et que le proxy l’utilise à nouveau.</translation>
     </message>
     <message>
         <source>Users are already being served by {serving}.</source>
@@ -13172,7 +13172,15 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     </message>
     <message>
         <source>Was no variable named, or is each one now as it should be on {nodes}?</source>
-        <translation>Aucune variable n’a été indiquée, ou chacune est-elle maintenant correcte sur {nodes} ?</translation>
+        <translation>Aucune variable n’a été indiquée, ou chacune est-elle maintenant correcte sur {nodes}&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Each node keeps its own name and addresses.</source>
+        <translation>Chaque nœud conserve son nom et ses adresses.</translation>
+    </message>
+    <message>
+        <source>{peer} has changed to the configuration that {nodes} had already.</source>
+        <translation>{peer} a désormais la configuration déjà en place sur {nodes}.</translation>
     </message>
 </context>
 <context>
@@ -14180,16 +14188,16 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
         <translation>Collez l’URL d’un webhook entrant de Mattermost, Slack, Rocket.Chat, Teams ou Discord.</translation>
     </message>
     <message>
-        <source>Paste the integration key of a service that uses the Events API v2.</source>
-        <translation>Collez la clé d’intégration d’un service qui utilise l’API Events v2.</translation>
-    </message>
-    <message>
         <source>For ntfy, Telegram and more. The apprise command must be installed.</source>
         <translation>Pour ntfy, Telegram et d’autres. La commande apprise doit être installée.</translation>
     </message>
     <message>
         <source>Integration key</source>
         <translation>Clé d’intégration</translation>
+    </message>
+    <message>
+        <source>Paste the integration key of a service that uses the Events API v2. A test opens a real incident.</source>
+        <translation>Collez la clé d’intégration d’un service qui utilise l’API Events v2. Un test déclenche un véritable incident.</translation>
     </message>
 </context>
 <context>
@@ -14254,7 +14262,7 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     </message>
     <message>
         <source>%1: Apprise cannot close incidents in PagerDuty. Add a PagerDuty channel instead.</source>
-        <translation>%1 : Apprise ne peut pas clore d’incident dans PagerDuty. Ajoutez plutôt un canal PagerDuty.</translation>
+        <translation>%1&#xa0;: Apprise ne peut pas clore d’incident dans PagerDuty. Ajoutez plutôt un canal PagerDuty.</translation>
     </message>
     <message>
         <source>The cluster file has changed and cannot be read. Its earlier content still applies.</source>

@@ -12965,6 +12965,14 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
         <source>Was no variable named, or is each one now as it should be on {nodes}?</source>
         <translation>変数は表示されませんでしたか。または、{nodes}ですべて正しい値になっていますか？</translation>
     </message>
+    <message>
+        <source>Each node keeps its own name and addresses.</source>
+        <translation>各ノードの名前とアドレスは、ノードごとに固有のままにします。</translation>
+    </message>
+    <message>
+        <source>{peer} has changed to the configuration that {nodes} had already.</source>
+        <translation>{peer} の設定が、{nodes} の既存の設定と同じになりました。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -13965,16 +13973,16 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
         <translation>Mattermost、Slack、Rocket.Chat、Teams、Discord の受信 Webhook の URL を貼り付けてください。</translation>
     </message>
     <message>
-        <source>Paste the integration key of a service that uses the Events API v2.</source>
-        <translation>Events API v2 を使うサービスのインテグレーションキーを貼り付けてください。</translation>
-    </message>
-    <message>
         <source>For ntfy, Telegram and more. The apprise command must be installed.</source>
         <translation>ntfy、Telegram などに対応します。apprise コマンドのインストールが必要です。</translation>
     </message>
     <message>
         <source>Integration key</source>
         <translation>インテグレーションキー</translation>
+    </message>
+    <message>
+        <source>Paste the integration key of a service that uses the Events API v2. A test opens a real incident.</source>
+        <translation>Events API v2 を使うサービスのインテグレーションキーを貼り付けてください。テストでは実際にインシデントが作成されます。</translation>
     </message>
 </context>
 <context>

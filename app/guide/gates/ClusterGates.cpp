@@ -220,6 +220,19 @@ NodeResult configurationChanged(const Judging &judging, const TargetState &node)
                 {},
                 (!hasDigests && listsNobody(list) && judging.livePeers(node).empty()) || isPatienceOver(judging, node)};
     const TimePoint at = hasHashes ? list->at : config->at;
+    if (hasHashes && *node.configHash == before->configHash) {
+        for (const TargetState *peer : judging.livePeers(node)) {
+            const auto was = judging.context.before->find(nameOf(*peer));
+            if (peer->configHash == node.configHash && was != judging.context.before->end() &&
+                !was->second.configHash.isEmpty() && was->second.configHash != before->configHash)
+                return {
+                    Verdict::Holds,
+                    QT_TRANSLATE_NOOP("Wording", "{peer} has changed to the configuration that {nodes} had already."),
+                    nullptr,
+                    {{u"peer"_s, nameOf(*peer)}},
+                    at};
+        }
+    }
     return (hasHashes ? *node.configHash == before->configHash : digestOf(config->value) == before->configDigest)
                ? NodeResult{Verdict::NotYet,
                             QT_TRANSLATE_N_NOOP("Wording", "{nodes} still has the old configuration."),

@@ -313,8 +313,12 @@ QString PlanValues::ofConfiguration(const QString &name, const QString &node) co
         return isRepair ? u"yes"_s : u"no"_s;
     if (name == "strategy"_L1)
         return m_request.strategy;
-    if (name == "variables"_L1)
-        return variablesOf(wholeSettings(m_request.keys));
+    if (name == "variables"_L1) // a repair takes the whole file, in which any value may be a placeholder
+        return variablesOf(isRepair ? QStringList() : wholeSettings(m_request.keys));
+    if (name == "seeksVariables"_L1) // a journal of 0.3.0 has no such step, and no own settings
+        return isRepair || m_request.strategy == "one-at-a-time"_L1 || m_request.values.contains(u"ownSettings"_s)
+                   ? u"yes"_s
+                   : u"no"_s;
     if (name == "isEdited"_L1) // by hand; the other nodes get their settings from the source
         return !isRepair && (node == m_kept || std::ranges::any_of(m_request.keys, mayBeOwn)) ? u"yes"_s : u"no"_s;
     if (name == "source"_L1)

@@ -285,6 +285,13 @@ bool doPathsOverlap(const QString &one, const QString &other)
            closed(other).startsWith(closed(one), Qt::CaseInsensitive);
 }
 
+/// People also type a setting without its section, or as its variable.
+bool isOtherNameOf(const QString &typed, QString path)
+{
+    const QString bare = path.section(u'.', -1);
+    return QStringList{bare, path.replace(u'.', u'_').prepend("MM_"_L1)}.contains(typed, Qt::CaseInsensitive);
+}
+
 /// The strategy of a configuration change. Journals know the vendor's order as `reload` and `restart`.
 Result<QString> changeStrategy(const QString &wanted, const ProcedureBook::Need &need, bool isInDatabase)
 {
@@ -426,8 +433,10 @@ ProcedureBook::Need ProcedureBook::needOf(const QStringList &keys) const
     static const QStringList Ascending{u"reload"_s, u"restart"_s, u"interruption"_s};
     Need most{Ascending.front(), {}, {}};
     for (const QString &key : keys) {
-        const auto listed = std::ranges::find_if(
-            d->book.settings, [&key](const auto &setting) { return doPathsOverlap(key, setting.key); });
+        const auto listed = std::ranges::find_if(d->book.settings, [&key](const auto &setting) {
+            return doPathsOverlap(key, setting.key) ||
+                   (setting.strategy == "interruption"_L1 && isOtherNameOf(key, setting.key));
+        });
         // A node that reloads a setting which it reads only at startup reports the new value and uses the old one.
         const Need need = listed == d->book.settings.end() ? Need{u"restart"_s, key, {}}
                                                            : Need{listed->strategy, key, listed->source};

@@ -207,6 +207,20 @@ TEST_F(GateTest, ConfigurationChangedComparesWithBefore)
     EXPECT_EQ(verdict(GateKind::ConfigurationChanged), Unknown);
 }
 
+TEST_F(GateTest, ANodeThatHadTheNewConfigurationNeedNotChange)
+{
+    m_cluster.node(u"app2"_s).configHash = u"new"_s;
+    sweep();
+    m_before = baselineOf(*m_cluster.last);
+    begin();
+    sweep();
+    EXPECT_EQ(verdict(GateKind::ConfigurationChanged), NotYet);
+    m_cluster.node(u"app1"_s).configHash = u"new"_s;
+    sweep();
+    EXPECT_EQ(verdict(GateKind::ConfigurationChanged), Holds);
+    EXPECT_EQ(verdict(GateKind::ConfigurationChanged, {u"app3"_s}), NotYet);
+}
+
 TEST_F(GateTest, MigrationsAreComparedAsASet)
 {
     m_before = baselineOf(*m_cluster.last);

@@ -83,13 +83,20 @@ TEST_F(Reconfiguration, AnAddressIsEditedOnEachNode)
         const ProcedurePlan plan = change(key).steps->value();
         EXPECT_TRUE(plan.step(u"app3.edit-config"_s));
         EXPECT_FALSE(plan.step(u"app3.apply-config"_s));
+        for (const QString &strategy : {u"all-but-one"_s, u"interruption"_s}) {
+            const QByteArray steps = QJsonDocument(change(key, strategy).steps->value().toJson()).toJson();
+            EXPECT_EQ(steps.count("sudoedit"), 3);
+            EXPECT_FALSE(steps.contains("| ssh"));
+        }
     }
 }
 
 TEST_F(Reconfiguration, ThePlanSaysWhatUsersWillNotice)
 {
     EXPECT_THAT(announced(change(u"ServiceSettings.SiteURL"_s)), HasSubstr("apps may reload"));
-    for (const QString &key : {u"SqlSettings.DataSource"_s, u"filesettings.drivername"_s, u"CacheSettings"_s}) {
+    for (const QString &key : {u"SqlSettings.DataSource"_s, u"filesettings.drivername"_s, u"CacheSettings"_s,
+                               u"DataSource"_s, u"MM_SQLSETTINGS_DATASOURCE"_s}) {
+        EXPECT_TRUE(change(key).steps->value().steps.at(1).id.endsWith(u"find-variables"));
         EXPECT_TRUE(hasDowntime(change(key)));
         EXPECT_THAT(announced(change(key)), HasSubstr("must not differ in " + key.toStdString()));
         EXPECT_FALSE(change(key, u"one-at-a-time"_s).steps->ok());
