@@ -129,7 +129,8 @@ TEST_F(ReplayTest, AnExportIsWholeFromItsFirstMoment)
     const QString path = m_folder.filePath(u"window"_s);
     std::optional<Result<void>> result;
     QObject context;
-    m_recorder->exportTo(path, m_middle.addSecs(20), m_end, [&](Result<void> done) { result = done; }).keepIn(&context);
+    m_recorder->exportTo(path, m_middle.addSecs(20), m_end, [&](const Result<void> &done) { result = done; })
+        .keepIn(&context);
     ASSERT_TRUE(waitFor([&] { return result.has_value(); }));
     ASSERT_TRUE(result->ok()) << result->error().message.toStdString();
     end();
