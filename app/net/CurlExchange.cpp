@@ -410,6 +410,8 @@ void CurlExchange::endMail(CURLcode code)
 void CurlExchange::end(CURLcode code)
 {
     readTimings();
+    if (m_peer)
+        m_result.certificate = m_peer->verdict.certificate;
     if (m_mail)
         return endMail(code);
     long value = 0;
@@ -442,8 +444,6 @@ void CurlExchange::end(CURLcode code)
             m_result.localAddress = localAddressTowards(m_result.peerAddress.isEmpty() ? host : m_result.peerAddress);
         }
     }
-    if (m_peer)
-        m_result.certificate = m_peer->verdict.certificate;
     m_lastBodySize = std::min<qsizetype>(m_result.body.size(), 256LL * 1024);
     if (m_result.status >= 300 && m_result.status < 400)
         m_result.redirectTo = QString::fromUtf8(m_result.header("Location")).left(4096);
