@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/PlainReport.h"
 
-#include "diagnosis/Causes.h"
+#include "diagnosis/Diagnosis.h"
 #include "diagnosis/ProblemWording.h"
 #include "diagnosis/UserImpact.h"
 #include "diagnosis/VerdictWording.h"
@@ -40,9 +40,8 @@ QString targetLine(const ClusterState &state, const TargetState &target, qsizety
         parts.append(Wording::plain(*target.version));
     if (target.latencyMs)
         parts.append(QString::number(*target.latencyMs, 'f', *target.latencyMs < 10 ? 1 : 0) + u" ms"_s);
-    const Finding *reason = target.state != State::Ok && !target.findings.empty()
-                                ? causesFirst(*state.file, target.findings).front()
-                                : nullptr;
+    const Finding *reason =
+        target.state != State::Ok && !target.findings.empty() ? findingsOf(state, target).front() : nullptr;
     const bool isInReason =
         reason && reason->evidence.contains(u"goroutines") &&
         (reason->code == Code::NodeGoroutinesOverThreshold || reason->code == Code::GoroutinesAbovePeers);

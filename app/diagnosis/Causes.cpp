@@ -132,13 +132,13 @@ bool mayExplain(Code cause, Code effect)
 {
     const Entry &deeper = entryOf(cause);
     const Entry &entry = entryOf(effect);
-    if (deeper.rank >= entry.rank)
+    if (deeper.rank >= entry.rank || (familyOf(cause) == Family::Logs && familyOf(effect) != Family::Logs))
         return false;
-    if (deeper.rank == Rank::Computer || entry.causes.contains(cause))
+    if (deeper.rank == Rank::Computer || entry.needs.testAnyFlags(deeper.breaks))
         return true;
     if (deeper.scope == Scope::Database)
-        return effect == Code::ComponentFailed || entry.causes.contains(Code::ComponentFailed) ||
-               isOfDatabaseLog(effect) || effect == Code::DeliveryFailed || effect == Code::DeliverySlow;
+        return effect == Code::ComponentFailed || isOfDatabaseLog(effect) || effect == Code::DeliveryFailed ||
+               effect == Code::DeliverySlow;
     return takesNodeAway(deeper) && !entry.isAlwaysNews;
 }
 
@@ -265,23 +265,6 @@ bool Causes::cover(const Finding &effect) const
 {
     const Finding *cause = causeOf(effect, effect.severity);
     return cause && !isPassedOnByProxy(effect, *cause); // that a node's fault gets through to users is news
-}
-
-std::vector<const Finding *> causesFirst(const ClusterFile &file, const std::vector<Finding> &findings)
-{
-    if (findings.size() == 1)
-        return {&findings.front()};
-    const Causes causes(file, findings);
-    std::multimap<std::tuple<bool, bool, int, bool, Rank>, const Finding *> places;
-    for (const Finding &finding : findings)
-        places.emplace(std::tuple(finding.severity == Severity::Info, causes.cover(finding), -int(finding.severity),
-                                  isOver(finding), entryOf(finding.code).rank),
-                       &finding);
-    std::vector<const Finding *> result;
-    result.reserve(places.size());
-    for (const auto &[place, finding] : places)
-        result.push_back(finding);
-    return result;
 }
 
 } // namespace rollcall

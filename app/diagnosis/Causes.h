@@ -40,9 +40,4 @@ bool mayExplain(Code cause, Code effect);
 /// How much later than its effects a fault may be noticed.
 Milliseconds timeToNotice(const ClusterFile &file, Code code);
 
-/// In reading order: findings that explain others first, then by severity, notes last. The pointers point into
-/// `findings`.
-std::vector<const Finding *> causesFirst(const ClusterFile &file, const std::vector<Finding> &findings);
-std::vector<const Finding *> causesFirst(const ClusterFile &, std::vector<Finding> &&) = delete;
-
 } // namespace rollcall

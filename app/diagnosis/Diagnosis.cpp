@@ -211,6 +211,24 @@ DiagnosisPtr diagnosisOf(const ClusterState &state)
     return state.diagnosis ? state.diagnosis : std::make_shared<const Diagnosis>(diagnose(*state.file, state.findings));
 }
 
+std::vector<const Finding *> findingsOf(const ClusterState &state, const TargetState &target)
+{
+    if (target.findings.size() == 1)
+        return {&target.findings.front()};
+    std::multimap<std::tuple<int, bool, bool, Rank>, const Finding *> places;
+    const DiagnosisPtr diagnosis = target.findings.empty() ? nullptr : diagnosisOf(stableOf(state));
+    for (const Finding &finding : target.findings) {
+        const bool isEffect = std::ranges::any_of(diagnosis->problems, [&finding](const Problem &problem) {
+            return std::ranges::any_of(problem.effects, std::bind_front(isSameToPeople, std::cref(finding)));
+        });
+        places.emplace(std::tuple(-int(finding.severity), isEffect, isOver(finding), entryOf(finding.code).rank),
+                       &finding);
+    }
+    std::vector<const Finding *> ordered;
+    std::ranges::transform(places, std::back_inserter(ordered), [](const auto &each) { return each.second; });
+    return ordered;
+}
+
 void spareWitnesses(const ClusterFile &file, Evaluation &evaluation)
 {
     const std::vector<Finding> &findings = evaluation.findings;

@@ -8,6 +8,7 @@
 namespace rollcall {
 
 struct Evaluation;
+struct PartKind;
 
 /// One cause, with all that follows from it.
 struct Problem
@@ -20,8 +21,11 @@ struct Problem
     std::vector<TargetId> blamed; ///< in file order
     QDateTime since;
     std::vector<HistoryEvent> changes; ///< of the half hour before it began, oldest first
+    const PartKind *part = nullptr;    ///< that fails, or whose link to the blamed nodes does
+    std::vector<TargetId> witnesses;   ///< if that part is to blame instead of a target: the nodes that fail with it
 
     const Finding &cause() const { return roots.front(); }
+    const std::vector<TargetId> &affected() const { return blamed.empty() ? witnesses : blamed; }
     /// Its first finding with this code; null if there is none.
     const Finding *find(Code code) const;
     /// The names of its findings' codes, each once, that of the cause first.
@@ -44,6 +48,9 @@ using DiagnosisPtr = std::shared_ptr<const Diagnosis>;
 Diagnosis diagnose(const ClusterFile &file, const std::vector<Finding> &findings);
 /// That of this very state, not of its stable one. Made on the spot for a state that no running watch has made.
 DiagnosisPtr diagnosisOf(const ClusterState &state);
+
+/// The findings of a target in reading order: the worst first, and causes before what the diagnosis explains.
+std::vector<const Finding *> findingsOf(const ClusterState &state, const TargetState &target);
 
 /// Takes what targets only witness out of their states.
 void spareWitnesses(const ClusterFile &file, Evaluation &evaluation);

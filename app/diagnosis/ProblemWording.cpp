@@ -30,10 +30,13 @@ std::vector<FindingGroup> groupsAmong(const Phrases &phrases, const std::vector<
 }
 
 /// Without the cause in its log, which the checks give.
-QStringList ownClauses(const Phrases &phrases, FindingGroup group)
+QStringList ownClauses(const Phrases &phrases, FindingGroup group, bool isShort = false)
 {
     group.finding.evidence.remove("log"_L1);
-    return clausesWithCause(FindingText(phrases, group.finding, group.targets, group.targets.size() > 3 ? 2 : 3));
+    FindingText text(phrases, group.finding, group.targets, group.targets.size() > 3 ? 2 : 3);
+    if (isShort)
+        text.shorten();
+    return clausesWithCause(text);
 }
 
 /// The cause, if the log of the one node to blame names it.
@@ -46,15 +49,15 @@ std::optional<Finding> leadingLog(const ClusterFile &file, const Problem &proble
 }
 
 /// What the roots say, the cause first.
-QStringList rootClauses(const Phrases &phrases, const Problem &problem)
+QStringList rootClauses(const Phrases &phrases, const Problem &problem, bool isShort = false)
 {
     QStringList clauses;
     if (const std::optional<Finding> logged = leadingLog(*phrases.file(), problem))
-        clauses = ownClauses(phrases, {*logged, logged->targets});
+        clauses = ownClauses(phrases, {*logged, logged->targets}, isShort);
     for (const FindingGroup &group : groupsAmong(phrases, problem.roots, [](const Finding &) { return true; })) {
         if (clauses.size() > MostDetails)
             break;
-        clauses += ownClauses(phrases, group);
+        clauses += ownClauses(phrases, group, isShort);
         if (const Sentence &more = entryOf(group.finding.code).more; !more.isEmpty())
             clauses += more.of(FindingText(phrases, group.finding, group.targets));
     }
@@ -95,7 +98,7 @@ QString asHeadline(const QString &sentence, qsizetype longest)
         text.chop(1);
     if (text.size() <= longest)
         return text;
-    static const QRegularExpression joint(u" \\(|: |, (?:and|so|but|which|because|while) "_s);
+    static const QRegularExpression joint(u" \\(|: |（|："_s);
     for (qsizetype end = text.lastIndexOf(joint, longest); end >= Shortest; end = text.lastIndexOf(joint, end - 1)) {
         if (QString start = text.left(end); start.count(u'(') == start.count(u')'))
             return start;
@@ -107,7 +110,10 @@ QString asHeadline(const QString &sentence, qsizetype longest)
 QString headlineOf(const ClusterFile &file, const Problem &problem, const Wording &wording)
 {
     const Phrases phrases(wording.language(), &file);
-    QString headline = asHeadline(phrases.sentence({rootClauses(phrases, problem).value(0)}), longestHeadline(wording));
+    QString headline = rootClauses(phrases, problem).value(0);
+    if (headline.size() > longestHeadline(wording))
+        headline = rootClauses(phrases, problem, true).value(0);
+    headline = asHeadline(phrases.sentence({headline}), longestHeadline(wording));
     const Finding &cause = problem.cause();
     if (problem.blamed.empty() || leadingLog(file, problem) || familyOf(cause.code) == Family::Logs)
         return headline;

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/IncidentCharts.h"
+#include "health/catalogue/Entry.h"
 #include "history/samples/ObservationSamples.h"
 
 using namespace Qt::StringLiterals;
@@ -13,8 +14,8 @@ struct ReportedFigure
 {
     QString title;
     QString unit;
-    QStringList metrics;    ///< for each target, the first that it has
-    QStringList codes = {}; ///< only shown for findings whose code begins like one of these; empty: always
+    QStringList metrics;     ///< for each target, the first that it has
+    ShownFigures chart = {}; ///< only shown for findings with this chart; none: always
     double divisor = 1;
 };
 
@@ -28,15 +29,15 @@ const std::vector<ReportedFigure> &reportedFigures()
         {u"Memory"_s,
          u"MiB"_s,
          {u"resident_memory_bytes"_s, u"go_memstats_heap_inuse_bytes"_s, u"jvm_memory_bytes_used"_s},
-         {codeName(Code::LogOutOfMemory), codeName(Code::NodeRestarting), codeName(Code::PodFailing)},
+         Shown::Memory,
          MiB},
         {u"Database connections"_s,
          {},
          {u"db_master_connections"_s, u"go_sql_open_connections"_s, u"db_server_connections"_s},
-         {u"database."_s, codeName(Code::LogDatabasePoolExhausted)}},
-        {u"Lag of the slowest replica"_s, u"MiB"_s, {u"db_replica_lag_abs"_s}, {u"database.replica"_s}, MiB},
-        {u"Message delivery"_s, u"ms"_s, {figures::Delivery}, {u"delivery."_s}},
-        {u"Clock offset"_s, u"s"_s, {figures::ClockOffset}, {codeName(Code::ClockSkew)}, 1000},
+         Shown::Connections},
+        {u"Lag of the slowest replica"_s, u"MiB"_s, {u"db_replica_lag_abs"_s}, Shown::Lag, MiB},
+        {u"Message delivery"_s, u"ms"_s, {figures::Delivery}, Shown::Delivery},
+        {u"Clock offset"_s, u"s"_s, {figures::ClockOffset}, Shown::Clock, 1000},
     };
     return all;
 }
@@ -44,10 +45,9 @@ const std::vector<ReportedFigure> &reportedFigures()
 bool isRelevant(const ReportedFigure &figure, const IncidentCase &of)
 {
     const auto fits = [&figure](const Incident &incident) {
-        return std::ranges::any_of(
-            figure.codes, [&incident](const QString &code) { return codeName(incident.code).startsWith(code); });
+        return entryOf(incident.code).charts.testAnyFlags(figure.chart);
     };
-    return figure.codes.isEmpty() || fits(of.incident) || std::ranges::any_of(of.effects, fits);
+    return !figure.chart || fits(of.incident) || std::ranges::any_of(of.effects, fits);
 }
 
 std::vector<SeriesPoint> shownPoints(const IncidentCase &of, const SeriesKey &key)

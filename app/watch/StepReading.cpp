@@ -2,9 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/StepReading.h"
 
-#include "base/ShellQuoting.h"
-#include "cluster/Operations.h"
-
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
@@ -18,17 +15,11 @@ std::optional<StepReading> StepReading::of(const ClusterFile &file, const Step &
         machineOf(file.settings(TargetId{static_cast<int>(node - file.nodes.begin())}), file.jumpHost);
     if (host.login.isEmpty())
         return std::nullopt;
-    const auto asksFor = [&](const QString &operation) {
-        const QString command = withCompose(Operations::ofService(host.install).expanded(operation), host.install);
-        return !command.isEmpty() && step.command.startsWith(filledCommand(command, [&host](QStringView name) {
-            return name == u"service" ? host.install.service : QString();
-        }));
-    };
     // The listed command for a container prints other words than the step explains.
     const bool isContainer = host.install.kind == InstallSettings::Kind::Docker;
-    const QString wanted = !isContainer && asksFor(u"{service.status}"_s)                   ? u"unit"_s
-                           : asksFor(u"{service.log}"_s) || asksFor(u"{service.longLog}"_s) ? u"recent-journal"_s
-                                                                                            : QString();
+    const QString wanted = !isContainer && step.does == Does::ReadStatus              ? u"unit"_s
+                           : step.does == Does::ReadLog || step.does == Does::SaveLog ? u"recent-journal"_s
+                                                                                      : QString();
     for (const std::vector<HostCommand> &list : {hostCommands(host), tailCommands(host)}) {
         if (const auto found = std::ranges::find(list, wanted, &HostCommand::name); found != list.end())
             return StepReading{host, *found};

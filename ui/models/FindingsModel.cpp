@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/FindingsModel.h"
 
-#include "diagnosis/Causes.h"
+#include "diagnosis/Diagnosis.h"
 #include "health/state/ClusterState.h"
 #include "ui/models/Words.h"
 
@@ -59,7 +59,7 @@ QString FindingsModel::evidence(const QJsonObject &evidence, qsizetype longest)
 void FindingsModel::setTarget(const ClusterState &cluster, const TargetState &target)
 {
     std::vector<Row> rows;
-    for (const Finding *each : causesFirst(*cluster.file, target.findings)) {
+    for (const Finding *each : findingsOf(cluster, target)) {
         const Finding &finding = *each;
         Row row;
         const QString code = codeName(finding.code);

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/TileContent.h"
 
-#include "diagnosis/Causes.h"
 #include "diagnosis/Diagnosis.h"
 #include "health/Healthy.h"
 #include "health/state/Databases.h"
@@ -214,7 +213,7 @@ TileContent TileContent::make(const ClusterState &cluster, const TargetState &ta
     tile.loadWords = words::load(target);
 
     int reasons = 0;
-    for (const Finding *finding : causesFirst(*cluster.file, target.findings)) {
+    for (const Finding *finding : findingsOf(cluster, target)) {
         if (finding->severity == Severity::Info || stateOf(finding->severity) > target.state) // only a witness
             continue;
         if (reasons++ == 0)

@@ -3,6 +3,7 @@
 #include "ui/models/TrendCharts.h"
 
 #include "diagnosis/ChangeWording.h"
+#include "health/catalogue/Entry.h"
 #include "history/samples/ObservationSamples.h"
 #include "ui/models/Words.h"
 
@@ -138,35 +139,21 @@ std::vector<TrendChart> chartsFor(const std::vector<SeriesInfo> &catalogue)
 
 QStringList chartsAbout(std::optional<Code> cause)
 {
-    static const QStringList Load{u"goroutines"_s, u"threads"_s};
-    static const QStringList Requests{u"failures"_s, u"latency"_s};
-    static const QStringList Database{u"connections"_s};
-    static const std::map<Code, QStringList> ByCode{
-        {Code::NodeUnreachable, Requests},
-        {Code::ErrorsHigh, Requests},
-        {Code::ErrorsAbovePeers, Requests},
-        {Code::DatabaseConnections, Database},
-        {Code::LogDatabasePoolExhausted, Database},
-        {Code::DatabaseReplicaLag, {u"lag"_s}},
-        {Code::DatabaseReplicaDisconnected, {u"lag"_s}},
-        {Code::DatabaseSlot, {u"lag"_s}},
-        {Code::LogOutOfMemory, {u"memory"_s}},
-        {Code::NodeRestarting, {u"memory"_s}},
-        {Code::PodFailing, {u"memory"_s}},
-        {Code::NodeWebsocketRefused, {u"websockets"_s}},
-        {Code::ProxyWebsocketRefused, {u"websockets"_s}},
-        {Code::ProxyOriginRefused, {u"websockets"_s}},
-        {Code::ProxyNodeNotReached, {u"websockets"_s}},
-        {Code::ClockSkew, {figures::ClockOffset}},
-    };
-    static const std::map<Family, QStringList> ByFamily{
-        {Family::Components, Requests},          {Family::Database, Requests},    {Family::Logs, Requests},
-        {Family::Answers, {u"latency"_s}},       {Family::Proxy, {u"latency"_s}}, {Family::Gossip, {u"health"_s}},
-        {Family::Delivery, {figures::Delivery}},
-    };
-    if (cause && ByCode.contains(*cause))
-        return ByCode.at(*cause) + Load;
-    return cause && ByFamily.contains(familyOf(*cause)) ? ByFamily.at(familyOf(*cause)) + Load : Load;
+    static const std::map<Shown, QString> Ids{{Shown::Lag, u"lag"_s},
+                                              {Shown::Failures, u"failures"_s},
+                                              {Shown::Latency, u"latency"_s},
+                                              {Shown::Connections, u"connections"_s},
+                                              {Shown::Memory, u"memory"_s},
+                                              {Shown::WebSockets, u"websockets"_s},
+                                              {Shown::Clock, figures::ClockOffset},
+                                              {Shown::Gossip, u"health"_s},
+                                              {Shown::Delivery, figures::Delivery}};
+    QStringList ids;
+    for (const auto &[figure, id] : Ids) {
+        if (cause && entryOf(*cause).charts.testFlag(figure))
+            ids.append(id);
+    }
+    return ids << u"goroutines"_s << u"threads"_s;
 }
 
 std::vector<SeriesPoint> shareOf(const std::vector<SeriesPoint> &part, const std::vector<SeriesPoint> &whole)

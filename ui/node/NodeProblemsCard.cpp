@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/node/NodeProblemsCard.h"
-#include "diagnosis/Causes.h"
+#include "diagnosis/Diagnosis.h"
 #include "diagnosis/ProblemWording.h"
 #include "ui/models/NodeValues.h"
 #include "ui/models/Words.h"
@@ -76,7 +76,7 @@ void NodeProblemsCard::setTarget(ClusterKey cluster, const ClusterStatePtr &stat
     const bool hadChoice = hasChoice();
     m_cluster.set(cluster);
     m_target = state->targets[target.index()];
-    m_findings = causesFirst(*state->file, state->target(target).findings);
+    m_findings = findingsOf(*state, *m_target);
     m_texts.setTarget(*state, state->target(target));
     TextGrid grid{{TextGrid::Column{m_list->accessibleName()}}, {}};
     for (int at = 0; at < m_texts.rowCount(); ++at) {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/NodePage.h"
 
-#include "diagnosis/Causes.h"
+#include "diagnosis/Diagnosis.h"
 #include "diagnosis/VerdictWording.h"
 #include "health/tracking/WorkInProgress.h"
 #include "ui/models/CopyText.h"
@@ -366,7 +366,7 @@ QString NodePage::verdictOn(const ClusterState &state, const TargetState &target
 {
     if (state.isOffline)
         return verdictOf(state, words::wording());
-    if (const auto findings = causesFirst(*state.file, target.findings);
+    if (const auto findings = findingsOf(state, target);
         !findings.empty() && findings.front()->severity != Severity::Info)
         return {};
     if (isOnlyPlanned(state, target))

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/Shell.h"
 
-#include "diagnosis/Causes.h"
+#include "diagnosis/Diagnosis.h"
 #include "history/ClusterHistory.h"
 #include "ui/Notifications.h"
 #include "ui/models/BoardModel.h"
@@ -338,8 +338,14 @@ void Shell::showAlerts()
                  ? tr("You are looking at the past: %1").arg(moment)
                  : tr("The verdict is from the past (%1). The page below it shows the present.").arg(moment)});
         const ClusterStatePtr now = stableOf(m_live.state(m_cluster));
-        for (const Finding *finding : causesFirst(*now->file, now->findings)) {
-            if (finding->severity == Severity::Critical && alerts.empty() && !isAmong(*finding, m_lastLive)) {
+        const DiagnosisPtr diagnosis = diagnosisOf(*now);
+        const auto isNew = [this](const Finding &each) {
+            return each.severity == Severity::Critical && !isAmong(each, m_lastLive);
+        };
+        for (const Problem &problem : diagnosis->problems) {
+            const auto root = std::ranges::find_if(problem.roots, isNew);
+            const Finding *finding = root == problem.roots.end() ? &problem.cause() : &*root;
+            if (alerts.empty() && (root != problem.roots.end() || std::ranges::any_of(problem.effects, isNew))) {
                 alerts.push_back(
                     {tr("New, right now: %1").arg(words::wording().message(*now->file, *finding)), tr("Show")});
                 m_alerted = m_cluster;

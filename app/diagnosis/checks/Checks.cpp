@@ -5,7 +5,6 @@
 #include "diagnosis/checks/GoroutineChecks.h"
 #include "health/state/Databases.h"
 #include "health/wording/FindingAdvice.h"
-#include "health/wording/ManagedAdvice.h"
 
 namespace rollcall {
 
@@ -77,6 +76,8 @@ std::vector<Step> adviceFor(const ClusterState &state, const Problem &problem, c
     Finding cause = problem.cause();
     if (cause.code == Code::AuthRejected && problem.roots.size() > 1) // each node has a finding of its own
         cause.targets = problem.blamed;
+    if (const QString manager = commonManager(state); !offersShell(manager))
+        cause.evidence.insert(u"manager", manager);
     const std::vector<Step> rest = adviceAfter(exam.done, exam.phrases, cause);
     // A cause that the log names goes before what the host suggests.
     if (steps.empty() || problem.cause().evidence.contains(u"log"))
@@ -86,7 +87,6 @@ std::vector<Step> adviceFor(const ClusterState &state, const Problem &problem, c
             exam.phrases.text({QT_TRANSLATE_NOOP("Wording", "Fix what the evidence points to. If the cause is still "
                                                             "unclear, collect a bundle before you restart anything.")});
     steps.resize(std::min(steps.size(), MostSteps));
-    fitToManager(steps, exam.phrases, commonManager(state));
     nameTheOthers(steps, problem, exam.phrases);
     return steps;
 }

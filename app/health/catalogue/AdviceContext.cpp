@@ -10,6 +10,7 @@
 #include "health/catalogue/PodSteps.h"
 #include "health/catalogue/Wso2Steps.h"
 #include "health/state/Balancer.h"
+#include "health/state/Databases.h"
 #include "health/tracking/ApiTraffic.h"
 
 #include <QJsonArray>
@@ -60,21 +61,19 @@ QString healthPathOf(const TargetSettings &settings)
 
 const StepText &forContainer(const StepText &step)
 {
-    if (qstrcmp(step.command, SharedSteps::Unit.command) == 0)
+    if (step.command.does == Does::ReadStatus)
         return SharedSteps::Container;
-    return qstrcmp(step.command, Wso2Steps::ThreadDump.command) == 0 ? Wso2Steps::ContainerThreadDump : step;
+    return step.command.does == Does::DumpThreads ? Wso2Steps::ContainerThreadDump : step;
 }
 
 const StepText &forPod(const StepText &step)
 {
-    const QByteArrayView command(step.command);
-    const bool namesNode = command.contains("{url}") || command.contains("{host}") || command.contains("{address}") ||
-                           command.contains("{metrics}");
-    if (command.isEmpty() || (step.where != Where::Node && step.where != Where::Peer && !namesNode))
+    const Does does = step.command.does;
+    if (!step.command.text || (step.where != Where::Node && step.where != Where::Peer && does != Does::AskNode))
         return step;
-    if (command.contains("start}"))
+    if (does == Does::Start)
         return PodSteps::Replace;
-    return command.contains("status}") || namesNode ? PodSteps::Describe : PodSteps::Log;
+    return does == Does::ReadStatus || does == Does::AskNode ? PodSteps::Describe : PodSteps::Log;
 }
 
 /// Commands for nginx are of no use with another proxy.
@@ -86,12 +85,21 @@ const StepText &forProxy(const StepText &step, const QString &kind, bool isAbout
         "echo 'show stat' | sudo socat stdio {proxySocket} | cut -d, -f1,2,18,37", Where::Proxy};
     static constexpr StepText Other{QT_TRANSLATE_NOOP(
         "Wording", "Look at the proxy's own configuration and log, or pass this finding to whoever runs it.")};
-    const QByteArrayView command(step.command);
-    const bool isForNginx =
-        (step.where == Where::Proxy || isAboutProxy) && (command.contains("nginx") || command.contains("{service."));
+    const Does does = step.command.does;
+    const bool isForNginx = (step.where == Where::Proxy || isAboutProxy) &&
+                            (does == Does::ReadNginx || does == Does::ReadNginxTls || step.command.needsService());
     if (!isForNginx || kind == u"nginx")
         return step;
-    return kind == u"haproxy" && !command.contains("ssl_") ? HaProxy : Other;
+    return kind == u"haproxy" && does != Does::ReadNginxTls ? HaProxy : Other;
+}
+
+const char *withoutShell(Does does, bool isServerKnown)
+{
+    if (does != Does::Query)
+        return QT_TRANSLATE_NOOP("Wording", "{step} Use the tools of {manager} for this.");
+    return isServerKnown ? QT_TRANSLATE_NOOP("Wording", "{step} Replace ADMIN with the database's admin user.")
+                         : QT_TRANSLATE_NOOP(
+                               "Wording", "{step} Replace HOST and ADMIN with the database's address and admin user.");
 }
 
 } // namespace
@@ -254,12 +262,32 @@ Steps AdviceContext::byProduct(std::initializer_list<std::pair<const char *, Ste
     return others;
 }
 
+QString AdviceContext::rendered(const StepCommand &command, bool isFromAfar) const
+{
+    const auto client = [&](QStringView name) -> QString {
+        if (name == u"asAdmin")
+            return isFromAfar ? u"PGDATABASE={dbName} "_s : u"sudo -u postgres "_s;
+        if (name == u"briefly") // in the background, it could not ask for the password
+            return isFromAfar ? u"timeout --foreground 30 "_s : u"timeout 5 "_s;
+        if (name != u"at" && name != u"atPort")
+            return {};
+        if (!isFromAfar)
+            return name == u"at" ? u""_s : u" -p {dbPort}"_s;
+        return m_node.isDatabase ? u" -h {host} -p %1 -U ADMIN"_s.arg(portOf(m_node)) : u" -h HOST -U ADMIN"_s;
+    };
+    QString text = Operations::ofService(m_node.install).expanded(filled(QString::fromUtf8(command.text), client));
+    if (command.does == Does::ReadPodLog && profileOf(m_node.product).logsDataSource)
+        text += " >pod.log && rollcall logs pod.log"_L1;
+    return filledCommand(withKubectl(withCompose(text, m_node.install), *m_phrases.file()),
+                         [this](QStringView name) { return value(name); });
+}
+
 Step AdviceContext::step(const StepText &shared) const
 {
     const bool isPod = m_node.install.kind == InstallSettings::Kind::Kubernetes;
     // A pod's address is of no use outside Kubernetes.
     const bool asksPod = m_phrases.file()->kubernetes && m_node.isProxy && (m_peer.name.isEmpty() || m_peer.isPod()) &&
-                         QByteArrayView(shared.command).contains("{peerUrl}");
+                         shared.command.does == Does::AskPeer;
     StepText step = forProxy(asksPod         ? PodSteps::Endpoints
                              : isPod         ? forPod(shared)
                              : isContainer() ? forContainer(shared)
@@ -267,7 +295,7 @@ Step AdviceContext::step(const StepText &shared) const
                              proxyKindOf(*m_phrases.file(), word(u"proxySoftware")), m_node.isProxy);
     // Such a log may quote the database's password, so it is not printed as it is.
     const bool hidesLog = profileOf(m_node.product).logsDataSource;
-    if (hidesLog && qstrcmp(step.command, SharedSteps::Journal.command) == 0)
+    if (hidesLog && step.command.does == Does::ReadLog)
         step = {SharedSteps::SavedLog.text, SharedSteps::SavedLog.command, step.where, step.source};
     Step result;
     const QString text = filled(m_phrases.text({step.text}), [this](QStringView name) {
@@ -276,12 +304,18 @@ Step AdviceContext::step(const StepText &shared) const
     });
     result.text = text.section(u'\n', 0, 0);
     result.results = text.section(u'\n', 1);
-    if (step.command) {
-        QString command = Operations::ofService(m_node.install).expanded(QString::fromUtf8(step.command));
-        if (hidesLog && command.startsWith("{kubectl} logs"_L1))
-            command += " >pod.log && rollcall logs pod.log"_L1;
-        result.command = filledCommand(withKubectl(withCompose(command, m_node.install), *m_phrases.file()),
-                                       [this](QStringView name) { return value(name); });
+    result.does = step.command.does;
+    const bool isOnDatabase = step.where == Where::Database || (step.where == Where::Node && m_node.isDatabase);
+    // Clouds and operators give no shell on their database servers.
+    const bool isFromAfar = step.command.text && isOnDatabase && !offersShell(word(u"manager"));
+    if (step.command.text && (!isFromAfar || result.does == Does::Query))
+        result.command = rendered(step.command, isFromAfar);
+    if (isFromAfar) {
+        result.text = m_phrases.say({withoutShell(result.does, m_node.isDatabase)},
+                                    {{"step", result.text}, {"manager", Wording::plain(word(u"manager"), 40)}});
+        if (result.command.isEmpty() && result.does != Does::ReadDatabaseLog)
+            result.results.clear();
+        step.where = Where::Here;
     }
     switch (step.where) {
     case Where::Here:

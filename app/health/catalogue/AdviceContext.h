@@ -33,8 +33,10 @@ public:
 
     Step step(const StepText &step) const;
 
-private:
     const ProductProfile &profile() const;
+
+private:
+    QString rendered(const StepCommand &command, bool isFromAfar) const;
     QString value(QStringView name) const;
     QString ofNode(QStringView name) const;
     QString ofProbe(QStringView name) const;

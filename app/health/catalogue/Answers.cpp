@@ -51,13 +51,13 @@ public:
     static constexpr StepText foreign[] = {
         {QT_TR_NOOP("See what answers.\nX-Version-Id: it is Mattermost, and the answer was cut off; HTML or Location: "
                     "a wrong port, or a proxy or login page in front of the node."),
-         "curl -ski -m 10 {url}{health} | head -c 600"},
+         {"curl -ski -m 10 {url}{health} | head -c 600", Does::AskNode}},
         SharedSteps::Local,
     };
     static constexpr StepText redirected[] = {
         {QT_TR_NOOP("Put the address that it redirects to into the node's url in the cluster file: {redirectTo}. "
                     "Rollcall follows no redirect, so that no secret goes astray."),
-         "curl -skI -m 10 {url}{health}"},
+         {"curl -skI -m 10 {url}{health}", Does::AskNode}},
     };
     static constexpr StepText foreignElsewhere[] = {
         {QT_TR_NOOP(
@@ -76,12 +76,12 @@ public:
     static constexpr StepText tooLarge[] = {
         {QT_TR_NOOP("See what answers.\nAnother program: correct the node's url; a huge page of metrics: set "
                     "\"metrics\": false in the cluster file."),
-         "curl -sk -m 20 {url}{health} | head -c 300"},
+         {"curl -sk -m 20 {url}{health} | head -c 300", Does::AskNode}},
     };
     static constexpr StepText limited[] = {
         {QT_TR_NOOP("See who limits the rate.\nLines with ratelimit: the server sets the limit; no such lines: the "
                     "proxy sets it, so look for limit_req."),
-         "curl -sD- -o /dev/null {url}{health} | grep -i ratelimit"},
+         {"curl -sD- -o /dev/null {url}{health} | grep -i ratelimit", Does::AskNode}},
         {QT_TR_NOOP("Ask the nodes directly instead of through a proxy, or raise RateLimitSettings.PerSec, which needs "
                     "a restart."),
          nullptr,
@@ -118,6 +118,7 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Effect,
          .hold = Hold::Retry,
+         .charts = Shown::Latency,
          .sentence = QT_TR_NOOP("the answer of {nodes} to {endpoints} cannot be read"),
          .brief = QT_TR_NOOP("unreadable answer"),
          .advice = foreignAdvice},
@@ -126,6 +127,7 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Effect,
          .hold = Hold::Retry,
+         .charts = Shown::Latency,
          .sentence = QT_TR_NOOP("the answer of {nodes} to {endpoints} is too large"),
          .brief = QT_TR_NOOP("answer too large"),
          .advice = tooLarge},
@@ -134,15 +136,17 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Effect,
          .hold = Hold::Retry,
+         .needs = {Need::Parts, Need::Requests},
+         .charts = Shown::Latency,
          .sentence = unexpected,
          .brief = QT_TR_NOOP("unexpected answer"),
-         .advice = unexpectedAdvice,
-         .causes = {Code::ComponentFailed, Code::ErrorsHigh}},
+         .advice = unexpectedAdvice},
         {.code = Code::AnswerRateLimited,
          .severity = Severity::Warning,
          .scope = Scope::Node,
          .rank = Rank::Effect,
          .hold = Hold::Retry,
+         .charts = Shown::Latency,
          .sentence = {QT_TR_N_NOOP("{nodes} limits the rate of requests"), "{nodes} limit the rate of requests"},
          .brief = QT_TR_NOOP("rate limited"),
          .advice = limitedAdvice},
@@ -151,10 +155,11 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Effect,
          .hold = Hold::Cause,
+         .needs = {Need::Parts, Need::Requests},
+         .charts = Shown::Latency,
          .sentence = slow,
          .brief = QT_TR_NOOP("slow"),
-         .advice = slowAdvice,
-         .causes = {Code::ComponentFailed, Code::ErrorsHigh}},
+         .advice = slowAdvice},
     };
     static_assert(isComplete(entries, Family::Answers));
 };

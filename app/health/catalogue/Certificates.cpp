@@ -102,8 +102,9 @@ public:
         {QT_TR_NOOP("See who issued the certificate.\nA public authority, code 21: the server has to send its whole "
                     "chain (fullchain.pem); your company's authority: set tls.caFile in the cluster file; self-signed, "
                     "code 18: go to the next step."),
-         "openssl s_client -connect {address}:{port} -servername {name} </dev/null 2>&1 | grep -E ' [si]:|Verify "
-         "return'",
+         {"openssl s_client -connect {address}:{port} -servername {name} </dev/null 2>&1 | grep -E ' [si]:|Verify "
+          "return'",
+          Does::AskNode},
          Where::Here,
          {docs::Tls, "Use your own certificate"}},
         {QT_TR_NOOP(
@@ -123,7 +124,7 @@ public:
     };
     static constexpr StepText protocols[] = {
         {QT_TR_NOOP("See which TLS versions and ciphers the server is set to, and allow TLS 1.2 and 1.3."),
-         "sudo nginx -T 2>/dev/null | grep -E 'ssl_(protocols|ciphers)'",
+         {"sudo nginx -T 2>/dev/null | grep -E 'ssl_(protocols|ciphers)'", Does::ReadNginxTls},
          Where::Node,
          {docs::Tls, "Set up TLS"}},
     };
@@ -166,8 +167,9 @@ public:
     static constexpr StepText nameAdvice[] = {
         {QT_TR_NOOP("See which names the certificate covers.\nA name of this node: put that into url, and the address "
                     "into connectTo; only other names: the node needs another certificate."),
-         "openssl s_client -connect {address}:{port} -servername {name} </dev/null | openssl x509 -noout -ext "
-         "subjectAltName",
+         {"openssl s_client -connect {address}:{port} -servername {name} </dev/null | openssl x509 -noout -ext "
+          "subjectAltName",
+          Does::AskNode},
          Where::Here,
          {docs::Tls, "Use your own certificate"}},
     };

@@ -130,7 +130,7 @@ public:
                     "ESTAB: the network works, but the node's connections may all be busy."),
          "ss -Htan 'dport = :{dbPort}'", Where::Node},
         {QT_TR_NOOP("Its log says why the database turned it away."),
-         "{service.log}",
+         serviceCommand::Log,
          Where::Node,
          {docs::Environment, "Maximum open connections"}},
     };
@@ -142,7 +142,8 @@ public:
          {docs::Availability, "Database failover and disaster recovery"}},
         {QT_TR_NOOP(
              "See whether it can be written to.\nt or on: the nodes talk to a standby, so point them to the primary."),
-         "sudo -u postgres psql -c \"SELECT pg_is_in_recovery(), current_setting('default_transaction_read_only')\"",
+         {"{asAdmin}psql{at} -c \"SELECT pg_is_in_recovery(), current_setting('default_transaction_read_only')\"",
+          Does::Query},
          Where::Database},
         SharedSteps::Connections,
     };
@@ -151,17 +152,18 @@ public:
         {QT_TR_NOOP("See where the files are stored, here and on {peer}.\nA local disk here and nfs there: the mount "
                     "is missing, so take the node out of the proxy at once, because uploads go astray; ro: the storage "
                     "is read-only."),
-         "timeout 5 findmnt -no SOURCE,FSTYPE,OPTIONS -T {installPath}/data",
+         {"timeout 5 findmnt -no SOURCE,FSTYPE,OPTIONS -T {installPath}/data", Does::Other, Look::Mount},
          Where::Node,
          {docs::Availability, "Configure NFS shared storage"}},
         {QT_TR_NOOP("See whether it is full.\nNo answer within five seconds: the NFS server hangs."),
-         "timeout 5 df -P {installPath}/data", Where::Node},
+         {"timeout 5 df -P {installPath}/data", Does::Other, Look::Disk},
+         Where::Node},
     };
     static constexpr StepText filesOfAll[] = {SharedSteps::Storage};
     static constexpr StepText databaseOrFiles[] = {
         {QT_TR_NOOP("See whether the database answers. With a token, Rollcall tells the two apart by itself.\n124 or "
                     "an error: the database is at fault; 0: go to the next step."),
-         "sudo -u postgres timeout 5 psql -c 'SELECT 1' >/dev/null; echo $?",
+         {"{asAdmin}{briefly}psql{at} -c 'SELECT 1' >/dev/null; echo $?", Does::Query},
          Where::Database,
          {docs::Availability, "Database failover and disaster recovery"}},
         {QT_TR_NOOP("See whether the file store answers.\n124: the NFS server hangs; 0: check for a lock in the "
@@ -215,7 +217,7 @@ public:
     static constexpr StepText wso2Store[] = {
         {QT_TR_NOOP("Its log names the data source or the user store, and why it was refused: the network, a password, "
                     "or used up connections."),
-         "sudo grep -iE 'ERROR.*(HC_0000|datasource|userstore|LDAP)' {log} | tail -n 5",
+         {"sudo grep -iE 'ERROR.*(HC_0000|datasource|userstore|LDAP)' {log} | tail -n 5", Does::Other, Look::Log},
          Where::Node,
          {docs::ApimHealth, "API-M runtime health checks"}},
     };
@@ -229,14 +231,14 @@ public:
     static constexpr StepText capp[] = {
         {QT_TR_NOOP("The log says why it was not deployed.\nDuplicate: two versions lie in carbonapps; a missing "
                     "connector, class or data source: deploy that first."),
-         "sudo grep -F {component} {log} | grep ERROR",
+         {"sudo grep -F {component} {log} | grep ERROR", Does::Other, Look::Log},
          Where::Node,
          {docs::MiHealth, "Health Check API"}},
         {QT_TR_NOOP("Compare the archives with those on {peer}.\nOther sizes: the copy failed."),
          "ls -l {installPath}/repository/deployment/server/carbonapps", Where::Node},
     };
     static constexpr StepText otherPart[] = {
-        {QT_TR_NOOP("The node's log says what it tried and how that failed."), "{service.log}", Where::Node},
+        {QT_TR_NOOP("The node's log says what it tried and how that failed."), serviceCommand::Log, Where::Node},
     };
     static Steps mattermostAdvice(const AdviceContext &s, const QString &part)
     {
@@ -289,6 +291,8 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Component,
          .hold = Hold::Retry,
+         .breaks = Need::Parts,
+         .charts = Shown::Requests,
          .sentence = failed,
          .brief = failedBrief,
          .advice = failedAdvice},
@@ -297,6 +301,7 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Effect,
          .hold = Hold::None,
+         .charts = Shown::Requests,
          .sentence = probe,
          .brief = probeBrief,
          .advice = probeAdvice},

@@ -33,8 +33,9 @@ public:
         const QStringList unknown = unknownWithout(s);
         if (unknown.isEmpty())
             return clause;
-        return s.say({QT_TR_N_NOOP("{clause}, so {unknown} is unknown"), "{clause}, so {unknown} are unknown"},
-                     static_cast<int>(unknown.size()), {{"clause", clause}, {"unknown", s.phrases().list(unknown)}});
+        return s.say(
+            {QT_TR_N_NOOP("{clause}{cut}, so {unknown} is unknown"), "{clause}{cut}, so {unknown} are unknown"},
+            static_cast<int>(unknown.size()), {{"clause", clause}, {"unknown", s.phrases().list(unknown)}});
     }
 
     static Text troubleOf(const QString &reason)
@@ -127,7 +128,7 @@ public:
     static constexpr StepText offline[] = {
         {QT_TR_NOOP(
              "Check the route to the nodes.\nAn unusual interface, or unreachable: reconnect the network or the VPN."),
-         "ip route get {host}"},
+         {"ip route get {host}", Does::AskNode}},
         {QT_TR_NOOP("If the route is normal, try the public address.\n0: only the nodes' network is cut off; anything "
                     "else: this computer has no network."),
          "timeout 3 bash -c '</dev/tcp/$0/$1' {publicHost} {publicPort}; echo $?"},

@@ -98,19 +98,20 @@ public:
             odd += group.nodes;
         const Argument names{"nodes", s.phrases().list(odd)};
         if (s.has(u"unreadable"))
-            return s.say({QT_TR_NOOP("the configuration hash differs on {nodes}, but all readable settings are equal: "
-                                     "either a value differs that is masked or hidden from this token, or the hash "
-                                     "only dates from a node's start, as it can before Mattermost 12.1")},
-                         {names});
-        if (s.has(u"ownKeys"))
-            return s.say({QT_TR_NOOP("the configuration hash differs on {nodes}, but the readable settings differ only "
-                                     "in each node's own addresses and folders: a masked value may differ too, or the "
+            return s.say({QT_TR_NOOP("the configuration hash differs on {nodes}{cut}, but all readable settings are "
+                                     "equal: either a value differs that is masked or hidden from this token, or the "
                                      "hash only dates from a node's start, as it can before Mattermost 12.1")},
                          {names});
-        return s.say({QT_TR_NOOP("the configuration hash differs on {nodes}, but all readable settings are equal: "
-                                 "either a masked value differs, or the hash only dates from a node's start, as it can "
-                                 "before Mattermost 12.1")},
-                     {names});
+        if (s.has(u"ownKeys"))
+            return s.say({QT_TR_NOOP("the configuration hash differs on {nodes}{cut}, but the readable settings differ "
+                                     "only in each node's own addresses and folders: a masked value may differ too, or "
+                                     "the hash only dates from a node's start, as it can before Mattermost 12.1")},
+                         {names});
+        return s.say(
+            {QT_TR_NOOP(
+                "the configuration hash differs on {nodes}{cut}, but all readable settings are equal: either a masked "
+                "value differs, or the hash only dates from a node's start, as it can before Mattermost 12.1")},
+            {names});
     }
 
     static QString configBrief(const FindingText &s)
@@ -153,19 +154,19 @@ public:
         const Groups groups(s, u"hashes");
         const Argument count{"count", s.phrases().number(groups.commonCount())};
         if (!groups.common())
-            return s.say({QT_TR_NOOP("{nodes} have different client configurations, so browsers reload again and "
-                                     "again")});
+            return s.say(
+                {QT_TR_NOOP("{nodes} have different client configurations{cut}, so browsers reload again and again")});
         if (groups.isEveryone())
-            return s.say({QT_TR_N_NOOP("{nodes} has another client configuration than the other {count}, so browsers "
-                                       "reload again and again"),
-                          "{nodes} have another client configuration than the other {count}, so browsers reload again "
-                          "and again"},
+            return s.say({QT_TR_N_NOOP("{nodes} has another client configuration than the other {count}{cut}, so "
+                                       "browsers reload again and again"),
+                          "{nodes} have another client configuration than the other {count}{cut}, so browsers reload "
+                          "again and again"},
                          {count});
-        return s.say({QT_TR_N_NOOP("{nodes} has another client configuration than {count} others, so browsers reload "
-                                   "again and again"),
-                      "{nodes} have another client configuration than {count} others, so browsers reload again and "
-                      "again"},
-                     {count});
+        return s.say(
+            {QT_TR_N_NOOP("{nodes} has another client configuration than {count} others{cut}, so browsers reload again "
+                          "and again"),
+             "{nodes} have another client configuration than {count} others{cut}, so browsers reload again and again"},
+            {count});
     }
 
     static QString schema(const FindingText &s)
@@ -312,10 +313,12 @@ public:
     static constexpr StepText oldVersion[] = {
         {QT_TR_NOOP("See whether the old program still runs.\n(deleted) at the end: the new files are there, so "
                     "restart {node}, which cuts its users off; anything else: upgrade {node}."),
-         "sudo readlink /proc/$({service.pid})/exe",
+         {"sudo readlink /proc/$({service.pid})/exe", Does::UseService},
          Where::Node,
          {docs::Availability, "Update the Server version while operating continuously"}},
-        {QT_TR_NOOP("See which version is installed."), "{service.exec} bin/mattermost version", Where::Node},
+        {QT_TR_NOOP("See which version is installed."),
+         {"{service.exec} bin/mattermost version", Does::UseService},
+         Where::Node},
     };
     static constexpr StepText oldGitLab[] = {
         {QT_TR_NOOP("See which version is installed.\nThe new one: restart GitLab on {node}, which interrupts it; the "
@@ -349,7 +352,7 @@ public:
     static constexpr StepText reload{
         QT_TR_NOOP(
             "Load it into the running server: since 5.38 a changed file is not read by itself. Or restart the node."),
-        "{service.exec} bin/mmctl --local config reload",
+        {"{service.exec} bin/mmctl --local config reload", Does::UseService},
         Where::Node,
         {docs::Availability, "Update configuration changes while operating continuously"}};
     static constexpr StepText otherFile[] = {
@@ -368,7 +371,8 @@ public:
         reload,
         {QT_TR_NOOP("If the files are equal, an environment variable of one node may say otherwise. This lists their "
                     "names alone."),
-         "sudo grep -zo '^MM_[A-Z0-9_]*' /proc/$({service.pid})/environ | tr '\\0' '\\n'",
+         {"sudo grep -zo '^MM_[A-Z0-9_]*' /proc/$({service.pid})/environ | tr '\\0' '\\n'", Does::UseService,
+          Look::Variables},
          Where::Node,
          {docs::DatabaseConfig, "Modify the Mattermost systemd file"}},
     };
@@ -384,7 +388,7 @@ public:
         otherSecret[0],
         {QT_TR_NOOP("If nothing differs, the hash is probably left from a node's start, which does no harm. To be "
                     "sure, restart the nodes one after the other: the hashes are then equal."),
-         "{service.restart}", Where::Node},
+         serviceCommand::Restart, Where::Node},
     };
     static Steps configAdvice(const AdviceContext &s)
     {
@@ -409,9 +413,10 @@ public:
          "ls -l {installPath}/data/plugins",
          Where::Node,
          {docs::Availability, "Plugins and High Availability"}},
-        {QT_TR_NOOP("Its log names the reason: a signature, no space, or the rights."), "{service.log}", Where::Node},
+        {QT_TR_NOOP("Its log names the reason: a signature, no space, or the rights."), serviceCommand::Log,
+         Where::Node},
         {QT_TR_NOOP("Restart {node}: it fetches its plugins when it starts, and cuts its users off."),
-         "{service.restart}", Where::Node},
+         serviceCommand::Restart, Where::Node},
     };
     static constexpr StepText crashingPlugin[] = {
         {QT_TR_NOOP("Its log says why it does not run there."), otherPlugin[1].command, Where::Node},
@@ -445,7 +450,7 @@ public:
     static constexpr StepText otherLicence[] = {
         {QT_TR_NOOP("Restart {node}: it reads the licence when it starts, and its users reconnect elsewhere.\nStill "
                     "none: the others have theirs from a file or an environment variable, so copy it."),
-         "{service.restart}", Where::Node},
+         serviceCommand::Restart, Where::Node},
     };
     static Steps settingAdvice(const AdviceContext &s)
     {
@@ -472,6 +477,7 @@ public:
          .scope = Scope::Cluster,
          .rank = Rank::Version,
          .hold = Hold::None,
+         .breaks = Need::OneVersion,
          .sentence = versions,
          .brief = versionsBrief,
          .advice = versionAdvice},
@@ -480,6 +486,7 @@ public:
          .scope = Scope::Cluster,
          .rank = Rank::Configuration,
          .hold = Hold::Cause,
+         .breaks = Need::OneConfiguration,
          .sentence = config,
          .brief = configBrief,
          .advice = configAdvice},
@@ -488,33 +495,34 @@ public:
          .scope = Scope::Cluster,
          .rank = Rank::Effect,
          .hold = Hold::Cause,
+         .needs = Need::OneConfiguration,
          .sentence = clientConfig,
          .brief = QT_TR_NOOP("another client configuration"),
-         .advice = clientAdvice,
-         .causes = {Code::ConfigMismatch}},
+         .advice = clientAdvice},
         {.code = Code::SchemaMismatch,
          .severity = Severity::Warning,
          .scope = Scope::Cluster,
          .rank = Rank::Effect,
          .hold = Hold::Cause,
+         .needs = Need::OneVersion,
          .sentence = schema,
          .brief = QT_TR_NOOP("another schema version"),
-         .advice = versionAdvice,
-         .causes = {Code::VersionMismatch}},
+         .advice = versionAdvice},
         {.code = Code::PluginMismatch,
          .severity = Severity::Warning,
          .scope = Scope::Cluster,
          .rank = Rank::Effect,
          .hold = Hold::Cause,
+         .needs = {Need::OneVersion, Need::Plugins},
          .sentence = plugin,
          .brief = pluginBrief,
-         .advice = pluginAdvice,
-         .causes = {Code::VersionMismatch, Code::PluginFailed}},
+         .advice = pluginAdvice},
         {.code = Code::PluginFailed,
          .severity = Severity::Warning,
          .scope = Scope::Cluster,
          .rank = Rank::Proxy, // after everything that concerns whole nodes
          .hold = Hold::Cause,
+         .breaks = Need::Plugins,
          .sentence = pluginFailed,
          .brief = pluginFailedBrief,
          .advice = failedPluginAdvice},
@@ -523,10 +531,10 @@ public:
          .scope = Scope::Cluster,
          .rank = Rank::Effect,
          .hold = Hold::Cause,
+         .needs = {Need::OneVersion, Need::OneConfiguration},
          .sentence = setting,
          .brief = settingBrief,
-         .advice = settingAdvice,
-         .causes = {Code::VersionMismatch, Code::ConfigMismatch}},
+         .advice = settingAdvice},
         {.code = Code::UpgradeMixedVersions,
          .severity = Severity::Info,
          .scope = Scope::Cluster,
@@ -540,6 +548,7 @@ public:
          .scope = Scope::Cluster,
          .rank = Rank::Clock,
          .hold = Hold::Retry,
+         .charts = Shown::Clock,
          .sentence = clock,
          .brief = QT_TR_NOOP("clock is off"),
          .advice = clockAdvice},

@@ -31,7 +31,8 @@ public:
         const Argument size{"size", byteSize(s.number(u"bytes"))};
         if (s.has(u"paused"))
             return s.say(
-                {QT_TR_NOOP("the database replica {replica} has paused its replay, so reads from it are outdated")},
+                {QT_TR_NOOP(
+                    "the database replica {replica} has paused its replay{cut}, so reads from it are outdated")},
                 {replica});
         if (!s.has(u"lagSeconds"))
             return s.say({QT_TR_NOOP("the database replica {replica} lags by {size}")}, {replica, size});
@@ -44,7 +45,7 @@ public:
         if (s.has(u"name"))
             return s.say(
                 {s.has(u"full")
-                     ? QT_TR_NOOP("all {most} connections of the database pool {name} are in use on {nodes}, and "
+                     ? QT_TR_NOOP("all {most} connections of the database pool {name} are in use on {nodes}{cut}, and "
                                   "requests wait")
                      : QT_TR_NOOP(
                            "{connections} of {most} connections of the database pool {name} are in use on {nodes}")});
@@ -126,7 +127,8 @@ public:
                     "response: it is stopped or hangs."),
          "pg_isready -p {port}", Where::Node},
         {QT_TR_NOOP("Read why it stopped, and check for a full disk."),
-         "sudo sh -c 'grep -hE \"FATAL|PANIC\" /var/log/postgresql/*.log' | tail -n 5; df -P {installPath}",
+         {"sudo sh -c 'grep -hE \"FATAL|PANIC\" /var/log/postgresql/*.log' | tail -n 5; df -P {installPath}",
+          Does::ReadDatabaseLog},
          Where::Node},
         {QT_TR_NOOP(
             "If it was the primary and will not come back, promote a replica with the guide's database failover.")},
@@ -143,7 +145,8 @@ public:
         {QT_TR_NOOP("Try the port from here.\n0: it is open, and a busy pooler may be keeping Rollcall waiting; 1 or "
                     "124: allow this "
                     "computer in the server's firewall and listen_addresses, or set a jump host."),
-         "timeout 3 bash -c '</dev/tcp/$0/$1' {host} {port}; echo $?", Where::Here},
+         {"timeout 3 bash -c '</dev/tcp/$0/$1' {host} {port}; echo $?", Does::AskNode},
+         Where::Here},
     };
     static constexpr StepText noPrimary[] = {
         {QT_TR_NOOP("Start the primary again. If it will not come back, promote a replica with the guide's database "
@@ -152,32 +155,36 @@ public:
     static constexpr StepText twoPrimaries[] = {
         {QT_TR_NOOP(
              "Find out on each server who is connected. {newest} has the newest timeline, so it was promoted last."),
-         "sudo -u postgres psql -p {port} -c \"SELECT client_addr, usename, count(*) FROM pg_stat_activity GROUP BY 1, "
-         "2\"",
+         {"{asAdmin}psql{atPort} -c \"SELECT client_addr, usename, count(*) FROM pg_stat_activity GROUP BY 1, 2\"",
+          Does::Query},
          Where::Node},
         {QT_TR_NOOP("Point all nodes to one server and stop the other. Dump it before you rebuild it as a replica, "
                     "because it may hold rows of its own.")},
     };
     static constexpr StepText readOnly[] = {
         {QT_TR_NOOP("Find where writing was switched off. Managed services do this when the disk is full."),
-         "sudo -u postgres psql -p {port} {dbName} -c \"SELECT setting, source, sourcefile FROM pg_settings WHERE name "
-         "= 'default_transaction_read_only'\"",
+         {"{asAdmin}psql{atPort} {dbName} -c \"SELECT setting, source, sourcefile FROM pg_settings WHERE name = "
+          "'default_transaction_read_only'\"",
+          Does::Query},
          Where::Node},
     };
     static constexpr StepText paused[] = {
         {QT_TR_NOOP("Check whether a limit such as max_connections was raised on the primary first.\nA line from this "
                     "pause: raise it here too and restart, because resuming would stop the server; no such line: "
                     "somebody paused the replay."),
-         "sudo sh -c 'grep -h \"lower setting than\" /var/log/postgresql/*.log' | tail -n 3", Where::Node},
+         {"sudo sh -c 'grep -h \"lower setting than\" /var/log/postgresql/*.log' | tail -n 3", Does::ReadDatabaseLog},
+         Where::Node},
         {QT_TR_NOOP("Unless it was paused on purpose, resume the replay."),
-         "sudo -u postgres psql -p {port} -c \"SELECT pg_wal_replay_resume()\"", Where::Node},
+         {"{asAdmin}psql{atPort} -c \"SELECT pg_wal_replay_resume()\"", Does::Query},
+         Where::Node},
     };
     static constexpr StepText behind[] = {
         {QT_TR_NOOP(
              "On the replica, see whether the WAL arrives.\npaused is t: the replay is paused; waiting is large: its "
              "disk or a long query holds up the replay; waiting is 0: the network or the primary is slow."),
-         "sudo -u postgres psql -p {dbPort} -c \"SELECT pg_last_wal_receive_lsn() - pg_last_wal_replay_lsn() AS "
-         "waiting, pg_is_wal_replay_paused() AS paused\"",
+         {"{asAdmin}psql{atPort} -c \"SELECT pg_last_wal_receive_lsn() - pg_last_wal_replay_lsn() AS waiting, "
+          "pg_is_wal_replay_paused() AS paused\"",
+          Does::Query},
          Where::Database},
         {QT_TR_NOOP("If it does not catch up, stop the nodes from reading from it. Until then users may miss what they "
                     "just wrote.")},
@@ -185,13 +192,15 @@ public:
     static constexpr StepText disconnected[] = {
         {QT_TR_NOOP("Read why it cannot stream.\ncould not connect: check the primary, its pg_hba.conf and the "
                     "password; has already been removed: rebuild the replica."),
-         "sudo sh -c 'grep -hE \"FATAL|PANIC\" /var/log/postgresql/*.log' | tail -n 5", Where::Node},
+         {"sudo sh -c 'grep -hE \"FATAL|PANIC\" /var/log/postgresql/*.log' | tail -n 5", Does::ReadDatabaseLog},
+         Where::Node},
     };
     static constexpr StepText serverFull[] = {
         {QT_TR_NOOP("See who holds the connections.\nMany idle: lower the nodes' pool sizes; many active: look for "
                     "slow queries or a lock."),
-         "sudo -u postgres psql -p {port} -c \"SELECT client_addr, usename, state, count(*) FROM pg_stat_activity "
-         "GROUP BY 1, 2, 3 ORDER BY 4 DESC\"",
+         {"{asAdmin}psql{atPort} -c \"SELECT client_addr, usename, state, count(*) FROM pg_stat_activity GROUP BY 1, "
+          "2, 3 ORDER BY 4 DESC\"",
+          Does::Query, Look::Connections},
          Where::Node},
         {QT_TR_NOOP(
             "Lower the clients' pool sizes, or raise max_connections and restart the servers, replicas first.")},
@@ -204,15 +213,16 @@ public:
         // Stored findings may name a background process, and a pid is used again.
         {QT_TR_NOOP("End session {pid}, unless it is a migration or a dump that should finish. This rolls its "
                     "transaction back."),
-         "sudo -u postgres psql -p {port} -c \"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE pid = "
-         "{pid} AND backend_type = 'client backend'\"",
+         {"{asAdmin}psql{atPort} -c \"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE pid = {pid} AND "
+          "backend_type = 'client backend'\"",
+          Does::Query},
          Where::Node},
     };
     static constexpr StepText replayed[] = {
         {QT_TR_NOOP("See which table is locked. Do not end the replay process that holds the lock: that stops the "
                     "replica."),
-         "sudo -u postgres psql -p {port} {dbName} -c \"SELECT DISTINCT relation::regclass FROM pg_locks WHERE NOT "
-         "granted\"",
+         {"{asAdmin}psql{atPort} {dbName} -c \"SELECT DISTINCT relation::regclass FROM pg_locks WHERE NOT granted\"",
+          Does::Query},
          Where::Node},
         {QT_TR_NOOP("On the primary, look in pg_locks for the session with an AccessExclusiveLock on that table. If "
                     "there is none, the replica is behind and has yet to replay the end of that transaction.")},
@@ -220,24 +230,27 @@ public:
     static constexpr StepText background[] = {
         {QT_TR_NOOP("See what the process is doing, and let it finish. If the waiting statement is a schema change, "
                     "cancel that and repeat it later."),
-         "sudo -u postgres psql -p {port} -c \"SELECT backend_type, xact_start, left(query, 80) FROM pg_stat_activity "
-         "WHERE backend_type !~ 'client'\"",
+         {"{asAdmin}psql{atPort} -c \"SELECT backend_type, xact_start, left(query, 80) FROM pg_stat_activity WHERE "
+          "backend_type !~ 'client'\"",
+          Does::Query},
          Where::Node},
     };
     static constexpr StepText chain[] = {
         {QT_TR_NOOP("Follow blocked_by to a session that has no row of its own. That one holds up the others."),
-         "sudo -u postgres psql -p {port} -c \"SELECT datname, pid, pg_blocking_pids(pid) AS blocked_by FROM "
-         "pg_stat_activity "
-         "WHERE wait_event_type = 'Lock'\"",
+         {"{asAdmin}psql{atPort} -c \"SELECT datname, pid, pg_blocking_pids(pid) AS blocked_by FROM pg_stat_activity "
+          "WHERE wait_event_type = 'Lock'\"",
+          Does::Query, Look::Locks},
          Where::Node},
     };
     static constexpr StepText prepared[] = {
         {QT_TR_NOOP("A prepared transaction holds the lock. Ask its owner to commit it or roll it back."),
-         "sudo -u postgres psql -p {port} -c \"SELECT gid, prepared, owner FROM pg_prepared_xacts\"", Where::Node},
+         {"{asAdmin}psql{atPort} -c \"SELECT gid, prepared, owner FROM pg_prepared_xacts\"", Does::Query},
+         Where::Node},
     };
     static constexpr StepText commits[] = {
         {QT_TR_NOOP("See which replica is required, and bring it back."),
-         "sudo -u postgres psql -p {port} -c \"SHOW synchronous_standby_names\"", Where::Node},
+         {"{asAdmin}psql{atPort} -c \"SHOW synchronous_standby_names\"", Does::Query},
+         Where::Node},
         {QT_TR_NOOP("If it will not come back, let commits go on without it. A failover can then lose them."),
          "sudo -u postgres psql -p {port} -c \"ALTER SYSTEM SET synchronous_standby_names = ''\" -c \"SELECT "
          "pg_reload_conf()\"",
@@ -247,31 +260,34 @@ public:
         {QT_TR_NOOP("Check how much disk space is left, and start the replica that uses the slot."),
          "df -P {installPath}", Where::Node},
         {QT_TR_NOOP("If that replica is gone for good, drop the slot."),
-         "echo \"SELECT pg_drop_replication_slot(:'slot')\" | sudo -u postgres psql -p {port} -v slot={slot}",
+         {"echo \"SELECT pg_drop_replication_slot(:'slot')\" | {asAdmin}psql{atPort} -v slot={slot}", Does::Query},
          Where::Node},
     };
     static constexpr StepText stalledSlot[] = {
         {QT_TR_NOOP(
              "Find the consumer and see why it confirms nothing. If its tables rarely change, turn on its heartbeat."),
-         "sudo -u postgres psql -p {port} -c \"SELECT slot_name,application_name,client_addr FROM "
-         "pg_replication_slots JOIN pg_stat_replication ON pid=active_pid\"",
+         {"{asAdmin}psql{atPort} -c \"SELECT slot_name,application_name,client_addr FROM pg_replication_slots JOIN "
+          "pg_stat_replication ON pid=active_pid\"",
+          Does::Query},
          Where::Node},
     };
     static constexpr StepText reindex[] = {
         {QT_TR_NOOP("Rebuild each index. Writes go on meanwhile. Repeating a migration does not repair it."),
-         "sudo -u postgres psql -p {port} {dbName} <<<\"SELECT 'REINDEX INDEX CONCURRENTLY '||indexrelid::regclass "
-         "FROM pg_index WHERE NOT indisvalid \\gexec\"",
+         {"{asAdmin}psql{atPort} {dbName} <<<\"SELECT 'REINDEX INDEX CONCURRENTLY '||indexrelid::regclass FROM "
+          "pg_index WHERE NOT indisvalid \\gexec\"",
+          Does::Query},
          Where::Node},
     };
     static constexpr StepText vacuum[] = {
         {QT_TR_NOOP("Find the oldest session. If none is old, look in pg_replication_slots and pg_prepared_xacts."),
-         "sudo -u postgres psql -p {port} -c \"SELECT pid, datname, backend_type, age(backend_xmin) FROM "
-         "pg_stat_activity ORDER "
-         "BY 4 DESC NULLS LAST LIMIT 3\"",
+         {"{asAdmin}psql{atPort} -c \"SELECT pid, datname, backend_type, age(backend_xmin) FROM pg_stat_activity ORDER "
+          "BY 4 DESC NULLS LAST LIMIT 3\"",
+          Does::Query},
          Where::Node},
         {QT_TR_NOOP("End it, unless it is one of PostgreSQL's own processes, such as autovacuum or a walsender. Then "
                     "vacuum. At about two billion, PostgreSQL refuses writes."),
-         "sudo -u postgres vacuumdb -p {port} --all", Where::Node},
+         {"{asAdmin}vacuumdb{atPort} --all", Does::Query},
+         Where::Node},
     };
     static constexpr StepText refused[] = {
         {QT_TR_NOOP("Check database.login, database.name and database.tls in the cluster file, and that pg_hba.conf "
@@ -279,7 +295,8 @@ public:
     };
     static constexpr StepText grant[] = {
         {QT_TR_NOOP("On the primary, let the role read the statistics."),
-         "echo 'GRANT pg_monitor TO :\"role\"' | sudo -u postgres psql -p {port} -v role={user}", Where::Node},
+         {"echo 'GRANT pg_monitor TO :\"role\"' | {asAdmin}psql{atPort} -v role={user}", Does::Query},
+         Where::Node},
     };
 
     static Steps unreachableAdvice(const AdviceContext &s)
@@ -316,6 +333,8 @@ public:
          .scope = Scope::Database,
          .rank = Rank::Away,
          .hold = Hold::None,
+         .breaks = {Need::Parts, Need::Primary, Need::Queries},
+         .charts = {Shown::Requests, Shown::Connections},
          .sentence = unreachable,
          .brief = failureReason,
          .advice = unreachableAdvice},
@@ -324,16 +343,20 @@ public:
          .scope = Scope::Database,
          .rank = Rank::Database,
          .hold = Hold::Retry,
+         .needs = Need::Primary,
+         .breaks = {Need::Parts, Need::Primary},
+         .charts = {Shown::Requests, Shown::Connections},
          .sentence = {QT_TR_N_NOOP("the database has no primary: {nodes} is a read-only replica"),
                       "the database has no primary: {nodes} are read-only replicas"},
          .brief = QT_TR_NOOP("no primary"),
-         .advice = noPrimaryAdvice,
-         .causes = {Code::DatabaseUnreachable}},
+         .advice = noPrimaryAdvice},
         {.code = Code::DatabaseTwoPrimaries,
          .severity = Severity::Critical,
          .scope = Scope::Database,
          .rank = Rank::Database,
          .hold = Hold::None,
+         .breaks = Need::Parts,
+         .charts = {Shown::Requests, Shown::Connections},
          .sentence = QT_TR_NOOP("the database has more than one primary: {nodes} accept writes"),
          .brief = QT_TR_NOOP("more than one primary"),
          .advice = twoPrimaries},
@@ -342,6 +365,8 @@ public:
          .scope = Scope::Database,
          .rank = Rank::Database,
          .hold = Hold::None,
+         .breaks = Need::Parts,
+         .charts = {Shown::Requests, Shown::Connections},
          .sentence = QT_TR_NOOP("the primary database server {nodes} is set to read-only"),
          .brief = QT_TR_NOOP("read-only"),
          .advice = readOnly},
@@ -350,6 +375,7 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Effect,
          .hold = Hold::None,
+         .charts = {Shown::Lag, Shown::Connections},
          .sentence = lag,
          .brief = QT_TR_NOOP("replica lags"),
          .advice = lagAdvice},
@@ -358,25 +384,30 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Component,
          .hold = Hold::Cause,
+         .needs = Need::Primary,
+         .charts = {Shown::Lag, Shown::Connections},
          .sentence = {QT_TR_N_NOOP("the database replica {nodes} is not streaming from a primary"),
                       "the database replicas {nodes} are not streaming from a primary"},
          .brief = QT_TR_NOOP("not streaming"),
-         .advice = disconnected,
-         .causes = {Code::DatabaseUnreachable, Code::DatabaseNoPrimary}},
+         .advice = disconnected},
         {.code = Code::DatabaseConnections,
          .severity = Severity::Warning,
          .scope = Scope::Database,
          .rank = Rank::Connections,
          .hold = Hold::Retry,
+         .needs = Need::Queries,
+         .breaks = Need::Parts,
+         .charts = Shown::Connections,
          .sentence = connections,
          .brief = QT_TR_NOOP("database connections run out"),
-         .advice = connectionsAdvice,
-         .causes = {Code::DatabaseBlocked, Code::DatabaseUnreachable}},
+         .advice = connectionsAdvice},
         {.code = Code::DatabaseBlocked,
          .severity = Severity::Warning,
          .scope = Scope::Database,
          .rank = Rank::Database,
          .hold = Hold::None,
+         .breaks = {Need::Parts, Need::Queries},
+         .charts = {Shown::Requests, Shown::Connections},
          .sentence = blocked,
          .brief = blockedBrief,
          .advice = blockedAdvice,
@@ -386,6 +417,7 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Effect,
          .hold = Hold::None,
+         .charts = {Shown::Lag, Shown::Connections},
          .sentence = slot,
          .brief = slotBrief,
          .advice = slotAdvice},
@@ -394,6 +426,7 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Effect,
          .hold = Hold::Cause,
+         .charts = {Shown::Requests, Shown::Connections},
          .sentence = QT_TR_NOOP("an interrupted build left invalid indexes on {nodes}: {indexes}"),
          .brief = QT_TR_NOOP("invalid index"),
          .advice = reindex},
@@ -402,6 +435,7 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Component,
          .hold = Hold::None,
+         .charts = {Shown::Requests, Shown::Connections},
          .sentence =
              QT_TR_NOOP("transaction ids on {nodes} approach wraparound: the oldest is {value} transactions old"),
          .brief = QT_TR_NOOP("wraparound approaches"),
@@ -411,6 +445,7 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Effect,
          .hold = Hold::Retry,
+         .charts = {Shown::Requests, Shown::Connections},
          .sentence = access,
          .brief = QT_TR_NOOP("status cannot be read"),
          .advice = accessAdvice},

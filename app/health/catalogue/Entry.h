@@ -55,6 +55,42 @@ enum class Hold {
     Cause  ///< longer than it takes to declare a node down, because a dead node is often the cause
 };
 
+/// What a cluster needs in order to work. A finding may explain another if it takes away what that one needs.
+enum class Need {
+    Parts = 1 << 0, ///< those behind the nodes; `resources/parts/` tells which of them matter to a finding
+    Primary = 1 << 1,
+    Queries = 1 << 2, ///< that end, and give their connections back
+    Disk = 1 << 3,
+    Process = 1 << 4,  ///< one that keeps running
+    Start = 1 << 5,    ///< one that succeeds
+    Time = 1 << 6,     ///< to answer before others give up
+    Capacity = 1 << 7, ///< for more goroutines
+    UsualLoad = 1 << 8,
+    Requests = 1 << 9,
+    OneVersion = 1 << 10,
+    OneConfiguration = 1 << 11,
+    Plugins = 1 << 12,
+    Links = 1 << 13, ///< between the nodes
+    Proxy = 1 << 14,
+    ProxySettings = 1 << 15,
+};
+Q_DECLARE_FLAGS(ClusterNeeds, Need)
+
+/// The figures that show a finding best.
+enum class Shown {
+    Lag = 1 << 0,
+    Failures = 1 << 1,
+    Latency = 1 << 2,
+    Connections = 1 << 3,
+    Memory = 1 << 4,
+    WebSockets = 1 << 5,
+    Clock = 1 << 6,
+    Gossip = 1 << 7,
+    Delivery = 1 << 8,
+    Requests = Failures | Latency,
+};
+Q_DECLARE_FLAGS(ShownFigures, Shown)
+
 /// A small set of codes, usable at compile time.
 class Codes
 {
@@ -123,33 +159,36 @@ struct Entry // NOLINT(clang-analyzer-optin.performance.Padding): in the order i
     Scope scope;
     Rank rank;
     Hold hold;
+    ClusterNeeds needs = {}; ///< besides a node that is up
+    ClusterNeeds breaks = {};
+    ShownFigures charts = {};
     /// One clause: no full stop, and a lower-case first letter unless it begins with a name, so that it
-    /// fits anywhere in a sentence.
+    /// fits anywhere in a sentence. What stands before `{cut}` is its headline, if the whole is too long for one.
     Sentence sentence;
     /// A few words for a tile, without the node's name.
     Sentence brief;
     Advice advice;
     /// One more clause for places with enough room; left out of the verdict.
     Sentence more = {};
-    /// Codes that explain it, besides a node that is down or under maintenance.
-    Codes causes = {};
     /// Reported even for a node that is down or under maintenance.
     bool isAlwaysNews = false;
 };
 
 /// The entry of a code that comes from a node's files (logs, configuration) instead of a watch.
 constexpr Entry fileEntry(Code code, Severity severity, Rank rank, Sentence sentence, const char *brief, Advice advice,
-                          Codes causes = {})
+                          ClusterNeeds needs = {}, ClusterNeeds breaks = {}, ShownFigures charts = Shown::Requests)
 {
     return {.code = code,
             .severity = severity,
             .scope = Scope::Node,
             .rank = rank,
             .hold = Hold::None,
+            .needs = needs,
+            .breaks = breaks,
+            .charts = charts,
             .sentence = sentence,
             .brief = brief,
-            .advice = advice,
-            .causes = causes};
+            .advice = advice};
 }
 
 /// Whether the entries cover all codes of the family, in the order of ROLLCALL_CODES.

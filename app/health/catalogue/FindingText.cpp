@@ -69,7 +69,10 @@ QString FindingText::value(QStringView key) const
 
 QString FindingText::say(const Text &text, int n, Arguments arguments) const
 {
-    return filled(m_phrases.text(text, n), [&](QStringView name) {
+    QString words = m_phrases.text(text, n);
+    if (const qsizetype cut = words.indexOf(u"{cut}"); cut >= 0)
+        words.remove(cut, m_isShort ? words.size() : 5);
+    return filled(words, [&](QStringView name) {
         for (const Argument &argument : arguments) {
             if (name == QLatin1StringView(argument.name))
                 return argument.value.isNull() ? u""_s : argument.value;

@@ -20,6 +20,9 @@ public:
         : m_phrases(phrases), m_finding(finding), m_nodes(nodes), m_longest(longest)
     {}
 
+    /// From now on, texts end at their `{cut}`.
+    void shorten() { m_isShort = true; }
+
     const Phrases &phrases() const { return m_phrases; }
     Code code() const { return m_finding.code; }
     const QJsonObject &evidence() const { return m_finding.evidence; }
@@ -45,6 +48,7 @@ private:
     const Finding &m_finding;
     const std::vector<TargetId> &m_nodes;
     qsizetype m_longest;
+    bool m_isShort = false;
 };
 
 } // namespace rollcall

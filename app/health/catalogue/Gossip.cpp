@@ -66,9 +66,9 @@ public:
         {QT_TR_NOOP("Read the key into a file, and copy that here: it is a secret, and lets its holder join the "
                     "cluster.\nThen add \"gossip\":{\"key\":{\"file\":\"gossip.key\"}} to the cluster file. All other "
                     "checks work without the key."),
-         "(umask 077; sudo -u postgres psql {dbName} -Atc \"SELECT value FROM systems WHERE "
-         "name='ClusterEncryptionKey'\" > "
-         "gossip.key)",
+         {"(umask 077; {asAdmin}psql{at} {dbName} -Atc \"SELECT value FROM systems WHERE name='ClusterEncryptionKey'\" "
+          "> gossip.key)",
+          Does::Query},
          Where::Database,
          {docs::Environment, "Enable gossip encryption"}},
     };
@@ -96,7 +96,7 @@ public:
         SharedSteps::Discovery,
         {QT_TR_NOOP("If the port is open for TCP and UDP, restart {node} so that it joins again. Its users reconnect "
                     "elsewhere."),
-         "{service.restart}",
+         serviceCommand::Restart,
          Where::Node,
          {docs::Availability, "Red server status"}},
     };
@@ -107,6 +107,7 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Effect,
          .hold = Hold::Cause,
+         .charts = Shown::Gossip,
          .sentence = unreachable,
          .brief = QT_TR_NOOP("gossip does not answer"),
          .advice = closed},
@@ -115,6 +116,7 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Effect,
          .hold = Hold::Retry,
+         .charts = Shown::Gossip,
          .sentence = encrypted,
          .brief = QT_TR_NOOP("gossip is encrypted"),
          .advice = encryptedAdvice},
@@ -123,19 +125,23 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Gossip,
          .hold = Hold::Cause,
+         .needs = Need::Links,
+         .breaks = Need::Links,
+         .charts = Shown::Gossip,
          .sentence = suspect,
          .brief = QT_TR_NOOP("suspected by its peers"),
-         .advice = suspected,
-         .causes = {Code::ClusterSplit}},
+         .advice = suspected},
         {.code = Code::GossipDead,
          .severity = Severity::Critical,
          .scope = Scope::Node,
          .rank = Rank::Gossip,
          .hold = Hold::Cause,
+         .needs = Need::Links,
+         .breaks = Need::Links,
+         .charts = Shown::Gossip,
          .sentence = dead,
          .brief = QT_TR_NOOP("dead to its peers"),
-         .advice = reportedDead,
-         .causes = {Code::ClusterSplit}},
+         .advice = reportedDead},
     };
     static_assert(isComplete(entries, Family::Gossip));
 };

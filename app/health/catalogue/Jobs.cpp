@@ -53,7 +53,8 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Effect,
          .hold = Hold::Cause,
-         .sentence = QT_TR_NOOP("the search engine is not in use on {nodes}, so searches fall back to the database"),
+         .sentence =
+             QT_TR_NOOP("the search engine is not in use on {nodes}{cut}, so searches fall back to the database"),
          .brief = QT_TR_NOOP("search engine not in use"),
          .advice = engine},
     };

@@ -95,8 +95,8 @@ public:
                          {{"groups", sides(s, s.evidence().value("views"_L1).toArray()).join(u" | "_s)}});
         const QStringList all = sides(s, islands);
         if (all.size() == 2)
-            return s.say({QT_TR_NOOP("the cluster is split: {one} on one side, {other} on the other, and each side "
-                                     "elects its own leader and runs the scheduled jobs")},
+            return s.say({QT_TR_NOOP("the cluster is split: {one} on one side, {other} on the other{cut}, and each "
+                                     "side elects its own leader and runs the scheduled jobs")},
                          {{"one", all.front()}, {"other", all.back()}});
         return s.say({QT_TR_NOOP("the cluster is split into {count} parts: {parts}; each elects its own leader and "
                                  "runs the scheduled jobs")},
@@ -115,8 +115,8 @@ public:
     {
         const auto [one, others] = oneAgainstAll(islands);
         if (shape == "loner"_L1)
-            return s.say({QT_TR_NOOP("{node} is split off from {others}: it sees nobody, nobody sees it, and it elects "
-                                     "itself leader and runs the scheduled jobs a second time")},
+            return s.say({QT_TR_NOOP("{node} is split off from {others}: it sees nobody, nobody sees it{cut}, and it "
+                                     "elects itself leader and runs the scheduled jobs a second time")},
                          {{"node", one}, {"others", s.phrases().list(others)}});
         // For a one-way link, only the other end is named.
         QStringList ends;
@@ -177,7 +177,7 @@ public:
         SharedSteps::GossipFromPeer,
         {QT_TR_NOOP("If the port is open for TCP and UDP, restart {node} so that it joins again. Its users reconnect "
                     "elsewhere."),
-         "{service.restart}", Where::Node},
+         serviceCommand::Restart, Where::Node},
     };
     static constexpr StepText unaskedAdvice[] = {
         SharedSteps::GossipFromPeer,
@@ -201,7 +201,7 @@ public:
          {docs::Environment, "Gossip port"}},
         SharedSteps::Discovery,
         {QT_TR_NOOP("If all that is well, restart the nodes of the smaller side, one after the other: they join anew."),
-         "{service.restart}",
+         serviceCommand::Restart,
          Where::Node,
          {docs::Availability, "Red server status"}},
     };
@@ -269,20 +269,20 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Missing,
          .hold = Hold::Cause,
+         .needs = Need::Links,
+         .breaks = Need::Links,
          .sentence = missing,
          .brief = QT_TR_NOOP("missing from the cluster"),
-         .advice = missingAdvice,
-         .causes = {Code::ClusterNotFormed, Code::ClusterSplit, Code::GossipDead, Code::GossipSuspect}},
+         .advice = missingAdvice},
         {.code = Code::NodeUnasked,
          .severity = Severity::Warning,
          .scope = Scope::Node,
          .rank = Rank::Membership,
          .hold = Hold::Cause,
+         .needs = {Need::OneVersion, Need::Links},
          .sentence = unasked,
          .brief = QT_TR_NOOP("its peers could not ask it"),
-         .advice = unaskedAdvice,
-         .causes = {Code::VersionMismatch, Code::ClusterSplit, Code::GossipDead, Code::GossipSuspect,
-                    Code::NodeMissingFromCluster}},
+         .advice = unaskedAdvice},
         {.code = Code::NodeUnexpected,
          .severity = Severity::Warning,
          .scope = Scope::Cluster,
@@ -296,19 +296,21 @@ public:
          .scope = Scope::Cluster,
          .rank = Rank::Split,
          .hold = Hold::Cause,
+         .needs = Need::Links,
+         .breaks = Need::Links,
          .sentence = split,
          .brief = QT_TR_NOOP("the cluster is split"),
-         .advice = divided,
-         .causes = {Code::ClusterNotFormed}},
+         .advice = divided},
         {.code = Code::ClusterAlone,
          .severity = Severity::Critical,
          .scope = Scope::Node,
          .rank = Rank::Membership,
          .hold = Hold::Cause,
+         .needs = Need::Links,
+         .breaks = Need::Links,
          .sentence = alone,
          .brief = QT_TR_NOOP("alone in its cluster"),
-         .advice = aloneAdvice,
-         .causes = {Code::ClusterNotFormed, Code::ClusterSplit, Code::GossipDead, Code::NodeMissingFromCluster}},
+         .advice = aloneAdvice},
         {.code = Code::ClusterAnonymous,
          .severity = Severity::Info,
          .scope = Scope::Cluster,
@@ -330,6 +332,7 @@ public:
          .scope = Scope::Cluster,
          .rank = Rank::Configuration,
          .hold = Hold::Cause,
+         .breaks = Need::Links,
          .sentence = notFormed,
          .brief = QT_TR_NOOP("the nodes form no cluster"),
          .advice = notFormedAdvice},

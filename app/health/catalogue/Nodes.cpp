@@ -103,7 +103,8 @@ public:
          {docs::ApimHealth, "API-M runtime health checks"}},
         {QT_TR_NOOP(
              "Read how its last start went.\n\"started in\" comes last: it runs; ERROR or FATAL: read that line."),
-         "sudo grep -E 'started in|ERROR|FATAL' {log} | tail -n 5", Where::Node},
+         {"sudo grep -E 'started in|ERROR|FATAL' {log} | tail -n 5", Does::Other, Look::Log},
+         Where::Node},
     };
     static constexpr StepText unpublished[] = {
         {QT_TR_NOOP(
@@ -117,12 +118,12 @@ public:
         SharedSteps::Stages,
         {QT_TR_NOOP("If packets are lost, ask the machine from {peer}.\n0: a firewall blocks port {port}; 124: the "
                     "machine is off or cut off, so use its hypervisor or console."),
-         "timeout 3 bash -c '</dev/tcp/$0/$1' {host} 22; echo $?",
+         {"timeout 3 bash -c '</dev/tcp/$0/$1' {host} 22; echo $?", Does::AskNode},
          Where::Peer,
          {docs::Availability, "Red server status"}},
         {QT_TR_NOOP("If the process hangs, take the node out of the proxy, which goes on sending to it, and restart "
                     "it. This cuts its users off."),
-         "{service.restart}", Where::Node},
+         serviceCommand::Restart, Where::Node},
     };
     static constexpr StepText silentMattermost[] = {silent[0], silent[1], SharedSteps::Goroutines};
     static constexpr StepText silentWso2[] = {silent[0], silent[1], Wso2Steps::ThreadDump};
@@ -135,19 +136,20 @@ public:
     static constexpr StepText noRoute[] = {
         {QT_TR_NOOP("Check the route to the node.\nAn unusual interface, or unreachable: reconnect the VPN; the usual "
                     "route: a router has failed, or the machine is off."),
-         "ip route get {host}"},
+         {"ip route get {host}", Does::AskNode}},
     };
     static constexpr StepText unresolved[] = {
         {QT_TR_NOOP("Look the name up here, then on {peer}.\nUnknown only here: check the VPN's name service and the "
                     "search domain; unknown on both: the DNS record is gone."),
-         "getent ahosts {host}"},
+         {"getent ahosts {host}", Does::AskNode}},
         {QT_TR_NOOP(
             "Until that is mended, give the node its address in the cluster file: \"connectTo\": \"ADDRESS:{port}\".")},
     };
     static constexpr StepText cutOff[] = {
         {QT_TR_NOOP("See which scheme the port speaks.\nA status for only one: use that scheme in the node's url; 000 "
                     "for both: something cuts the connection."),
-         "for s in http https; do curl -sko /dev/null -m 5 -w \"$s %{http_code}\\n\" $s://{address}:{port}/; done",
+         {"for s in http https; do curl -sko /dev/null -m 5 -w \"$s %{http_code}\\n\" $s://{address}:{port}/; done",
+          Does::AskNode},
          Where::Here,
          {docs::Environment, "Web server connection security"}},
         SharedSteps::Local,
@@ -185,7 +187,8 @@ public:
          Where::Node,
          {docs::ApimHealth, "API-M runtime health checks"}},
         {QT_TR_NOOP("Count the errors twice, a minute apart.\nThe number rises: read them."),
-         "sudo grep -c ERROR {log}", Where::Node},
+         {"sudo grep -c ERROR {log}", Does::Other, Look::Log},
+         Where::Node},
     };
     static constexpr StepText booting[] = {
         {QT_TR_NOOP(
@@ -216,7 +219,7 @@ public:
 
     static constexpr StepText unhealthyMattermost[] = {
         {QT_TR_NOOP("The last lines of its log name the reason."),
-         "{service.log}",
+         serviceCommand::Log,
          Where::Node,
          {docs::HealthProbes, "Ping the APIv4 endpoint"}},
     };
@@ -227,18 +230,20 @@ public:
          Where::Node,
          {docs::GitLabPuma, "Troubleshooting"}},
         {QT_TR_NOOP("See whether the machine ran out of memory.\nNo line: read /var/log/gitlab/puma/puma_stderr.log."),
-         "sudo journalctl -k --no-pager | grep -i 'out of memory'", Where::Node},
+         {"sudo journalctl -k --no-pager | grep -i 'out of memory'", Does::Other, Look::Memory},
+         Where::Node},
     };
     static constexpr StepText unhealthyWso2[] = {
         refusedByWso2[1],
         {QT_TR_NOOP("If its start never ends, the last lines of its log say what it waits for."),
-         "sudo tail -n 40 {log}", Where::Node},
+         {"sudo tail -n 40 {log}", Does::Other, Look::Log},
+         Where::Node},
         Wso2Steps::ThreadDump,
     };
     static constexpr StepText refusedUrl[] = {
         {QT_TR_NOOP("See what the node's url answers.\n404: correct its path in the cluster file; 401 or 403: choose a "
                     "path that needs no login."),
-         "curl -ski -m 10 {url}{health} | head -c 600"},
+         {"curl -ski -m 10 {url}{health} | head -c 600", Does::AskNode}},
     };
     static constexpr StepText unhealthyOther[] = {SharedSteps::Local, SharedSteps::Journal};
     static constexpr StepText unhealthyContainer[] = {SharedSteps::Container, SharedSteps::Log};
@@ -263,7 +268,8 @@ public:
     static constexpr StepText restartingContainer[] = {
         {QT_TR_NOOP("See how the container ended the last time.\ntrue: it needs more memory; false and a number other "
                     "than 0: it crashes."),
-         "docker inspect -f '{{.State.OOMKilled}} {{.State.ExitCode}}' {service}", Where::Node},
+         {"docker inspect -f '{{.State.OOMKilled}} {{.State.ExitCode}}' {service}", Does::Other, Look::Service},
+         Where::Node},
         SharedSteps::Log,
     };
     static Steps restartingAdvice(const AdviceContext &s)
@@ -285,6 +291,7 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Away,
          .hold = Hold::None,
+         .charts = Shown::Requests,
          .sentence = unreachable,
          .brief = failureReason,
          .advice = unreachableAdvice},
@@ -317,15 +324,17 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Health,
          .hold = Hold::Retry,
+         .needs = {Need::Parts, Need::Capacity},
+         .breaks = Need::Requests,
          .sentence = unhealthy,
          .brief = unhealthyBrief,
-         .advice = unhealthyAdvice,
-         .causes = {Code::ComponentFailed, Code::NodeGoroutinesOverThreshold}},
+         .advice = unhealthyAdvice},
         {.code = Code::NodeRestarting,
          .severity = Severity::Warning,
          .scope = Scope::Node,
          .rank = Rank::Health,
          .hold = Hold::None,
+         .charts = Shown::Memory,
          .sentence = {QT_TR_N_NOOP("{nodes} restarted {restarts} times in ten minutes"),
                       "{nodes} restarted again and again"},
          .brief = QT_TR_NOOP("restarts again and again"),
@@ -335,6 +344,7 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Effect,
          .hold = Hold::Cause,
+         .charts = Shown::WebSockets,
          .sentence = {QT_TR_N_NOOP("{nodes} refuses WebSockets"), "{nodes} refuse WebSockets"},
          .brief = QT_TR_NOOP("WebSockets refused"),
          .advice = noUpgrade},

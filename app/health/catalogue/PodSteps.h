@@ -12,7 +12,8 @@ struct PodSteps
     static constexpr StepText Describe{QT_TRANSLATE_NOOP("Wording", "Read the pod's state and the events at the end."),
                                        "{kubectl} describe pod {node}", Where::Here};
     static constexpr StepText Log{QT_TRANSLATE_NOOP("Wording", "Read the end of the pod's log."),
-                                  "{kubectl} logs {node} --tail 40", Where::Here};
+                                  {"{kubectl} logs {node} --tail 40", Does::ReadPodLog},
+                                  Where::Here};
     static constexpr StepText Replace{
         QT_TRANSLATE_NOOP("Wording", "Delete the pod so that Kubernetes makes a new one. Its log is lost with it."),
         "{kubectl} delete pod {node}", Where::Here};

@@ -92,11 +92,13 @@ public:
     };
     static constexpr StepText crashed[] = {
         {QT_TR_NOOP("Read why the container ended last time."),
-         "{kubectl} logs {node} -c {container} --previous --tail 40", Where::Here},
+         {"{kubectl} logs {node} -c {container} --previous --tail 40", Does::ReadPodLog},
+         Where::Here},
         PodSteps::Describe,
     };
     static constexpr StepText initializing[] = {
-        {QT_TR_NOOP("Read what the init container is waiting for."), "{kubectl} logs {node} -c {container} --tail 40",
+        {QT_TR_NOOP("Read what the init container is waiting for."),
+         {"{kubectl} logs {node} -c {container} --tail 40", Does::ReadPodLog},
          Where::Here},
         PodSteps::Describe,
     };
@@ -126,7 +128,8 @@ public:
     };
     static constexpr StepText job[] = {
         {QT_TR_NOOP("Read the job's log. The schema may already have changed in part."),
-         "{kubectl} logs job/mattermost-update-check --tail 40", Where::Here},
+         {"{kubectl} logs job/mattermost-update-check --tail 40", Does::ReadPodLog},
+         Where::Here},
         {QT_TR_NOOP("After fixing the cause, delete the job so that the operator runs it again."),
          "{kubectl} delete job mattermost-update-check", Where::Here},
     };
@@ -168,6 +171,7 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Away,
          .hold = Hold::None,
+         .charts = Shown::Memory,
          .sentence = failing,
          .brief = reasonOf,
          .advice = forPod},

@@ -31,10 +31,10 @@ public:
                          static_cast<int>(s.names(u"hanging").size()),
                          {{"hanging", s.phrases().list(s.names(u"hanging"))}});
         if (!s.has(u"share"))
-            return s.say({QT_TR_NOOP("the proxy answers HTTP {status}, and no node made that answer")});
+            return s.say({QT_TR_NOOP("the proxy answers HTTP {status}{cut}, and no node made that answer")});
         if (s.has(u"status"))
-            return s.say({QT_TR_NOOP("{failed} of {connections} requests through the proxy failed with HTTP {status}, "
-                                     "and no node made that answer")});
+            return s.say({QT_TR_NOOP("{failed} of {connections} requests through the proxy failed with HTTP "
+                                     "{status}{cut}, and no node made that answer")});
         return s.say({QT_TR_NOOP("{failed} of {connections} requests through the proxy got no answer")});
     }
 
@@ -103,7 +103,7 @@ public:
     static QString originRefused(const FindingText &s)
     {
         if (s.has(u"siteUrl"))
-            return s.say({QT_TR_NOOP("browsers' WebSockets are refused, because their origin {origin} is not the "
+            return s.say({QT_TR_NOOP("browsers' WebSockets are refused{cut}, because their origin {origin} is not the "
                                      "servers' SiteURL {siteUrl}")});
         return s.say({QT_TR_NOOP("browsers' WebSockets are refused for their origin {origin}")});
     }
@@ -111,7 +111,7 @@ public:
     static constexpr StepText stopped[] = {
         {QT_TR_NOOP("See whether its configuration is valid and whether it runs.\nA failed test: fix the line that it "
                     "names; inactive: start it; active: check the firewall, its address, and the name {publicHost}."),
-         "sudo nginx -t; systemctl is-active nginx",
+         {"sudo nginx -t; systemctl is-active nginx", Does::ReadNginx},
          Where::Proxy,
          {docs::Nginx, "Manage the NGINX process"}},
         {QT_TR_NOOP("See where the name leads."), "getent ahosts {publicHost}"},
@@ -119,12 +119,14 @@ public:
     static constexpr StepText erring[] = {
         {QT_TR_NOOP("See why the proxy does not get through.\n111: a node refuses; 110: a node hangs; 113: no route; "
                     "13: SELinux forbids it, see getsebool httpd_can_network_connect."),
-         "sudo grep -oE '\\([0-9]+: [A-Za-z ]+\\)|no live upstreams' /var/log/nginx/error.log | tail",
+         {"sudo grep -oE '\\([0-9]+: [A-Za-z ]+\\)|no live upstreams' /var/log/nginx/error.log | tail",
+          Does::ReadNginx},
          Where::Proxy,
          {docs::Nginx, "Configure NGINX as a proxy"}},
         {QT_TR_NOOP("Ask a node from the proxy.\n200: the proxy's addresses or ports are wrong; 000: a firewall blocks "
                     "the connection."),
-         "curl -so /dev/null -m 5 -w '%{http_code}\\n' {peerUrl}", Where::Proxy},
+         {"curl -so /dev/null -m 5 -w '%{http_code}\\n' {peerUrl}", Does::AskPeer},
+         Where::Proxy},
         SharedSteps::Upstreams,
     };
     static constexpr StepText astray[] = {
@@ -144,7 +146,8 @@ public:
          {docs::Availability, "Proxy server"}},
         {QT_TR_NOOP("Ask the node from the proxy.\n000: a firewall blocks the connection; 200: the proxy binds each "
                     "address to one node, which is no fault."),
-         "curl -so /dev/null -m 5 -w '%{http_code}\\n' {url}{health}", Where::Proxy},
+         {"curl -so /dev/null -m 5 -w '%{http_code}\\n' {url}{health}", Does::AskNode},
+         Where::Proxy},
     };
     static constexpr StepText noUpgrade[] = {
         {QT_TR_NOOP("See which headers the proxy passes on.\nNo Upgrade $http_upgrade: add it to the location that "
@@ -172,6 +175,8 @@ public:
          .scope = Scope::Proxy,
          .rank = Rank::Proxy,
          .hold = Hold::None,
+         .breaks = Need::Proxy,
+         .charts = Shown::Latency,
          .sentence = unreachable,
          .brief = failureReason,
          .advice = stopped},
@@ -180,6 +185,8 @@ public:
          .scope = Scope::Proxy,
          .rank = Rank::Proxy,
          .hold = Hold::Retry,
+         .breaks = Need::Proxy,
+         .charts = Shown::Latency,
          .sentence = error,
          .brief = errorBrief,
          .advice = erring},
@@ -188,6 +195,7 @@ public:
          .scope = Scope::Proxy,
          .rank = Rank::Proxy,
          .hold = Hold::Retry,
+         .charts = Shown::Latency,
          .sentence = stranger,
          .brief = QT_TR_NOOP("leads to another server"),
          .advice = astray},
@@ -196,28 +204,31 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Effect,
          .hold = Hold::Cause,
+         .needs = Need::Proxy,
+         .charts = Shown::WebSockets,
          .sentence = notReached,
          .brief = QT_TR_NOOP("the proxy leaves a node out"),
-         .advice = leftOut,
-         .causes = {Code::ProxyUnreachable}},
+         .advice = leftOut},
         {.code = Code::ProxyWebsocketRefused,
          .severity = Severity::Warning,
          .scope = Scope::Proxy,
          .rank = Rank::Effect,
          .hold = Hold::Retry,
+         .needs = Need::Proxy,
+         .charts = Shown::WebSockets,
          .sentence = QT_TR_NOOP("WebSockets do not pass the proxy"),
          .brief = QT_TR_NOOP("WebSockets refused"),
-         .advice = noUpgrade,
-         .causes = {Code::ProxyUnreachable, Code::ProxyError}},
+         .advice = noUpgrade},
         {.code = Code::ProxyOriginRefused,
          .severity = Severity::Warning,
          .scope = Scope::Proxy,
          .rank = Rank::Effect,
          .hold = Hold::Retry,
+         .needs = Need::Proxy,
+         .charts = Shown::WebSockets,
          .sentence = originRefused,
          .brief = QT_TR_NOOP("browsers' WebSockets refused"),
-         .advice = otherOrigin,
-         .causes = {Code::ProxyUnreachable, Code::ProxyError}},
+         .advice = otherOrigin},
     };
     static_assert(isComplete(entries, Family::Proxy));
 };

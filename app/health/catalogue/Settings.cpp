@@ -37,7 +37,7 @@ public:
     static constexpr StepText shared[] = {
         {QT_TR_NOOP("See what that folder is.\nnfs or another network file system, the same on all nodes: all is well; "
                     "a local disk: use shared storage or S3, and copy the files there."),
-         "findmnt -no SOURCE,FSTYPE -T {installPath}/data",
+         {"findmnt -no SOURCE,FSTYPE -T {installPath}/data", Does::Other, Look::Mount},
          Where::Node,
          {docs::Availability, "File storage configuration"}},
     };

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "health/catalogue/StepCommand.h"
+
 #include <QCoreApplication>
 #include <span>
 
@@ -26,8 +28,8 @@ struct Source
 /// One step as written in the catalogue. Both texts have named arguments; AdviceContext lists them.
 struct StepText
 {
-    const char *text;              ///< what to do; after a line break, what each result means
-    const char *command = nullptr; ///< for bash, read-only unless the text says otherwise; null: none
+    const char *text; ///< what to do; after a line break, what each result means
+    StepCommand command = {};
     Where where = Where::Here;
     Source source = {};
 };
@@ -72,20 +74,21 @@ struct SharedSteps
 public:
     static constexpr StepText Unit{QT_TR_NOOP("See how the service ended.\ninactive: somebody stopped it; failed or "
                                               "auto-restart: it crashed; activating: it is still starting."),
-                                   "{service.status}",
+                                   serviceCommand::Status,
                                    Where::Node,
                                    {docs::Availability, "Red server status"}};
     static constexpr StepText Journal{QT_TR_NOOP("If it crashes, the last lines of its journal name the reason."),
-                                      "{service.log}",
+                                      serviceCommand::Log,
                                       Where::Node,
                                       {docs::Troubleshooting, "Review Mattermost logs"}};
-    static constexpr StepText Log{QT_TR_NOOP("The last lines of its log name the reason."), "{service.log}",
+    static constexpr StepText Log{QT_TR_NOOP("The last lines of its log name the reason."), serviceCommand::Log,
                                   Where::Node};
     static constexpr StepText SavedLog{
         QT_TR_NOOP("Save its log, and open the file in Rollcall, which looks for the cause and hides secrets."),
-        "{service.longLog} &>{node}.log", Where::Node};
+        {"{service.longLog} &>{node}.log", Does::SaveLog},
+        Where::Node};
     static constexpr StepText Start{QT_TR_NOOP("Start the server, unless it was stopped on purpose."),
-                                    "{service.start}", Where::Node};
+                                    serviceCommand::Start, Where::Node};
     static constexpr StepText FreePort{
         QT_TR_NOOP(
             "End {holder}, or move it to another port. Ending it loses its unsaved work and cuts off its clients."),
@@ -107,17 +110,18 @@ public:
     static constexpr StepText Listening{
         QT_TR_NOOP("If it is running, see what listens on port {port}.\nAnother process: stop that process; only "
                    "127.0.0.1: correct the listen address; no output: the server is still starting."),
-        "sudo ss -Hltnp 'sport = :{port}'",
+        {"sudo ss -Hltnp 'sport = :{port}'", Does::Other, Look::Port},
         Where::Node,
         {docs::Environment, "Web server listen address"}};
     static constexpr StepText Container{
         QT_TR_NOOP("See what became of the container.\nExited (137): it was killed, often for memory; Restarting: it "
                    "crashes; Up without a port: the port is not published."),
-        "{service.status}", Where::Node};
+        serviceCommand::Status, Where::Node};
     static constexpr StepText Stages{
         QT_TR_NOOP("See how far a request gets: the first 0 after dns is the stage that fails.\ntcp above 0: the port "
                    "is open and the process hangs; tcp 0: packets are lost on the way."),
-        "curl -sko /dev/null -m 15 -w 'dns %{time_namelookup} tcp %{time_connect} http %{http_code}\\n' {url}{health}"};
+        {"curl -sko /dev/null -m 15 -w 'dns %{time_namelookup} tcp %{time_connect} http %{http_code}\\n' {url}{health}",
+         Does::AskNode}};
     static constexpr StepText Local{
         QT_TR_NOOP("Ask the server on its own machine.\nA quick 200: the network or a firewall is at fault; the same "
                    "trouble as from here: the server is at fault."),
@@ -131,34 +135,37 @@ public:
     static constexpr StepText GossipFromPeer{
         QT_TR_NOOP(
             "Try the gossip port from {peer}.\n0: it is open; 1: refused or no route; 124: a firewall drops it."),
-        "timeout 3 bash -c '</dev/tcp/$0/$1' {host} {gossipPort}; echo $?",
+        {"timeout 3 bash -c '</dev/tcp/$0/$1' {host} {gossipPort}; echo $?", Does::AskNode},
         Where::Peer,
         {docs::Environment, "Gossip port"}};
     static constexpr StepText Discovery{
         QT_TR_NOOP("See how each node announces itself; one that is alive was seen less than two minutes ago.\nNo "
                    "fresh row: clustering is off, or it uses another database; an address that the others cannot "
                    "reach: set OverrideHostname or AdvertiseAddress."),
-        "sudo -u postgres psql {dbName} -c \"SELECT clustername, hostname, now()-to_timestamp(lastpingat/1000) AS seen "
-        "FROM clusterdiscovery\"",
+        {"{asAdmin}psql{at} {dbName} -c \"SELECT clustername, hostname, now()-to_timestamp(lastpingat/1000) AS seen "
+         "FROM clusterdiscovery\"",
+         Does::Query, Look::Discovery},
         Where::Database,
         {docs::Availability, "Cluster discovery"}};
     static constexpr StepText Blocked{
         QT_TR_NOOP("See whether one session blocks the others: many rows have its number in blocked_by.\nNo rows: no "
                    "lock is involved."),
-        "sudo -u postgres psql -c \"SELECT datname, pid, pg_blocking_pids(pid) AS blocked_by FROM pg_stat_activity "
-        "WHERE "
-        "wait_event_type = 'Lock'\"",
+        {"{asAdmin}psql{at} -c \"SELECT datname, pid, pg_blocking_pids(pid) AS blocked_by FROM pg_stat_activity WHERE "
+         "wait_event_type = 'Lock'\"",
+         Does::Query, Look::Locks},
         Where::Database};
     static constexpr StepText Connections{
         QT_TR_NOOP("See whether the connections are used up, and by whom: their sum is near max."),
-        "sudo -u postgres psql -c \"SELECT client_addr, state, count(*) FROM pg_stat_activity GROUP BY 1,2\" -c \"SHOW "
-        "max_connections\"",
+        {"{asAdmin}psql{at} -c \"SELECT client_addr, state, count(*) FROM pg_stat_activity GROUP BY 1,2\" -c \"SHOW "
+         "max_connections\"",
+         Does::Query, Look::Connections},
         Where::Database,
         {docs::Environment, "Maximum open connections"}};
     static constexpr StepText Upstreams{
         QT_TR_NOOP("See where the proxy sends requests, what is marked down, and which headers it passes on."),
-        "sudo nginx -T 2>/dev/null | grep -oE 'server +[^;{]*:[0-9]+[^;]*;|proxy_set_header "
-        "+(Host|Upgrade|Connection)[^;]*;'",
+        {"sudo nginx -T 2>/dev/null | grep -oE 'server +[^;{]*:[0-9]+[^;]*;|proxy_set_header "
+         "+(Host|Upgrade|Connection)[^;]*;'",
+         Does::ReadNginx},
         Where::Proxy,
         {docs::Nginx, "Configure NGINX as a proxy"}};
 };

@@ -15,7 +15,8 @@ public:
     static constexpr StepText ThreadDump{
         QT_TR_NOOP("Take a thread dump before any restart, because the evidence is lost with the process.\nMany "
                    "threads BLOCKED or waiting in the same place: that place is the cause."),
-        "sudo jstack $(cat {installPath}/wso2carbon.pid) > {node}-threads.txt", Where::Node};
+        {"sudo jstack $(cat {installPath}/wso2carbon.pid) > {node}-threads.txt", Does::DumpThreads},
+        Where::Node};
     static constexpr StepText ContainerThreadDump{ThreadDump.text,
                                                   "docker exec {service} sh -c 'kill -3 $(cat "
                                                   "$WSO2_SERVER_HOME/wso2carbon.pid)'; sleep 2; docker logs --since 1m "
@@ -28,7 +29,7 @@ public:
         Where::Node,
         {docs::ApimHealth, "API-M runtime health checks"}};
     static constexpr StepText Restart{QT_TR_NOOP("If it hangs, take the gateway out of the proxy and restart it."),
-                                      "{service.restart}", Where::Node};
+                                      serviceCommand::Restart, Where::Node};
 
     static constexpr StepText silentTraffic[] = {TrafficPort, ThreadDump, Restart};
 };

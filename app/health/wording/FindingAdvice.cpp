@@ -6,7 +6,6 @@
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/KnownCauses.h"
 #include "health/wording/CauseWording.h"
-#include "health/wording/ManagedAdvice.h"
 
 namespace rollcall {
 
@@ -33,7 +32,7 @@ bool suitsNode(const StepText &step, const AdviceContext &situation, const Targe
 {
     const bool isOtherService =
         situation.has(u"program") || (profileOf(node.product).isAnyServer && node.install.service == node.product);
-    return !(isOtherService && QByteArrayView(step.command).contains("{service."));
+    return !(isOtherService && step.command.needsService());
 }
 
 std::vector<Step> logAdvice(const Looks &done, const Phrases &phrases, const Finding &finding)
@@ -57,7 +56,7 @@ std::vector<Step> logAdvice(const Looks &done, const Phrases &phrases, const Fin
         const bool isShared = code == Code::LogFilestoreFailed && situation.isEveryone();
         for (const StepText &step : isShared ? Steps(&SharedSteps::Storage, 1) : entryOf(code).advice.of(situation)) {
             Step filledIn = situation.step(step);
-            if (steps.size() < MostSteps && !isAnsweredBy(done, step) && suitsNode(step, situation, node) &&
+            if (steps.size() < MostSteps && !done.contains(step.command.look) && suitsNode(step, situation, node) &&
                 std::ranges::count(steps, filledIn.text, &Step::text) == 0)
                 steps.push_back(std::move(filledIn));
         }
@@ -83,6 +82,7 @@ std::vector<Step> adviceAfter(const Looks &done, const Phrases &phrases, const F
         (cause->code == Code::LogStartFailed || cause->evidence.contains(u"known"))) {
         if (cause->code == Code::LogFilestoreFailed && finding.code == Code::ComponentFailed && !isOfSome)
             cause->targets = finding.targets;
+        cause->evidence.insert(u"manager", finding.evidence[u"manager"]);
         return adviceAfter(done, phrases, *cause);
     }
     if (codeFamilies[std::size_t(finding.code)] == Family::Logs)
@@ -91,10 +91,9 @@ std::vector<Step> adviceAfter(const Looks &done, const Phrases &phrases, const F
     std::vector<Step> steps;
     for (const StepText &step : entryOf(finding.code).advice.of(situation)) {
         Step filledIn = situation.step(step);
-        if (!isAnsweredBy(done, step) && std::ranges::count(steps, filledIn.text, &Step::text) == 0)
+        if (!done.contains(step.command.look) && std::ranges::count(steps, filledIn.text, &Step::text) == 0)
             steps.push_back(std::move(filledIn));
     }
-    fitToManager(steps, phrases, situation.word(u"manager"));
     return steps;
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "cluster/ClusterFile.h"
+#include "health/catalogue/StepCommand.h"
 #include "health/state/ClusterState.h"
 #include "health/state/DifferentSetting.h"
 #include "health/state/Finding.h"
@@ -29,6 +30,7 @@ struct Step
     QString command; ///< for bash, ready to paste; empty: none
     QString host;    ///< where to run it: a node's name, `proxy` or `database`; empty: this computer
     QString source;  ///< heading in the vendor's documentation; empty: not covered there
+    Does does = Does::Other;
     bool operator==(const Step &) const = default;
 };
 

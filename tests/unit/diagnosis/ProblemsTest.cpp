@@ -210,7 +210,7 @@ TEST(Problems, OneKeepsItsIdAndItsChangesWhenItsCauseBecomesClearer)
 TEST(Problems, AHeadlineIsOneShortClause)
 {
     EXPECT_EQ(asHeadline(u"app2 is down; app1 is healthy."_s), u"app2 is down"_s);
-    EXPECT_EQ(asHeadline(u"The cluster is split in two, and each side elects a leader."_s, 40),
+    EXPECT_EQ(asHeadline(u"The cluster is split in two: each side elects a leader."_s, 40),
               u"The cluster is split in two"_s);
     EXPECT_EQ(asHeadline(u"app3 crashed: index out of range with length 3."_s, 30), u"app3 crashed: index out of…"_s);
     EXPECT_EQ(asHeadline(u"A probe fails (500; expected 200)."_s), u"A probe fails (500; expected 200)"_s);

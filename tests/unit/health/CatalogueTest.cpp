@@ -3,6 +3,7 @@
 #include "Bench.h"
 #include "cluster/ClusterKeys.h"
 #include "diagnosis/Causes.h"
+#include "diagnosis/Diagnosis.h"
 #include "health/catalogue/Entry.h"
 #include "support/FindingSamples.h"
 #include "support/Places.h"
@@ -88,11 +89,12 @@ TEST(Catalogue, OnlyWhatIsNearerToTheCauseExplains)
         for (const Code other : allCodes()) {
             EXPECT_FALSE(mayExplain(cause, other) && mayExplain(other, cause))
                 << codeName(cause).toStdString() << ", " << codeName(other).toStdString();
-            // What an entry names as its cause has to be one by its rank, or it would never count.
-            if (entryOf(other).causes.contains(cause))
-                EXPECT_TRUE(mayExplain(cause, other))
-                    << codeName(cause).toStdString() << ", " << codeName(other).toStdString();
         }
+        ClusterNeeds explained;
+        for (const Code deeper : allCodes())
+            explained |= mayExplain(deeper, cause) ? entryOf(deeper).breaks : ClusterNeeds();
+        EXPECT_FALSE(entryOf(cause).needs.testAnyFlags(~explained))
+            << codeName(cause).toStdString() << " has a need that never counts";
     }
 }
 
@@ -108,7 +110,7 @@ TEST(Catalogue, ACrashedNodeLeadsWithItsCause)
     const auto &findings = state->target(bench.id(3)).findings;
     ASSERT_EQ(findings.size(), 2U);
     EXPECT_EQ(findings.front().code, Code::GossipDead) << "the report goes by the alphabet";
-    EXPECT_EQ(causesFirst(bench.file, findings).front()->code, Code::NodeUnreachable);
+    EXPECT_EQ(findingsOf(*state, state->target(bench.id(3))).front()->code, Code::NodeUnreachable);
 }
 
 TEST(Catalogue, AWarningThatExplainsLeadsAndNotesComeLast)
@@ -117,9 +119,12 @@ TEST(Catalogue, AWarningThatExplainsLeadsAndNotesComeLast)
     const Finding starting{Code::NodeStarting, Severity::Critical, {TargetId{0}}, {}, {}};
     const Finding version{Code::VersionMismatch, Severity::Critical, {TargetId{0}}, {}, {}};
     const Finding metrics{Code::MetricsUnavailable, Severity::Info, {TargetId{0}}, {}, {}};
-    const std::vector<Finding> findings{dead, starting, version, metrics};
+    ClusterState state;
+    state.file = std::make_shared<ClusterFile>(test::sampleFile());
+    TargetState target;
+    target.findings = state.findings = {dead, starting, version, metrics};
     QStringList codes;
-    for (const Finding *finding : causesFirst(ClusterFile(), findings))
+    for (const Finding *finding : findingsOf(state, target))
         codes << codeName(finding->code);
     EXPECT_EQ(codes,
               (QStringList{u"node.starting"_s, u"version.mismatch"_s, u"gossip.dead"_s, u"metrics.unavailable"_s}));

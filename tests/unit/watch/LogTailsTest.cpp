@@ -3,7 +3,7 @@
 
 #include "watch/LogTails.h"
 #include "Cluster.h"
-#include "diagnosis/Causes.h"
+#include "diagnosis/Diagnosis.h"
 #include "health/wording/Wording.h"
 #include "logs/LogIndexer.h"
 #include "support/Places.h"
@@ -76,7 +76,7 @@ TEST_F(WatchTest, WhatIsOverComesLastAndIsMarked)
         {Code::LogDatabaseReadOnly, Severity::Warning, {TargetId{0}}, logged[1].toObject(), {}},
         {Code::LogDatabaseTimeout, Severity::Warning, {TargetId{0}}, logged[0].toObject(), {}}};
     EXPECT_EQ(logged[0][u"code"], "log.database_timeout"_L1);
-    EXPECT_EQ(causesFirst(ClusterFile(), findings).front(), &findings.back());
+    EXPECT_EQ(diagnose(*state.file, findings).problems.front().cause(), findings.back());
     EXPECT_EQ(Wording().shortReason(findings.front()), u"earlier: database refused writes"_s);
 }
 
