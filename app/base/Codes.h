@@ -69,6 +69,7 @@ enum class Family {
     CODE(Proxy, ProxyNodeNotReached, "proxy.node_not_reached")                                                         \
     CODE(Proxy, ProxyWebsocketRefused, "proxy.websocket_refused")                                                      \
     CODE(Proxy, ProxyOriginRefused, "proxy.origin_refused")                                                            \
+    CODE(Proxy, ProxyMisconfigured, "proxy.misconfigured")                                                             \
     CODE(Certificates, TlsExpires, "tls.expires")                                                                      \
     CODE(Certificates, TlsUntrusted, "tls.untrusted")                                                                  \
     CODE(Certificates, TlsName, "tls.name")                                                                            \
@@ -88,6 +89,7 @@ enum class Family {
     CODE(Load, MetricsUnavailable, "metrics.unavailable")                                                              \
     CODE(Load, GoroutinesWaiting, "goroutines.waiting")                                                                \
     CODE(Load, ErrorsHigh, "errors.high")                                                                              \
+    CODE(Load, ClusterOverloaded, "cluster.overloaded")                                                                \
     CODE(Delivery, DeliveryFailed, "delivery.failed")                                                                  \
     CODE(Delivery, DeliverySlow, "delivery.slow")                                                                      \
     CODE(Database, DatabaseUnreachable, "database.unreachable")                                                        \

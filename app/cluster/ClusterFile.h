@@ -110,8 +110,9 @@ struct DatabaseSettings
     std::optional<Login> login = {};
     std::optional<TlsSettings> tls = {}; ///< absent: the servers are not verified
     std::vector<DatabaseServer> servers = {};
-    QString certificateName = {}; ///< what the certificates must name; empty: each server's host
-    QString lagUnit = {};         ///< of the nodes' gauge of time lag, `s` or `ms`; empty: as its query shows
+    QString certificateName = {};     ///< what the certificates must name; empty: each server's host
+    QString lagUnit = {};             ///< of the nodes' gauge of time lag, `s` or `ms`; empty: as its query shows
+    QStringList delayedReplicas = {}; ///< unlisted replicas that may lag
     bool operator==(const DatabaseSettings &) const = default;
 };
 
@@ -262,6 +263,7 @@ struct GenericProbe
     QString metric;
     std::optional<double> warn;
     std::optional<double> critical;
+    QString part = {}; ///< the kind of part that it tests; may be empty
     bool operator==(const GenericProbe &) const = default;
 };
 

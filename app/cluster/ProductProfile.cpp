@@ -63,6 +63,7 @@ ProductProfile readProfile(const QString &name, const QJsonObject &json)
         profile.trafficPorts.append(port.toInt());
     profile.database = json[u"database"][u"name"].toString(u"postgres"_s);
     profile.databaseTables = json[u"database"][u"tables"].toVariant().toStringList();
+    profile.parts = json[u"parts"].toVariant().toStringList();
     profile.containerPath = json[u"containerPath"].toString(json[u"install"].toObject()[u"path"].toString());
     profile.podUrl = QUrl(json[u"podUrl"].toString(QStringLiteral("http://pod:80")));
     profile.healthPath = json[u"healthPath"].toString();

@@ -31,7 +31,8 @@ struct ProductProfile
         bool isLogInContainer = false; ///< the vendor's image writes it too
         QString status;                ///< a command that lists the product's own services, as root
         QString logFolder;
-        QStringList logs; ///< of those services, as `SERVICE/FILE` in that folder
+        QStringList logs;         ///< of those services, as `SERVICE/FILE` in that folder
+        QStringList folders = {}; ///< outside its path, whose disks it needs
     };
 
     QString name;
@@ -49,6 +50,7 @@ struct ProductProfile
     QString recognitionPath;       ///< answers without credentials; see Product::recognises()
     QList<int> recognitionPorts;   ///< on these, that path is asked first
     Host host;
+    QStringList parts;                 ///< the files of `resources/parts/` that it may need
     std::vector<AspectProbe> coverage; ///< besides its health and its proxy, which every product has
     Needs credential = Needs::Nothing;
     QByteArray withoutCredential; ///< what stays unknown; translated in the context `Wording`

@@ -172,6 +172,11 @@ public:
         return s.byProduct({{"mattermost", unmeasured}}, unmeasuredElsewhere);
     }
 
+    static constexpr StepText flood[] = {
+        {QT_TR_NOOP("Find who sends them in the proxy's access log. Stop that client, or revoke its token.")},
+        {QT_TR_NOOP("If the requests are wanted, limit their rate or add capacity.")},
+    };
+
     static constexpr Entry entries[] = {
         {.code = Code::NodeGoroutinesOverThreshold,
          .severity = Severity::Critical,
@@ -241,6 +246,17 @@ public:
          .sentence = failing,
          .brief = QT_TR_NOOP("requests fail"),
          .advice = failingAdvice},
+        {.code = Code::ClusterOverloaded,
+         .severity = Severity::Warning,
+         .scope = Scope::Cluster,
+         .rank = Rank::Database,
+         .hold = Hold::None,
+         .breaks = {Need::Time, Need::Requests, Need::Capacity, Need::UsualLoad, Need::Queries},
+         .charts = Shown::Latency,
+         .sentence = QT_TR_NOOP("the cluster is overloaded by requests for {name}"),
+         .brief = QT_TR_NOOP("overloaded"),
+         .advice = flood,
+         .more = QT_TR_NOOP("there are {ratio} times as many as before, and each takes {ms}")},
     };
     static_assert(isComplete(entries, Family::Load));
 };

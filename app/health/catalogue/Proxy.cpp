@@ -169,6 +169,8 @@ public:
          {docs::Nginx, "Configure NGINX as a proxy"}},
     };
 
+    static constexpr StepText misconfigured[] = {SharedSteps::Upstreams};
+
     static constexpr Entry entries[] = {
         {.code = Code::ProxyUnreachable,
          .severity = Severity::Critical,
@@ -229,6 +231,15 @@ public:
          .sentence = originRefused,
          .brief = QT_TR_NOOP("browsers' WebSockets refused"),
          .advice = otherOrigin},
+        {.code = Code::ProxyMisconfigured,
+         .severity = Severity::Warning,
+         .scope = Scope::Proxy,
+         .rank = Rank::Configuration,
+         .hold = Hold::None,
+         .breaks = Need::ProxySettings,
+         .sentence = QT_TR_NOOP("the proxy's setting {setting} harms users"),
+         .brief = QT_TR_NOOP("wrong setting"),
+         .advice = misconfigured},
     };
     static_assert(isComplete(entries, Family::Proxy));
 };

@@ -23,6 +23,7 @@ struct DatabaseFact
         QString user;
         double position = 0;
         double seconds = 0;
+        QString application = {};
         bool operator==(const Sender &) const = default;
     };
 
@@ -83,6 +84,9 @@ struct DatabaseFact
     double transactionAge = 0;
     int connections = 0;
     int available = 0; ///< connections that are not reserved
+    QString limitedBy; ///< `role` or `database`, if the two figures above are of its own, tighter limit
+    QString limitedName;
+    double applyDelay = 0; ///< seconds by which a replica holds the replay back on purpose
     int writers = 0;
     QMap<QString, int> clients; ///< the connections of those that hold the most
     std::vector<Sender> senders;
@@ -161,6 +165,7 @@ struct DatabaseTrail
 
     // Of a server.
     std::optional<bool> wasReplica;
+    TimePoint demotedAt = TimePoint::min();
     TimePoint promotedAt = TimePoint::min();
     double started = 0;
     QString address;

@@ -180,7 +180,8 @@ struct MetricsFact
     std::optional<double> monitorRequests = {}; ///< the part of `httpRequests` that health checks and monitors make
     QMap<QString, PoolFigures> pools = {};
     QMap<QString, LagFigures> lags = {};
-    QList<UserRequests> users = {}; ///< counters since start, by endpoint; empty: not counted
+    QList<UserRequests> users = {};         ///< counters since start, by endpoint; empty: not counted
+    QMap<QString, UserRequests> parts = {}; ///< counters of their uses, by the name of the part's file
     bool operator==(const MetricsFact &) const = default;
 };
 

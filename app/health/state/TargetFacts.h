@@ -76,6 +76,16 @@ struct LateRun
     bool operator==(const LateRun &) const = default;
 };
 
+/// What a node's counters tell of its recent uses of a part.
+struct PartUse
+{
+    UserRequests counters;
+    std::optional<TimePoint> workedAt;
+    double failures = 0; ///< since then
+    TimePoint failingSince;
+    TimePoint failedAt;
+};
+
 /// Everything known about one target: the input of the rules. Folded from observations; the newest wins.
 struct TargetFacts
 {
@@ -108,6 +118,7 @@ struct TargetFacts
     LogFact log;
     QJsonObject inspected;                      ///< the results of InspectionFact, by topic
     std::shared_ptr<const UserTraffic> traffic; ///< null: its metrics do not count requests
+    QMap<QString, PartUse> parts;               ///< as in MetricsFact
     Boxed<Known<BalancerFact>> balancer;
     Boxed<Known<DatabaseFact>> database;
     DatabaseTrail databaseTrail;
