@@ -95,7 +95,7 @@ template <class Change>
 void each(MetricsFact &fact, Change &change)
 {
     auto &[goroutines, threads, httpRequests, httpErrors, startTime, clusterHealthScore, websockets, series, isProfile,
-           monitorRequests, pools, lags, users] = fact;
+           monitorRequests, pools, lags, users, parts] = fact;
     for (UserRequests &each : users)
         change(each.endpoint);
     eachKey(pools, change);
@@ -203,11 +203,13 @@ void each(DatabaseFact &fact, Change &change)
 {
     for (QString *text : {&fact.error, &fact.system, &fact.migration, &fact.manager, &fact.address, &fact.sourceHost})
         change(*text);
+    change(fact.limitedName);
     for (QString &part : fact.unread)
         change(part);
-    for (auto &[address, user, position, seconds] : fact.senders) {
+    for (auto &[address, user, position, seconds, application] : fact.senders) {
         change(address);
         change(user);
+        change(application);
     }
     for (auto &[name, isActive, isLost, bytes, isLogical] : fact.slots)
         change(name);
