@@ -460,6 +460,10 @@ ExtraAction Application::Private::faultAction(const DemoCluster::Fault &fault, c
     menu.toolTip = effect;
     for (const QString &node : demo->nodesFor(fault.name))
         menu.children.push_back(toggle(node, fault.name, node, active.contains(QString(fault.name + u':' + node))));
+    if (fault.isOfPart)
+        menu.children.insert(menu.children.begin(),
+                             toggle(QCoreApplication::translate("Application", "All Nodes"), fault.name, {},
+                                    std::ranges::all_of(menu.children, &ExtraAction::isChecked)));
     return menu;
 }
 

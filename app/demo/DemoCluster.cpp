@@ -46,7 +46,7 @@ QList<DemoCluster::Fault> listed(const std::vector<FaultRow> &rows)
 {
     QList<DemoCluster::Fault> made;
     for (const FaultRow &row : rows)
-        made.append({nameOf(row), QString::fromLatin1(row.title), QString::fromLatin1(row.effect)});
+        made.append({nameOf(row), QString::fromLatin1(row.title), QString::fromLatin1(row.effect), row.isOfPart});
     return made;
 }
 
@@ -303,7 +303,9 @@ Result<void> DemoCluster::inject(const QString &fault, const QString &node)
         const Result<QString> target = d->nodeFor(row.value(), node);
         if (!target.ok())
             return target.error();
-        d->scenery->set(fault, target.value(), true);
+        const bool isOfAll = row.value().isOfPart && node.isEmpty();
+        for (const QString &each : isOfAll ? d->nodesFor(row.value()) : QStringList{target.value()})
+            d->scenery->set(fault, each, true);
     }
     Q_EMIT faultsChanged();
     return {};

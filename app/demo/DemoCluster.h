@@ -48,9 +48,10 @@ public:
     /// One entry of the Faults menu.
     struct Fault
     {
-        QString name;   ///< `node-crash`, as `--fault` takes it
-        QString title;  ///< English; for the menu
-        QString effect; ///< English; what will be seen
+        QString name;          ///< `node-crash`, as `--fault` takes it
+        QString title;         ///< English; for the menu
+        QString effect;        ///< English; what will be seen
+        bool isOfPart = false; ///< inject() without a node puts it on all
     };
 
     /// What `--product` takes, in the order of the contract; `mixed` last: one cluster of several products.

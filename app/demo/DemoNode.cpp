@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "demo/DemoNode.h"
 
+#include "demo/PartFaults.h"
 #include "demo/ReleaseAnswers.h"
 #include "demo/WebSocketPeer.h"
 
@@ -22,6 +23,15 @@ HttpAnswer jsonAnswer(const QByteArray &body)
     HttpAnswer answer = recorded("cluster-status-healthy");
     answer.setBody(body);
     return answer;
+}
+
+HttpAnswer ldapTest(const DemoNode &node)
+{
+    if (node.life().release().isRecorded() || node.has(Trouble::LicenceMissing))
+        return apiError("501 Not Implemented", "api.ldap_groups.license_error",
+                        "your license does not support ldap groups");
+    const auto *refusal = refusalOf(node, "testLdap");
+    return refusal ? apiError(*refusal) : jsonAnswer(R"({"status":"OK"})");
 }
 
 } // namespace
@@ -180,13 +190,16 @@ HttpAnswer DemoNode::answer(const HttpQuestion &question)
         return login(question);
     if (std::optional<HttpAnswer> reply = m_messaging.answer(question))
         return *reply;
-    const bool isReload = question.method == "POST" && path == "/api/v4/config/reload";
-    const bool isLogQuery = question.method == "POST" && path == "/api/v4/logs/query";
-    if (!isGet && !isReload && !isLogQuery)
+    const bool isLdapTest = path == "/api/v4/ldap/test";
+    const bool takesPost = isLdapTest || path == "/api/v4/config/reload" || path == "/api/v4/logs/query";
+    if (isGet ? isLdapTest : question.method != "POST" || !takesPost)
         return notFound(question); // HEAD, too: the real router knows it on no route
     if (path == "/api/v4/system/ping") {
         HttpAnswer reply = ping(question);
         asPingOf(m_life.release(), question, isAuthorised(question), reply);
+        if (has(Trouble::SearchDown) ||
+            !m_config.changedSetting(u"ElasticsearchSettings.EnableIndexing"_s).toBool(true))
+            reply.setBody(QByteArray(reply.body).replace("elasticsearch", "database"));
         return reply;
     }
     if (path == "/api/v4/config/client")
@@ -206,7 +219,7 @@ HttpAnswer DemoNode::ping(const HttpQuestion &question) const
     // The database and the file store are asked by the enhanced form alone: the plain one stays well without them.
     if (isDeep && lacksDatabase())
         return recorded("ping-database-unhealthy");
-    if (isDeep && has(Trouble::FilestoreUnhealthy))
+    if (isDeep && (has(Trouble::FilestoreUnhealthy) || has(Trouble::S3Down)))
         return recorded("ping-filestore-unhealthy");
     if (m_config.isOverThreshold())
         return recorded(isDeep ? "ping-server-status-goroutines-over-threshold" : "ping-goroutines-over-threshold");
@@ -226,14 +239,14 @@ bool DemoNode::isAuthorised(const HttpQuestion &question) const
 HttpAnswer DemoNode::privileged(const HttpQuestion &question)
 {
     const QByteArray path = question.path();
-    static constexpr std::array<QByteArrayView, 13> Known{
-        "/api/v4/cluster/status",       "/api/v4/system/schema/version",
-        "/api/v4/plugins/statuses",     "/api/v4/config",
-        "/api/v4/config/reload",        "/api/v4/users/me",
-        "/api/v4/analytics/old",        "/api/v4/logs",
-        "/api/v4/server_busy",          "/api/v4/config/environment",
-        "/api/v4/logs/download",        "/api/v4/logs/query",
-        "/api/v4/system/support_packet"};
+    static constexpr std::array<QByteArrayView, 14> Known{
+        "/api/v4/cluster/status",        "/api/v4/system/schema/version",
+        "/api/v4/plugins/statuses",      "/api/v4/config",
+        "/api/v4/config/reload",         "/api/v4/users/me",
+        "/api/v4/analytics/old",         "/api/v4/logs",
+        "/api/v4/server_busy",           "/api/v4/config/environment",
+        "/api/v4/logs/download",         "/api/v4/logs/query",
+        "/api/v4/system/support_packet", "/api/v4/ldap/test"};
     const bool isTooOld = (path == "/api/v4/logs/download" && !m_life.release().isSince(9, 11)) ||
                           (path == "/api/v4/logs/query" && !m_life.release().isSince(7, 0));
     const bool isOfJobs = path.startsWith("/api/v4/jobs/type/");
@@ -277,6 +290,8 @@ HttpAnswer DemoNode::privileged(const HttpQuestion &question)
         return m_diagnostics.environment();
     if (path == "/api/v4/system/support_packet")
         return m_diagnostics.supportPacket(question);
+    if (path == "/api/v4/ldap/test")
+        return ldapTest(*this);
     if (path == "/api/v4/server_busy")
         return jsonAnswer(R"({"busy":false,"expires":0})");
     return recorded("analytics-standard");
@@ -338,6 +353,8 @@ HttpAnswer DemoNode::schemaVersion() const
 
 HttpAnswer DemoNode::login(const HttpQuestion &question) const
 {
+    if (const auto *refusal = refusalOf(*this, "login"))
+        return apiError(*refusal);
     // The password is the token itself: there is no fixed one that could be tried elsewhere.
     const QJsonObject object = QJsonDocument::fromJson(question.body).object();
     const QString user = object.value("login_id"_L1).toString();
@@ -397,6 +414,10 @@ void DemoNode::add(Trouble trouble)
         m_gossip.shutDown();
     } else if (trouble == Trouble::GoroutineLeak) {
         m_figures.setLeaking(m_world.clock.now());
+    } else if (trouble == Trouble::S3Down || trouble == Trouble::FilestoreUnhealthy ||
+               trouble == Trouble::FilestoreHangs || trouble == Trouble::FileNotShared) {
+        m_world.usesS3 =
+            std::ranges::any_of(m_world.nodes, [](const auto &node) { return node->has(Trouble::S3Down); });
     } else if (trouble == Trouble::VersionMismatch) {
         // Another binary is another process; it has been up for a while, so that its counters mean something.
         newLife(25min);

@@ -17,8 +17,9 @@ struct Group
 
 constexpr std::array Groups{
     Group{QT_TRANSLATE_NOOP("Faults", "Node"), "^node-"},
-    Group{QT_TRANSLATE_NOOP("Faults", "Database, Storage and Services"),
-          "database|file(?!-not-shared)|redis|gitaly|registry|clair|ldap|component|capp"},
+    Group{QT_TRANSLATE_NOOP("Faults", "Database and Disks"), "database|file(?!-not-shared)"},
+    Group{QT_TRANSLATE_NOOP("Faults", "Services"),
+          "^(s3|search|sso|mail|push)-|redis|gitaly|registry|clair|ldap|component|capp"},
     Group{QT_TRANSLATE_NOOP("Faults", "Gossip and Delivery"), "gossip|delivery|not-shared|addresses"},
     Group{QT_TRANSLATE_NOOP("Faults", "Proxy and Ports"), "proxy|websocket|port-"},
     Group{QT_TRANSLATE_NOOP("Faults", "Versions and Settings"), "mismatch|clock|licence|metrics-off|plugin|site-url"},

@@ -4,6 +4,7 @@
 #include "demo/DemoNode.h"
 #include "demo/DemoProxy.h"
 #include "demo/GossipSeal.h"
+#include "demo/PartFaults.h"
 #include "demo/ProductCluster.h"
 
 #include <QtGlobal>
@@ -129,6 +130,10 @@ std::optional<Trouble> troubleNamed(const QString &name)
         if (name == QLatin1StringView(Table[i].name))
             return static_cast<Trouble>(i);
     }
+    for (const PartFault &fault : partFaults()) {
+        if (name == QLatin1StringView(fault.row.name))
+            return fault.trouble;
+    }
     return std::nullopt;
 }
 
@@ -218,9 +223,10 @@ public:
         const std::optional<Trouble> trouble = troubleNamed(fault);
         // These two show nowhere else.
         const bool isOfPort = trouble == Trouble::GossipSuspect || trouble == Trouble::GossipSilent;
-        // The recorded servers have no licence and no plugins, and do not compare origins with SiteURL.
+        // The recorded servers have no licence, plugins or services, and do not compare origins with SiteURL.
         const bool isOfCurrent = trouble == Trouble::LicenceMissing || trouble == Trouble::SiteUrlWrong ||
-                                 trouble == Trouble::PluginFails || trouble == Trouble::PluginMissing;
+                                 trouble == Trouble::PluginFails || trouble == Trouble::PluginMissing ||
+                                 trouble >= Trouble::S3Down;
         return trouble && !(isOfCurrent && m_world.release.isRecorded()) && (m_world.gossip || !isOfPort);
     }
 
@@ -402,6 +408,8 @@ DemoProduct mattermostProduct()
                 [] {
                     std::vector<FaultRow> rows = DemoDatabase::faults();
                     rows.insert(rows.begin(), Table.begin(), Table.end());
+                    for (const PartFault &fault : partFaults())
+                        rows.emplace_back(fault.row).isOfPart = true;
                     return rows;
                 },
             .make = [](Stage &stage, int nodes) -> std::unique_ptr<ProductCluster> {

@@ -3,6 +3,7 @@
 #include "demo/Messaging.h"
 
 #include "demo/DemoNode.h"
+#include "demo/PartFaults.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -142,6 +143,8 @@ HttpAnswer Messaging::createPost(const HttpQuestion &question)
                         "You do not have the appropriate permissions.");
     if (m_node.lacksDatabase() || m_node.has(Trouble::RequestsFail))
         return apiError("500 Internal Server Error", "app.post.save.app_error", "Unable to save the Post.");
+    if (const auto *refusal = refusalOf(m_node, "createPost"))
+        return apiError(*refusal);
     HttpAnswer reply = recorded("post-created");
     QByteArray body = reply.body;
     const QByteArray id = newId(m_world.random);
@@ -193,6 +196,8 @@ HttpAnswer Messaging::storeFile(const HttpQuestion &question)
     if (!m_node.config().changedSetting(u"FileSettings.EnableFileAttachments"_s).toBool(true))
         return apiError(m_node.life().release().isRecorded() ? "501 Not Implemented" : "403 Forbidden",
                         "api.file.attachments.disabled.app_error", "File attachments are disabled on this server.");
+    if (const auto *refusal = refusalOf(m_node, "uploadFileStream"))
+        return apiError(*refusal);
     const QByteArray type = question.header("Content-Type");
     const qsizetype mark = type.indexOf("boundary=");
     const QByteArray boundary = "--" + type.mid(mark + 9).replace('"', "");
@@ -221,6 +226,8 @@ HttpAnswer Messaging::readFile(const QByteArray &id) const
     const auto file = m_world.files.find(id);
     if (file == m_world.files.end())
         return missing("app.file_info.get.app_error");
+    if (const auto *refusal = refusalOf(m_node, "getFile"))
+        return apiError(*refusal);
     const int origin = file->second.node;
     const bool isApart = m_node.has(Trouble::FileNotShared) ||
                          m_world.nodes[static_cast<std::size_t>(origin)]->has(Trouble::FileNotShared);

@@ -125,11 +125,13 @@ std::vector<FaultRow> allFaults()
     std::vector<FaultRow> rows;
     for (const Share &share : Shares) {
         for (const FaultRow &row : demoProductNamed(QString::fromLatin1(share.product))->faults()) {
-            const bool isKnown = std::any_of(rows.begin(), rows.end(), [&row](const FaultRow &each) {
+            const auto known = std::find_if(rows.begin(), rows.end(), [&row](const FaultRow &each) {
                 return QLatin1StringView(each.name) == QLatin1StringView(row.name);
             });
-            if (!isKnown)
+            if (known == rows.end())
                 rows.push_back(row);
+            else
+                known->isOfPart = false; // products share no part
         }
     }
     return rows;

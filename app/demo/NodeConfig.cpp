@@ -61,6 +61,10 @@ Settings NodeConfig::settingsInForce() const
         settings[u"EmailSettings.SMTPServer"_s] = u"mail.example.com"_s;
         settings[u"EmailSettings.SMTPPassword"_s] = u"another one"_s;
     }
+    if (m_world.usesS3)
+        settings.insert({{u"FileSettings.DriverName"_s, u"amazons3"_s},
+                         {u"FileSettings.AmazonS3Endpoint"_s, u"s3.example.com"_s},
+                         {u"FileSettings.AmazonS3Bucket"_s, u"chat"_s}});
     if (m_node.has(Trouble::SiteUrlWrong))
         settings[u"ServiceSettings.SiteURL"_s] = u"https://chat.example.com"_s;
     return settings;
@@ -204,6 +208,8 @@ HttpAnswer NodeConfig::configuration() const
     Settings settings = settingsInForce();
     if (m_node.has(Trouble::TokenOfViewer))
         settings[u"JobSettings.RunJobs"_s] = settings[u"JobSettings.RunScheduler"_s] = QJsonValue::Null;
+    if (m_node.has(Trouble::TokenOfViewer) && !m_node.life().release().isRecorded())
+        settings[u"CacheSettings.CacheType"_s] = settings[u"CacheSettings.RedisAddress"_s] = QJsonValue::Null;
     // Written anew the keys are in another order, which a recorded release keeps as long as it can.
     const bool isAsRecorded = m_node.life().release().isRecorded() && settings.empty();
     reply.setBody(isAsRecorded ? recordedConfiguration()

@@ -3,6 +3,7 @@
 #include "demo/NodeLog.h"
 
 #include "base/Utc.h"
+#include "demo/PartFaults.h"
 
 #include <algorithm>
 
@@ -94,6 +95,12 @@ QByteArray refusedBy(const QByteArray &address)
 void writeTrouble(Writer &log, const NodeStory &story, const NodeStory::Chapter &chapter)
 {
     const QDateTime &since = chapter.since;
+    if (const auto fault = std::ranges::find(partFaults(), chapter.trouble, &PartFault::trouble);
+        fault != partFaults().end()) {
+        const QByteArray refused = "dial tcp " + QByteArray(fault->address) + ": connect: connection refused";
+        for (const PartFault::LogLine &line : fault->lines)
+            log.repeat(since, line.level, line.caller, line.message, QByteArray(line.fields).replace("%1", refused));
+    }
     switch (chapter.trouble) { // NOLINT: most faults leave no trace in a log
     case Trouble::DatabaseUnhealthy:
     case Trouble::PrimaryDown:

@@ -87,7 +87,9 @@ void NodeMetrics::fillMetrics(HttpAnswer &answer) const
                   "gauge", started);
     own += family("mattermost_system_server_start_time", "The time the server started.", "gauge", std::floor(started));
     text.insert(text.indexOf("# HELP process_cpu_seconds_total"), own);
-    answer.setBody(asMetricsOf(m_node.life().release(), text));
+    text = asMetricsOf(m_node.life().release(), text);
+    setSample(text, "mattermost_search_engine_status", m_node.has(Trouble::SearchDown) ? 0 : 1);
+    answer.setBody(text);
 }
 
 HttpAnswer NodeMetrics::dump(bool isFull) const

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "demo/NodeTraffic.h"
 #include "demo/DemoNode.h"
+#include "demo/PartFaults.h"
 #include <array>
 #include <cmath>
 #include <numbers>
@@ -23,12 +24,14 @@ struct UserEndpoint
 };
 
 constexpr std::array UserEndpoints{
+    UserEndpoint{"completeOAuth", "GET", 307, 0.008, 0.04},
     UserEndpoint{"createPost", "POST", 201, 0.25, 0.011, Resource::Posts},
     UserEndpoint{"getChannel", "GET", 200, 0.11, 0.002},
     UserEndpoint{"getFile", "GET", 200, 0.08, 0.006, Resource::Files},
     UserEndpoint{"getPostsForChannel", "GET", 200, 0.39, 0.008, Resource::Posts},
-    UserEndpoint{"getUser", "GET", 200, 0.128, 0.002},
+    UserEndpoint{"getUser", "GET", 200, 0.095, 0.002},
     UserEndpoint{"getUserByUsername", "GET", 404, 0.002, 0.003},
+    UserEndpoint{"login", "POST", 200, 0.025, 0.09},
     UserEndpoint{"uploadFileStream", "POST", 201, 0.04, 0.02, Resource::Files},
 };
 
@@ -60,6 +63,7 @@ constexpr std::array RequestFailures{
 void NodeTraffic::restart()
 {
     m_series.clear();
+    m_counters = {{"login_logins_total", 0}, {"login_logins_fail_total", 0}};
     m_unnamed = m_arrived = 0;
     serve(takeArrivals(), true);
 }
@@ -105,15 +109,39 @@ void NodeTraffic::serve(double arrivals, bool isPast)
             const double before = std::floor(tally.count);
             tally.count += arrivals * endpoint.share * share;
             tally.seconds += (std::floor(tally.count) - before) * (seconds + delay);
+            countEffects(endpoint.handler, status, std::floor(tally.count) - before, isPast);
         };
+        if (const auto *refusal = isPast ? nullptr : refusalOf(m_node, endpoint.handler)) {
+            add(refusal->status.left(3).toInt(), 1, endpoint.seconds);
+            continue;
+        }
         const auto failure = std::ranges::find_if(RequestFailures, [&](const RequestFailure &each) {
             return has(each.trouble) && (each.resource == Resource::Anything || each.resource == endpoint.resource);
         });
         const bool fails = failure != RequestFailures.end();
         add(endpoint.status, fails ? 1 - failure->share : 1, endpoint.seconds);
-        if (fails)
-            add(500, failure->share, failure->seconds);
+        if (fails) // a login masks its errors
+            add(QByteArrayView(endpoint.handler) == "login" ? 401 : 500, failure->share, failure->seconds);
     }
+}
+
+void NodeTraffic::countEffects(QByteArrayView handler, int status, double requests, bool isPast)
+{
+    if (handler == "login")
+        m_counters[status == 200 ? "login_logins_total" : "login_logins_fail_total"] += requests;
+    if (handler != "createPost" || m_node.life().release().isRecorded())
+        return;
+    m_counters[R"(db_cache_time_count{cache_name="channelById",operation="Get"})"] += requests;
+    if (status != 201)
+        return;
+    m_counters["post_emails_sent_total"] += requests / 20; // counts attempts
+    if (!isPast && m_node.has(Trouble::PushDown)) {
+        m_counters[R"(notifications_error{platform="ios",reason="push_proxy_send_error",type="push"})"] += requests / 2;
+        return;
+    }
+    for (const char *name : {"post_pushes_sent_total", R"(notifications_total{platform="ios",type="push"})",
+                             R"(notifications_success{platform="ios",type="push"})"})
+        m_counters[name] += requests / 2;
 }
 
 void NodeTraffic::countRequest(const HttpQuestion &question)
@@ -169,6 +197,8 @@ QByteArray NodeTraffic::samples() const
         text += "mattermost_api_time_sum" + labels + goNumber(tally.seconds) + '\n';
         text += "mattermost_api_time_count" + labels + goNumber(std::floor(tally.count)) + '\n';
     }
+    for (const auto &[name, count] : m_counters)
+        text += "mattermost_" + name + ' ' + goNumber(std::floor(count)) + '\n';
     return text;
 }
 

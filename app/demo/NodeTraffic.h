@@ -26,7 +26,7 @@ public:
     double requests() const;
     /// Those with a status of 400 or more.
     double errors() const;
-    /// The samples of `mattermost_api_time`.
+    /// The samples of `mattermost_api_time`, and the counters that move with them.
     QByteArray samples() const;
 
 private:
@@ -38,10 +38,12 @@ private:
 
     double takeArrivals();
     void serve(double arrivals, bool isPast);
+    void countEffects(QByteArrayView handler, int status, double requests, bool isPast);
     double total(int leastStatus) const;
 
     const DemoNode &m_node;
     std::map<std::tuple<QByteArray, QByteArray, int>, Tally> m_series; ///< by handler, method and status
+    std::map<QByteArray, double> m_counters;                           ///< by name, with labels
     double m_unnamed = 0; ///< real requests to other handlers than those of monitors
     double m_arrived = 0;
     bool m_isProxyForwarding = true;

@@ -29,6 +29,7 @@ struct FaultRow
     const char *title;
     const char *effect;
     bool isOfProxy = false;
+    bool isOfPart = false; ///< all nodes have it, unless one is named
 };
 
 /// How the gossip ports of Mattermost nodes speak; encrypted: compressed, too.

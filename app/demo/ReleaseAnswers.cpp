@@ -29,7 +29,7 @@ void asPingOf(const Release &release, const HttpQuestion &question, bool isAdmin
         return;
     QByteArray body = answer.body;
     body.replace(R"("DesktopLatestVersion":"","DesktopMinVersion":"",)", "");
-    body.replace(R"({"AndroidLatestVersion")", R"({"ActiveSearchBackend":"database","AndroidLatestVersion")");
+    body.replace(R"({"AndroidLatestVersion")", R"({"ActiveSearchBackend":"elasticsearch","AndroidLatestVersion")");
     if (isAdministrator)
         body.replace(R"("filestore_status":"OK",)", R"("filestore_status":"OK","root_status":false,)");
     answer.setBody(body);

@@ -67,7 +67,25 @@ void modernise(QJsonObject &config, const Release &release, const GossipSettings
     put(config, u"MetricsSettings"_s, {{u"EnableClientMetrics"_s, true}, {u"EnableNotificationMetrics"_s, true}});
     put(config, u"PluginSettings"_s, {{u"Enable"_s, true}});
     put(config, u"SqlSettings"_s, {{u"DataSourceReplicas"_s, QJsonArray{Mask}}});
-    put(config, u"CacheSettings"_s, {{u"CacheType"_s, u"lru"_s}});
+    put(config, u"CacheSettings"_s, {{u"CacheType"_s, u"redis"_s}, {u"RedisAddress"_s, u"redis.example.com:6379"_s}});
+    drop(config, u"ElasticsearchSettings"_s, {"ConnectionUrl"_L1});
+    put(config, u"ElasticsearchSettings"_s,
+        {{u"EnableIndexing"_s, true},
+         {u"EnableSearching"_s, true},
+         {u"Backend"_s, u"elasticsearch"_s},
+         {u"ConnectionURL"_s, u"https://search.example.com:9200"_s}});
+    put(config, u"LdapSettings"_s,
+        {{u"Enable"_s, true},
+         {u"LdapServer"_s, u"ldap.example.com"_s},
+         {u"LdapPort"_s, 636},
+         {u"ConnectionSecurity"_s, u"TLS"_s}});
+    put(config, u"OpenIdSettings"_s,
+        {{u"Enable"_s, true}, {u"DiscoveryEndpoint"_s, u"https://sso.example.com/.well-known/openid-configuration"_s}});
+    put(config, u"EmailSettings"_s,
+        {{u"SMTPServer"_s, u"smtp.example.com"_s},
+         {u"SMTPPort"_s, u"465"_s},
+         {u"ConnectionSecurity"_s, u"TLS"_s},
+         {u"PushNotificationServer"_s, u"https://push.example.com"_s}});
     if (release.isSince(11, 0))
         config.remove(u"BleveSettings"_s);
 }

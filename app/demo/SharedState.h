@@ -71,6 +71,14 @@ enum class Trouble {
     PostsLocked,
     ConnectionsUsedUp,
     ReplicaDown,
+    // These have their rows in PartFaults.cpp.
+    S3Down,
+    RedisDown,
+    SearchDown,
+    LdapDown,
+    SsoDown,
+    MailDown,
+    PushDown,
 };
 
 /// A post of the demonstration's channel; deleted ones are gone.
@@ -108,6 +116,7 @@ struct SharedState
     std::map<QByteArray, StoredFile> files = {}; ///< by id; bounded
     QByteArrayList databases = {};               ///< `host:port` of the primary and the replica
     int wrongPasswords = 0;                      ///< of the one account, since its last login
+    bool usesS3 = false;                         ///< from a fault of S3 until one of local files
 };
 
 } // namespace rollcall::demo

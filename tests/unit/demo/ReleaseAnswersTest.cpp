@@ -57,11 +57,12 @@ TEST_F(ReleaseAnswersTest, EachAnswerNamesVersionBuildAndLicence)
 TEST_F(ReleaseAnswersTest, ThePingSaysMoreAndKeepsItsStatusWhereAsked)
 {
     makeAt(u"10.11.15"_s, {u"database-unhealthy:node2"_s});
-    EXPECT_EQ(ping(1).body, R"({"ActiveSearchBackend":"database","AndroidLatestVersion":"","AndroidMinVersion":"",)"
-                            R"("IosLatestVersion":"","IosMinVersion":"","status":"OK"})");
+    EXPECT_EQ(ping(1).body,
+              R"({"ActiveSearchBackend":"elasticsearch","AndroidLatestVersion":"","AndroidMinVersion":"",)"
+              R"("IosLatestVersion":"","IosMinVersion":"","status":"OK"})");
     EXPECT_EQ(
         ping(1, true).body,
-        R"({"ActiveSearchBackend":"database","AndroidLatestVersion":"","AndroidMinVersion":"",)"
+        R"({"ActiveSearchBackend":"elasticsearch","AndroidLatestVersion":"","AndroidMinVersion":"",)"
         R"("IosLatestVersion":"","IosMinVersion":"","database_status":"OK","filestore_status":"OK","status":"OK"})");
     EXPECT_EQ(ping(2, true).statusLine(), "HTTP/1.1 500 Internal Server Error");
     const RawAnswer rest = ask(2, "/api/v4/system/ping?get_server_status=true&use_rest_semantics=true");
