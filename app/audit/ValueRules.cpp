@@ -4,11 +4,12 @@
 
 #include "base/Utc.h"
 #include "cluster/BuiltInData.h"
+#include "health/catalogue/Entry.h"
+#include "health/rules/ValueTable.h"
 #include "health/state/Databases.h"
 
 #include <QJsonArray>
 #include <QLocale>
-#include <QRegularExpression>
 #include <QVersionNumber>
 #include <cmath>
 
@@ -107,32 +108,17 @@ NodeValues nodeValues(const AuditInput &input, const TargetState &node)
         addEnd(values, u"license"_s, license->expiresAt.date(), today);
     else if (const qint64 end = values.value(u"license.expires_at"_s).toLongLong(); end > 0)
         addEnd(values, u"license"_s, QDateTime::fromMSecsSinceEpoch(end, Utc).date(), today);
+    set(u"cluster.size"_s, std::optional(std::max(double(input.nodes().size()), number(u"cluster.number_of_nodes"_s))));
+    set(u"host.disks"_s, std::optional(input.host(node) ? input.host(node)->disks.size() : 0));
+    values[u"file_store.folder"_s] = values.value(u"FileSettings.Directory"_s, u"./data/"_s);
     addSupport(values, node, today);
     addDatabase(values, input);
     return values;
 }
 
-/// `KEY is REGEX`, `KEY < NUMBER` or `KEY < FACTOR OTHER`; also with `>` and `>=`. An OTHER of 0 means no limit.
-bool conditionHolds(const QString &condition, const NodeValues &values)
+QString shownValue(const QString &key, const ValueRule::Values &values)
 {
-    const QStringList words = condition.split(u' ');
-    const QString value = values.value(words[0]);
-    if (words[1] == "is"_L1)
-        return values.contains(words[0]) &&
-               value.contains(QRegularExpression(QRegularExpression::anchoredPattern(words[2])));
-    bool isNumber = false;
-    const double number = value.toDouble(&isNumber);
-    const double other = words.size() > 3 ? values.value(words[3]).toDouble() : 1;
-    const double bound = words[2].toDouble() * other;
-    return isNumber && other > 0 &&
-           (words[1] == "<"_L1   ? number < bound
-            : words[1] == ">"_L1 ? number > bound
-                                 : number >= bound);
-}
-
-QString shownValue(const QString &key, const NodeValues &values)
-{
-    const QString value = values.value(key);
+    const QString value = values(key).value_or(QString());
     return key.endsWith("_mb"_L1)
                ? QLocale::c().formattedDataSize(qint64(value.toUInt()) << 20,
                                                 value.toUInt() % 1024 == 0 || value.toUInt() < 1024 ? 0 : 1,
@@ -140,46 +126,83 @@ QString shownValue(const QString &key, const NodeValues &values)
                : Wording::plain(value, 400);
 }
 
+using ValuesByNode = std::map<TargetId, ValueRule::Values>;
+
+ValuesByNode valuesByNode(const AuditInput &input)
+{
+    ValuesByNode nodes;
+    for (const TargetState *node : input.nodes())
+        nodes[node->id] = [node, values = nodeValues(input, *node)](const QString &key) {
+            return values.contains(key) ? values[key] : watchedValue(node->facts, key);
+        };
+    return nodes;
+}
+
+/// Its message is empty if the rule finds nothing. A row with a code has the words of the catalogue.
+Check checkByRule(const AuditInput &input, const ValueRule &rule, const ValuesByNode &nodes)
+{
+    const Phrases &phrases = input.phrases();
+    std::map<QStringList, Finding> found; // by the values that are shown
+    QJsonObject seen;
+    for (const auto &[id, values] : nodes) {
+        const std::optional<QJsonObject> evidence = rule.evidence(values);
+        if (!evidence)
+            continue;
+        QStringList shown;
+        for (const auto key : rule.row[u"show"].toArray())
+            shown.append(shownValue(key.toString(), values));
+        found[shown].targets.push_back(id);
+        found[shown].evidence = *evidence;
+        seen.insert(input.file().targetName(id), QJsonArray::fromStringList(shown));
+    }
+    QStringList clauses;
+    const char *advice = rule.advice.constData();
+    for (const auto &[shown, finding] : found) {
+        const FindingText text(phrases, finding, finding.targets);
+        clauses.append(rule.code ? entryOf(*rule.code).sentence.of(text)
+                                 : text.say({rule.text.constData()}, {{"1", shown.value(0)}, {"2", shown.value(1)}}));
+        if (rule.code)
+            advice = entryOf(*rule.code).advice.of(AdviceContext(phrases, finding)).front().text;
+    }
+    if (clauses.isEmpty())
+        return {};
+    return {.id = rule.id,
+            .result = rule.row[u"fails"].toBool() ? Grade::Fail : Grade::Warn,
+            .message = phrases.sentence(clauses),
+            .evidence = {{u"values"_s, seen}, {u"part"_s, rule.row[u"part"]}},
+            .source = rule.row[u"source"].toString(),
+            .isOffline = !rule.code, // a bundle has the others as findings
+            .remedy = phrases.text({advice})};
+}
+
 } // namespace
 
 std::vector<Check> valueChecks(const AuditInput &input)
 {
-    static const auto files = builtInData(u"checks"_s);
-    const QJsonObject file = dataOf(files, input.file().product);
-    std::map<TargetId, NodeValues> nodes;
-    for (const TargetState *node : input.nodes())
-        nodes[node->id] = nodeValues(input, *node);
-    const Phrases &phrases = input.phrases();
+    const ValuesByNode nodes = valuesByNode(input);
     std::vector<Check> checks;
-    for (const auto each : file[u"rules"].toArray()) {
-        const QJsonObject rule = each.toObject();
-        std::map<QStringList, std::vector<TargetId>> found; // by the values that are shown
-        QJsonObject seen;
-        for (const auto &node : nodes) {
-            if (!std::ranges::all_of(rule[u"when"].toVariant().toStringList(), [&node](const QString &condition) {
-                    return conditionHolds(condition, node.second);
-                }))
-                continue;
-            QStringList shown;
-            for (const auto key : rule[u"show"].toArray())
-                shown.append(shownValue(key.toString(), node.second));
-            found[shown].push_back(node.first);
-            seen.insert(input.file().targetName(node.first), QJsonArray::fromStringList(shown));
-        }
-        QStringList clauses;
-        for (const auto &[shown, ids] : found)
-            clauses.append(phrases.say({qUtf8Printable(rule[u"text"].toString())},
-                                       {{"nodes", phrases.names(ids)}, {"1", shown.value(0)}, {"2", shown.value(1)}}));
-        if (!clauses.isEmpty())
-            checks.push_back({.id = rule[u"id"].toString(),
-                              .result = rule[u"fails"].toBool() ? Grade::Fail : Grade::Warn,
-                              .message = phrases.sentence(clauses),
-                              .evidence = {{u"values"_s, seen}},
-                              .source = file[u"source"].toString(),
-                              .isOffline = true,
-                              .remedy = phrases.text({qUtf8Printable(rule[u"advice"].toString())})});
+    for (const ValueRule &rule : valueRules()) {
+        if (rule.table == input.file().product && rule.places.contains(u"audit"))
+            checks.push_back(checkByRule(input, rule, nodes));
     }
+    std::erase_if(checks, [](const Check &check) { return check.message.isEmpty(); });
     return checks;
+}
+
+std::multimap<QString, Finding> valueFindings(const AuditInput &input)
+{
+    const ValuesByNode nodes = valuesByNode(input);
+    std::multimap<QString, Finding> all;
+    for (const ValueRule &rule : valueRules()) {
+        if (!rule.code || rule.table != input.file().product || !rule.places.contains(u"bundle"))
+            continue;
+        std::vector<Finding> found;
+        for (const auto &[id, values] : nodes)
+            rule.judge(id, values, found);
+        for (const Finding &each : found)
+            all.emplace(rule.row[u"show"][0].toString(), each);
+    }
+    return all;
 }
 
 } // namespace rollcall

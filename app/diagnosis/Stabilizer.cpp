@@ -94,7 +94,7 @@ bool isStillUnwell(const ClusterState &state, const Finding &finding)
 Milliseconds holdOf(const Finding &finding, const ClusterFile &file)
 {
     if (finding.certainty == Finding::Certainty::Confirmed || entryOf(finding.code).hold == Hold::None)
-        return Milliseconds::zero();
+        return std::chrono::seconds(finding.evidence.value("holdSeconds"_L1).toInt());
     // Several nodes that report the same confirm each other.
     if (finding.code == Code::ComponentFailed && finding.targets.size() > 1)
         return Milliseconds::zero();

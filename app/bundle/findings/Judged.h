@@ -32,6 +32,8 @@ LogCircumstances circumstancesOf(const BundleFacts &facts);
 Judged judgedOf(const BundleFacts &facts, const LogFinding &logged, LogTexts &texts);
 /// From configurations, diagnostics, metrics and goroutine dumps.
 std::vector<Judged> judgeNodes(const BundleFacts &facts);
+/// By the rows of the value rules that have a code.
+std::vector<Judged> judgeValues(const BundleFacts &facts);
 /// What the audit warns of as far as configuration and host output show it. Only checks that failed.
 std::vector<Check> judgeReadiness(const BundleFacts &facts);
 

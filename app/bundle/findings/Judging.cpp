@@ -89,7 +89,13 @@ public:
     {
         m_result.cluster = Wording::plain(m_facts.file.name, 200);
         m_result.at = m_facts.at;
+        const std::vector<Judged> ofValues = judgeValues(m_facts);
         addReport();
+        for (const Judged &judged : ofValues) // the report may have it as a note
+            std::erase_if(m_result.findings,
+                          [&](const auto &each) { return each.code == codeName(judged.finding.code); });
+        for (const Judged &judged : ofValues)
+            add(judged);
         LogTexts texts(*m_facts.logs);
         for (const LogFinding &logged : m_logged.findings)
             add(judgedOf(m_facts, logged, texts));

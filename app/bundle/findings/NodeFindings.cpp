@@ -33,7 +33,6 @@ public:
             judgeJobs();
         }
         judgeComponents();
-        judgeSettings();
         judgePools();
         judgeGoroutines();
         return std::move(m_judged);
@@ -170,70 +169,6 @@ private:
             if (component != "filestore"_L1 && component != "ldap"_L1)
                 m_judged.back().finding.severity = Severity::Warning;
         }
-    }
-
-    /// Nodes with the same evidence share a finding.
-    void judgeSetting(Code code, const std::function<std::optional<QJsonObject>(const NodeFacts &)> &evidenceOf,
-                      const QString &key)
-    {
-        std::vector<std::pair<QJsonObject, std::vector<const NodeFacts *>>> groups;
-        for (const NodeFacts &node : m_facts.nodes) {
-            const std::optional<QJsonObject> evidence = evidenceOf(node);
-            if (!evidence)
-                continue;
-            auto group = std::find_if(groups.begin(), groups.end(),
-                                      [&evidence](const auto &each) { return each.first == *evidence; });
-            if (group == groups.end())
-                group = groups.insert(groups.end(), {*evidence, {}});
-            group->second.push_back(&node);
-        }
-        for (const auto &[evidence, nodes] : groups) {
-            std::vector<TargetId> targets;
-            QStringList quotes;
-            for (const NodeFacts *node : nodes) {
-                targets.push_back(m_facts.idOf(*node));
-                quotes.append(u"%1: %2 is %3"_s.arg(node->name, key, Wording::plain(node->settings.value(key), 80)));
-            }
-            add(code, targets, evidence, quotes.mid(0, 5));
-        }
-    }
-
-    void judgeSettings()
-    {
-        const auto isOn = [](const QString &key) {
-            return [key](const NodeFacts &node) {
-                return node.settings.value(key) == "true"_L1 ? std::optional(QJsonObject{}) : std::nullopt;
-            };
-        };
-        const QString level = u"LogSettings.FileLevel"_s;
-        judgeSetting(
-            Code::ConfigDebugLog,
-            [&level](const NodeFacts &node) -> std::optional<QJsonObject> {
-                const QString value = node.settings.value(level).toUpper();
-                const bool isLoud = value == "DEBUG"_L1 || value == "TRACE"_L1;
-                if (!isLoud || node.settings.value(u"LogSettings.EnableFile"_s) != "true"_L1)
-                    return std::nullopt;
-                return QJsonObject{{u"level"_s, value}};
-            },
-            level);
-        judgeSetting(Code::ConfigSqlTrace, isOn(u"SqlSettings.Trace"_s), u"SqlSettings.Trace"_s);
-        judgeSetting(Code::ConfigDeveloperMode, isOn(u"ServiceSettings.EnableDeveloper"_s),
-                     u"ServiceSettings.EnableDeveloper"_s);
-        const QString folder = u"FileSettings.Directory"_s;
-        judgeSetting(
-            Code::ConfigLocalFiles,
-            [this, &folder](const NodeFacts &node) -> std::optional<QJsonObject> {
-                const bool isClustered = node.settings.value(u"ClusterSettings.Enable"_s) == "true"_L1 &&
-                                         std::max(static_cast<int>(m_facts.nodes.size()),
-                                                  node.diagnostics.value(u"cluster.number_of_nodes"_s).toInt()) > 1;
-                // With the output of its host the audit knows whether the folder is shared.
-                const HostFacts *host = m_facts.hosts.host(node.name);
-                const bool isKnown = host && !host->disks.empty();
-                if (!isClustered || isKnown || node.settings.value(u"FileSettings.DriverName"_s) != "local"_L1)
-                    return std::nullopt;
-                return QJsonObject{{u"folder"_s, Wording::plain(node.settings.value(folder, u"./data/"_s), 80)}};
-            },
-            folder);
     }
 
     void judgePools()

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/Audit.h"
+#include "audit/ValueRules.h"
 #include "bundle/findings/Judged.h"
 
 #include <algorithm>
@@ -38,6 +39,20 @@ ClusterState stateOf(const BundleFacts &facts)
 }
 
 } // namespace
+
+std::vector<Judged> judgeValues(const BundleFacts &facts)
+{
+    constexpr std::size_t MostQuotes = 5;
+    std::vector<Judged> all;
+    for (const auto &[key, finding] : valueFindings(AuditInput(stateOf(facts), facts.hosts, Wording()))) {
+        all.emplace_back().finding = finding;
+        for (const TargetId id : std::span(finding.targets).first(std::min(finding.targets.size(), MostQuotes))) {
+            const NodeFacts &node = facts.nodes[id.index()];
+            all.back().quotes << u"%1: %2 is %3"_s.arg(node.name, key, Wording::plain(node.settings.value(key), 80));
+        }
+    }
+    return all;
+}
 
 std::vector<Check> judgeReadiness(const BundleFacts &facts)
 {

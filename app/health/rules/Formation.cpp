@@ -3,6 +3,7 @@
 // Whether the nodes form a cluster at all. An empty member list alone does not say: a server that is not clustered
 // gives it, and so does a node whose peers are gone.
 #include "health/rules/Rules.h"
+#include "health/rules/ValueTable.h"
 
 #include <algorithm>
 
@@ -172,9 +173,27 @@ static void ruleLicenceEnd(const RuleInput &input, Findings &findings)
                      {{u"date"_s, end.date().toString(Qt::ISODate)}, {u"expired"_s, end < input.utc}});
 }
 
+/// What a row only recommends is a note: it must not make a working cluster look ill.
+static void ruleValues(const RuleInput &input, Findings &findings)
+{
+    for (const ValueRule &rule : valueRules()) {
+        if (!rule.places.contains(u"watch"))
+            continue;
+        std::vector<Finding> found;
+        for (const TargetInput &node : input.targets) {
+            if (node.isLive() && node.settings->isNode() && node.settings->product == rule.table)
+                rule.judge(
+                    node.id, [&node](const QString &key) { return watchedValue(*node.facts, key); }, found);
+        }
+        for (const Finding &each : found)
+            findings.add(rule.row[u"fails"].toBool() ? each.severity : Severity::Info, each.code, each.targets,
+                         each.evidence, rule.id);
+    }
+}
+
 std::span<const Rule> formationRules()
 {
-    static constexpr Rule rules[] = {ruleLicenceEnd, ruleNotFormed, ruleDisabled};
+    static constexpr Rule rules[] = {ruleValues, ruleLicenceEnd, ruleNotFormed, ruleDisabled};
     return rules;
 }
 
