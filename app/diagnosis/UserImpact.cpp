@@ -35,6 +35,7 @@ bool escapesCounters(const Finding &finding)
            (finding.code == Code::DatabaseBlocked || finding.code == Code::AnswerSlow ||
             finding.code == Code::GoroutinesWaiting || finding.code == Code::PluginFailed ||
             finding.code == Code::ErrorsAbovePeers || finding.code == Code::ClusterNotFormed ||
+            finding.code == Code::AnswerRateLimited || finding.code == Code::ProxyMisconfigured ||
             (finding.severity == Severity::Critical && family != Family::Consistency &&
              finding.code != Code::NodeUnreachable));
 }
@@ -64,6 +65,10 @@ public:
             return *atProxy;
         if (atNodes)
             return *atNodes;
+        if (std::ranges::any_of(m_state.findings, [](const Finding &each) {
+                return each.evidence.contains(u"fromNodes") && !each.evidence.contains(u"perClient");
+            }))
+            return say(ImpactLevel::Degraded, QT_TRANSLATE_NOOP("Wording", "Some users are refused with HTTP 429."));
         for (const auto &[code, text] : Hardships) {
             if (find(code))
                 return say(ImpactLevel::Degraded, text, share());

@@ -88,8 +88,24 @@ public:
          Where::Here,
          {docs::RateLimiting, "Vary rate limit by remote address"}},
     };
+    static constexpr StepText sharedLimit[] = {
+        {QT_TR_NOOP(
+             "Set ServiceSettings.TrustedProxyIPHeader to the header in which the proxy passes the client's "
+             "address, such as X-Real-IP, and restart the nodes one by one. Without it, all users share one limit."),
+         nullptr, Where::Here, limited[1].source},
+        {QT_TR_NOOP("If each client has its own limit, raise RateLimitSettings.PerSec and MaxBurst, and restart the "
+                    "nodes one by one.")},
+    };
+    static QString rateLimited(const FindingText &s)
+    {
+        if (s.has(u"fromNodes"))
+            return s.say({QT_TR_NOOP("Mattermost's rate limit refuses requests to the users' address")});
+        return s.say({QT_TR_N_NOOP("{nodes} limits the rate of requests"), "{nodes} limit the rate of requests"});
+    }
     static Steps limitedAdvice(const AdviceContext &s)
     {
+        if (s.has(u"fromNodes"))
+            return Steps(sharedLimit).subspan(s.has(u"perClient") ? 1 : 0);
         return s.byProduct({{"mattermost", limited}}, Steps(limited).first(1));
     }
     static constexpr StepText slowMattermost[] = {
@@ -147,7 +163,7 @@ public:
          .rank = Rank::Effect,
          .hold = Hold::Retry,
          .charts = Shown::Latency,
-         .sentence = {QT_TR_N_NOOP("{nodes} limits the rate of requests"), "{nodes} limit the rate of requests"},
+         .sentence = rateLimited,
          .brief = QT_TR_NOOP("rate limited"),
          .advice = limitedAdvice},
         {.code = Code::AnswerSlow,

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/rules/Rules.h"
 
+#include "health/rules/ValueTable.h"
 #include "health/wording/Wording.h"
 
 #include <algorithm>
@@ -133,6 +134,28 @@ QJsonObject evidenceOf(const Gathered &gathered)
     return evidence;
 }
 
+/// Says so if the 429s at the proxy are the nodes'. A refused WebSocket shows no headers, so other answers tell.
+void addLimiter(const RuleInput &input, const TargetFacts &proxy, const Gathered &refused, QJsonObject &evidence)
+{
+    std::set<QString> limited;
+    for (const auto &[probe, known] : proxy.settings) {
+        if (known.isCurrent && known.value.values.contains(u"RateLimitSettings.Enable"_s))
+            limited.insert(probe);
+    }
+    if (limited.empty() || !std::ranges::all_of(refused.probes, [&](const QString &probe) {
+            return limited.contains(probe) || proxy.specs.at(probe)->kind == ProbeInfo::Kind::WebSocket;
+        }))
+        return;
+    evidence.insert(u"fromNodes"_s, true);
+    for (const TargetInput &node : input.targets) {
+        for (const QString &key : {u"ServiceSettings.TrustedProxyIPHeader.0"_s, u"RateLimitSettings.VaryByHeader"_s}) {
+            if (const QString header = watchedValue(*node.facts, key).value_or(QString());
+                !header.isEmpty() && header != u"null")
+                evidence.insert(u"perClient"_s, true);
+        }
+    }
+}
+
 /// The slowest answer, or a secondary endpoint that timed out.
 struct Slowest
 {
@@ -205,6 +228,8 @@ static void ruleAnswers(const RuleInput &input, Findings &findings)
             if (evidence.isEmpty() || like != gathered)
                 evidence = evidenceOf(gathered);
             findings.add(code, {target.id}, evidence);
+            if (code == Code::AnswerRateLimited && target.settings->isProxy)
+                addLimiter(input, *target.facts, gathered, findings.proposed.back().finding.evidence);
             like = std::move(gathered);
         }
         if (slowest) {

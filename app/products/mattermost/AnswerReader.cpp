@@ -183,6 +183,7 @@ void addOwn(const HttpResult &http, Topic topic, Observation &observation)
         // No clock is read through the proxy, because it could be that of the proxy or of any node.
         if (std::optional<ProxyConnectionFact> spread = spreadOf(http))
             observation.facts.emplace_back(std::move(*spread));
+        noteRateLimiter(http, observation);
         return;
     }
     if (const std::optional<ClockFact> clock = common::clockOf(http))

@@ -71,6 +71,8 @@ Observation readSpread(const Answer &answer);
 /// How an exchange through the proxy ended, and what identifies the node that answered. Absent if it says nothing about
 /// the nodes behind the proxy.
 std::optional<ProxyConnectionFact> spreadOf(const HttpResult &http);
+/// Adds a fact if an answer through the proxy has passed the nodes' rate limiter, or was refused by it.
+void noteRateLimiter(const HttpResult &http, Observation &observation);
 
 /// The `id` in the product's error JSON, or empty. Anything that does not look like an id is dropped, because the value
 /// appears in reports.

@@ -166,6 +166,16 @@ std::optional<ProxyConnectionFact> spreadOf(const HttpResult &http)
     return fact;
 }
 
+void noteRateLimiter(const HttpResult &http, Observation &observation)
+{
+    // Gateways send this header too, but refuse in other words.
+    if (http.header("X-Ratelimit-Limit").isEmpty() || (http.status == 429 && !http.body.startsWith("limit exceeded")))
+        return;
+    SettingsFact limiter;
+    limiter.values.insert(u"RateLimitSettings.Enable"_s, u"true"_s);
+    observation.facts.emplace_back(std::move(limiter));
+}
+
 Observation readSpread(const Answer &answer)
 {
     Observation observation = common::begin(answer);
@@ -177,6 +187,7 @@ Observation readSpread(const Answer &answer)
             observation.outcome.isFromNode = fact->end == ProxyConnectionFact::End::Node;
             observation.facts.emplace_back(std::move(*fact));
         }
+        noteRateLimiter(*http, observation);
         return observation;
     }
     const WebSocketResult *socket = answer.webSocket();
