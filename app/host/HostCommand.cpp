@@ -121,6 +121,16 @@ void addOwnServices(CommandList &list, const ProductProfile &profile)
     }
 }
 
+std::vector<HostCommand> proxyInspection(const HostMachine &machine)
+{
+    CommandList list(machine);
+    for (Operations::Collected each : Operations::ofProxy(machine.install.service).collected)
+        list.add(InspectionPrefix + each.name, each.purpose,
+                 each.run.replace("{withoutSecrets}"_L1, nginxSecretFilter()))
+            .shown.prepend(u"[automatic] "_s);
+    return list.take();
+}
+
 } // namespace
 
 HostMachine machineOf(const TargetSettings &settings, const QString &jumpHost)
@@ -144,6 +154,8 @@ std::vector<HostCommand> hostCommands(const HostMachine &machine)
     const bool hasService = !profileOf(machine.product).isAnyServer || machine.install.service != machine.product;
     CommandList list(machine);
     if (machine.isProxy) {
+        if (machine.install.service != u"nginx")
+            return {};
         list.addForAudit(u"nginx"_s, u"the configuration of nginx"_s,
                          uR"(c=$({sudo}nginx -T 2>/dev/null) && nginx -v 2>&1 && printf '%s\n' "$c" | )"_s +
                              nginxSecretFilter());
@@ -209,7 +221,9 @@ std::vector<HostCommand> tailCommands(const HostMachine &machine)
 
 std::vector<HostCommand> inspectionCommands(const HostMachine &machine)
 {
-    if (machine.isProxy || machine.ports.empty())
+    if (machine.isProxy)
+        return proxyInspection(machine);
+    if (machine.ports.empty())
         return {};
     CommandList list(machine);
     // Both print nothing if the user sees too little, so that root is tried.
@@ -255,9 +269,16 @@ QString nginxSecretFilter()
 
 HostMachine proxyMachineOf(const ClusterFile &file)
 {
+    const Operations &proxy = Operations::ofProxy(file.proxy.kind);
+    InstallSettings install;
+    install.service = proxy.name;
+    install.path = file.proxy.values.value(u"socket"_s, proxy.values.value(u"socket"_s));
+    // For socat, these signs begin options or a second address.
+    const bool isPlain = !install.path.contains(u',') && !install.path.contains(u'!');
     return {.node = u"proxy"_s,
-            .login = Operations::ofProxy(file.proxy.kind).name == "nginx"_L1 ? file.ssh.proxy : QString(),
+            .login = isPlain && !proxy.collected.empty() ? file.ssh.proxy : QString(),
             .jumpHost = file.jumpHost,
+            .install = install,
             .isProxy = true};
 }
 
