@@ -227,6 +227,12 @@ bool Causes::followsByCatalogue(const Finding &effect, const Finding &cause) con
 
 bool Causes::follows(const Finding &effect, const Finding &cause) const
 {
+    // Each setting of the proxy says what it explains; one of them is about a single node.
+    if (const QJsonValue node = cause.evidence[u"instance"]; cause.code == Code::ProxyMisconfigured)
+        return cause.evidence[u"explains"].toArray().contains(codeName(effect.code)) &&
+               overlap(effect.targets, cause.targets) &&
+               (effect.targets.size() == 1 || !node.isString() ||
+                overlap(effect.targets, targetsNamed(m_file, {node})));
     // What is only unknown explains no alarm.
     if (cause.severity == Severity::Unknown && cause.code != Code::SelfOffline && effect.severity > Severity::Unknown)
         return false;
