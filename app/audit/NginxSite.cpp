@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/NginxSite.h"
 
+#include "health/state/ClusterState.h"
+
 #include <QUrl>
 #include <algorithm>
 
@@ -145,6 +147,18 @@ std::optional<qint64> bytesOf(QString text)
     return isNumber && value >= 0 && value < (qint64{1} << 32) ? std::optional(value * unit) : std::nullopt;
 }
 
+/// `90`, `20s`, `1m30s`
+double nginxSeconds(const QString &text)
+{
+    static const QRegularExpression part(uR"((\d{1,12})(ms|[mhdw]?))"_s);
+    static const QMap<QString, double> units{
+        {u"ms"_s, 0.001}, {u"m"_s, 60}, {u"h"_s, 3600}, {u"d"_s, 86400}, {u"w"_s, 604800}};
+    double seconds = 0;
+    for (const QRegularExpressionMatch &match : part.globalMatch(text))
+        seconds += match.captured(1).toDouble() * units.value(match.captured(2), 1);
+    return seconds;
+}
+
 /// `host`, `host:port`, `[::1]:port`, `unix:/path`
 NginxServer serverAt(const QString &address, int usualPort)
 {
@@ -205,6 +219,8 @@ NginxRoute routeOf(const Chain &chain, const std::vector<NginxDirective> &http)
         route.httpVersion = version->arguments.value(0);
     if (const NginxDirective *size = inherited(chain, "client_max_body_size"_L1))
         route.maxBody = bytesOf(size->arguments.value(0)).value_or(route.maxBody);
+    if (const NginxDirective *timeout = inherited(chain, "proxy_read_timeout"_L1))
+        route.readTimeout = nginxSeconds(timeout->arguments.value(0));
     // Headers are only inherited by blocks that set none themselves.
     for (auto block = chain.rbegin(); block != chain.rend() && route.headers.isEmpty(); ++block) {
         for (const NginxDirective &each : (*block)->block) {
@@ -239,6 +255,29 @@ void followNamed(Chain &chain, const NginxDirective &server)
 }
 
 } // namespace
+
+bool isServerOf(const NginxServer &server, const TargetState &node)
+{
+    const QUrl &url = node.settings.url;
+    const int port = url.port(url.scheme() == "https"_L1 ? 443 : 80);
+    const QString place = server.host + u':' + QString::number(server.port);
+    if (!node.settings.connectTo.isEmpty() && node.settings.connectTo.compare(place, Qt::CaseInsensitive) == 0)
+        return true;
+    if (server.port != port)
+        return false;
+    const QStringList names{url.host(), node.settings.name, node.facts.peerAddress, node.hostname.value_or(u""_s),
+                            node.gossipAddress.value_or(u""_s).section(u':', 0, 0)};
+    return !server.host.isEmpty() && names.contains(server.host, Qt::CaseInsensitive);
+}
+
+int NginxSite::workerConnections() const
+{
+    for (const NginxDirective &each : m_file.directives) {
+        if (const NginxDirective *limit = each.find("worker_connections"_L1))
+            return limit->arguments.value(0).toInt();
+    }
+    return 512;
+}
 
 Result<NginxSite> NginxSite::read(const QString &text)
 {

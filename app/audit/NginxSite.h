@@ -20,6 +20,10 @@ struct NginxServer
     bool operator==(const NginxServer &) const = default;
 };
 
+struct TargetState;
+/// Compares the server with all known addresses and names of the node.
+bool isServerOf(const NginxServer &server, const TargetState &node);
+
 /// The settings that apply to a proxied request.
 struct NginxRoute
 {
@@ -30,6 +34,7 @@ struct NginxRoute
     QString httpVersion;                  ///< proxy_http_version; empty if not set
     QMap<QString, QString> headers;       ///< set by proxy_set_header, names in lower case
     qint64 maxBody = qint64{1024} * 1024; ///< bytes; 0 means no limit
+    double readTimeout = 60;              ///< seconds
     bool hasHealthCheck = false;          ///< active health checks are configured
     QString healthPath;                   ///< path of the active health checks
 };
@@ -43,6 +48,7 @@ public:
 
     /// The route of a request for `path`. Prefers the server block that matches `host`. Absent if nothing proxies it.
     std::optional<NginxRoute> route(const QString &host, const QString &path) const;
+    int workerConnections() const;
     /// The nginx version; empty if unknown.
     const QString &version() const { return m_file.version; }
     /// Whether included files are missing from the text.

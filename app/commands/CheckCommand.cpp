@@ -16,7 +16,8 @@ static auto outcomeOf(const ClusterState &state)
 {
     std::vector<std::tuple<Code, Severity, std::vector<TargetId>>> outcome;
     for (const Finding &finding : state.findings) {
-        if (finding.code != Code::GoroutinesAbovePeers && finding.code != Code::GoroutinesWaiting)
+        if (finding.code != Code::GoroutinesAbovePeers && finding.code != Code::GoroutinesWaiting &&
+            finding.code != Code::ProxyMisconfigured)
             outcome.emplace_back(finding.code, finding.severity, finding.targets);
     }
     return outcome;
@@ -109,7 +110,7 @@ void CheckCommand::finish()
         return;
     m_limit.stop();
     ClusterStatePtr state = m_engine->watch().state();
-    // Answers age while the inspectors work, which must not change the result. Only a dump may correct it.
+    // Answers age while the inspectors work, which must not change the result. Only what they find may.
     if (!m_wish.readsLogs && (outcomeOf(*state) != outcomeOf(*m_round) ||
                               (state->state == State::Unknown) != (m_round->state == State::Unknown)))
         state = m_round;

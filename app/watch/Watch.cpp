@@ -7,6 +7,7 @@
 #include "watch/WatchPrivate.h"
 #include "watch/inspection/GoroutineInspector.h"
 #include "watch/inspection/HostInspector.h"
+#include "watch/inspection/ProxyInspector.h"
 
 namespace rollcall {
 
@@ -16,6 +17,7 @@ Watch::Watch(ClusterFile file, Clock &clock, HttpClient &http, SecretStores secr
       m_logs(std::make_unique<LogTails>(*this, clock, options, [this](const auto &facts) { d->tellLogs(facts); }))
 {
     new GoroutineInspector(*this, clock, d->inspectsByItself(), std::bind_front(&Private::tellInspection, d.get()));
+    new ProxyInspector(*this, clock, options, std::bind_front(&Private::tellInspection, d.get()));
     new HostInspector(*this, clock, std::move(options), std::bind_front(&Private::tellInspection, d.get()));
 }
 

@@ -366,6 +366,11 @@ QStringList Watch::Private::problems() const
         lines += m_secrets->problems();
     if (m_tunnel && m_tunnel->state() == SshTunnel::State::Failed)
         lines.append(u"jumpHost: %1"_s.arg(m_tunnel->failureText()));
+    if (const ClusterStatePtr state = m_owner.state(); state->file->hasProxy() && !state->targets.empty()) {
+        if (const QJsonValue why = state->target(state->file->proxyId()).facts.inspected[u"proxy"][u"reason"];
+            why.isString())
+            lines.append(u"ssh.proxy: not everything could be read: "_s + why.toString());
+    }
     const std::shared_ptr<const ClusterFile> &asked = m_secrets ? m_secrets->askedFile() : m_file;
     if (m_remarksOf != asked) { // cached, because they cover all nodes and are needed for each snapshot
         m_remarks = remarks(*asked);

@@ -6,6 +6,7 @@
 
 #include <QJsonArray>
 #include <algorithm>
+#include <cmath>
 #include <set>
 
 // The configuration of the proxy, if it is nginx and the configuration was provided.
@@ -37,7 +38,7 @@ public:
         for (const TargetState *node : input.nodes()) {
             const NginxServer *server = nullptr;
             for (std::size_t i = 0; i < route->servers.size(); ++i) {
-                if (isOf(route->servers[i], *node)) {
+                if (isServerOf(route->servers[i], *node)) {
                     server = server && !server->isDown ? server : &route->servers[i];
                     known.insert(i);
                 }
@@ -147,6 +148,7 @@ public:
                                        {{"number", input.phrases().figure(static_cast<double>(bytes) / MiB)}});
         };
         const QJsonObject evidence{{u"nginx"_s, static_cast<double>(route->maxBody)},
+                                   {u"wantedMiB"_s, std::ceil(static_cast<double>(wanted) / MiB)},
                                    {u"mattermost"_s, static_cast<double>(wanted)}};
         if (route->maxBody == 0 || route->maxBody >= wanted)
             return input.say(Grade::Pass, {QT_TR_NOOP("nginx accepts uploads of the maximum file size")}, {}, evidence);
@@ -157,6 +159,20 @@ public:
                      : QT_TR_NOOP("nginx rejects uploads above {limit}, but Mattermost allows {wanted} by default "
                                   "(client_max_body_size)")},
             {{"limit", shown(route->maxBody)}, {"wanted", shown(wanted)}}, evidence);
+    }
+
+    static Verdict readTimeout(const AuditInput &input)
+    {
+        constexpr double PingSeconds = 60; // how often Mattermost writes to an idle WebSocket
+        const std::optional<NginxRoute> route = routeOf(input, SocketPath);
+        if (!route)
+            return withoutRoute(input);
+        const bool isShort = route->readTimeout < PingSeconds;
+        return input.say(
+            isShort ? Grade::Warn : Grade::Pass,
+            {isShort ? QT_TR_NOOP("nginx drops idle WebSockets, because proxy_read_timeout is only {seconds} s")
+                     : QT_TR_NOOP("nginx keeps idle WebSockets open for {seconds} s")},
+            {{"seconds", input.phrases().figure(route->readTimeout)}}, {{u"seconds"_s, route->readTimeout}});
     }
 
     static Verdict keepalive(const AuditInput &input)
@@ -221,21 +237,6 @@ private:
     {
         return server.host.startsWith("unix:"_L1) ? server.host : server.host + u':' + QString::number(server.port);
     }
-
-    /// Compares the server with all known addresses and names of the node.
-    static bool isOf(const NginxServer &server, const TargetState &node)
-    {
-        const QUrl &url = node.settings.url;
-        const int port = url.port(url.scheme() == "https"_L1 ? 443 : 80);
-        const QString place = server.host + u':' + QString::number(server.port);
-        if (!node.settings.connectTo.isEmpty() && node.settings.connectTo.compare(place, Qt::CaseInsensitive) == 0)
-            return true;
-        if (server.port != port)
-            return false;
-        const QStringList names{url.host(), node.settings.name, node.facts.peerAddress, node.hostname.value_or(u""_s),
-                                node.gossipAddress.value_or(u""_s).section(u':', 0, 0)};
-        return !server.host.isEmpty() && names.contains(server.host, Qt::CaseInsensitive);
-    }
 };
 
 } // namespace
@@ -269,6 +270,12 @@ std::span<const AuditRow> nginxChecks()
          .isOffline = true,
          .remedy = {QT_TRANSLATE_NOOP(
              "Wording", "Raise client_max_body_size to Mattermost's maximum file size, then reload nginx.")}},
+        {.id = "nginx.read_timeout",
+         .source = {docs::Nginx, "Configure NGINX as a proxy"},
+         .judge = NginxChecks::whole<NginxChecks::readTimeout>,
+         .isOffline = true,
+         .remedy = {QT_TRANSLATE_NOOP(
+             "Wording", "Set proxy_read_timeout to 600s in the location for WebSockets, then reload nginx.")}},
         {.id = "nginx.keepalive",
          .source = {docs::Availability, "Proxy server configuration"},
          .judge = NginxChecks::whole<NginxChecks::keepalive>},

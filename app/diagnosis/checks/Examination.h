@@ -41,5 +41,6 @@ void checkDatabase(Examination &exam);
 void checkRequests(Examination &exam);
 void checkWebSockets(Examination &exam);
 void checkMembership(Examination &exam);
+void checkProxy(Examination &exam);
 
 } // namespace rollcall

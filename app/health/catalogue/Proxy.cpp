@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/Reasons.h"
+#include "health/rules/ValueTable.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -119,8 +120,8 @@ public:
     static constexpr StepText erring[] = {
         {QT_TR_NOOP("See why the proxy does not get through.\n111: a node refuses; 110: a node hangs; 113: no route; "
                     "13: SELinux forbids it, see getsebool httpd_can_network_connect."),
-         {"sudo grep -oE '\\([0-9]+: [A-Za-z ]+\\)|no live upstreams' /var/log/nginx/error.log | tail",
-          Does::ReadNginx},
+         {"sudo grep -oE '\\([0-9]+: [A-Za-z ]+\\)|no live upstreams' /var/log/nginx/error.log | tail", Does::ReadNginx,
+          Look::ProxyLog},
          Where::Proxy,
          {docs::Nginx, "Configure NGINX as a proxy"}},
         {QT_TR_NOOP("Ask a node from the proxy.\n200: the proxy's addresses or ports are wrong; 000: a firewall blocks "
@@ -141,7 +142,7 @@ public:
     static constexpr StepText leftOut[] = {
         {QT_TR_NOOP("See whether the proxy knows {node}.\nMissing or down: put it back, then sudo nginx -t && sudo "
                     "systemctl reload nginx; listed: go to the next step."),
-         SharedSteps::Upstreams.command,
+         {SharedSteps::Upstreams.command.text, Does::ReadNginx, Look::ProxySettings},
          Where::Proxy,
          {docs::Availability, "Proxy server"}},
         {QT_TR_NOOP("Ask the node from the proxy.\n000: a firewall blocks the connection; 200: the proxy binds each "
@@ -169,7 +170,22 @@ public:
          {docs::Nginx, "Configure NGINX as a proxy"}},
     };
 
-    static constexpr StepText misconfigured[] = {SharedSteps::Upstreams};
+    /// Null if the finding was stored by a version with other rules.
+    static const ValueRule *ruleOf(const QJsonObject &evidence)
+    {
+        const auto found = std::ranges::find(valueRules(), evidence[u"rule"].toString(), &ValueRule::id);
+        return found == valueRules().end() ? nullptr : &*found;
+    }
+    static QString misconfigured(const FindingText &s)
+    {
+        const ValueRule *rule = ruleOf(s.evidence());
+        return s.say({rule ? rule->text.constData() : QT_TR_NOOP("the proxy's setting {setting} harms users")});
+    }
+    static Steps correction(const AdviceContext &s)
+    {
+        const ValueRule *rule = ruleOf(s.evidence());
+        return {rule ? &rule->step : &SharedSteps::Upstreams, 1};
+    }
 
     static constexpr Entry entries[] = {
         {.code = Code::ProxyUnreachable,
@@ -236,10 +252,10 @@ public:
          .scope = Scope::Proxy,
          .rank = Rank::Configuration,
          .hold = Hold::None,
-         .breaks = Need::ProxySettings,
-         .sentence = QT_TR_NOOP("the proxy's setting {setting} harms users"),
+         .charts = Shown::WebSockets,
+         .sentence = misconfigured,
          .brief = QT_TR_NOOP("wrong setting"),
-         .advice = misconfigured},
+         .advice = correction},
     };
     static_assert(isComplete(entries, Family::Proxy));
 };

@@ -238,9 +238,24 @@ static void ruleProxyStranger(const RuleInput &input, Findings &findings)
     findings.add(Code::ProxyStranger, {proxy}, std::move(evidence));
 }
 
+static void ruleProxySettings(const RuleInput &input, Findings &findings)
+{
+    if (!input.file->hasProxy())
+        return;
+    const TargetInput &proxy = input.target(input.file->proxyId());
+    // None of these faults closes the port or hides the machine.
+    const NetFailure failure = proxy.facts->reachability.failure;
+    const bool isAway = !proxy.isLive() && (failure == NetFailure::Refused || failure == NetFailure::NameNotFound ||
+                                            failure == NetFailure::NoRoute);
+    for (const auto each : proxy.facts->inspected[u"proxy"][u"faults"].toArray()) {
+        if (const QJsonObject fault = each.toObject(); !isAway || !fault.contains(u"explains"))
+            findings.add(Code::ProxyMisconfigured, {proxy.id}, fault, subjectOf(fault));
+    }
+}
+
 std::span<const Rule> proxyRules()
 {
-    static constexpr Rule rules[] = {ruleProxyError, ruleProxyStranger};
+    static constexpr Rule rules[] = {ruleProxyError, ruleProxyStranger, ruleProxySettings};
     return rules;
 }
 

@@ -133,6 +133,8 @@ QStringList evidenceFor(const TargetFault &fault, const TargetState &target)
     case Code::ProxyWebsocketRefused:
     case Code::ProxyOriginRefused:
         return sourceIf(current(facts.websocket), "websocket");
+    case Code::ProxyMisconfigured:
+        return facts.inspected[u"proxy"][u"read"].toVariant().toStringList();
     case Code::NodeUnhealthy:
         return sourceIf(newestHealth(facts), "health");
     case Code::NodeGoroutinesOverThreshold:
@@ -171,9 +173,10 @@ QStringList evidenceFor(const TargetFault &fault, const TargetState &target)
     case Family::Nodes:
     case Family::Proxy:
         return sourceIf(lastAnswerOf(facts) == Outcome::Kind::Answered, "answer");
+    case Family::Settings:
+        return sourceIf(current(facts.config), "settings");
     case Family::Computer:
     case Family::Logs:
-    case Family::Settings:
         break;
     }
     return sourceIf(true, "answer");

@@ -169,6 +169,8 @@ const Fixture fixtures[] = {
      },
      withoutNginx},
     {"nginx.body_size", Warn, [](AuditScenario &s) { s.nginxSays("client_max_body_size 100M;", ""); }, withoutNginx},
+    {"nginx.read_timeout", Warn, [](AuditScenario &s) { s.nginxSays("100M;", "100M; proxy_read_timeout 20s;"); },
+     withoutNginx},
     {"nginx.keepalive", Warn, [](AuditScenario &s) { s.nginxSays("keepalive 32;", ""); }, withoutNginx},
 
     {"host.service", Fail, [](AuditScenario &s) { s.hostSays(2, "ActiveState=active", "ActiveState=failed"); },

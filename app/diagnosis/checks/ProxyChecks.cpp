@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/Operations.h"
+#include "diagnosis/checks/Examination.h"
+#include "health/state/Balancer.h"
+
+namespace rollcall {
+
+void checkProxy(Examination &exam)
+{
+    const ClusterFile &file = *exam.state.file;
+    if (familyOf(exam.problem.cause().code) != Family::Proxy || !file.hasProxy() ||
+        Operations::ofProxy(proxyKindOf(exam.state)).collected.empty())
+        return;
+    const QJsonObject seen = exam.state.target(file.proxyId()).facts.inspected[u"proxy"].toObject();
+    if (seen.isEmpty())
+        exam.unknown(
+            QT_TRANSLATE_NOOP(
+                "Wording", "the proxy was not inspected, which needs ssh.proxy, rollcall trust and rules.investigate"),
+            {});
+    if (seen.contains(u"reason"))
+        exam.unknown(QT_TRANSLATE_NOOP("Wording", "not everything could be read on the proxy ({reason})"),
+                     {{"reason", seen[u"reason"].toString()}});
+    if (const QString error = seen[u"lastError"].toString(); !error.isEmpty())
+        exam.found(QT_TRANSLATE_NOOP("Wording", "the proxy's latest error: {error}"), {{"error", error}});
+    else if (namesIn(seen[u"read"]).contains(u"log"))
+        exam.ruledOut(QT_TRANSLATE_NOOP("Wording", "the proxy's error log has no recent error"), {});
+    if (seen[u"lastError"].toString().contains(u"upstream"))
+        exam.done.insert(Look::ProxyLog);
+    if (const QStringList unused = namesIn(seen[u"unused"]); !unused.isEmpty())
+        exam.found(QT_TRANSLATE_NOOP("Wording", "the proxy sends nothing to {nodes}"),
+                   {{"nodes", exam.phrases.list(unused)}});
+    if (seen[u"usesAll"].toBool()) {
+        exam.ruledOut(QT_TRANSLATE_NOOP("Wording", "the proxy lists every node, and none as down"), {});
+        exam.done.insert(Look::ProxySettings);
+    }
+}
+
+} // namespace rollcall

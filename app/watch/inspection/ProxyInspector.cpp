@@ -1,0 +1,103 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/inspection/ProxyInspector.h"
+
+#include "base/PlainText.h"
+#include "health/state/Balancer.h"
+#include "trust/HostAgreement.h"
+#include "watch/inspection/ProxyReader.h"
+
+#include <QJsonArray>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+ProxyInspector::ProxyInspector(Watch &watch, Clock &clock, const Watch::Options &options, HostInspector::Tell tell)
+    : Inspector(&watch),
+      m_watch(watch),
+      m_clock(clock),
+      m_isOneRound(options.isOneRound),
+      m_tell(std::move(tell)),
+      m_end(clock.makeTimer([this] { finish(); }))
+{
+    if (!options.agreements)
+        return;
+    m_isAgreed = agreedCommands(*options.agreements);
+    m_hosts = std::make_unique<SshAccess>(clock, m_isAgreed, SshAccess::Options{.program = options.sshProgram});
+    if (options.readsLogs && !m_isOneRound)
+        connect(&watch, &Watch::stateChanged, this, &ProxyInspector::lookOnce);
+}
+
+bool ProxyInspector::lookOnce()
+{
+    const ClusterStatePtr state = m_watch.state();
+    const ClusterFile &file = *state->file;
+    if (!m_hosts || m_collection || !file.hasProxy() || state->isPaused || state->isOffline ||
+        (state->isFirstSweep && !m_isOneRound))
+        return false;
+    const HostMachine machine = proxyMachineOf(file);
+    if (!file.rules.investigate || machine.login.isEmpty() || proxyKindOf(*state) != machine.install.service ||
+        std::ranges::none_of(inspectionCommands(machine), std::bind_front(m_isAgreed, machine))) {
+        if (std::exchange(m_at, std::nullopt))
+            m_tell(file.targetName(file.proxyId()), {u"proxy"_s});
+        return false;
+    }
+    QSet<Code> symptoms;
+    for (const Finding &finding : state->target(file.proxyId()).findings) {
+        if (finding.severity >= Severity::Warning && familyOf(finding.code) != Family::Certificates)
+            symptoms.insert(finding.code);
+    }
+    const Milliseconds pause = file.interval * (symptoms != m_symptoms ? 1 : symptoms.isEmpty() ? 20 : 4);
+    // Frequent failed logins may get this computer banned.
+    if (m_at && m_clock.now() < *m_at + (m_outputs.isEmpty() ? std::chrono::minutes(5) : pause))
+        return false;
+    m_symptoms = symptoms;
+    begin(machine);
+    return true;
+}
+
+void ProxyInspector::begin(const HostMachine &machine)
+{
+    m_at = m_clock.now();
+    m_output.clear();
+    m_outputs.clear();
+    m_reason.clear();
+    QStringList names;
+    for (const HostCommand &command : inspectionCommands(machine))
+        names << command.name;
+    m_collection = m_hosts->collect(machine, names);
+    connect(m_collection.get(), &HostCollection::output, this,
+            [this](const HostCommand &, const QByteArray &chunk) { m_output += chunk; });
+    connect(m_collection.get(), &HostCollection::ended, this,
+            [this](const HostCommand &command, const HostOutcome &outcome) {
+                if (outcome.status == HostOutcome::Status::Ok)
+                    m_outputs.insert(command.name.mid(InspectionPrefix.size()), m_output);
+                else
+                    m_reason = outcome.reason;
+                m_output.clear();
+            });
+    connect(m_collection.get(), &HostCollection::finished, this, [this] { m_end->startAt(m_clock.now()); });
+    m_end->startAt(m_clock.now() + (m_isOneRound ? m_watch.file().timeout : Milliseconds(40'000)));
+    m_collection->start();
+}
+
+void ProxyInspector::finish()
+{
+    const qsizetype asked = std::ssize(std::exchange(m_collection, nullptr)->commands());
+    if (const ClusterStatePtr state = m_watch.state(); state->file->hasProxy()) {
+        QJsonObject result = readProxy(*state, m_outputs);
+        if (m_reason.isEmpty() && result.value(u"read").toArray().size() < asked)
+            m_reason = m_outputs.size() < asked ? u"no answer in time"_s : u"the output was not understood"_s;
+        if (!m_reason.isEmpty())
+            result.insert(u"reason", m_reason);
+        for (QJsonValueRef value : result) {
+            if (value.isString())
+                value = plainText(m_watch.withoutSecrets(value.toString()), 300);
+        }
+        m_tell(state->file->targetName(state->file->proxyId()), {u"proxy"_s, result});
+    }
+    Q_EMIT looked();
+}
+
+} // namespace rollcall

@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "watch/inspection/HostInspector.h"
+
+namespace rollcall {
+
+/// Looks at the proxy over ssh, as far as that is agreed. The topic `proxy` gets the result of readProxy(), and a
+/// `reason` if something could not be read.
+class ProxyInspector final : public Inspector
+{
+public:
+    ProxyInspector(Watch &watch, Clock &clock, const Watch::Options &options, HostInspector::Tell tell);
+
+    bool lookOnce() override;
+
+private:
+    void begin(const HostMachine &machine);
+    void finish();
+
+    Watch &m_watch;
+    Clock &m_clock;
+    bool m_isOneRound;
+    HostInspector::Tell m_tell;
+    std::function<bool(const HostMachine &, const HostCommand &)> m_isAgreed;
+    std::unique_ptr<HostAccess> m_hosts;
+    std::unique_ptr<HostCollection> m_collection; ///< while it is under way
+    std::unique_ptr<Timer> m_end;
+
+    // Of the last look.
+    std::optional<TimePoint> m_at;
+    QSet<Code> m_symptoms;
+    QByteArray m_output;
+    QMap<QString, QByteArray> m_outputs;
+    QString m_reason;
+};
+
+} // namespace rollcall

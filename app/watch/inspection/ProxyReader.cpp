@@ -1,0 +1,208 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/inspection/ProxyReader.h"
+
+#include "audit/Audit.h"
+#include "audit/AuditInput.h"
+#include "cluster/ProductProfile.h"
+#include "health/rules/ValueTable.h"
+#include "health/state/Balancer.h"
+#include "products/ProxyStatistics.h"
+
+#include <QJsonArray>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+namespace {
+
+class ProxyReader
+{
+public:
+    explicit ProxyReader(const ClusterState &state) : m_state(state)
+    {
+        for (const Finding &each : state.target(state.file->proxyId()).findings) {
+            if (each.code != Code::ProxyMisconfigured && each.targets.size() == 1 &&
+                familyOf(each.code) != Family::Certificates)
+                m_values[u"failing"_s] = u"true"_s;
+        }
+    }
+
+    QJsonObject read(const QMap<QString, QByteArray> &outputs)
+    {
+        QJsonArray read;
+        if (readConfiguration(QString::fromUtf8(outputs[u"configuration"_s])))
+            read << u"configuration"_s;
+        if (readErrors(QString::fromUtf8(outputs[u"log"_s])))
+            read << u"log"_s;
+        if (readHaProxy(outputs[u"state"_s]))
+            read << u"state"_s;
+        judge(m_values);
+        judgeServers();
+        m_result.insert(u"read", read);
+        m_result.insert(u"faults", m_faults);
+        return m_result;
+    }
+
+private:
+    using Values = QMap<QString, QString>;
+    struct Upstream
+    {
+        NginxServer address;
+        QString status; ///< empty: in use
+        const TargetState *node;
+    };
+    static constexpr std::chrono::seconds Recent{120};
+
+    void addServer(const NginxServer &address, const QString &status)
+    {
+        const auto node = std::ranges::find_if(m_state.targets, [&](const TargetStatePtr &each) {
+            return each->settings.isNode() &&
+                   (isServerOf(address, *each) || m_state.file->nodes[each->id.index()].proxyName ==
+                                                      QString(address.host + u':' + QString::number(address.port)));
+        });
+        m_servers.push_back({address, status, node == m_state.targets.end() ? nullptr : node->get()});
+        m_hasNodes = m_hasNodes || m_servers.back().node;
+    }
+
+    bool readConfiguration(const QString &text)
+    {
+        HostAnswers answers;
+        answers.addProxy(text);
+        const std::optional<NginxSite> &site = answers.proxy();
+        if (text.isEmpty() || !site)
+            return false;
+        m_values[u"worker_connections"_s] = QString::number(site->workerConnections());
+        const QUrl url = m_state.file->publicUrl.adjusted(QUrl::StripTrailingSlash);
+        const NginxRoute route = site->route(url.host(), url.path() + u'/').value_or(NginxRoute());
+        for (const NginxServer &server : route.servers)
+            addServer(server, server.isDown ? u"down"_s : server.isBackup ? u"backup"_s : QString());
+        // Without any of the nodes, this may be another site.
+        if (!m_hasNodes || !profileOf(m_state.file->product).hasSettingsAudit)
+            return true;
+        for (const AuditRow &row : nginxChecks()) {
+            const auto verdict = row.judge(AuditInput(m_state, answers, Wording()));
+            const QString id = QString::fromLatin1(row.id);
+            m_values[id] = checkResultName(verdict.result);
+            for (const QString &key : verdict.evidence.keys())
+                m_values[id + u'.' + key] = verdict.evidence[key].toVariant().toString();
+        }
+        return true;
+    }
+
+    /// The first line is the host's own time, so that neither its zone nor its clock matters.
+    bool readErrors(const QString &text)
+    {
+        static const QRegularExpression entry(
+            uR"(^(.{19}) \[(?:error|crit|alert|emerg)\] \d+#\d+: (?:\*\d+ )?(.{1,2048}))"_s,
+            QRegularExpression::MultilineOption);
+        const auto timeOf = [](QString time) {
+            return QDateTime::fromString(time.replace(u'/', u'-').append(u'Z'), Qt::ISODate);
+        };
+        const QDateTime now = timeOf(text.left(19));
+        if (!now.isValid())
+            return false;
+        for (const QRegularExpressionMatch &match : entry.globalMatch(text)) {
+            if (const QDateTime at = timeOf(match.captured(1)); at.isValid() && at <= now)
+                m_errors.emplace(at.secsTo(now), match.captured(2));
+        }
+        // What is quoted, and all from the client on, is about a user.
+        static const QRegularExpression personal(uR"(, client: .*| ?"[^"]*"?)"_s);
+        if (!m_errors.empty() && m_errors.begin()->first <= Recent.count())
+            m_result.insert(u"lastError", QString(m_errors.begin()->second).remove(personal));
+        return true;
+    }
+
+    bool readHaProxy(const QByteArray &output)
+    {
+        const std::optional<BalancerFact> fact = proxy_statistics::parse(output.mid(output.indexOf("\n# pxname") + 1));
+        if (!fact)
+            return false;
+        // The process, or a frontend, has as many connections as it may have.
+        static const QRegularExpression full(
+            uR"((?|\nMaxconn: (\d+)\n(?:.*\n){0,3}CurrConns: \1\n|,FRONTEND,,,(\d+),\d+,\1,))"_s);
+        m_values[u"reached_limit"_s] = full.match(QString::fromUtf8(output)).captured(1);
+        for (const BalancerFact::Server &server : fact->servers) {
+            const QUrl address(u"//"_s + server.address);
+            if (m_state.file->proxy.values.value(u"backend"_s, server.backend) == server.backend)
+                addServer({address.host(), address.port()},
+                          getsNewClients(server) ? QString() : balancerStatus(server));
+        }
+        return true;
+    }
+
+    void judgeServers()
+    {
+        QJsonArray unused;
+        std::size_t used = 0;
+        for (const TargetStatePtr &node : std::span(m_state.targets).first(m_state.file->nodes.size())) {
+            const auto own = std::ranges::find(m_servers, node.get(), &Upstream::node);
+            if (own == m_servers.end())
+                judgePort(*node);
+            else if (own->status.isEmpty())
+                ++used;
+            else
+                unused << u"%1 (%2)"_s.arg(node->settings.name, Wording::plain(own->status, 30));
+        }
+        m_result.insert(u"unused", unused);
+        m_result.insert(u"usesAll", used == m_state.file->nodes.size());
+    }
+
+    /// Another port may be meant: if the product has several, or if all nodes have one and it works.
+    void judgePort(const TargetState &node)
+    {
+        const Reachability &reach = node.facts.reachability;
+        if (!reach.isLive() || (reach.beganWhileWatched && m_state.at - reach.answersSince < Recent) ||
+            !node.settings.connectTo.isEmpty() || !profileOf(node.settings.product).trafficPorts.isEmpty() ||
+            !(m_hasNodes || m_values.contains(u"failing"_s)))
+            return;
+        const int port = node.settings.url.port(node.settings.url.scheme() == u"https" ? 443 : 80);
+        for (const Upstream &server : m_servers) {
+            if (!server.node && isServerOf({server.address.host, port}, node))
+                judge({{u"node"_s, node.settings.name},
+                       {u"node.port"_s, QString::number(port)},
+                       {u"server.port"_s, QString::number(server.address.port)},
+                       {u"server.status"_s, server.status}});
+        }
+    }
+
+    void judge(Values values)
+    {
+        const auto valueOf = [&values](const QString &key) {
+            return values.contains(key) ? std::optional(values[key]) : std::nullopt;
+        };
+        for (const ValueRule &rule : valueRules()) {
+            if (rule.table != proxyKindOf(m_state))
+                continue;
+            values.remove(u"logged"_s);
+            std::optional<QJsonObject> found = rule.evidence(valueOf);
+            const auto old = m_errors.upper_bound(rule.row[u"withinSeconds"].toInt(-1));
+            for (auto error = m_errors.begin(); !found && error != old; ++error) {
+                values[u"logged"_s] = rule.log.match(error->second).captured(1);
+                found = rule.evidence(valueOf);
+            }
+            if (found) {
+                found->insert(u"rule", rule.id);
+                m_faults << *found;
+            }
+        }
+    }
+
+    const ClusterState &m_state;
+    Values m_values;
+    std::vector<Upstream> m_servers;
+    bool m_hasNodes = false;
+    std::multimap<qint64, QString> m_errors; ///< by their age in seconds
+    QJsonArray m_faults;
+    QJsonObject m_result;
+};
+
+} // namespace
+
+QJsonObject readProxy(const ClusterState &state, const QMap<QString, QByteArray> &outputs)
+{
+    return ProxyReader(state).read(outputs);
+}
+
+} // namespace rollcall

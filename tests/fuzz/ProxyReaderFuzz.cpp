@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/inspection/ProxyReader.h"
+
+#include "fuzz/Fuzzing.h"
+
+using namespace Qt::StringLiterals;
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size)
+{
+    using namespace rollcall;
+    const QByteArray text = R"({"schema":1,"name":"x","publicUrl":"http://p","nodes":[{"name":"a","url":"http://a"}]})";
+    ClusterState state;
+    state.file = std::make_shared<const ClusterFile>(ClusterFile::parse(text, u"f"_s).value());
+    for (const TargetId id : {TargetId{0}, state.file->proxyId()}) {
+        const auto target = std::make_shared<TargetState>();
+        target->id = id;
+        target->settings = state.file->settings(id);
+        state.targets.push_back(target);
+    }
+    const QByteArray output(reinterpret_cast<const char *>(data), qsizetype(size));
+    const QJsonObject read = readProxy(state, {{u"configuration"_s, output}, {u"log"_s, output}, {u"state"_s, output}});
+    fuzz::require(!read[u"lastError"].toString().contains(u'"'));
+    return 0;
+}

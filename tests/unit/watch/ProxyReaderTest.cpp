@@ -1,0 +1,88 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/inspection/ProxyReader.h"
+#include "diagnosis/Diagnosis.h"
+#include "unit/guide/AuditScenario.h"
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall::test {
+
+namespace {
+
+struct ProxyReading : testing::Test, AuditScenario
+{
+    const QByteArray workers = "512 worker_connections are not enough";
+    const QByteArray upload =
+        R"(*7 client intended to send too large body: 2000000 bytes, client: 10.1.1.1, server: , request: "POST /api/v4/files?filename=a HTTP/1.1")";
+    QJsonObject seen;
+
+    QString faults(const QByteArray &error, const QByteArray &time = "11:59:30")
+    {
+        const QByteArray log = "2026/12/30 12:00:00\n2026/12/30 " + time + " [alert] 1#1: " + error + '\n';
+        seen = readProxy(*state(), {{u"configuration"_s, nginx.toUtf8()}, {u"log"_s, log}});
+        bench.answer(0, u"inspection"_s, {InspectionFact{u"proxy"_s, seen}});
+        QStringList rules;
+        for (const QJsonValue fault : seen.value(u"faults").toArray())
+            rules << fault[u"rule"].toString();
+        return rules.join(u' ');
+    }
+    Code causeOfOutage(NetFailure failure)
+    {
+        bench.at(double(bench.elapsed.count()) / 1000 + 60);
+        bench.down(0, failure);
+        return diagnosisOf(*bench.state())->problems.at(0).cause().code;
+    }
+};
+
+TEST_F(ProxyReading, OnlyRecentWordsOfNginxItselfCount)
+{
+    EXPECT_EQ(faults(workers), u"nginx.workers"_s);
+    EXPECT_EQ(faults(workers, "11:50:00"), QString());
+    EXPECT_FALSE(seen.contains(u"lastError"));
+    EXPECT_EQ(faults("*1 open() \"/" + workers + "\" failed, client: 10.1.1.1"), QString());
+    EXPECT_EQ(seen.value(u"lastError"), u"open() failed"_s);
+}
+
+TEST_F(ProxyReading, ALowLimitCountsOnceItRefusesAnAllowedUploadAndExplainsNoOutage)
+{
+    nginxSays("100M", "1m");
+    EXPECT_EQ(faults({}), QString());
+    EXPECT_EQ(faults(QByteArray(upload).replace("2000000", "2000000000")), QString());
+    EXPECT_EQ(faults(QByteArray(upload).replace("/api/v4", "/wiki")), QString());
+    EXPECT_EQ(faults(upload), u"nginx.body_size"_s);
+    EXPECT_EQ(causeOfOutage(NetFailure::Reset), Code::ProxyUnreachable);
+}
+
+TEST_F(ProxyReading, ALackOfConnectionsExplainsNoClosedPort)
+{
+    faults(workers);
+    EXPECT_EQ(causeOfOutage(NetFailure::Reset), Code::ProxyMisconfigured);
+    EXPECT_EQ(causeOfOutage(NetFailure::Refused), Code::ProxyUnreachable);
+}
+
+TEST_F(ProxyReading, AnotherPortIsWrongOnlyIfItFailsWhileTheNodeRuns)
+{
+    const QByteArray refused =
+        R"(connect() failed (111: Connection refused) while connecting to upstream, client: 10.1.1.1, upstream: "http://10.0.0.3:8056/")";
+    nginxSays("3:8065", "3:8056");
+    EXPECT_EQ(faults({}), QString());
+    EXPECT_EQ(faults(refused), u"nginx.port"_s);
+    ways[3] = Way::Refuses;
+    bench.down(3, NetFailure::Refused);
+    EXPECT_EQ(faults(refused), QString());
+}
+
+TEST_F(ProxyReading, TimesHaveUnits)
+{
+    const QString site = nginx;
+    for (const auto &[time, isShort] :
+         {std::pair{u"20"_s, true}, {u"5000ms"_s, true}, {u"1m30s"_s, false}, {u"1d"_s, false}}) {
+        nginx = u"proxy_read_timeout %1;\n"_s.arg(time) + site;
+        EXPECT_EQ(faults({}) == u"nginx.read_timeout", isShort) << qPrintable(time);
+    }
+}
+
+} // namespace
+
+} // namespace rollcall::test
