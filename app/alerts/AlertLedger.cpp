@@ -17,7 +17,7 @@ namespace {
 QStringList blamedNames(const ClusterFile &file, const Problem &problem)
 {
     QStringList names;
-    for (const TargetId id : problem.blamed)
+    for (const TargetId id : problem.affected())
         names << file.targetName(id);
     return names;
 }

@@ -358,6 +358,7 @@ private:
         if (!values.isEmpty())
             json.add(u"expectJson"_s, values);
         json.addIfSet(u"components"_s, probe.components);
+        json.addIfSet(u"part"_s, probe.part);
         json.addIfSet(u"metric"_s, probe.metric);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/ClusterKeys.h"
+#include "cluster/BuiltInData.h"
 
 #include "base/Codes.h"
 #include "cluster/FileKey.h"
@@ -89,6 +90,18 @@ const QStringList &configPlaceWords()
 const QStringList &probeKindWords()
 {
     static const QStringList words{u"http"_s, u"tcp"_s, u"prometheus"_s};
+    return words;
+}
+
+const QStringList &partKindWords()
+{
+    static const QStringList words = [] {
+        QStringList kinds;
+        for (const auto &[name, part] : builtInData(u"parts"_s))
+            kinds.append(part[u"kind"].toString());
+        kinds.removeDuplicates();
+        return kinds;
+    }();
     return words;
 }
 

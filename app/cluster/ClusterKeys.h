@@ -47,6 +47,7 @@ const QStringList &installKindWords();
 const QStringList &probeKindWords();
 const QStringList &probeAuthWords();
 const QStringList &probeMethodWords();
+const QStringList &partKindWords();
 const QStringList &severityWords();
 const QStringList &channelKindWords();
 /// The codes of findings, as `rules.severity` names them.

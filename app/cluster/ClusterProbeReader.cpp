@@ -125,6 +125,7 @@ public:
         assign(m_probe.components,
                m_object.text("components"_L1, isJsonPath, FileText::tr("a JSON path that begins with $")));
         readMetric();
+        assign(m_probe.part, m_object.word("part"_L1, partKindWords()));
         return m_probe;
     }
 

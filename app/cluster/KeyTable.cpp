@@ -270,6 +270,7 @@ public:
           {"expectBody", ByCode, {}, QT_TR_NOOP("Body contains")},
           {"expectJson", ByCode, {Kind::JsonMap}, QT_TR_NOOP("JSON values, one per line"), "$.status = \"ok\""},
           {"components", ByCode, {}, QT_TR_NOOP("Path to components"), "$.components[*]"},
+          {"part", ByCode, oneOf(partKindWords()), QT_TR_NOOP("Part that it tests")},
           {"metric", ByCode, {}, QT_TR_NOOP("Metric")},
           {"warn", ByCode, {Kind::Number}, QT_TR_NOOP("Warning threshold")},
           {"critical", ByCode, {Kind::Number}, QT_TR_NOOP("Critical threshold")}}},

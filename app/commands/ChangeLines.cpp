@@ -110,7 +110,7 @@ QString evidenceMark(const ClusterState &state)
     const DiagnosisPtr diagnosis = diagnosisOf(state);
     for (const Problem &problem : diagnosis->problems) {
         mark += problem.id + QString::number(problem.changes.size());
-        for (const TargetId id : problem.blamed) {
+        for (const TargetId id : problem.affected()) {
             const TargetFacts &facts = state.target(id).facts;
             mark += facts.inspected.keys().join(u' ') + QString::number(int(facts.log.status));
         }

@@ -85,7 +85,7 @@ std::vector<TargetId> targetsNamed(const ClusterFile &file, const QJsonArray &na
 
 std::vector<TargetId> blamedFor(const ClusterFile &file, const Finding &cause)
 {
-    if (familyOf(cause.code) == Family::Computer)
+    if (familyOf(cause.code) == Family::Computer || cause.evidence.contains("fromNodes"_L1))
         return {};
     if (cause.code != Code::ClusterSplit)
         return cause.targets;

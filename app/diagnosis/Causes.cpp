@@ -3,7 +3,7 @@
 #include "diagnosis/Causes.h"
 #include "diagnosis/Blame.h"
 #include "health/catalogue/Entry.h"
-#include "stacks/PlaceKinds.h"
+#include "health/parts/PartSubject.h"
 #include <QJsonArray>
 #include <algorithm>
 #include <set>
@@ -24,22 +24,9 @@ bool stopsServing(const Finding &finding)
     return takesNodeAway(entryOf(finding.code)) && entryOf(finding.code).rank != Rank::Certificate;
 }
 
-bool isOfDatabaseLog(Code code)
-{
-    return code >= Code::LogDatabaseUnreachable && code <= Code::LogDatabaseTimeout;
-}
-
 bool overlap(const std::vector<TargetId> &some, const std::vector<TargetId> &others)
 {
     return std::ranges::find_first_of(some, others) != some.end();
-}
-
-/// A replica that is down, or connections that are only nearly used up, explain nothing.
-bool followsDatabase(const Finding &effect, const Finding &cause)
-{
-    const QString component = effect.evidence.value("component"_L1).toString();
-    return (cause.severity == Severity::Critical || cause.code == Code::DatabaseBlocked) &&
-           (component.isEmpty() || component.startsWith("database"_L1));
 }
 
 /// Whether a finding from a log is what a watch has seen from outside.
@@ -52,12 +39,8 @@ bool isLoggedSideOf(const Finding &logged, const Finding &seen)
         return true;
     if (isOver(logged))
         return false;
-    const QJsonValue component = seen.evidence.value("component"_L1);
-    if (isOfDatabaseLog(logged.code))
-        return component == "database"_L1 || seen.code == Code::ErrorsHigh;
-    return (logged.code == Code::LogFilestoreFailed && component == "filestore"_L1) ||
-           (logged.code == Code::LogPluginFailed && seen.code == Code::PluginFailed) ||
-           (logged.code == Code::LogConfigChanged && seen.code == Code::ConfigMismatch) ||
+    return (logged.code == Code::LogConfigChanged && seen.code == Code::ConfigMismatch) ||
+           (seen.code == Code::ErrorsHigh && PartSubject::of(logged).type == partNamed(u"database"_s)) ||
            (logged.code >= Code::LogUdpBlocked && logged.code <= Code::LogGossipConflict && isOfLinks(seen.code));
 }
 
@@ -71,17 +54,14 @@ bool isImpostor(const Finding &finding)
 /// Whether both are signs of one fault of a node, which the catalogue cannot tell by their codes.
 bool isSameFaultOfNode(const Finding &effect, const Finding &cause)
 {
-    // Portus looks its registry up in its database.
-    if (effect.code == Code::ComponentFailed && cause.code == effect.code)
-        return effect.targets == cause.targets && cause.evidence.value("component"_L1) == "database"_L1 &&
-               effect.evidence.value("message"_L1) == "no registry configured"_L1;
     if (effect.targets.empty() || cause.targets.size() != 1 || effect.targets.front() != cause.targets.front() ||
         effect.code == cause.code || isImpostor(effect) || entryOf(effect.code).scope != Scope::Node)
         return false;
     const bool isOfDoor = effect.code == Code::NodeWebsocketRefused || effect.code == Code::ProxyNodeNotReached ||
                           effect.code == Code::ErrorsAbovePeers;
     if (isImpostor(cause))
-        return isOfDoor || isOfLinks(effect.code) || familyOf(effect.code) == Family::Answers;
+        return isOfDoor || isFailedRequest(effect) || isOfLinks(effect.code) ||
+               familyOf(effect.code) == Family::Answers;
     if (effect.code == Code::AnswerUnexpected)
         return cause.code == Code::NodeUnhealthy;
     if (effect.code == Code::GossipUnreachable)
@@ -112,7 +92,8 @@ bool beganInTime(const ClusterFile &file, const Finding &effect, const Finding &
     // These are stages of one fault, in whatever order they were noticed.
     const bool isStage =
         (familyOf(cause.code) == familyOf(effect.code) && familyOf(cause.code) != Family::Consistency) ||
-        (isOfLinks(cause.code) && isOfLinks(effect.code));
+        (isOfLinks(cause.code) && isOfLinks(effect.code)) ||
+        (PartSubject::of(effect).failing() && familyOf(effect.code) == Family::Jobs);
     const Entry &entry = entryOf(cause.code);
     return isStage || entry.rank == Rank::Computer ||
            (takesNodeAway(entry) && entryOf(effect.code).scope == Scope::Node) ||
@@ -134,12 +115,8 @@ bool mayExplain(Code cause, Code effect)
     const Entry &entry = entryOf(effect);
     if (deeper.rank >= entry.rank || (familyOf(cause) == Family::Logs && familyOf(effect) != Family::Logs))
         return false;
-    if (deeper.rank == Rank::Computer || entry.needs.testAnyFlags(deeper.breaks))
-        return true;
-    if (deeper.scope == Scope::Database)
-        return effect == Code::ComponentFailed || isOfDatabaseLog(effect) || effect == Code::DeliveryFailed ||
-               effect == Code::DeliverySlow;
-    return takesNodeAway(deeper) && !entry.isAlwaysNews;
+    return deeper.rank == Rank::Computer || entry.needs.testAnyFlags(deeper.breaks) ||
+           (takesNodeAway(deeper) && !entry.isAlwaysNews);
 }
 
 Causes::Causes(const ClusterFile &file, const std::vector<Finding> &findings) : m_file(file)
@@ -204,13 +181,18 @@ bool Causes::followsByCatalogue(const Finding &effect, const Finding &cause) con
     const Entry &entry = entryOf(cause.code);
     if (entry.rank == Rank::Computer || entry.scope == Scope::Proxy)
         return true;
-    if (entry.scope == Scope::Database) // a node's own pool harms only that node
-        return followsDatabase(effect, cause) && (cause.targets.empty() || !m_file.isNode(cause.targets.front()) ||
-                                                  overlap(effect.targets, cause.targets));
-    // What hits all nodes does not explain why the goroutines of one wait for something other than the database.
-    if (const QString place = effect.evidence.value("place"_L1).toString();
-        !place.isEmpty() && cause.evidence.value("everywhere"_L1).toBool())
-        return placeKindNamed(place).role == PlaceKind::Role::Database;
+    // A probe that expects something else of a node that is up, or goroutines that wait elsewhere, are other matters.
+    if (!takesNodeAway(entry) && effect.code == Code::ProbeFailed && !isFailedRequest(effect))
+        return false;
+    if (effect.evidence.contains("place"_L1) &&
+        (entry.scope == Scope::Database || cause.evidence.value("everywhere"_L1).toBool()))
+        return PartSubject::of(effect).type == partNamed(u"database"_s);
+    if (entry.scope == Scope::Database && familyOf(effect.code) == Family::Database)
+        return cause.severity == Severity::Critical || cause.code == Code::DatabaseBlocked;
+    if (entry.scope == Scope::Database || cause.code == Code::ClusterOverloaded ||
+        (entry.breaks == Need::Parts && isPartToBlame(m_file, cause) && !effect.targets.empty() &&
+         m_file.isNode(effect.targets.front())))
+        return true;
     // A failure explains that this plugin's state differs, but no other difference between plugins.
     if (cause.code == Code::PluginFailed)
         return effect.evidence.contains("byFailure"_L1) && subjectOf(effect) == subjectOf(cause);
@@ -241,8 +223,9 @@ bool Causes::follows(const Finding &effect, const Finding &cause) const
     // Its peers log that they have lost a node that is down.
     if (effect.code == Code::LogPeerLost && !isOver(effect) && cause.code == Code::NodeUnreachable)
         return true;
-    return (followsByCatalogue(effect, cause) || isPassedOnByProxy(effect, cause) || isSameFaultOfNode(effect, cause) ||
-            isViewOfOutsider(m_file, effect, cause)) &&
+    const std::optional<bool> byPart = partExplains(m_file, cause, effect);
+    return ((byPart ? *byPart : followsByCatalogue(effect, cause)) || isPassedOnByProxy(effect, cause) ||
+            isSameFaultOfNode(effect, cause) || isViewOfOutsider(m_file, effect, cause)) &&
            beganInTime(m_file, effect, cause);
 }
 
@@ -269,7 +252,7 @@ const Finding *Causes::causeOf(const Finding &effect, Severity atLeast) const
 
 bool Causes::cover(const Finding &effect) const
 {
-    const Finding *cause = causeOf(effect, effect.severity);
+    const Finding *cause = causeOf(effect, isFailedRequest(effect) ? Severity::Warning : effect.severity);
     return cause && !isPassedOnByProxy(effect, *cause); // that a node's fault gets through to users is news
 }
 

@@ -5,6 +5,7 @@
 #include "diagnosis/Causes.h"
 #include "health/Evaluator.h"
 #include "health/catalogue/Entry.h"
+#include "health/parts/PartSubject.h"
 #include <QCryptographicHash>
 #include <algorithm>
 #include <numeric>
@@ -40,7 +41,7 @@ std::vector<std::size_t> rootsOf(const ClusterFile &file, const std::vector<Find
 QString faultOf(const Finding &finding)
 {
     QString fault = codeName(finding.code);
-    if (familyOf(finding.code) == Family::Delivery)
+    if (familyOf(finding.code) == Family::Delivery || finding.code == Code::DatabaseConnections)
         return fault;
     // One listener may have several ports, and the message names it.
     if (finding.evidence.value("component"_L1).toString().startsWith("port"_L1))
@@ -119,6 +120,9 @@ void complete(const ClusterFile &file, Problem &problem)
         identity += u'|' + file.name;
     problem.id =
         QString::fromLatin1(QCryptographicHash::hash(identity.toUtf8(), QCryptographicHash::Sha1).toHex().left(10));
+    problem.part = PartSubject::of(cause).failing();
+    if (isPartToBlame(file, cause))
+        problem.witnesses = std::exchange(problem.blamed, {});
 }
 
 Diagnosis worstFirst(Diagnosis unsorted)
@@ -127,7 +131,10 @@ Diagnosis worstFirst(Diagnosis unsorted)
     std::iota(order.begin(), order.end(), 0);
     std::ranges::stable_sort(order, {}, [&unsorted](std::size_t index) {
         const Problem &problem = unsorted.problems[index];
-        return std::tuple(-int(problem.severity), isOver(problem.cause()), problem.find(Code::ErrorsHigh) == nullptr,
+        const bool isFelt =
+            problem.find(Code::ErrorsHigh) || (!problem.witnesses.empty() && !problem.part->isBackground &&
+                                               familyOf(problem.cause().code) != Family::Logs);
+        return std::tuple(-int(problem.severity), isOver(problem.cause()), !isFelt,
                           !problem.cause().evidence.contains("dependency"_L1), entryOf(problem.cause().code).rank);
     });
     Diagnosis sorted;
@@ -167,11 +174,13 @@ QStringList Problem::codes() const
 
 bool Diagnosis::isWitness(const Finding &finding, std::size_t index, TargetId target) const
 {
-    if (problemOf[index] < 0 || !isOfLinks(finding.code))
+    if (problemOf[index] < 0)
         return false;
     const Problem &problem = problems[std::size_t(problemOf[index])];
+    if (!problem.witnesses.empty())
+        return problem.part->isOptional && finding.code != Code::ErrorsHigh;
     // A node that cannot deliver because of its database is unwell itself.
-    return entryOf(problem.cause().code).scope != Scope::Database &&
+    return isOfLinks(finding.code) && entryOf(problem.cause().code).scope != Scope::Database &&
            !std::ranges::binary_search(problem.blamed, target);
 }
 
@@ -232,8 +241,9 @@ std::vector<const Finding *> findingsOf(const ClusterState &state, const TargetS
 void spareWitnesses(const ClusterFile &file, Evaluation &evaluation)
 {
     const std::vector<Finding> &findings = evaluation.findings;
-    if (std::ranges::none_of(
-            findings, [](const Finding &each) { return each.severity != Severity::Info && isOfLinks(each.code); }))
+    if (std::ranges::none_of(findings, [&file](const Finding &each) {
+            return each.severity != Severity::Info && (isOfLinks(each.code) || isPartToBlame(file, each));
+        }))
         return;
     const Diagnosis diagnosis = diagnose(file, findings);
     for (std::size_t target = 0; target < evaluation.targetStates.size(); ++target) {

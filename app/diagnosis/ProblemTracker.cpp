@@ -36,7 +36,7 @@ QStringList marksOf(const ClusterFile &file, const Problem &problem, Mark kind)
         }
     };
     if (kind == Mark::Blamed)
-        add({}, problem.blamed);
+        add({}, problem.affected());
     else
         addAll(problem.roots);
     if (kind == Mark::Finding)

@@ -5,6 +5,7 @@
 #include "diagnosis/GroupWording.h"
 #include "diagnosis/VerdictWording.h"
 #include "health/catalogue/Entry.h"
+#include "health/parts/PartWording.h"
 #include "health/wording/CauseWording.h"
 #include "health/wording/WorkWords.h"
 #include <QRegularExpression>
@@ -43,7 +44,8 @@ QStringList ownClauses(const Phrases &phrases, FindingGroup group, bool isShort 
 std::optional<Finding> leadingLog(const ClusterFile &file, const Problem &problem)
 {
     const std::optional<Finding> logged = loggedCause(file, problem.cause().evidence);
-    const bool isTelling = logged && logged->targets == problem.blamed && logged->code != Code::LogRepeatedError &&
+    const bool isTelling = logged && logged->targets == problem.blamed &&
+                           (logged->code != Code::LogRepeatedError || problem.part) &&
                            logged->code != Code::LogKnownError && !isOver(*logged);
     return isTelling ? logged : std::nullopt;
 }
@@ -52,6 +54,8 @@ std::optional<Finding> leadingLog(const ClusterFile &file, const Problem &proble
 QStringList rootClauses(const Phrases &phrases, const Problem &problem, bool isShort = false)
 {
     QStringList clauses;
+    if (problem.part && (problem.blamed.empty() || phrases.file()->nodes.size() == 1))
+        clauses += partCause(phrases, problem.cause());
     if (const std::optional<Finding> logged = leadingLog(*phrases.file(), problem))
         clauses = ownClauses(phrases, {*logged, logged->targets}, isShort);
     for (const FindingGroup &group : groupsAmong(phrases, problem.roots, [](const Finding &) { return true; })) {
@@ -115,7 +119,8 @@ QString headlineOf(const ClusterFile &file, const Problem &problem, const Wordin
         headline = rootClauses(phrases, problem, true).value(0);
     headline = asHeadline(phrases.sentence({headline}), longestHeadline(wording));
     const Finding &cause = problem.cause();
-    if (problem.blamed.empty() || leadingLog(file, problem) || familyOf(cause.code) == Family::Logs)
+    if (problem.blamed.empty() || cause.code == Code::ClusterOverloaded || leadingLog(file, problem) ||
+        familyOf(cause.code) == Family::Logs)
         return headline;
     // The few words of a tile are better than half a sentence, or one that does not say where.
     const bool isOfSome = file.isNode(problem.blamed.front()) && problem.blamed.size() < file.nodes.size();

@@ -6,6 +6,8 @@
 #include "diagnosis/ReportParts.h"
 #include "diagnosis/UserImpact.h"
 #include "diagnosis/VerdictWording.h"
+#include "health/parts/PartKind.h"
+#include "health/parts/PartStates.h"
 #include "health/state/Databases.h"
 #include "health/state/Workload.h"
 #include "health/wording/CauseWording.h"
@@ -243,6 +245,7 @@ QJsonObject toJson(const ClusterFile &file, const Problem &problem, const Proble
             {u"code"_s, codeName(problem.cause().code)},
             {u"nodes"_s, names(file, problem.blamed)},
             {u"databases"_s, databaseNames(file, problem.blamed)},
+            {u"parts"_s, problem.part ? QJsonArray{problem.part->kind} : QJsonArray()},
             {u"since"_s, time(problem.since)},
             {u"findings"_s, QJsonArray::fromStringList(problem.codes())},
             {u"checks"_s, checks},
@@ -281,6 +284,7 @@ void addDiagnosis(QJsonObject &report, const ClusterState &state)
     report.insert(u"headline"_s, headlineOf(stable));
     report.insert(u"impact"_s, toJson(userImpactOf(stable)));
     report.insert(u"problems"_s, problems);
+    report.insert(u"parts"_s, toJson(partsOf(stable)));
 }
 
 QJsonObject toReport(const ClusterState &state)

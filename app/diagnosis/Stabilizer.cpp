@@ -8,6 +8,7 @@
 #include "diagnosis/VerdictWording.h"
 #include "health/Healthy.h"
 #include "health/catalogue/Entry.h"
+#include "health/parts/PartSubject.h"
 #include "health/wording/Wording.h"
 
 #include <algorithm>
@@ -179,11 +180,12 @@ bool Stabilizer::mayBegin(const ClusterState &state, const Track &track, const F
                                 return entry.second.isTold && mayBeRecovery(entry.second.finding, finding);
                             });
     const ClusterFile &file = *state.file;
-    // The counters show the failures of a cause that is gone for two more readings.
-    const bool isAftermath = track.wasEffect && finding.code == Code::ErrorsHigh;
-    const Milliseconds hold = isDoubtful    ? file.interval + file.retryAfter
-                              : isAftermath ? 3 * file.interval
-                                            : holdOf(finding, file);
+    // Counters and canary show the failures of a cause that is gone for two more readings.
+    const bool isAftermath = track.wasEffect && (finding.code == Code::ErrorsHigh || isFailedRequest(finding));
+    const Milliseconds hold =
+        isDoubtful    ? file.interval + file.retryAfter
+        : isAftermath ? std::max(3 * file.interval, file.canary ? 2 * file.canary->interval : Milliseconds())
+                      : holdOf(finding, file);
     return state.at - track.since >= hold &&
            (!isInQuestion(state, finding, track.since) || isTooLong(state, track.since, hold));
 }

@@ -32,7 +32,8 @@ bool escapesCounters(const Finding &finding)
 {
     const Family family = familyOf(finding.code);
     return finding.severity >= Severity::Warning &&
-           (finding.code == Code::DatabaseBlocked || finding.code == Code::AnswerSlow ||
+           (finding.code == Code::DatabaseBlocked || finding.code == Code::AnswerSlow || family == Family::Components ||
+            finding.code == Code::ClusterOverloaded || finding.code == Code::DatabaseReplicaLag ||
             finding.code == Code::GoroutinesWaiting || finding.code == Code::PluginFailed ||
             finding.code == Code::ErrorsAbovePeers || finding.code == Code::ClusterNotFormed ||
             finding.code == Code::AnswerRateLimited || finding.code == Code::ProxyMisconfigured ||

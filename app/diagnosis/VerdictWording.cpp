@@ -105,7 +105,7 @@ std::vector<FindingGroup> Verdict::groupsOf(Severity severity) const
         for (const Finding &root : problem.roots)
             told.push_back(&root);
         // An effect has a clause if users feel it, or if a critical node would otherwise go unmentioned.
-        std::set<TargetId> covered(problem.blamed.begin(), problem.blamed.end());
+        std::set<TargetId> covered(problem.affected().begin(), problem.affected().end());
         const auto isLeftOut = [&](TargetId id) {
             return m_state.file->isNode(id) && m_state.target(id).state == State::Critical && !covered.contains(id);
         };

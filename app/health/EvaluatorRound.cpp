@@ -5,6 +5,8 @@
 #include "health/tracking/DatabaseRechecks.h"
 #include "health/tracking/WorkInProgress.h"
 
+#include "health/rules/PartRules.h"
+
 #include <algorithm>
 
 namespace rollcall {
@@ -285,6 +287,7 @@ std::vector<ProposedFinding> Evaluator::Private::runRules(bool &offline)
         rule(input, findings);
     judgeWorkload(input, findings);
     addLogFindings(input, findings);
+    addPartFacts(input, findings);
     // The advice depends on it.
     if (const QString software = file.hasProxy() ? input.target(file.proxyId()).facts->software : QString();
         !software.isEmpty() && software != u"nginx") {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "logs/LogEvidence.h"
 
+#include "health/parts/PartKind.h"
 #include "logs/LogPattern.h"
 #include "redaction/Redaction.h"
 
@@ -62,6 +63,8 @@ QJsonObject logEvidence(const LogIndex &index, std::size_t row, LogTexts &texts)
     if (!cause->detail.isEmpty())
         evidence.insert(u"detail"_s, cause->detail);
     const QByteArray words = QByteArrayList{line.subject, line.message.left(2000), line.error.left(2000)}.join('\n');
+    if (const PartKind *part = partWith(&PartKind::causes, adviser.id); part && !part->instance.isEmpty())
+        evidence.insert(u"instance"_s, QRegularExpression(part->instance).match(QString::fromUtf8(words)).captured(1));
     adviser.addValues(QString::fromUtf8(words), QString::fromUtf8(addressIn(words)), evidence);
     return evidence;
 }

@@ -84,11 +84,14 @@ private:
         std::erase_if(m_findings, [&](const LogFinding &each) { return ++counts[each.code] > most; });
     }
 
-    /// Ten within an hour, or five if they end requests with 5xx.
+    /// Ten within an hour, five if they end requests with 5xx, or three that name a failing part.
     bool keepsRecurring(Period rows) const
     {
         for (std::size_t i = 0; i < rows.size(); ++i) {
-            const std::size_t before = m_index[rows[i]].status >= 500 ? 4 : 9;
+            const KnownCause *cause = m_index[rows[i]].known();
+            const std::size_t before = cause && cause->code == Code::LogRepeatedError ? 2
+                                       : m_index[rows[i]].status >= 500               ? 4
+                                                                                      : 9;
             if (i >= before && m_index[rows[i]].at - m_index[rows[i - before]].at <= Hour)
                 return true;
         }

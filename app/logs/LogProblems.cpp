@@ -177,7 +177,7 @@ private:
         LogProblems::Key key{code};
         if (code == Code::LogPluginFailed)
             key = {code, By::Pattern, entry.pattern};
-        else if (code == Code::LogKnownError)
+        else if (code == Code::LogKnownError || code == Code::LogRepeatedError)
             key = {code, By::Cause, quint32(entry.cause)};
         else if (code == Code::LogCrashed || code == Code::LogEndedSuddenly || code == Code::LogOutOfMemory ||
                  code == Code::LogPortTaken)

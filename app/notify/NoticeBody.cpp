@@ -32,7 +32,7 @@ QString NoticeBody::ofProblem(const Wording &wording, const Problem &problem, In
     if (!story.advice.empty())
         lines << stepLines(story.advice.front());
     incident.targets.clear();
-    for (const TargetId id : problem.blamed)
+    for (const TargetId id : problem.affected())
         incident.targets << state->file->targetName(id);
     return (lines << footing(incident, state, now)).join(u'\n');
 }

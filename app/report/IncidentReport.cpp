@@ -100,9 +100,11 @@ private:
     {
         const QString severity = severityName(m_case.severity());
         const QString length = exactLength(m_case.end().toSecsSinceEpoch() - m_incident.openedAt.toSecsSinceEpoch());
-        const QStringList blamed = m_incident.problem.isEmpty() ? m_incident.targets
-                                                                : namesIn(m_incident.problem[u"nodes"]) +
-                                                                      namesIn(m_incident.problem[u"databases"]);
+        const QStringList blamed =
+            m_incident.problem.isEmpty() ||
+                    (m_incident.problem[u"nodes"] == QJsonArray() && m_incident.problem[u"databases"] == QJsonArray())
+                ? m_incident.targets
+                : namesIn(m_incident.problem[u"nodes"]) + namesIn(m_incident.problem[u"databases"]);
         const QString end = m_case.isOngoing()    ? u"Still open at"_s
                             : m_incident.isOpen() ? u"Gone since"_s
                                                   : u"Ended"_s;

@@ -271,7 +271,10 @@ private:
     std::vector<Need> needsOf(const ProbeSpec &spec)
     {
         std::vector<Need> needs;
-        if (spec.isHttp()) {
+        if (spec.isHttp() && !spec.expectation && spec.id.startsWith(u"test.")) {
+            // The product's own test of a part changes nothing, although it is a POST.
+            add(needs, secretsIn(spec.http()), destination(spec.http().url, spec.http().connectTo));
+        } else if (spec.isHttp()) {
             // A session token gives the same access as the login that it came from.
             std::set<SecretReference> session;
             if (spec.session) {

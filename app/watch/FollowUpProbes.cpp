@@ -301,7 +301,9 @@ void FollowUpProbes::probeNow(TargetId id)
         if (id.isValid() && id.index() != i)
             continue;
         WatchedTarget &target = m_targets[i];
-        probes.insert(probes.end(), target.specs.begin(), target.specs.end());
+        // Repeating a test with a wrong password could lock the account that the server uses.
+        std::ranges::copy_if(target.specs, std::back_inserter(probes),
+                             [](const ProbeSpecPtr &spec) { return !spec->id.startsWith(u"test."); });
         std::ranges::fill(target.askedAt, m_clock.now());
     }
     m_scheduler.probeNow(probes);

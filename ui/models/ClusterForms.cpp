@@ -181,7 +181,7 @@ QList<FormField> ClusterForms::node()
 
 QList<FormField> ClusterForms::probe()
 {
-    return fieldsNamed(FileSection::Probe, u"name kind node url port method path fallback headers auth"_s) +
+    return fieldsNamed(FileSection::Probe, u"name kind part node url port method path fallback headers auth"_s) +
            formHeading(tr("Expected answer")) +
            fieldsNamed(FileSection::Probe,
                        u"expectStatus expectType expectBody expectJson components metric warn critical"_s);

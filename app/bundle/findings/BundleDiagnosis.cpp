@@ -47,7 +47,10 @@ QJsonObject reportedProblem(const BundleFacts &facts, const QJsonObject &problem
 {
     for (const QJsonValue each : facts.report.value("problems"_L1).toArray()) {
         const auto isEqual = [&](QLatin1StringView key) { return each[key] == problem[key]; };
-        if (isEqual("code"_L1) && isEqual("nodes"_L1) && isEqual("databases"_L1))
+        const bool isFromBeforeParts =
+            each[u"parts"].isUndefined() && problem[u"nodes"].toArray().isEmpty() && each[u"id"] == problem[u"id"];
+        if (isEqual("code"_L1) && (isEqual("nodes"_L1) || isFromBeforeParts) &&
+            (isEqual("parts"_L1) || each[u"parts"].isUndefined()) && isEqual("databases"_L1))
             return each.toObject();
     }
     return {};

@@ -4,6 +4,7 @@
 #include "cluster/ProductProfile.h"
 #include "health/ConfigDifference.h"
 #include "health/catalogue/Entry.h"
+#include "health/parts/PartKind.h"
 
 using namespace Qt::StringLiterals;
 
@@ -36,7 +37,7 @@ Leads leadsOf(const ClusterState &state, const Problem &problem)
         return std::ranges::any_of(codes, [&problem](Code code) { return problem.find(code) != nullptr; });
     };
     Leads leads;
-    for (const TargetId id : problem.blamed.empty() ? cause.targets : problem.blamed) {
+    for (const TargetId id : problem.affected().empty() ? cause.targets : problem.affected()) {
         if (leads.nodes.size() < MostNodes && id.index() < state.targets.size() && state.file->isNode(id))
             leads.nodes.push_back(&state.target(id));
     }
@@ -49,11 +50,13 @@ Leads leadsOf(const ClusterState &state, const Problem &problem)
              Code::LogStartFailed}) ||
         (component.isEmpty() && cause.code != Code::ErrorsHigh && has({Code::AnswerUnexpected, Code::AnswerMalformed}));
     leads.requests = has({Code::ErrorsHigh, Code::ErrorsAbovePeers, Code::AnswerSlow, Code::DeliverySlow});
-    leads.database = component.contains(u"database") || has({Code::DatabaseBlocked, Code::DatabaseConnections}) ||
-                     Codes{Code::ErrorsHigh,   Code::ErrorsAbovePeers,   Code::AnswerSlow,
-                           Code::DeliverySlow, Code::LogDatabaseTimeout, Code::LogDatabasePoolExhausted}
-                         .contains(cause.code);
-    leads.files = component.contains(u"filestore") || has({Code::LogFilestoreFailed, Code::LogDiskFull});
+    // Without a part, all that the requests need are suspects.
+    const QStringList checks = problem.part ? problem.part->checks : QStringList();
+    const bool isUnclear = !problem.part && cause.evidence.contains(u"timeoutMs") && !component.isEmpty();
+    leads.database = isUnclear || has({Code::DatabaseBlocked, Code::DatabaseConnections}) ||
+                     (problem.part ? checks.contains(u"database") && family != Family::Database
+                                   : leads.requests && entryOf(cause.code).rank >= Rank::Requests);
+    leads.files = isUnclear || checks.contains(u"files") || has({Code::LogDiskFull});
     leads.settings = !differingKeys(cause).isEmpty();
     leads.membership = !leads.process &&
                        (family == Family::Membership || family == Family::Gossip || cause.code == Code::DeliveryFailed);

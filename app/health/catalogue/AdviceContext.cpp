@@ -9,6 +9,7 @@
 #include "cluster/ProductProfile.h"
 #include "health/catalogue/PodSteps.h"
 #include "health/catalogue/Wso2Steps.h"
+#include "health/parts/PartWording.h"
 #include "health/state/Balancer.h"
 #include "health/state/Databases.h"
 #include "health/tracking/ApiTraffic.h"
@@ -138,7 +139,7 @@ AdviceContext::AdviceContext(const Phrases &phrases, const Finding &finding) : m
 
 bool AdviceContext::isEveryone() const
 {
-    return m_finding.targets.size() > 1 && m_peer.name.isEmpty();
+    return (m_finding.targets.size() > 1 && m_peer.name.isEmpty()) || evidence()[u"shared"].toBool();
 }
 
 const GenericProbe *AdviceContext::probe() const
@@ -195,6 +196,8 @@ QString AdviceContext::ofNode(QStringView name) const
                                                              : profileOf(m_node.product).host.user;
     if (name == u"installPath")
         return m_node.install.path;
+    if (name == u"dataFolder")
+        return word(u"partAddress").startsWith(u'/') ? word(u"partAddress") : QString(m_node.install.path + u"/data"_s);
     if (name == u"config")
         return m_node.install.path + u"/config/config.json"_s;
     if (name == u"log")
@@ -245,7 +248,7 @@ QString AdviceContext::value(QStringView name) const
     const QJsonValue known = evidence().value(name);
     if (known.isDouble())
         return QString::number(known.toDouble(), 'g', 12);
-    return known.isString() ? known.toString() : QString();
+    return known.isString() ? known.toString() : partValue(m_finding, name);
 }
 
 const ProductProfile &AdviceContext::profile() const
@@ -325,6 +328,9 @@ Step AdviceContext::step(const StepText &shared) const
         break;
     case Where::Peer:
         result.host = m_peer.name;
+        break;
+    case Where::Part:
+        result.host = partHost(m_finding);
         break;
     case Where::Proxy:
         result.host = u"proxy"_s;

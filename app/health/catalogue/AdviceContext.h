@@ -17,6 +17,7 @@ public:
     /// The arguments must outlive this object.
     AdviceContext(const Phrases &phrases, const Finding &finding);
 
+    const Finding &finding() const { return m_finding; }
     const QJsonObject &evidence() const { return m_finding.evidence; }
     QString word(QStringView key) const { return m_finding.evidence.value(key).toString(); }
     bool has(QStringView key) const { return m_finding.evidence.contains(key); }

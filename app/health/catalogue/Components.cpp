@@ -3,6 +3,7 @@
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/Reasons.h"
 #include "health/catalogue/Wso2Steps.h"
+#include "health/parts/PartWording.h"
 #include "health/tracking/ApiTraffic.h"
 
 #include <QCoreApplication>
@@ -20,39 +21,6 @@ class ComponentFindings
     Q_DECLARE_TR_FUNCTIONS(Wording)
 
 public:
-    /// Components with a common name; all others are shown under their own names.
-    struct Part
-    {
-        QLatin1StringView component;
-        const char *fails;
-        const char *instanceFails;
-        const char *brief;
-    };
-    static constexpr Part parts[] = {
-        {"database"_L1, QT_TR_NOOP("the database fails on {nodes}"),
-         QT_TR_NOOP("the database {instance} fails on {nodes}"), QT_TR_NOOP("database failed")},
-        {"filestore"_L1, QT_TR_NOOP("the file store fails on {nodes}"),
-         QT_TR_NOOP("the file store {instance} fails on {nodes}"), QT_TR_NOOP("file store failed")},
-        {"redis"_L1, QT_TR_NOOP("Redis fails on {nodes}"), QT_TR_NOOP("Redis {instance} fails on {nodes}"),
-         QT_TR_NOOP("Redis failed")},
-        {"gitaly"_L1, QT_TR_NOOP("Gitaly fails on {nodes}"), QT_TR_NOOP("Gitaly {instance} fails on {nodes}"),
-         QT_TR_NOOP("Gitaly failed")},
-        {"registry"_L1, QT_TR_NOOP("the registry fails on {nodes}"),
-         QT_TR_NOOP("the registry {instance} fails on {nodes}"), QT_TR_NOOP("registry failed")},
-        {"clair"_L1, QT_TR_NOOP("Clair fails on {nodes}"), QT_TR_NOOP("Clair {instance} fails on {nodes}"),
-         QT_TR_NOOP("Clair failed")},
-        {"ldap"_L1, QT_TR_NOOP("the LDAP server fails on {nodes}"),
-         QT_TR_NOOP("the LDAP server {instance} fails on {nodes}"), QT_TR_NOOP("LDAP server failed")},
-    };
-    static const Part *partOf(const QString &component)
-    {
-        for (const Part &part : parts) {
-            if (part.component == component)
-                return &part;
-        }
-        return nullptr;
-    }
-
     /// Why a gateway's traffic port fails; empty for any other component.
     static QString trafficReason(const QJsonObject &evidence)
     {
@@ -82,8 +50,10 @@ public:
                                                   "the file store does not answer; {nodes} wait for it"});
         const bool hasInstance = s.has(u"instance");
         const char *clause = nullptr;
-        if (const Part *part = partOf(name))
-            clause = hasInstance ? part->instanceFails : part->fails;
+        if (const QString ofPart = partFails(s); !ofPart.isEmpty() && !name.startsWith("port "_L1))
+            return withWords(s, ofPart, s.word(u"message"));
+        if (s.has(u"symptom"))
+            clause = QT_TR_NOOP("test files fail on {nodes}");
         else if (name.endsWith(".car"_L1))
             clause = QT_TR_NOOP("CApp {component} fails on {nodes}");
         else if (name.startsWith("port "_L1))
@@ -103,8 +73,19 @@ public:
         const QString name = s.word(u"component", 40);
         if (name == Either)
             return s.say({QT_TR_NOOP("database or file store hangs")});
-        const Part *part = partOf(name);
-        return s.say({part ? part->brief : QT_TR_NOOP("{component} failed")}, {{"component", name}});
+        if (s.has(u"symptom"))
+            return s.say({QT_TR_NOOP("test files fail")});
+        const QString brief = name.startsWith("port "_L1) ? QString() : partBrief(s);
+        return brief.isEmpty() ? s.say({QT_TR_NOOP("{component} failed")}, {{"component", name}}) : brief;
+    }
+
+    static QString attempts(const FindingText &s)
+    {
+        if (s.number(u"failed") < 2)
+            return {};
+        return s.say({s.has(u"message")
+                          ? QT_TR_NOOP("the last {failed} logins failed, and so did the server's own test")
+                          : QT_TR_NOOP("the last {failed} attempts to use it failed")});
     }
 
     static QString probe(const FindingText &s)
@@ -124,42 +105,6 @@ public:
         return s.say({QT_TR_NOOP("probe {probe} failed")}, {{"probe", s.word(u"probe", 30)}});
     }
 
-    static constexpr StepText databaseOfOne[] = {
-        {QT_TR_NOOP("The other nodes reach the database, so check this node's connections to it.\nSYN-SENT: a firewall "
-                    "or the network blocks them; no output: the database refuses them or uses another port; many "
-                    "ESTAB: the network works, but the node's connections may all be busy."),
-         "ss -Htan 'dport = :{dbPort}'", Where::Node},
-        {QT_TR_NOOP("Its log says why the database turned it away."),
-         serviceCommand::Log,
-         Where::Node,
-         {docs::Environment, "Maximum open connections"}},
-    };
-    static constexpr StepText databaseOfAll[] = {
-        {QT_TR_NOOP("No node reaches the database. See whether it accepts connections.\nno response: its service is "
-                    "down, or a disk is full; rejecting: it is recovering, so wait; accepting: go to the next step."),
-         "pg_isready; df -P",
-         Where::Database,
-         {docs::Availability, "Database failover and disaster recovery"}},
-        {QT_TR_NOOP(
-             "See whether it can be written to.\nt or on: the nodes talk to a standby, so point them to the primary."),
-         {"{asAdmin}psql{at} -c \"SELECT pg_is_in_recovery(), current_setting('default_transaction_read_only')\"",
-          Does::Query},
-         Where::Database},
-        SharedSteps::Connections,
-    };
-    static constexpr StepText filesOfOne[] = {
-        SharedSteps::RepairFiles,
-        {QT_TR_NOOP("See where the files are stored, here and on {peer}.\nA local disk here and nfs there: the mount "
-                    "is missing, so take the node out of the proxy at once, because uploads go astray; ro: the storage "
-                    "is read-only."),
-         {"timeout 5 findmnt -no SOURCE,FSTYPE,OPTIONS -T {installPath}/data", Does::Other, Look::Mount},
-         Where::Node,
-         {docs::Availability, "Configure NFS shared storage"}},
-        {QT_TR_NOOP("See whether it is full.\nNo answer within five seconds: the NFS server hangs."),
-         {"timeout 5 df -P {installPath}/data", Does::Other, Look::Disk},
-         Where::Node},
-    };
-    static constexpr StepText filesOfAll[] = {SharedSteps::Storage};
     static constexpr StepText databaseOrFiles[] = {
         {QT_TR_NOOP("See whether the database answers. With a token, Rollcall tells the two apart by itself.\n124 or "
                     "an error: the database is at fault; 0: go to the next step."),
@@ -171,48 +116,6 @@ public:
          "timeout 5 ls {installPath}/data >/dev/null; echo $?",
          Where::Node,
          {docs::Environment, "File storage system"}},
-    };
-    static constexpr StepText gitlabDatabase[] = {
-        {QT_TR_NOOP("Check the state of its database cluster.\nNo Leader: it has no quorum, so check Consul; one "
-                    "Leader: check PgBouncer."),
-         "sudo gitlab-ctl patroni members", Where::Database},
-        {QT_TR_NOOP("See whether PgBouncer runs."), "sudo gitlab-ctl status pgbouncer", Where::Node},
-    };
-    static constexpr StepText gitlabRedis[] = {
-        {QT_TR_NOOP("Ask Redis on its own machine.\nPONG: the network or Sentinel is at fault; NOAUTH: Redis is "
-                    "running; refused: Redis is down."),
-         "sudo gitlab-redis-cli ping",
-         Where::Node,
-         {docs::GitLabRedis, "Basic Redis activity check"}},
-        {QT_TR_NOOP("If it is down, see why: a full disk stops its writes."),
-         "sudo gitlab-ctl status redis; df -P /var/opt/gitlab", Where::Node},
-    };
-    static constexpr StepText gitlabGitaly[] = {
-        {QT_TR_NOOP("Let GitLab check each Gitaly.\nrefused or unavailable: start it on its machine; permission "
-                    "denied: compare the clocks first, then the tokens."),
-         "sudo gitlab-rake gitlab:gitaly:check",
-         Where::Node,
-         {docs::GitLabGitaly, "Troubleshooting"}},
-    };
-    static constexpr StepText portusDatabase[] = {
-        {QT_TR_NOOP("See whether migrations are pending.\nLines with down: back the database up, then run db:migrate "
-                    "the same way, which changes the schema; a connection error: check the database's container."),
-         "docker exec {service} portusctl exec rake db:migrate:status", Where::Node},
-        SharedSteps::Container,
-    };
-    static constexpr StepText portusRegistry[] = {
-        {QT_TR_NOOP("Ask the registry from inside the container, because Portus needs a name that is valid there.\n200 "
-                    "or 401: Portus does not trust its certificate; not resolved or refused: use the name of its "
-                    "service, such as registry:5000."),
-         "docker exec {service} curl -skI http://registry:5000/v2/",
-         Where::Node,
-         {docs::PortusRegistry, "Hostname"}},
-    };
-    static constexpr StepText portusSide[] = {
-        {QT_TR_NOOP("Portus itself works without it. Its log names the address that it tried, and the answer."),
-         "docker logs --tail 200 {service} | grep -iE 'clair|ldap'",
-         Where::Node,
-         {docs::PortusHealth, "Health"}},
     };
     static constexpr StepText wso2Store[] = {
         {QT_TR_NOOP("Its log names the data source or the user store, and why it was refused: the network, a password, "
@@ -240,34 +143,18 @@ public:
     static constexpr StepText otherPart[] = {
         {QT_TR_NOOP("The node's log says what it tried and how that failed."), serviceCommand::Log, Where::Node},
     };
-    static Steps mattermostAdvice(const AdviceContext &s, const QString &part)
-    {
-        if (part == "database"_L1)
-            return s.isEveryone() ? Steps(databaseOfAll) : databaseOfOne;
-        if (part == Either)
-            return databaseOrFiles;
-        if (part == "filestore"_L1)
-            return s.isEveryone() ? Steps(filesOfAll) : filesOfOne;
-        return otherPart;
-    }
     static Steps failedAdvice(const AdviceContext &s)
     {
         const QString part = s.word(u"component");
-        const Steps gitlab = part == "database"_L1 ? Steps(gitlabDatabase)
-                             : part == "gitaly"_L1 ? Steps(gitlabGitaly)
-                                                   : gitlabRedis;
-        const Steps portus = part == "database"_L1   ? Steps(portusDatabase)
-                             : part == "registry"_L1 ? Steps(portusRegistry)
-                                                     : portusSide;
+        if (part == Either)
+            return databaseOrFiles;
         const QString reason = trafficReason(s.evidence());
         const bool isSilent = reason == apiTraffic::Hangs || reason == "no answer in time"_L1;
         const Steps wso2 = part.endsWith(".car"_L1)      ? Steps(capp)
                            : isSilent                    ? Steps(Wso2Steps::silentTraffic)
                            : part.startsWith("port "_L1) ? Steps(wso2Port)
                                                          : wso2Store;
-        return s.byProduct(
-            {{"mattermost", mattermostAdvice(s, part)}, {"gitlab", gitlab}, {"portus", portus}, {"wso2", wso2}},
-            isSilent ? Steps(Wso2Steps::silentTraffic) : otherPart);
+        return stepsForPart(s, s.byProduct({{"wso2", wso2}}, isSilent ? Steps(Wso2Steps::silentTraffic) : otherPart));
     }
 
     static constexpr StepText askedProbe[] = {
@@ -282,6 +169,8 @@ public:
     };
     static Steps probeAdvice(const AdviceContext &s)
     {
+        if (!s.probe() && s.has(u"symptom")) // the canary's
+            return otherPart;
         return s.probe() && s.probe()->kind == GenericProbe::Kind::Tcp ? Steps(closedProbe) : askedProbe;
     }
 
@@ -295,12 +184,14 @@ public:
          .charts = Shown::Requests,
          .sentence = failed,
          .brief = failedBrief,
-         .advice = failedAdvice},
+         .advice = failedAdvice,
+         .more = attempts},
         {.code = Code::ProbeFailed,
          .severity = Severity::Critical,
          .scope = Scope::Node,
          .rank = Rank::Effect,
          .hold = Hold::None,
+         .needs = Need::Requests,
          .charts = Shown::Requests,
          .sentence = probe,
          .brief = probeBrief,

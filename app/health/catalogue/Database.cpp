@@ -396,7 +396,7 @@ public:
          .rank = Rank::Connections,
          .hold = Hold::Retry,
          .needs = Need::Queries,
-         .breaks = Need::Parts,
+         .breaks = {Need::Parts, Need::Capacity, Need::UsualLoad},
          .charts = Shown::Connections,
          .sentence = connections,
          .brief = QT_TR_NOOP("database connections run out"),

@@ -3,6 +3,7 @@
 // Findings about background jobs and the search engine.
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/Reasons.h"
+#include "health/parts/PartWording.h"
 
 namespace rollcall {
 
@@ -26,10 +27,7 @@ public:
         {QT_TR_NOOP("Check that JobSettings.RunJobs is on for at least one node. If the job's node was restarted, "
                     "cancel the job in the System Console and start it again.")},
     };
-    static constexpr StepText engine[] = {
-        {QT_TR_NOOP("Test the connection under System Console > Environment > Elasticsearch. If it works, restart the "
-                    "node, because older versions connect only at startup.")},
-    };
+    static Steps engine(const AdviceContext &s) { return stepsForPart(s, Steps(&SharedSteps::Log, 1)); }
 
     static constexpr Entry entries[] = {
         {.code = Code::JobFailed,

@@ -3,6 +3,7 @@
 #include "health/catalogue/KnownCauses.h"
 
 #include "cluster/BuiltInData.h"
+#include "health/parts/PartKind.h"
 #include "health/state/Finding.h"
 
 #include <QJsonArray>
@@ -49,6 +50,16 @@ KnownCause knownCauseFrom(const QJsonObject &row)
             .example = text(u"example")};
 }
 
+void addCausesOfParts(std::vector<KnownCause> &rows)
+{
+    for (const PartKind &part : partKinds()) {
+        for (const QJsonValue row : part.logs) {
+            KnownCause &cause = rows.emplace_back(knownCauseFrom(row.toObject()));
+            cause.code = cause.code.value_or(Code::LogRepeatedError);
+        }
+    }
+}
+
 } // namespace
 
 QJsonValue causeData(QStringView key)
@@ -88,8 +99,12 @@ const std::vector<KnownCause> &knownCauses()
     static const std::vector<KnownCause> all = [] {
         std::vector<KnownCause> rows;
         for (const QStringView table : {u"causes", u"kinds"}) {
-            for (const auto row : causeData(table).toArray())
-                rows.push_back(knownCauseFrom(row.toObject()));
+            for (const auto row : causeData(table).toArray()) {
+                if (row.isObject())
+                    rows.push_back(knownCauseFrom(row.toObject()));
+                else
+                    addCausesOfParts(rows);
+            }
         }
         return rows;
     }();

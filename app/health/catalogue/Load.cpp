@@ -251,7 +251,7 @@ public:
          .scope = Scope::Cluster,
          .rank = Rank::Database,
          .hold = Hold::None,
-         .breaks = {Need::Time, Need::Requests, Need::Capacity, Need::UsualLoad, Need::Queries},
+         .breaks = {Need::Requests, Need::Capacity, Need::UsualLoad, Need::Queries, Need::Links},
          .charts = Shown::Latency,
          .sentence = QT_TR_NOOP("the cluster is overloaded by requests for {name}"),
          .brief = QT_TR_NOOP("overloaded"),

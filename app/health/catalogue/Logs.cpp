@@ -3,6 +3,7 @@
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/KnownCauses.h"
 #include "health/catalogue/Reasons.h"
+#include "health/parts/PartWording.h"
 
 #include <QCoreApplication>
 
@@ -94,6 +95,8 @@ public:
 
     static QString repeated(const FindingText &s)
     {
+        if (const KnownCause *known = knownCause(s.word(u"known")); known && known->code == s.code())
+            return partFails(s);
         return s.has(u"status") ? s.say({QT_TR_NOOP("{count} requests failed with {status} on {nodes}")})
                                 : ofProgram(s, {QT_TR_NOOP("{nodes} logged the same error {count} times")});
     }
@@ -121,6 +124,11 @@ public:
         return QStringList{u"8065"_s, u"8067"_s, u"8074"_s}.contains(s.word(u"logPort"))
                    ? s.byProduct({{"mattermost", Steps(port).last(1)}}, {})
                    : Steps();
+    }
+
+    static Steps partSteps(const AdviceContext &s)
+    {
+        return stepsForPart(s, s.finding().code == Code::LogRepeatedError ? Steps(unknownError) : Steps());
     }
 
     static Steps pluginSteps(const AdviceContext &s)
@@ -225,14 +233,6 @@ public:
     };
     static constexpr StepText ended[] = {SharedSteps::Unit, SharedSteps::Journal, memory[0]};
     static constexpr StepText loop[] = {SharedSteps::Unit, SharedSteps::Journal};
-    static constexpr StepText fileStore[] = {
-        SharedSteps::RepairFiles,
-        {QT_TR_NOOP("See where the files are, and compare with another node.\nA local disk here and nfs there: the "
-                    "mount is missing, so take the node out of the proxy; no answer: the file server hangs."),
-         {"timeout 5 findmnt -no SOURCE,FSTYPE,OPTIONS -T {installPath}/data", Does::Other, Look::Mount},
-         Where::Node,
-         {docs::Environment, "File storage system"}},
-    };
     static constexpr StepText udp[] = {
         {QT_TR_NOOP("Allow UDP as well as TCP on port {gossipPort}, between all nodes and in both directions."),
          nullptr,
@@ -283,13 +283,6 @@ public:
          Where::Here,
          {docs::Plugins, "Enable or disable a plugin"}},
     };
-    static constexpr StepText mail[] = {
-        {QT_TR_NOOP(
-             "Correct the mail server under System Console > Environment > SMTP, and test the connection there."),
-         nullptr,
-         Where::Here,
-         {docs::Environment, "SMTP server"}},
-    };
 
     static constexpr Entry entries[] = {
         fileEntry(Code::LogDatabaseUnreachable, Severity::Critical, Rank::Component, unreachable,
@@ -325,7 +318,7 @@ public:
                   QT_TR_NOOP("started again and again"), loop, {Need::Process, Need::Start}),
         fileEntry(Code::LogFilestoreFailed, Severity::Critical, Rank::Overload,
                   {QT_TR_N_NOOP("{nodes} could not use its file store"), "{nodes} could not use their file store"},
-                  QT_TR_NOOP("file store failed"), forMattermost<fileStore>, Need::Disk),
+                  QT_TR_NOOP("file store failed"), partSteps, Need::Disk),
         fileEntry(Code::LogUdpBlocked, Severity::Warning, Rank::Split,
                   {QT_TR_N_NOOP("{nodes} reached another node over TCP but not over UDP"),
                    "{nodes} reached other nodes over TCP but not over UDP"},
@@ -359,11 +352,11 @@ public:
         fileEntry(Code::LogPluginFailed, Severity::Warning, Rank::Effect, {QT_TR_NOOP("a plugin failed on {nodes}")},
                   QT_TR_NOOP("plugin failed"), pluginSteps),
         fileEntry(Code::LogSmtpFailed, Severity::Warning, Rank::Effect, {QT_TR_NOOP("{nodes} could not send e-mail")},
-                  QT_TR_NOOP("e-mail failed"), forMattermost<mail>),
+                  QT_TR_NOOP("e-mail failed"), partSteps),
         fileEntry(Code::LogStartFailed, Severity::Critical, Rank::Component, startFailed, QT_TR_NOOP("cannot start"),
                   startSteps, {}, Need::Start),
         fileEntry(Code::LogRepeatedError, Severity::Warning, Rank::Effect, repeated, QT_TR_NOOP("repeated error"),
-                  unknownError),
+                  partSteps),
         fileEntry(Code::LogKnownError, Severity::Warning, Rank::Effect, knownError, QT_TR_NOOP("known problem"),
                   unknownError),
     };

@@ -15,7 +15,8 @@ enum class Where {
     Node, ///< the first node that the finding names
     Peer, ///< a node that the finding does not name
     Proxy,
-    Database
+    Database,
+    Part ///< the machine of the part that the finding is about
 };
 
 /// A heading in a vendor's documentation.
@@ -55,12 +56,9 @@ inline constexpr auto Tls = "Mattermost, Set up TLS";
 inline constexpr auto Troubleshooting = "Mattermost, Troubleshooting";
 inline constexpr auto GitLabHealth = "GitLab, Health check";
 inline constexpr auto GitLabAllowlist = "GitLab, IP allowlist for monitoring endpoints";
-inline constexpr auto GitLabGitaly = "GitLab, Troubleshooting Gitaly";
-inline constexpr auto GitLabRedis = "GitLab, Troubleshooting Redis";
 inline constexpr auto GitLabMaintenance = "GitLab, Maintenance Rake tasks";
 inline constexpr auto GitLabPuma = "GitLab, Configure the bundled Puma instance";
 inline constexpr auto PortusHealth = "Portus, Health";
-inline constexpr auto PortusRegistry = "Portus, Configuring the registry";
 inline constexpr auto ApimHealth = "WSO2 API Manager, Basic health checks";
 inline constexpr auto MiHealth = "WSO2 Micro Integrator, Basic health checks";
 
@@ -95,15 +93,6 @@ public:
         "grep -qxFe {holder} /proc/{holderPid}/comm && sudo kill {holderPid}", Where::Node};
     static constexpr StepText MoreMemory{
         QT_TR_NOOP("Give the server more memory, or raise the limit of its service or container.")};
-    static constexpr StepText RepairFiles{QT_TR_NOOP(
-        "Take {node} out of the proxy until its file store is mounted, has space, and is writable for {serviceUser}.")};
-    static constexpr StepText Storage{
-        QT_TR_NOOP(
-            "No node reaches the file store, so check the storage itself.\n124: the NFS server hangs; 0: it is full, "
-            "or the permissions are wrong; S3: check its keys, its policy, and that no clock is over 15 minutes off."),
-        "timeout 5 ls {installPath}/data >/dev/null; echo $?",
-        Where::Node,
-        {docs::Environment, "File storage system"}};
     static constexpr StepText SameCluster{
         QT_TR_NOOP("In ClusterSettings, set Enable on all nodes, with the same ClusterName, GossipPort and encryption. "
                    "Then restart them; to change the encryption, stop them all first.")};

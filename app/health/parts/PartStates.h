@@ -24,6 +24,7 @@ struct PartState
 
 /// In the order of the board. Pass the stable state.
 std::vector<PartState> partsOf(const ClusterState &state);
+QJsonArray toJson(const std::vector<PartState> &parts);
 
 /// The same for a part in every state of its cluster.
 QString partKey(const PartState &part);

@@ -35,13 +35,13 @@ void rulePools(const RuleInput &input, Findings &findings)
 }
 
 /// Empty unless the gauges are alive and show a lag.
-QJsonObject gaugedLag(const RuleInput &input, const TargetInput &node, const QString &name)
+QJsonObject gaugedLag(const RuleInput &input, const TargetInput &node, const TargetFacts &known, const QString &name)
 {
     const Known<MetricsFact> &metrics = *node.facts->metrics;
     const LagFigures lag = metrics.value.lags.value(name);
     const DatabaseTrail::Lag trail = node.facts->databaseTrail.lags.value(name);
     const Milliseconds limit = input.rules().replicaLag;
-    const LagUnits units = lagUnitsOf(*input.file, *node.facts);
+    const LagUnits units = lagUnitsOf(*input.file, node.facts->config ? *node.facts : known);
     const bool isTimed = lag.seconds && units.seconds > 0;
     if (!units.canJudge(lag) || !trail.movedAt || metrics.at - *trail.movedAt > 2 * node.settings->interval)
         return {};
@@ -66,12 +66,15 @@ void ruleGaugedLag(const RuleInput &input, Findings &findings)
                    each.finding.code == Code::DatabaseReplicaDisconnected;
         }))
         return; // the server itself has said it
+    const auto known =
+        std::ranges::find_if(input.targets, [](const TargetInput &each) { return bool(each.facts->config); });
     std::set<QString> told;
     for (const TargetInput &node : input.targets) {
         if (!node.isLive() || !current(node.facts->metrics))
             continue;
         for (const QString &name : node.facts->metrics->value.lags.keys()) {
-            if (const QJsonObject evidence = gaugedLag(input, node, name);
+            if (const QJsonObject evidence =
+                    gaugedLag(input, node, known == input.targets.end() ? *node.facts : *known->facts, name);
                 !evidence.isEmpty() && told.insert(name).second)
                 findings.add(Code::DatabaseReplicaLag, {}, evidence, name);
         }
@@ -102,8 +105,12 @@ void ruleSearch(const RuleInput &input, Findings &findings)
     for (const std::vector<TargetId> &peers : input.peers) {
         const bool isEngineUsed =
             std::ranges::any_of(peers, [&](TargetId id) { return backendOf(id).endsWith("search"_L1); });
+        const ConfigFact *common = nullptr;
+        for (const TargetId id : peers)
+            common = common ? common : current(input.target(id).facts->config);
         for (const TargetId id : peers) {
-            const ConfigFact *config = current(input.target(id).facts->config);
+            const ConfigFact *own = current(input.target(id).facts->config);
+            const ConfigFact *config = own ? own : common;
             const MetricsFact *metrics = current(input.target(id).facts->metrics);
             const bool isWanted =
                 isEngineUsed ||

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/rules/DumpRules.h"
 #include "health/catalogue/Entry.h"
+#include "health/parts/PartSubject.h"
 #include "stacks/Places.h"
 #include <QJsonArray>
 
@@ -22,16 +23,15 @@ QJsonObject excessPlaceOf(const TargetInput &target)
 }
 
 /// Whether the part that they wait for has a finding of its own, which says more.
-bool isAwaitedPartBlamed(const PlaceKind &kind, const Findings &findings)
+bool isAwaitedPartBlamed(const QString &place, const Findings &findings)
 {
-    return std::ranges::any_of(findings.proposed, [&kind](const ProposedFinding &each) {
-        const Finding &finding = each.finding;
-        const QString component = finding.evidence[u"component"].toString();
-        if (kind.role != PlaceKind::Role::Database)
-            return kind.id == u"files" && component.contains(u"filestore");
-        return component.contains(u"database") ||
-               (entryOf(finding.code).scope == Scope::Database && finding.severity >= Severity::Warning);
-    });
+    const PartSubject awaited{partWith(&PartKind::places, place)};
+    return awaited.type && std::ranges::any_of(findings.proposed, [&awaited](const ProposedFinding &each) {
+               const Finding &finding = each.finding;
+               return finding.evidence[u"component"].toString().contains(awaited.type->kind) ||
+                      (entryOf(finding.code).breaks.testFlag(Need::Parts) && finding.severity >= Severity::Warning &&
+                       awaited.isSamePart(PartSubject::of(finding)));
+           });
 }
 
 void ruleGoroutinesWaiting(const RuleInput &input, Findings &findings)
@@ -40,8 +40,7 @@ void ruleGoroutinesWaiting(const RuleInput &input, Findings &findings)
         if (target.facts->inspected.isEmpty() || target.facts->reachability.kind == Reachability::Kind::Down)
             continue;
         QJsonObject place = excessPlaceOf(target);
-        if (!place.take(u"lasting").toBool() ||
-            isAwaitedPartBlamed(placeKindNamed(place.value(u"place").toString()), findings))
+        if (!place.take(u"lasting").toBool() || isAwaitedPartBlamed(place.value(u"place").toString(), findings))
             continue;
         for (const auto key : {"stack"_L1, "excess"_L1, "before"_L1, "onPeer"_L1})
             place.remove(key);

@@ -3,6 +3,7 @@
 #include "health/rules/Rules.h"
 
 #include "cluster/ProductProfile.h"
+#include "health/parts/PartKind.h"
 
 #include <algorithm>
 #include <array>
@@ -135,6 +136,14 @@ int genericErrorOf(const TargetInput &target)
     return isKnown && outcome->second.status >= 400 ? outcome->second.status : 0;
 }
 
+/// A request needs several parts, so only some of its errors prove that this one failed.
+bool namesItsPart(const Component &failed)
+{
+    const PartKind *part = partWith(&PartKind::components, failed.name);
+    return part &&
+           std::ranges::any_of(part->errors, [&failed](const QString &id) { return failed.message.contains(id); });
+}
+
 bool isTimeout(const Outcome &outcome)
 {
     return outcome.kind == Outcome::Kind::Failed && outcome.failure == NetFailure::Timeout;
@@ -230,14 +239,21 @@ static void ruleComponents(const RuleInput &input, Findings &findings)
         std::vector<TargetId> nodes;
         QString message;
         bool isOptional = true;
+        bool isSymptom = true;
     };
     // Grouped by product, component and instance, so that a database shared by all nodes gives one finding.
     std::map<std::array<QString, 3>, Failure> failures;
-    const auto gather = [&failures](const TargetInput &target, const std::vector<Component> &components) {
+    const auto gather = [&failures](const TargetInput &target, const std::vector<Component> &components,
+                                    bool isOfCanary) {
         for (const Component &component : components) {
             if (component.ok)
                 continue;
             Failure &failure = failures[{target.settings->product, fit(component.name), fit(component.instance)}];
+            const bool isSymptom = isOfCanary && !namesItsPart(component);
+            if (isSymptom && !failure.isSymptom)
+                continue;
+            if (isSymptom != failure.isSymptom)
+                failure = {{}, {}, true, false};
             if (failure.nodes.empty() || failure.nodes.back() != target.id)
                 failure.nodes.push_back(target.id);
             if (failure.message.isEmpty())
@@ -249,10 +265,11 @@ static void ruleComponents(const RuleInput &input, Findings &findings)
         if (!speaks(target))
             continue;
         if (const auto *components = componentsOf(*target.facts))
-            gather(target, *components);
+            gather(target, *components, false);
         for (const auto &[probe, known] : target.facts->components) {
-            if (known.isCurrent && isHeard(target, probe) && !isStillClosed(target, probe, input.now))
-                gather(target, known.value.components);
+            if (known.isCurrent && !probe.startsWith(u"test.") && isHeard(target, probe) &&
+                !isStillClosed(target, probe, input.now))
+                gather(target, known.value.components, probe.startsWith(u"canary."));
         }
     }
     for (const auto &[key, failure] : failures) {
@@ -262,6 +279,8 @@ static void ruleComponents(const RuleInput &input, Findings &findings)
             evidence.insert(u"instance"_s, instance);
         if (!failure.message.isEmpty())
             evidence.insert(u"message"_s, failure.message);
+        if (failure.isSymptom)
+            evidence.insert(u"symptom"_s, true);
         findings.add(failure.isOptional ? Severity::Warning : Severity::Critical, Code::ComponentFailed, failure.nodes,
                      evidence, name + u'\n' + instance);
     }

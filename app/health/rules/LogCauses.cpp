@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/catalogue/Entry.h"
+#include "health/catalogue/KnownCauses.h"
+#include "health/parts/PartSubject.h"
 #include "health/rules/Rules.h"
 
 #include <QJsonArray>
@@ -38,12 +40,13 @@ bool logExplains(const QJsonObject &logged, const Finding &finding)
     if (family == Family::Membership || family == Family::Gossip)
         return isOfGossipLog(code) && code != Code::LogPeerLost;
     const bool isNewError = role == "new"_L1 && (code == Code::LogRepeatedError || code == Code::LogKnownError);
-    const QJsonValue component = finding.evidence.value("component"_L1);
-    if (component == "database"_L1)
-        return (code >= Code::LogDatabaseUnreachable && code <= Code::LogDatabaseTimeout) ||
-               code == Code::LogDiskFull || isNewError;
-    if (component == "filestore"_L1)
-        return code == Code::LogFilestoreFailed || code == Code::LogDiskFull || isNewError;
+    const PartSubject said = PartSubject::of(code, logged);
+    if (const PartSubject part = PartSubject::of(finding); part.failing())
+        return said.type ? part.isSamePart(said) : !part.type->isOptional && (code == Code::LogDiskFull || isNewError);
+    if (said.type && said.type->isBackground && !said.type->isEach)
+        return false;
+    if (said.type && code == Code::LogRepeatedError && finding.code == Code::ErrorsHigh)
+        return true;
     return isNewError || code == Code::LogDatabaseTimeout || logged.value("severity"_L1) == "critical"_L1 ||
            ((finding.code == Code::ErrorsAbovePeers || finding.code == Code::ErrorsHigh) &&
             logged.contains("status"_L1));
@@ -64,10 +67,31 @@ QJsonObject withPortHolder(QJsonObject logged, const TargetFacts &facts)
     return logged;
 }
 
+/// Among the entries of one part, the one with the most telling reason moves up to the first one's place.
+QJsonArray reasonsFirst(QJsonArray all)
+{
+    static const QJsonArray reasons = causeData(u"reasons").toArray();
+    const auto place = [&](qsizetype i) {
+        return std::find(reasons.begin(), reasons.end(), QJsonValue(partReasonIn(all.at(i).toObject())));
+    };
+    const auto subject = [&all](qsizetype i) {
+        return PartSubject::of(codeFromName(all.at(i)[u"code"].toString()).value_or(Code::LogClientsSlow),
+                               all.at(i).toObject());
+    };
+    for (qsizetype first = 0; first < all.size(); ++first) {
+        const PartSubject part = subject(first);
+        for (qsizetype other = first + 1; part.type && !part.type->settings.isEmpty() && other < all.size(); ++other) {
+            if (part.isSamePart(subject(other)) && place(other) < place(first))
+                all.insert(first, all.takeAt(other));
+        }
+    }
+    return all;
+}
+
 void addLoggedCause(const RuleInput &input, Finding &finding)
 {
     for (const TargetId id : finding.targets) {
-        for (const auto each : input.target(id).facts->log.findings) {
+        for (const auto each : reasonsFirst(input.target(id).facts->log.findings)) {
             if (QJsonObject logged = withPortHolder(each.toObject(), *input.target(id).facts);
                 logExplains(logged, finding)) {
                 logged.remove("line"_L1);
@@ -94,14 +118,18 @@ bool isExplainedByLogs(Code code)
     return family == Family::Nodes || family == Family::Components || family == Family::Membership ||
            family == Family::Gossip || family == Family::Load || family == Family::Delivery ||
            code == Code::AnswerSlow || code == Code::AnswerUnexpected || code == Code::AnswerMalformed ||
-           code == Code::PluginFailed || code == Code::PodFailing;
+           code == Code::PluginFailed || code == Code::PodFailing || code == Code::SearchFallback;
 }
 
 void addLogFindings(const RuleInput &input, Findings &findings)
 {
+    // The timeouts that an overloaded node logs are effects, whatever they name.
+    const bool isOverloaded = std::ranges::any_of(
+        findings.proposed, [](const ProposedFinding &each) { return each.finding.code == Code::ClusterOverloaded; });
     for (ProposedFinding &each : findings.proposed) {
         const Code code = each.finding.code;
-        if (each.finding.severity < Severity::Warning ||
+        if (each.finding.severity < Severity::Warning || code == Code::ClusterOverloaded ||
+            (isOverloaded && entryOf(code).rank > Rank::Health) ||
             (!isExplainedByLogs(code) && entryOf(code).scope != Scope::Node))
             continue;
         addLoggedCause(input, each.finding);

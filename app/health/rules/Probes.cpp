@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/rules/Rules.h"
 
+#include "health/parts/PartSubject.h"
+
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
@@ -18,6 +20,10 @@ static void ruleExpectations(const RuleInput &input, Findings &findings)
                 evidence.insert(u"expected"_s, fit(fact.expected));
             if (fact.value)
                 evidence.insert(u"value"_s, *fact.value);
+            if (const QString part = partOfProbe(*input.file, fact.name); !part.isEmpty())
+                evidence.insert(u"part"_s, part);
+            else if (probe.startsWith(u"canary.") || (!fact.isOfCluster && fact.got.startsWith(u"HTTP 5")))
+                evidence.insert(u"symptom"_s, true);
             const bool isWarning = fact.level == ExpectationFact::Level::Warning;
             const std::vector<TargetId> targets =
                 fact.isOfCluster ? std::vector<TargetId>{} : std::vector<TargetId>{target.id};

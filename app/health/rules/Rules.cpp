@@ -3,6 +3,8 @@
 #include "health/rules/Rules.h"
 
 #include "health/rules/DumpRules.h"
+#include "health/rules/Overload.h"
+#include "health/rules/PartRules.h"
 #include "health/wording/Wording.h"
 
 #include <algorithm>
@@ -50,9 +52,10 @@ const std::vector<Rule> &allRules()
     static const std::vector<Rule> rules = [] {
         std::vector<Rule> all;
         for (const std::span<const Rule> some :
-             {secretRules(), reachabilityRules(), healthRules(), membershipRules(), formationRules(), gossipRules(),
-              consistencyRules(), pluginRules(), proxyRules(), proxyDistributionRules(), peerRules(), requestRules(),
-              answerRules(), deliveryRules(), probeRules(), databaseRules(), backendRules(), dumpRules()})
+             {secretRules(),   reachabilityRules(), healthRules(),   membershipRules(), formationRules(),
+              gossipRules(),   consistencyRules(),  pluginRules(),   proxyRules(),      proxyDistributionRules(),
+              peerRules(),     requestRules(),      answerRules(),   deliveryRules(),   probeRules(),
+              databaseRules(), backendRules(),      overloadRules(), partRules(),       dumpRules()})
             all.insert(all.end(), some.begin(), some.end());
         return all;
     }();

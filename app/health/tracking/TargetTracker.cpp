@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/tracking/TargetTracker.h"
 
+#include "health/parts/PartUses.h"
 #include "health/state/Databases.h"
 #include "health/state/Replication.h"
 #include "health/tracking/UserTraffic.h"
@@ -203,6 +204,7 @@ FoldResult TargetTracker::fold(const Observation &observation, const TargetSetti
     foldFacts(observation, outcome, settings, how, result);
     if (hadFailedComponent && !hasFailedComponent(facts))
         requests.clear(); // the errors so far were those of the component
+    result.isRelevant = notePartUses(facts, observation) || result.isRelevant;
     judgeOrigin(result);
     foldDrain();
     foldSigns(observation, outcome, result);
@@ -451,6 +453,10 @@ void TargetTracker::foldMetrics(const MetricsFact &metrics, const Outcome &outco
     if (before && before->isHigh() && before->recent().failed >= UserTraffic::FewestRequests && facts.traffic &&
         !facts.traffic->isHigh())
         requests.clear(); // the errors so far were those of an outage that is over
+    if ((before && before->flood().lasts(outcome.at)) || (facts.traffic && facts.traffic->flood().lasts(outcome.at))) {
+        result.isRelevant = true;
+        requests.clear(); // the errors so far were those of the flood
+    }
     if (metrics.httpRequests && metrics.httpErrors)
         requests.add(outcome.at, {*metrics.httpRequests, *metrics.httpErrors}, metrics.startTime);
     else

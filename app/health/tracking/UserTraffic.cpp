@@ -57,6 +57,8 @@ std::shared_ptr<const UserTraffic> UserTraffic::after(const UserTraffic *before,
     }
     if (traffic->m_usedAt != at || traffic->m_recent.count < FewestRequests)
         traffic->m_quietAt = at;
+    traffic->m_flood.add(metrics.users, traffic->m_usedAt == at ? traffic->m_slowest : std::vector<UserRequests>(), at);
+    keepLargest(traffic->m_slowest, [](const UserRequests &each) { return each.seconds / each.count; });
     traffic->m_counters = metrics.users;
     traffic->m_startTime = metrics.startTime;
     traffic->m_at = at;
@@ -129,7 +131,6 @@ void UserTraffic::rankEndpoints(const QList<UserRequests> &counters)
         m_slowest.clear();
     }
     keepLargest(m_failing, &UserRequests::failed);
-    keepLargest(m_slowest, [](const UserRequests &each) { return each.seconds / each.count; });
 }
 
 } // namespace rollcall

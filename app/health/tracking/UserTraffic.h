@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/state/Observation.h"
+#include "health/tracking/RequestFlood.h"
 #include <memory>
 #include <vector>
 
@@ -36,6 +36,7 @@ public:
     /// took over a second, slowest first. At most three of each.
     const std::vector<UserRequests> &failing() const { return m_failing; }
     const std::vector<UserRequests> &slowest() const { return m_slowest; }
+    const RequestFlood &flood() const { return m_flood; }
 
 private:
     struct Stretch
@@ -61,6 +62,7 @@ private:
     UserRequests m_usual;
     std::vector<UserRequests> m_failing;
     std::vector<UserRequests> m_slowest;
+    RequestFlood m_flood;
     bool m_isHigh = false;
     bool m_isSevere = false;
 };

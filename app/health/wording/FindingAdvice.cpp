@@ -5,6 +5,7 @@
 #include "cluster/ProductProfile.h"
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/KnownCauses.h"
+#include "health/parts/PartWording.h"
 #include "health/wording/CauseWording.h"
 
 namespace rollcall {
@@ -52,9 +53,7 @@ std::vector<Step> logAdvice(const Looks &done, const Phrases &phrases, const Fin
     if (std::optional<Step> own = known ? stepOfCause(*known, situation, node) : std::nullopt)
         steps.push_back(std::move(*own));
     const auto add = [&](Code code) {
-        // Taking a node out of the proxy is no help if the storage fails for all.
-        const bool isShared = code == Code::LogFilestoreFailed && situation.isEveryone();
-        for (const StepText &step : isShared ? Steps(&SharedSteps::Storage, 1) : entryOf(code).advice.of(situation)) {
+        for (const StepText &step : entryOf(code).advice.of(situation)) {
             Step filledIn = situation.step(step);
             if (steps.size() < MostSteps && !done.contains(step.command.look) && suitsNode(step, situation, node) &&
                 std::ranges::count(steps, filledIn.text, &Step::text) == 0)
@@ -66,7 +65,7 @@ std::vector<Step> logAdvice(const Looks &done, const Phrases &phrases, const Fin
     else if (steps.empty() || situation.has(u"plugin"))
         add(finding.code);
     if (steps.empty() && done.empty())
-        add(Code::LogRepeatedError);
+        steps = logAdvice(done, phrases, {Code::LogRepeatedError, finding.severity, finding.targets, {}, {}});
     return steps;
 }
 
@@ -75,20 +74,24 @@ std::vector<Step> logAdvice(const Looks &done, const Phrases &phrases, const Fin
 std::vector<Step> adviceAfter(const Looks &done, const Phrases &phrases, const Finding &finding)
 {
     const ClusterFile &file = *phrases.file();
+    const AdviceContext situation(phrases, finding);
+    std::vector<Step> steps;
+    for (const StepText &step : stepsForReason(situation))
+        steps.push_back(situation.step(step));
+    if (!steps.empty())
+        return steps;
     // One node's log cannot tell that the others reach the database.
-    const bool isOfSome = finding.code == Code::ComponentFailed && finding.targets.size() < file.nodes.size();
+    const bool isOfSome = finding.code == Code::ComponentFailed && situation.hasPeer() && !situation.isEveryone();
     if (std::optional<Finding> cause = loggedCause(file, finding.evidence);
         cause && finding.code != Code::PodFailing && !(isOfSome && cause->code == Code::LogDatabaseUnreachable) &&
         (cause->code == Code::LogStartFailed || cause->evidence.contains(u"known"))) {
-        if (cause->code == Code::LogFilestoreFailed && finding.code == Code::ComponentFailed && !isOfSome)
-            cause->targets = finding.targets;
-        cause->evidence.insert(u"manager", finding.evidence[u"manager"]);
+        cause->evidence.insert(u"shared", isPartToBlame(file, finding));
+        for (const QStringView key : {u"manager", u"driver", u"partAddress", u"partSetting"})
+            cause->evidence.insert(key, finding.evidence[key]);
         return adviceAfter(done, phrases, *cause);
     }
     if (codeFamilies[std::size_t(finding.code)] == Family::Logs)
         return logAdvice(done, phrases, finding);
-    const AdviceContext situation(phrases, finding);
-    std::vector<Step> steps;
     for (const StepText &step : entryOf(finding.code).advice.of(situation)) {
         Step filledIn = situation.step(step);
         if (!done.contains(step.command.look) && std::ranges::count(steps, filledIn.text, &Step::text) == 0)

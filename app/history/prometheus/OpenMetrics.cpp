@@ -114,7 +114,7 @@ void addProblems(Exposition &out, const ClusterState &state)
     const DiagnosisPtr diagnosis = diagnosisOf(state);
     for (const Problem &problem : diagnosis->problems) {
         QStringList blamed;
-        for (const TargetId id : problem.blamed)
+        for (const TargetId id : problem.affected())
             blamed.append(state.file->targetName(id));
         out.add("problem", "A current problem: one for each cause, with the parts to blame.",
                 {{"id", problem.id},

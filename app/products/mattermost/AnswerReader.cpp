@@ -42,6 +42,7 @@ QString permissionFor(Topic topic)
     case Topic::ProxyDistribution:
     case Topic::SpreadWebSocket:
     case Topic::Jobs:
+    case Topic::PartTest:
     case Topic::Hello:
         return {};
     }
@@ -115,6 +116,7 @@ Reading readBody(Topic topic, const HttpResult &http)
     case Topic::ProxyDistribution:
     case Topic::SpreadWebSocket:
     case Topic::Hello:
+    case Topic::PartTest:
         break; // handled by separate readers
     }
     return Reading::malformed(u"no reader for it"_s);
@@ -216,6 +218,8 @@ Observation readAnswer(const Answer &answer)
         return readGossip(answer);
     if (topic == Topic::WebSocket)
         return readWebSocket(answer);
+    if (topic == Topic::PartTest)
+        return readPartTest(answer);
     if (topic == Topic::Hello)
         return readHello(answer);
     if (topic == Topic::ProxyDistribution || topic == Topic::SpreadWebSocket)

@@ -158,7 +158,7 @@ void Turn::readFiles()
             else if (errorId(http.body) == "app.file_info.get.app_error"_L1 && http.status == 404)
                 reader->voice().withdraw(u"canary.file"_s); // its row is not on the replica yet
             else if (http.status != 200)
-                m_outcomes.files[reader->target()] = u"HTTP %1"_s.arg(http.status);
+                m_outcomes.files[reader->target()] = statusText(http);
             else
                 m_outcomes.files[reader->target()] = http.body == m_bytes ? QString() : u"other content"_s;
             proceed();

@@ -32,6 +32,7 @@ enum class Topic {
     SpreadWebSocket,
     Hello,
     Jobs,
+    PartTest,
 };
 
 inline constexpr QLatin1StringView PingPath{"/api/v4/system/ping"};
@@ -102,5 +103,9 @@ Reading readJobs(const QByteArray &body);
 
 /// Jobs belong to the cluster, so only the first three nodes have these probes, and only one of them is asked.
 std::vector<ProbeSpecPtr> makeJobProbes(const probes::Target &target);
+
+/// The server's own tests of its parts, as far as they send nothing and change nothing.
+std::vector<ProbeSpecPtr> makePartTests(const ClusterFile &file, const probes::Target &target);
+Observation readPartTest(const Answer &answer);
 
 } // namespace rollcall::mattermost

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/parts/PartKind.h"
 #include "products/MetricFamilies.h"
 #include "products/mattermost/Mattermost.h"
 
@@ -116,11 +117,12 @@ void readDatabaseSample(const prometheus::Sample &sample, MetricsFact &fact)
 /// Whether health checks or Rollcall call this handler. `root` is AWS's default check.
 bool isOfMonitors(QByteArrayView handler)
 {
-    static constexpr std::array<QByteArrayView, 10> Handlers{"getSystemPing",     "root",
+    static constexpr std::array<QByteArrayView, 11> Handlers{"getSystemPing",     "root",
                                                              "getClusterStatus",  "getClientConfig",
                                                              "getConfig",         "getClientLicense",
                                                              "getPluginStatuses", "getAppliedSchemaMigrations",
-                                                             "getLogs",           "getJobsByType"};
+                                                             "getLogs",           "getJobsByType",
+                                                             "testLdap"};
     return std::ranges::count(Handlers, handler) > 0;
 }
 
@@ -154,14 +156,43 @@ void readRequestSample(const prometheus::Sample &sample, MetricsFact &fact)
     }
 }
 
+void readPartSample(const prometheus::Sample &sample, MetricsFact &fact)
+{
+    for (const PartKind &part : partKinds()) {
+        for (const PartKind::Counter &counter : part.counters) {
+            if (sample.name != counter.series || !(sample.value >= 0 && sample.value < 1e15) ||
+                !std::ranges::all_of(counter.labels,
+                                     [&sample](const QByteArray &label) { return sample.labels.contains(label); }))
+                continue;
+            fact.parts[part.id].count += sample.value;
+            fact.parts[part.id].failed += counter.isFailure ? sample.value : 0;
+        }
+    }
+}
+
+std::vector<Family> withFamiliesOfParts()
+{
+    std::vector<Family> all(Families.begin(), Families.end());
+    for (const PartKind &part : partKinds()) {
+        for (const PartKind::Counter &counter : part.counters) {
+            if (std::ranges::none_of(
+                    all, [&counter](const Family &each) { return QByteArrayView(each.name) == counter.series; }))
+                all.push_back({counter.series.constData(), "", Fold::Sum});
+        }
+    }
+    return all;
+}
+
 } // namespace
 
 Reading readMetrics(const QByteArray &body)
 {
     MetricsFact fact;
     // With the flag AggregatePluginMetrics (11.8), this also includes the plugins' own process metrics.
-    static const prometheus::FigureTable table(Families);
+    static const std::vector<Family> families = withFamiliesOfParts();
+    static const prometheus::FigureTable table(families);
     const prometheus::Tally tally = table.read(body, fact.series, [&fact](const prometheus::Sample &sample) {
+        readPartSample(sample, fact);
         if (sample.name == QByteArrayView("mattermost_api_time_count") ||
             sample.name == QByteArrayView("mattermost_api_time_sum"))
             readRequestSample(sample, fact);

@@ -2,9 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "products/mattermost/Mattermost.h"
 
+#include "health/parts/PartUses.h"
+
 #include <algorithm>
 #include <map>
-#include <span>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -113,16 +114,28 @@ bool isJobTypeDue(const TargetFacts &facts, const QString &probe, Milliseconds r
     return isAnyRested;
 }
 
-/// Whether the node searches its database although an engine was indexed once. Only its configuration tells why.
-bool maySearchHaveFallenBack(const TargetFacts &own, const std::vector<const TargetFacts *> &all)
+bool isFirstLive(const ClusterFile &file, const std::vector<const TargetFacts *> &all, std::size_t target)
 {
-    const Known<HealthFact> *health = newestHealth(own);
-    return health && health->value.searchBackend == u"database" &&
-           std::ranges::any_of(std::span(all).first(std::min<std::size_t>(3, all.size())), [](const TargetFacts *node) {
-               return node && std::ranges::any_of(node->jobs, [](const auto &job) {
-                          return job.second.value.type == "elasticsearch_post_indexing"_L1;
-                      });
-           });
+    for (std::size_t i = 0; i < target; ++i) {
+        if (all[i] && isMattermost(file, i) &&
+            (all[i]->reachability.isLive() || all[i]->reachability.kind == Reachability::Kind::Unknown))
+            return false;
+    }
+    return all[target]->reachability.isLive();
+}
+
+/// At the start, and after a restart or a new hash; now and then too, because a single server has no hash.
+bool areSettingsDue(const TargetFacts &node, const QString &probe, Milliseconds minute)
+{
+    const Outcome *sameRight = lastRun(node, u"schema.version"_s);
+    if (!node.reachability.isLive() || !sameRight ||
+        (!sameRight->answered() && sameRight->kind != Outcome::Kind::Absent))
+        return false;
+    const Outcome *last = lastRun(node, probe);
+    if (!last || last->at < node.reachability.answersSince || (last->answered() && !current(node.config)))
+        return true;
+    const bool isSettled = (last->answered() || last->kind == Outcome::Kind::Absent) && !node.lateRuns.contains(probe);
+    return isRested(node, probe, isSettled ? 10 * minute : minute);
 }
 
 /// Whether nodes of the same version have different configurations, according to the hashes in a member list or in the
@@ -177,14 +190,12 @@ bool isWanted(const ProbeSpec &probe, const ClusterFile &file, const std::vector
         return metrics != nullptr && metrics->kind == Outcome::Kind::Absent && isRested(own, probe.id, minute);
     }
     case Topic::Jobs:
-        for (std::size_t i = 0; i < target; ++i) {
-            if (all[i] && isMattermost(file, i) &&
-                (all[i]->reachability.isLive() || all[i]->reachability.kind == Reachability::Kind::Unknown))
-                return false;
-        }
-        return own.reachability.isLive() && isJobTypeDue(own, probe.id, 5 * minute);
+        return isFirstLive(file, all, target) && isJobTypeDue(own, probe.id, 5 * minute);
+    case Topic::PartTest:
+        return isTestDue(*partNamed(probe.id.section(u'.', 1)), own, all, newest(own));
     case Topic::Config: {
-        if (maySearchHaveFallenBack(own, all) && isRested(own, probe.id, 10 * minute))
+        // One node tells which parts there are. Settings once read of the others are kept up, since they are compared.
+        if ((own.config || isFirstLive(file, all, target)) && areSettingsDue(own, probe.id, minute))
             return true;
         // A refused member list may be due to RestrictSystemAdmin, which only the configuration shows.
         const Outcome *members = lastRun(own, u"cluster.status"_s);

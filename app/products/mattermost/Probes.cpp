@@ -120,6 +120,7 @@ std::vector<ProbeSpecPtr> makeProbes(const ClusterFile &file, TargetId target, c
         probes.push_back(metricsPortProbe("goroutine.profile", Topic::GoroutineProfile,
                                           u"/debug/pprof/goroutine?debug=1"_s, OnDemand, 0, at));
     }
+    std::ranges::move(makePartTests(file, at), std::back_inserter(probes));
     std::ranges::move(makeJobProbes(at), std::back_inserter(probes));
     if (ProbeSpecPtr probe = makeGossipProbe(at))
         probes.push_back(std::move(probe));

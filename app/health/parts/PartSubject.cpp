@@ -1,0 +1,196 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/parts/PartSubject.h"
+
+#include "cluster/NodeAddress.h"
+#include "health/catalogue/Entry.h"
+#include "health/catalogue/KnownCauses.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+namespace {
+
+using Sign = PartSubject::Sign;
+
+const PartKind *partOfCode(Code code)
+{
+    static const std::array<const PartKind *, CodeCount> table = [] {
+        std::array<const PartKind *, CodeCount> parts{};
+        for (const PartKind &part : partKinds()) {
+            for (const Code each : allCodes()) {
+                if (std::ranges::any_of(part.codes,
+                                        [each](const QString &start) { return codeName(each).startsWith(start); }))
+                    parts[std::size_t(each)] = &part;
+            }
+        }
+        return parts;
+    }();
+    return table[std::size_t(code)];
+}
+
+/// What the servers said of the part. An attached error that is merely new may be about anything.
+QString saidIn(const QJsonObject &evidence)
+{
+    QString words;
+    for (const QStringView key : {u"message", u"error", u"logged"})
+        words += evidence[key].toString() + u'\n';
+    const QJsonObject log = evidence[u"log"].toObject();
+    if (const std::optional<Code> code = log.isEmpty() ? std::nullopt : codeFromName(log[u"code"].toString());
+        code && (partOfCode(*code) || partWith(&PartKind::causes, log[u"known"].toString())))
+        words += log[u"logged"].toString();
+    return words;
+}
+
+bool saysAny(const QString &words, const QStringList &phrases)
+{
+    return std::ranges::any_of(phrases,
+                               [&words](const QString &each) { return words.contains(each, Qt::CaseInsensitive); });
+}
+
+PartSubject plainSubjectOf(Code code, const QJsonObject &evidence)
+{
+    const auto word = [&evidence](QStringView key) { return evidence[key].toString(); };
+    const Family family = familyOf(code);
+    if (const PartKind *part = partOfCode(code))
+        return {part, family == Family::Logs                                  ? Sign::Log
+                      : family == Family::Database || family == Family::Proxy ? Sign::Own
+                                                                              : Sign::Report};
+    switch (code) {
+    case Code::ComponentFailed:
+        return {evidence.contains(u"part") ? partNamed(word(u"part"))
+                                           : partWith(&PartKind::components, word(u"component")),
+                evidence.contains(u"symptom") ? Sign::Symptom : Sign::Report};
+    case Code::ProbeFailed:
+        return {partNamed(word(u"part")), Sign::Test};
+    case Code::JobFailed:
+        return {partWith(&PartKind::jobs, word(u"name")),
+                partReasonIn(evidence).isEmpty() ? Sign::Symptom : Sign::Test};
+    case Code::LogRepeatedError:
+    case Code::LogKnownError:
+        return {partWith(&PartKind::causes, word(u"known")), Sign::Log};
+    default:
+        return {family == Family::Load ? partWith(&PartKind::places, word(u"place")) : nullptr};
+    }
+}
+
+} // namespace
+
+PartSubject PartSubject::of(Code code, const QJsonObject &evidence)
+{
+    PartSubject subject = plainSubjectOf(code, evidence);
+    if (!subject.type && (code == Code::ErrorsHigh || code == Code::ErrorsAbovePeers ||
+                          (code == Code::ProbeFailed && evidence.contains(u"symptom")))) {
+        const QJsonObject log = evidence[u"log"].toObject();
+        if (const std::optional<Code> logged = log.isEmpty() ? std::nullopt : codeFromName(log[u"code"].toString()))
+            subject = {plainSubjectOf(*logged, log).type, Sign::Log, log[u"instance"].toString(), true};
+    }
+    if (!subject.type || (subject.isFromLog && subject.type->isBackground))
+        return {};
+    const QJsonValue driver = evidence[u"driver"];
+    for (const PartKind &other : partKinds()) {
+        if (driver.isString() ? driver == other.id && other.kind == subject.type->kind
+                              : other.replaces == subject.type->id && saysAny(saidIn(evidence), other.marks))
+            subject.type = &other;
+    }
+    subject.instance =
+        evidence[subject.type->isEach && evidence.contains(u"plugin") ? u"plugin" : u"instance"].toString(
+            subject.instance);
+    return subject;
+}
+
+bool PartSubject::isSamePart(const PartSubject &other) const
+{
+    return type && other.type &&
+           (type == other.type || type->replaces == other.type->id || other.type->replaces == type->id) &&
+           (!type->isEach || instance == other.instance || instance.isEmpty() || other.instance.isEmpty());
+}
+
+QString partOfProbe(const ClusterFile &file, const QString &name)
+{
+    const auto found = std::ranges::find_if(
+        file.probes, [&](const GenericProbe &each) { return !each.part.isEmpty() && nameOfProbe(file, each) == name; });
+    return found == file.probes.end() ? QString() : found->part;
+}
+
+QJsonObject partReasonIn(const QJsonObject &evidence)
+{
+    const QString words = saidIn(evidence);
+    for (const QJsonValue row : causeData(u"reasons").toArray()) {
+        if (evidence.contains(u"reason") ? evidence[u"reason"] == row[u"id"]
+                                         : saysAny(words, row[u"any"].toVariant().toStringList()))
+            return row.toObject();
+    }
+    return {};
+}
+
+QString partAddressIn(const QJsonObject &evidence)
+{
+    static const QRegularExpression address(
+        uR"((?:dial tcp |->|Redis on |rediss?://)((?:\w[\w.-]{0,80}|\[[\w:.]{2,45}\]):\d{2,5})(?![^\s:)/]))"_s);
+    return evidence.contains(u"partAddress") ? evidence[u"partAddress"].toString()
+                                             : address.match(saidIn(evidence)).captured(1);
+}
+
+bool isFailedRequest(const Finding &finding)
+{
+    return familyOf(finding.code) == Family::Components && finding.evidence.contains(u"symptom");
+}
+
+bool isPartToBlame(const ClusterFile &file, const Finding &finding)
+{
+    const PartSubject subject = PartSubject::of(finding);
+    return subject.failing() && subject.sign != Sign::Own &&
+           (finding.targets.empty() || finding.evidence[u"shared"].toBool() ||
+            (file.nodes.size() > 1 && finding.targets.size() == file.nodes.size()));
+}
+
+std::optional<bool> partExplains(const ClusterFile &file, const Finding &cause, const Finding &effect)
+{
+    const PartSubject from = PartSubject::of(cause);
+    if (!from.failing() || familyOf(cause.code) == Family::Proxy)
+        return std::nullopt;
+    const PartSubject to = PartSubject::of(effect);
+    if (from.isFromLog)
+        return !to.isFromLog && to.sign >= Sign::Log && from.isSamePart(to) ? std::optional(true) : std::nullopt;
+    if (to.sign == Sign::Own)
+        return std::nullopt;
+    // A node's own pool or link harms only that node.
+    if (!cause.targets.empty() && !effect.targets.empty() && file.isNode(cause.targets.front()) &&
+        !isPartToBlame(file, cause) &&
+        std::ranges::find_first_of(effect.targets, cause.targets) == effect.targets.end())
+        return false;
+    // Of a server's warnings, a lock stops requests and a lag falsifies them. A replica that is down does neither.
+    const Entry &entry = entryOf(cause.code);
+    if (from.sign == Sign::Own && !from.type->isOptional) {
+        if (cause.code == Code::DatabaseUnreachable && to.type && to.type != from.type &&
+            to.type->kind == from.type->kind)
+            return cause.severity < Severity::Critical;
+        const bool isAwaited = cause.code == Code::DatabaseConnections && effect.evidence.contains(u"place");
+        if (entry.scope != Scope::Database ||
+            (cause.severity < Severity::Critical && cause.code != Code::DatabaseBlocked && !isAwaited))
+            return false;
+    }
+    if (isFailedRequest(effect))
+        return from.sign <= Sign::Report && (from.type->probes.contains(u"*") ||
+                                             from.type->probes.contains(effect.evidence[u"probe"].toString(u"file"_s)));
+    if (!to.isFromLog && from.isSamePart(to))
+        return from.sign < to.sign || (from.sign == to.sign && entry.rank < entryOf(effect.code).rank);
+    if (to.type && !to.isFromLog) { // a reason of its own shows that it fails by itself
+        const QJsonValue reason = partReasonIn(effect.evidence).value(u"id");
+        return from.sign <= Sign::Report && to.type->needs.contains(from.type->id) &&
+               (reason.isUndefined() || reason == "silent"_L1);
+    }
+    if (effect.code == Code::ComponentFailed) // a node cannot always tell which of two parts hangs
+        return from.sign == Sign::Own && effect.evidence[u"component"].toString().startsWith(from.type->id);
+    if (from.type->isBackground && entry.breaks == Need::Parts)
+        return false;
+    if (familyOf(effect.code) == Family::Delivery && from.sign <= Sign::Report)
+        return from.type->probes.contains(u"*");
+    return std::nullopt;
+}
+
+} // namespace rollcall
