@@ -85,6 +85,24 @@ inline constexpr FaultRow Faults[] = {
     {"database-replica-down"_L1, Code::DatabaseUnreachable, Part::Replica, Data},
 };
 
+/// Of a service that all nodes use. A watch does not notice `mail-down`, which shows only in the logs.
+struct ServiceFault
+{
+    QLatin1StringView name;
+    QLatin1StringView kind;
+    QLatin1StringView headline;
+    const char *setting; ///< that its first step names
+};
+inline constexpr ServiceFault ServiceFaults[] = {
+    {"s3-down"_L1, "filestore"_L1, "The S3 file store at s3.example.com refuses connections"_L1, "AmazonS3Endpoint"},
+    {"redis-down"_L1, "cache"_L1, "Redis at redis.example.com:6379 refuses connections"_L1, "RedisAddress"},
+    {"search-down"_L1, "search"_L1, "The search engine at search.example.com:9200 refuses connections"_L1,
+     "ConnectionURL"},
+    {"ldap-down"_L1, "directory"_L1, "The LDAP server at ldap.example.com:636 refuses connections"_L1, "LdapServer"},
+    {"sso-down"_L1, "sso"_L1, "The sign-on provider at sso.example.com refuses connections"_L1, "DiscoveryEndpoint"},
+    {"push-down"_L1, "push"_L1, "The push proxy at push.example.com refuses connections"_L1, "PushNotificationServer"},
+};
+
 inline QString nodeName(int node)
 {
     return u"node%1"_s.arg(node);

@@ -164,7 +164,8 @@ TEST_P(OneProblem, NoneForWhatIsHarmless)
         ASSERT_TRUE(watched.demo.inject(name).ok());
     EXPECT_FALSE(watched.runUntil(2min, [&] { return !problemsOf(watched.state()).isEmpty(); }))
         << headlineOf(watched.state()).toStdString();
-    EXPECT_EQ(std::ssize(Faults) + std::ssize(Harmless), watched.demo.faults().size()) << "a fault has no row";
+    EXPECT_EQ(std::ssize(Faults) + std::ssize(Harmless) + std::ssize(ServiceFaults) + 1, watched.demo.faults().size())
+        << "a fault has no row";
 }
 
 INSTANTIATE_TEST_SUITE_P(Three, OneProblem, testing::Values(3));

@@ -80,7 +80,8 @@ private:
 class WatchedDemo
 {
 public:
-    WatchedDemo(int nodes, bool hasCanary, const QString &product = QStringLiteral("mattermost"))
+    WatchedDemo(int nodes, bool hasCanary, const QString &product = QStringLiteral("mattermost"),
+                bool readsLogs = false)
         : demo({.product = product, .nodes = nodes, .canary = hasCanary, .clock = &clock})
     {
         EXPECT_TRUE(demo.start().ok());
@@ -91,6 +92,7 @@ public:
         Watch::Options options;
         options.agreements = &m_agreements;
         options.isBuiltIn = true;
+        options.readsLogs = readsLogs;
         options.seed = 1;
         options.shortestSnapshot = std::chrono::seconds(1);
         m_watch =

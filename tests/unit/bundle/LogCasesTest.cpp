@@ -132,6 +132,29 @@ TEST(LogCases, HaveOneFindingForEachCauseWithAdviceThatFits)
     }
 }
 
+TEST(LogCases, OfAPartGetTheStepForItsReason)
+{
+    const std::tuple<const char *, const char *, const char *> cases[]{
+        {"mail-down", "mail", "Start the service at 10.10.106.2:465.*SMTPServer"},
+        {"mail-535", "mail", "SMTPPassword"},
+        {"redis-down", "cache", "Start the service at 10.10.106.2:6379.*RedisAddress"},
+        {"redis-password", "cache", "RedisPassword"},
+        {"s3-down", "filestore", "S3"},
+        {"s3-key", "filestore", "AmazonS3AccessKeyId"},
+        {"s3-bucket", "filestore", "AmazonS3Bucket"},
+        {"replica-down", "database", "DataSourceReplicas"},
+        {"backend-down", "endpoint", "behind this endpoint"},
+    };
+    for (const auto &[name, kind, advice] : cases) {
+        SCOPED_TRACE(name);
+        const BundleJudgement judgement = judgedFiles(u"parts/%1.log.xz"_s.arg(QLatin1StringView(name)));
+        EXPECT_EQ(judgement.problems.size(), 1);
+        EXPECT_EQ(judgement.problems.at(0)[u"parts"][0], QLatin1StringView(kind));
+        EXPECT_THAT(judgement.problems.at(0)[u"advice"][0][u"text"].toString().toStdString(), ContainsRegex(advice));
+    }
+    EXPECT_THAT(judgedFiles(u"parts/backend-down.log.xz"_s).verdict.toStdString(), HasSubstr("endpoint OrdersBackend"));
+}
+
 TEST(LogCases, ScriptsStillGetTheCodesWithinAFailedStart)
 {
     const auto codes = [](const QString &name) {

@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A service that fails for all nodes of the built-in cluster is to blame, and none of them is.
+#include "Faults.h"
+#include "WatchedDemo.h"
+#include "diagnosis/ProblemWording.h"
+#include "health/parts/PartKind.h"
+#include "health/parts/PartStates.h"
+#include "support/PrintTo.h"
+
+#include <gmock/gmock.h>
+
+using namespace std::chrono_literals;
+
+namespace rollcall::test {
+namespace {
+
+QStringList sickParts(const ClusterState &state)
+{
+    QStringList kinds;
+    for (const PartState &part : partsOf(state)) {
+        if (part.state > State::Unknown)
+            kinds.append(part.kind);
+    }
+    return kinds;
+}
+
+TEST(PartFaults, BlameThePartAndEndWithIt)
+{
+    for (const ServiceFault &fault : ServiceFaults) {
+        SCOPED_TRACE(fault.name.data());
+        WatchedDemo watched(3, false, u"mattermost"_s, true);
+        const auto isWell = [&] { return watched.state().state == State::Ok; };
+        ASSERT_TRUE(watched.runUntil(2min, isWell));
+        ASSERT_FALSE(watched.runUntil(20s, std::not_fn(isWell)));
+        ASSERT_TRUE(watched.demo.inject(fault.name).ok());
+        const auto isNamed = [&] { return headlineOf(watched.state()) == fault.headline; };
+        EXPECT_TRUE(watched.runUntil(6min, isNamed)) << headlineOf(watched.state()).toStdString();
+        EXPECT_FALSE(watched.runUntil(90s, std::not_fn(isNamed))) << headlineOf(watched.state()).toStdString();
+        const DiagnosisPtr diagnosis = diagnosisOf(watched.state());
+        EXPECT_EQ(diagnosis->problems.size(), 1U);
+        for (const Problem &problem : diagnosis->problems) {
+            EXPECT_TRUE(problem.blamed.empty());
+            EXPECT_THAT(storyOf(watched.state(), problem).advice.at(0).text.toStdString(),
+                        testing::HasSubstr(fault.setting));
+        }
+        EXPECT_EQ(sickParts(watched.state()), QStringList{fault.kind});
+        double tests = 0;
+        for (const TargetStatePtr &target : watched.state().targets)
+            tests += target->facts.parts[u"test.ldap"_s].failures;
+        EXPECT_EQ(tests, fault.kind == u"directory" ? 1 : 0);
+        ASSERT_TRUE(watched.demo.mend().ok());
+        EXPECT_TRUE(watched.runUntil(3min, isWell)) << headlineOf(watched.state()).toStdString();
+    }
+}
+
+TEST(PartFaults, AHealthyWatchFindsThePartsAndCallsNoneGoodWithoutEvidence)
+{
+    WatchedDemo watched(3, false);
+    const auto stateOf = [&](const QString &kind) {
+        const std::vector<PartState> parts = partsOf(watched.state());
+        const auto found = std::ranges::find(parts, kind, &PartState::kind);
+        return found == parts.end() ? QString() : stateName(found->state);
+    };
+    ASSERT_TRUE(watched.runUntil(2min, [&] { return stateOf(u"push"_s) == u"ok" && !stateOf(u"mail"_s).isEmpty(); }));
+    EXPECT_EQ(stateOf(u"mail"_s), u"unknown"_s);
+    EXPECT_EQ(stateOf(u"cache"_s), u"unknown"_s);
+    EXPECT_EQ(std::ranges::count_if(watched.snapshot()->targets,
+                                    [](const TargetStatePtr &each) { return bool(each->facts.config); }),
+              1);
+}
+
+} // namespace
+} // namespace rollcall::test
