@@ -119,6 +119,12 @@ AdviceContext::AdviceContext(const Phrases &phrases, const Finding &finding) : m
         m_peer = file.settings(id);
         break;
     }
+    if (const QString peer = word(m_node.isDatabase ? u"primary" : u"unlike"); !peer.isEmpty()) {
+        for (TargetId id{0}; id.value < file.targetCount(); ++id.value) {
+            if (file.targetName(id) == peer)
+                m_peer = file.settings(id);
+        }
+    }
     // A split names all nodes, but it is the smallest side that has to join anew.
     const QJsonArray islands = finding.evidence.value("islands"_L1).toArray();
     std::vector<QJsonArray> sides;
