@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "net/TlsFault.h"
+#include "net/StockCertificate.h"
 
 #include "net/HttpClient.h"
 
@@ -98,6 +99,9 @@ bool canBePinned(TlsReason reason, const PeerCertificate &certificate, const QDa
 {
     const bool isPrivate =
         reason == TlsReason::SelfSigned || reason == TlsReason::UnknownRoot || reason == TlsReason::UnknownIssuer;
+    // Releases stay in use for years after their stock certificate has expired.
+    if (isStockCertificate(certificate.subject))
+        return isPrivate || reason == TlsReason::Expired;
     return isPrivate && certificate.notBefore <= now && now < certificate.notAfter;
 }
 

@@ -3,6 +3,7 @@
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/Reasons.h"
 #include "health/catalogue/TlsReasons.h"
+#include "net/StockCertificate.h"
 
 #include <QCoreApplication>
 
@@ -23,6 +24,12 @@ public:
     static QString withEndpoints(const FindingText &s, const QString &clause)
     {
         return withWords(s, clause, s.phrases().list(s.names(u"endpoints"), 3));
+    }
+
+    static QString stockNote(const FindingText &s)
+    {
+        return isStockCertificate(s.word(u"subject")) ? s.say({QT_TR_NOOP("it is WSO2's stock certificate")})
+                                                      : QString();
     }
 
     static QString expires(const FindingText &s)
@@ -65,6 +72,8 @@ public:
     {
         if (!s.has(u"pin"))
             return {};
+        if (isStockCertificate(s.word(u"subject")))
+            return s.say({QT_TR_NOOP("it is WSO2's stock certificate; until it is replaced, set tls.pin to {pin}")});
         return s.word(u"reason") == "self_signed"_L1
                    ? s.say({QT_TR_NOOP("if this is the expected server, pin its key: {pin}")})
                    : s.say(
@@ -138,9 +147,16 @@ public:
         {QT_TR_NOOP("Name a client certificate that the server accepts, and that is still valid, in "
                     "tls.clientCertificate of the cluster file.")},
     };
+    static constexpr StepText stock[] = {
+        {QT_TR_NOOP("Replace WSO2's stock certificate, whose private key comes with every download. Put your own into "
+                    "a new keystore, name that in deployment.toml, and restart. Then update tls in the cluster file.")},
+        {QT_TR_NOOP("Check which certificate the server presents."), untrustedAdvice[0].command, Where::Here},
+    };
     static Steps untrustedSteps(const AdviceContext &s)
     {
         const QString reason = s.word(u"reason");
+        if (isStockCertificate(s.word(u"subject")))
+            return stock;
         if (reason == "incomplete_chain"_L1)
             return chain;
         if (reason == "not_yet_valid"_L1)
@@ -162,6 +178,8 @@ public:
     };
     static Steps expiringSteps(const AdviceContext &s)
     {
+        if (isStockCertificate(s.word(u"subject")))
+            return Steps(stock).first(1);
         return s.word(u"reason") == "issuer_expired"_L1 ? Steps(issuerExpired) : expiring;
     }
     static constexpr StepText nameAdvice[] = {
@@ -190,6 +208,7 @@ public:
          .sentence = expires,
          .brief = expiresBrief,
          .advice = expiringSteps,
+         .more = stockNote,
          .isAlwaysNews = true},
         {.code = Code::TlsUntrusted,
          .severity = Severity::Critical,

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/rules/Rules.h"
+#include "net/StockCertificate.h"
 #include "net/SystemProxy.h"
 
 #include <algorithm>
@@ -184,6 +185,8 @@ void sayTls(const RuleInput &input, const TargetInput &target, const TlsTrouble 
     addReason(trouble.fault, evidence);
     if (!trouble.endpoints.isEmpty())
         evidence.insert(u"endpoints"_s, QJsonArray::fromStringList(trouble.endpoints));
+    if (const int port = trouble.endpoints.value(0).section(u" :"_s, 1).section(u'/', 0, 0).toInt(); port > 0)
+        evidence.insert(u"serverPort"_s, port);
     if (!trouble.detail.isEmpty())
         evidence.insert(u"detail"_s, fit(trouble.detail));
     if (certificate) {
@@ -410,6 +413,9 @@ static void ruleCertificateExpires(const RuleInput &input, Findings &findings)
             evidence.insert(u"detail"_s, fit(reachability.detail));
         if (certificate)
             evidence.insert(u"subject"_s, fit(certificate->subject));
+        // A client that checks certificates refused that one before it expired, too.
+        if (certificate && isStockCertificate(certificate->subject))
+            isCritical = wasRefused;
         findings.add(isCritical ? Severity::Critical : Severity::Warning, Code::TlsExpires, {target.id}, evidence);
     }
 }
