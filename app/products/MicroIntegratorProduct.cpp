@@ -183,6 +183,8 @@ void readApplications(const HttpResult &http, Observation &observation)
     }
     SettingsFact settings;
     settings.values.insert(u"CApps"_s, active.isEmpty() ? u"none"_s : common::asSetting(active));
+    for (const QString &name : std::as_const(active)) // a long list is cut
+        settings.values.insert(u"CApps: "_s + name, u"active"_s);
     observation.facts.emplace_back(std::move(settings));
     ComponentsFact faulty;
     for (const QJsonValue row : body.value("faultyList"_L1).toArray()) {

@@ -32,7 +32,7 @@ QList<QUrl> urlsToTry(const PastedNode &node, const QUrl &sibling)
     };
     const QString http = u"http"_s;
     const QString https = u"https"_s;
-    if (node.port == 8290 || node.port == 9164) // Micro Integrator reports its health on another port
+    if (QList{8290, 8253, 9164}.contains(node.port)) // Micro Integrator reports its health on another port
         add(http, 9201);
     if (!node.scheme.isEmpty()) {
         add(node.scheme, node.port);

@@ -187,6 +187,12 @@ public:
                 static_cast<int>(without.size()),
                 {{"without", s.phrases().list(without)}, {"with", s.phrases().list(with)}});
         }
+        if (s.has(u"lacking"))
+            return s.say({QT_TR_N_NOOP("{lacking} lacks {items}"), "{lacking} lack {items}"},
+                         int(s.names(u"lacking").size()));
+        if (s.has(u"items") &&
+            s.evidence()[u"values"].toObject().keys().join(u' ').contains(u'…')) // lists that were cut
+            return s.say({QT_TR_NOOP("only some nodes have {items}")});
         return s.say({QT_TR_NOOP("{setting} differs: {values}")},
                      {{"setting", s.word(u"setting", 80)}, {"values", Groups(s, u"values").listed()}});
     }
@@ -457,7 +463,9 @@ public:
         if (s.word(u"setting") == "licence"_L1)
             return otherLicence;
         const Steps own = s.word(u"setting").startsWith("FileSettings."_L1) ? Steps(otherStore) : otherKey;
-        return s.byProduct({{"mattermost", own}, {"wso2-mi", otherCapps}}, versionAdvice(s));
+        return s.byProduct(
+            {{"mattermost", own}, {"wso2-mi", s.word(u"setting") == u"CApps" ? otherCapps : versionAdvice(s)}},
+            versionAdvice(s));
     }
 
     static constexpr StepText clockAdvice[] = {

@@ -5,6 +5,7 @@
 
 #include <QVersionNumber>
 #include <algorithm>
+#include <set>
 
 namespace rollcall {
 
@@ -184,6 +185,32 @@ void compareMembers(const RuleInput &input, std::span<const TargetId> peers,
     }
 }
 
+/// A setting that is a list may have a key `SETTING: ITEM` for each item. Adds the items that some nodes lack. If those
+/// are the nodes of one group, it names them, and without a majority only them.
+template <class ByKeyAndNode>
+void addLackedItems(const RuleInput &input, const ByKeyAndNode &values, const QString &setting, Grouping &grouping,
+                    QJsonObject &evidence)
+{
+    const QString prefix = setting + u": "_s;
+    QStringList items;
+    std::set<std::vector<TargetId>> lacking;
+    for (auto item = values.lower_bound(prefix); item != values.end() && item->first.startsWith(prefix); ++item) {
+        for (const auto &[value, nodes] : grouping.groups) {
+            if (item->second.contains(nodes.front()))
+                continue;
+            items.append(fit(item->first.mid(prefix.size())));
+            lacking.insert(nodes);
+        }
+    }
+    items.removeDuplicates();
+    if (!items.isEmpty())
+        evidence.insert(u"items"_s, QJsonArray::fromStringList(items));
+    if (lacking.size() == 1) {
+        evidence.insert(u"lacking"_s, namesOf(input, *lacking.begin()));
+        grouping.named = grouping.majority ? grouping.named : *lacking.begin();
+    }
+}
+
 } // namespace
 
 static void ruleVersion(const RuleInput &input, Findings &findings)
@@ -327,7 +354,7 @@ static void ruleSettings(const RuleInput &input, Findings &findings)
             }
         }
         for (const auto &[key, byNode] : values) {
-            const Grouping grouping = groupBy(input, peers, [&byNode = byNode](const TargetInput &t) {
+            Grouping grouping = groupBy(input, peers, [&byNode = byNode](const TargetInput &t) {
                 const auto known = byNode.find(t.id);
                 return known == byNode.end() ? QString() : fit(known->second.text);
             });
@@ -335,6 +362,11 @@ static void ruleSettings(const RuleInput &input, Findings &findings)
                 continue;
             QJsonObject evidence = grouping.evidence(input, u"values"_s);
             evidence.insert(u"setting"_s, fit(key));
+            addLackedItems(input, values, key, grouping, evidence);
+            for (const auto &[value, nodes] : grouping.groups) { // for the advice to compare with
+                if (!grouping.majority && std::ranges::count(nodes, grouping.named.front()) == 0)
+                    evidence.insert(u"unlike"_s, input.file->targetName(nodes.front()));
+            }
             findings.add(Code::SettingMismatch, grouping.named, evidence, key);
         }
     }

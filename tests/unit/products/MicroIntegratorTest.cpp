@@ -485,6 +485,7 @@ TEST_F(MicroIntegratorTest, ALongListOfCAppsIsComparedWhole)
     EXPECT_EQ(two.round().findings(), QStringList{});
     two.replies[u"mi2:9164/management/applications"_s] = listOf(1);
     EXPECT_EQ(two.round(60).findings(), QStringList{u"warning setting.mismatch mi1,mi2 setting=CApps"_s});
+    EXPECT_TRUE(two.verdict().startsWith(u"Only some nodes have Application59CompositeExporter_1.0.0.car and"));
 }
 
 TEST_F(MicroIntegratorTest, MetricsAreMissedWhereTheFileAsksForThem)

@@ -25,6 +25,12 @@ std::string shown(const std::vector<PastedNode> &nodes)
     return all.join(u", ").toStdString();
 }
 
+TEST(Recognition, EveryPortOfMicroIntegratorLeadsToItsHealthPort)
+{
+    for (const QString &address : {u"https://mi1:8253"_s, u"mi1:8253"_s, u"http://mi1:8290"_s, u"https://mi1:9164"_s})
+        EXPECT_EQ(urlsToTry(readPastedAddress(address).value(), {}).first(), QUrl(u"http://mi1:9201"_s));
+}
+
 TEST(PastedNodes, ReadsEachFormat)
 {
     const std::pair<const char *, const char *> cases[] = {
