@@ -160,7 +160,21 @@ private:
         finding.weight = (group.isNew ? 2 : 0) + (group.isOnlyOfSick ? 1 : 0) +
                          (finding.isEnd && example.isOfDependency() ? LogFinding::DependencyWeight : 0);
         rate(finding);
+        if (isMended(finding))
+            std::tie(finding.isOver, finding.severity) = std::tuple(true, Severity::Info);
         return finding;
+    }
+
+    /// Whether all its nodes report ready, which they would not while the error stands.
+    bool isMended(const LogFinding &finding)
+    {
+        static const QByteArrayList marks = causePhrases(u"failsReadiness"_s);
+        return !isEndingCode(finding.code) && std::ranges::all_of(finding.nodes, [this](const auto &each) {
+            return m_known.ready.contains(m_index.nodes[each.first]) &&
+                   std::ranges::any_of(marks, [&](const QByteArray &mark) {
+                       return m_texts.text(each.second.row).toLower().contains(mark);
+                   });
+        });
     }
 
     void rate(LogFinding &finding) const
@@ -377,6 +391,8 @@ private:
             describeReason(finding);
         if (finding.isOver)
             evidence.insert(u"over"_s, true);
+        if (isMended(finding))
+            evidence.insert(u"readyAgain"_s, true);
         if (const QString service = serviceNameOf(m_index, m_index[all.row]); !service.isEmpty())
             evidence.insert(u"program"_s, service);
         evidence.insert(u"file"_s, m_index.files[m_index[all.row].file]);

@@ -46,6 +46,7 @@ struct LogCircumstances
     LogFocus focus = {};
     QStringList running = {}; ///< they answered after their logs were written
     QStringList well = {};
+    QStringList ready = {}; ///< their own health check passed, whatever else is wrong with them
     bool isMailOff = false;
     /// Whether an address is that of another node. Anybody can connect to a gossip port, Rollcall too.
     std::function<bool(const QString &node, const QString &address)> isPeer = {};

@@ -76,6 +76,9 @@ std::map<QString, LogFact> tailFacts(const LogIndex &index, const ClusterState &
             known.running.append(target->settings.name);
         if (target->state == State::Ok)
             known.well.append(target->settings.name);
+        if (const auto *health = newestHealth(target->facts);
+            health && health->value.isDeep && health->value.healthy == true)
+            known.ready.append(target->settings.name);
     }
     known.isPeer = [&state](const QString &node, const QString &address) {
         return std::ranges::any_of(state.targets, [&](const TargetStatePtr &each) {

@@ -39,6 +39,13 @@ LogCircumstances circumstancesOf(const BundleFacts &facts)
         if (node.state == "ok"_L1 || node.state == "warning"_L1)
             known.running.append(node.name);
     }
+    known.ready = known.running;
+    for (const QJsonValue finding : facts.report["findings"_L1].toArray()) {
+        const QString family = finding["code"_L1].toString().section(u'.', 0, 0);
+        if (QStringList{u"node"_s, u"component"_s, u"access"_s, u"answer"_s}.contains(family))
+            known.ready.removeIf(
+                [&finding](const QString &node) { return finding["nodes"_L1].toArray().contains(node); });
+    }
     for (const auto value : facts.incidents) {
         const QJsonObject incident = value.toObject();
         if (incident.value("closedAt"_L1).isNull())

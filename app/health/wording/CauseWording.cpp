@@ -45,6 +45,9 @@ QStringList clausesWithLog(const FindingText &subject)
     if (subject.has(u"warning"))
         clauses.append(subject.say({QT_TRANSLATE_NOOP("Wording", "this warning began at the same time: {warning}")},
                                    {{"warning", subject.word(u"warning", 400)}}));
+    if (subject.has(u"readyAgain"))
+        clauses.append(
+            subject.say({QT_TRANSLATE_NOOP("Wording", "this is over, because the readiness check passes on {nodes}")}));
     if (subject.has(u"versionAfter"))
         clauses.append(subject.say({QT_TRANSLATE_NOOP(
             "Wording", "it began after the version changed from {versionBefore} to {versionAfter}")}));

@@ -6,6 +6,8 @@
 #include "diagnosis/Diagnosis.h"
 #include "health/wording/Wording.h"
 #include "logs/LogIndexer.h"
+#include "logs/LogJudge.h"
+#include "support/FindingSamples.h"
 #include "support/Places.h"
 #include "support/WaitFor.h"
 #include "watch/TailFacts.h"
@@ -57,6 +59,21 @@ TEST_F(WatchTest, AnUpgradedNodeShowsTheErrorsThatOnlyItsNewVersionLogs)
     indexer.take("error [2026-11-20 19:00:00 Z] Old 1\ninfo [2026-11-20 19:01:00 Z] Server is initializing...\n"
                  "error [2026-11-20 19:02:00 Z] Old 2\nerror [2026-11-20 19:03:00 Z] Fresh 3\n");
     EXPECT_EQ(tailFacts(*indexer.finish(), state)[u"app1"_s].newPatterns, QStringList{u"Fresh #"_s});
+}
+
+TEST(RecordedFaultyCApp, IsOverOnceTheNodeIsReady)
+{
+    LogIndexer indexer({});
+    indexer.beginFile(u"wso2carbon.log"_s, u"app1"_s);
+    indexer.take(readData(u"wso2-mi/recorded/faulty-capp.log"_s));
+    const auto index = indexer.finish();
+    EXPECT_FALSE(judgeLog(*index, {.running = {u"app1"_s}}).findings.at(0).isOver);
+    const std::vector<LogFinding> found = judgeLog(*index, {.ready = {u"app1"_s}}).findings;
+    ASSERT_EQ(found.size(), 1U);
+    EXPECT_EQ(found[0].severity, Severity::Info);
+    const Finding finding{found[0].code, found[0].severity, {TargetId{0}}, found[0].evidence, {}};
+    EXPECT_THAT(Wording().message(sampleFile(), finding).toStdString(),
+                testing::ContainsRegex("TaxMediator.*this is over"));
 }
 
 TEST_F(WatchTest, WhatIsOverComesLastAndIsMarked)
