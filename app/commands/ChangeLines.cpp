@@ -118,10 +118,13 @@ QString evidenceMark(const ClusterState &state)
     return mark;
 }
 
-QString plainLine(const ClusterState &state, const Output &out)
+QString plainLine(const ClusterState &state, const std::vector<ChangeLine> &failovers, const Output &out)
 {
+    QString news;
+    for (const ChangeLine &failover : failovers)
+        news += failover.text + u". "_s;
     return state.utc.toUTC().toString(Qt::ISODate) + u"  "_s +
-           out.coloured(state.state, stateName(state.state).leftJustified(10)) +
+           out.coloured(state.state, stateName(state.state).leftJustified(10)) + news +
            Wording::plain(verdictOf(state), 2000) + u'\n';
 }
 
@@ -137,6 +140,15 @@ Change changeBetween(const ClusterFile &file, const std::vector<Finding> &before
     return {.changed = missing(now, before, isUnchanged), .resolved = missing(before, now, isSameSubject)};
 }
 
+std::vector<ChangeLine> ChangeLines::takeFailovers(const ClusterState &state)
+{
+    if (state.file->database.servers.empty())
+        return {};
+    std::vector<HistoryEvent> events = m_events.take(state);
+    std::erase_if(events, [](const HistoryEvent &event) { return event.kind != HistoryEvent::Kind::Failover; });
+    return changeLines(events, Wording());
+}
+
 std::optional<QString> ChangeLines::lineFor(const ClusterState &state, const Output &out)
 {
     if (state.isFirstSweep)
@@ -146,11 +158,13 @@ std::optional<QString> ChangeLines::lineFor(const ClusterState &state, const Out
     const Change change = changeBetween(*state.file, m_said, findings);
     const bool isSentenceNew = state.changedAt.isValid() ? state.changedAt != m_changedAt : !change.isEmpty();
     QString evidence = m_isJson && !m_isQuiet ? evidenceMark(stable) : QString();
-    const bool isChanged = isSentenceNew || (m_isJson && !change.isEmpty()) || evidence != m_evidence;
+    const std::vector<ChangeLine> failovers = takeFailovers(state);
+    const bool isChanged =
+        !failovers.empty() || isSentenceNew || (m_isJson && !change.isEmpty()) || evidence != m_evidence;
     const bool isNews = !m_saidAs || *m_saidAs != stable.state || (!m_isQuiet && isChanged);
     if (!isNews)
         return std::nullopt;
-    const QString text = m_isJson ? jsonLine(stable, findings, change) : plainLine(stable, out);
+    const QString text = m_isJson ? jsonLine(stable, findings, change, failovers) : plainLine(stable, failovers, out);
     m_said = std::move(findings);
     m_saidAs = stable.state;
     m_evidence = std::move(evidence);
@@ -158,15 +172,20 @@ std::optional<QString> ChangeLines::lineFor(const ClusterState &state, const Out
     return text;
 }
 
-QString ChangeLines::jsonLine(const ClusterState &state, const std::vector<Finding> &findings,
-                              const Change &change) const
+QString ChangeLines::jsonLine(const ClusterState &state, const std::vector<Finding> &findings, const Change &change,
+                              const std::vector<ChangeLine> &failovers) const
 {
+    QJsonArray promotions;
+    for (const auto &[at, text] : failovers)
+        promotions.append(QJsonObject{{u"at"_s, at.toString(Qt::ISODateWithMs)}, {u"text"_s, text}});
     QJsonObject fields{{u"at"_s, state.utc.toUTC().toString(Qt::ISODateWithMs)},
                        {u"cluster"_s, state.file->name},
                        {u"state"_s, stateName(state.state)},
                        {u"verdict"_s, verdictOf(state)},
                        {u"changed"_s, Listing(*state.file, findings).toArray(change.changed)},
                        {u"resolved"_s, Listing(*state.file, m_said).toArray(change.resolved)}};
+    if (!promotions.isEmpty())
+        fields.insert(u"failovers"_s, promotions);
     addDiagnosis(fields, state);
     return QString::fromUtf8(QJsonDocument(fields).toJson(QJsonDocument::Compact)) + u'\n';
 }

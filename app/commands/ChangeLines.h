@@ -4,6 +4,8 @@
 
 #include "commands/CommandLine.h"
 #include "commands/Output.h"
+#include "diagnosis/ChangeWording.h"
+#include "diagnosis/EventDetector.h"
 #include "health/state/ClusterState.h"
 
 #include <optional>
@@ -24,6 +26,7 @@ Change changeBetween(const ClusterFile &file, const std::vector<Finding> &before
 
 /// Formats the output of `watch` and `replay`: one line for each change of the state or, unless quiet, of what people
 /// are told; see stableOf(). JSON also has a line for each change of the findings that leaves the sentence as it is.
+/// A failover of the database gets a line even if it caused no finding.
 class ChangeLines
 {
 public:
@@ -36,12 +39,15 @@ public:
     bool hasSpoken() const { return m_saidAs.has_value(); }
 
 private:
-    QString jsonLine(const ClusterState &state, const std::vector<Finding> &findings, const Change &change) const;
+    QString jsonLine(const ClusterState &state, const std::vector<Finding> &findings, const Change &change,
+                     const std::vector<ChangeLine> &failovers) const;
+    std::vector<ChangeLine> takeFailovers(const ClusterState &state);
 
     bool m_isJson;
     bool m_isQuiet;
     std::vector<Finding> m_said;   ///< as of the last line
     std::optional<State> m_saidAs; ///< as of the last line; absent: none yet
+    EventDetector m_events;
     QDateTime m_changedAt;
     QString m_evidence; ///< as of the last line
 };

@@ -81,8 +81,9 @@ std::vector<ChangeLine> changeLines(const std::vector<HistoryEvent> &events, con
         if (isSaidBetter(event, events))
             continue;
         const auto like = std::ranges::find_if(groups, [&event](const auto &group) {
-            return group.first->kind == event.kind && event.at - group.first->at < Together &&
-                   group.first->facts == event.facts && !group.second.contains(event.target);
+            return group.first->kind == event.kind && event.kind != HistoryEvent::Kind::Failover &&
+                   event.at - group.first->at < Together && group.first->facts == event.facts &&
+                   !group.second.contains(event.target);
         });
         (like == groups.end() ? groups.emplace_back(&event, QStringList()) : *like).second.append(event.target);
     }
