@@ -32,8 +32,17 @@ bool isOfServiceManager(const LogLine &line)
 void LogUnwrapper::take(QByteArrayView text, quint32 number)
 {
     constexpr quint32 LastHeaderLine = 20;
+    if (takeJournalField(text))
+        return;
     if (m_object.isEmpty())
         m_number = number;
+    if ((text.endsWith(']') && headOf(text, 60).contains(" [s=") && text.contains(";t=")) ||
+        text.startsWith("__CURSOR=s=")) {
+        constexpr qint64 Latest = 9'000'000'000'000;
+        m_journalEntry = {
+            {}, {.at = std::clamp<qint64>(between(text, ";t=", ";").toLongLong(nullptr, 16) / 1000, 0, Latest)}};
+        return;
+    }
     if (m_table) {
         const QByteArray margin = m_margin.value_or(QByteArray());
         if (text != "```")
@@ -51,6 +60,7 @@ void LogUnwrapper::take(QByteArrayView text, quint32 number)
 
 void LogUnwrapper::finish()
 {
+    takeJournalField({});
     if (m_table)
         takeRow(m_table->finish());
     if (!m_object.isEmpty())
@@ -95,6 +105,32 @@ bool LogUnwrapper::takeIndentedJson(QByteArrayView text)
     if (isEnd || m_object.size() > LongestLine)
         read(std::exchange(m_object, {}), nullptr, 0);
     return true;
+}
+
+/// journalctl's formats `verbose` and `export` give each field a line. Any other line ends the entry.
+bool LogUnwrapper::takeJournalField(QByteArrayView text)
+{
+    constexpr QByteArrayView Continued("            ");
+    if (!m_journalEntry)
+        return false;
+    LogRecord &entry = *m_journalEntry;
+    if (m_isInMessage && text.startsWith(Continued) && entry.text.size() < LongestLine) {
+        entry.text.append('\n').append(text.sliced(Continued.size()));
+        return true;
+    }
+    const qsizetype equals = text.indexOf('=');
+    const QByteArrayView key = text.first(std::max<qsizetype>(equals, 0)).trimmed();
+    const QByteArrayView value = text.sliced(equals + 1);
+    m_isInMessage = key == "MESSAGE";
+    if (m_isInMessage)
+        entry.text = value.toByteArray();
+    else if (key == "_HOSTNAME" || key == "SYSLOG_IDENTIFIER")
+        (key == "_HOSTNAME" ? entry.origin.host : entry.origin.program) = headOf(value, 300).toByteArray();
+    if (text.startsWith("    ") || (!key.isEmpty() && !key.contains(' ') && key != "__CURSOR"))
+        return true;
+    takeRecord(std::move(entry), 0);
+    m_journalEntry.reset();
+    return false;
 }
 
 void LogUnwrapper::takeRow(const QByteArray &row)

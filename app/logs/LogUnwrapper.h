@@ -30,6 +30,7 @@ private:
 
     QByteArrayView withoutMargin(QByteArrayView text);
     bool takeIndentedJson(QByteArrayView text);
+    bool takeJournalField(QByteArrayView text);
     void takeRow(const QByteArray &row);
     void takeRecord(LogRecord record, int depth);
     bool takeWrapping(QByteArrayView text, const LogLine &line, int depth);
@@ -44,6 +45,8 @@ private:
     QByteArray m_object; ///< an indented one whose end has not come yet
     qsizetype m_objectIndent = 0;
     bool m_isIndentedJson = false;
+    std::optional<LogRecord> m_journalEntry; ///< whose fields are being read
+    bool m_isInMessage = false;
     std::optional<LogRecord> m_part;
     std::map<QByteArray, LogOrigin> m_tags; ///< see LogPrefix::tag
     QByteArray m_lastHost;

@@ -52,6 +52,8 @@ const std::pair<const char *, const char *> Wrappings[]{
     {"", "./NODE.log:17:LINE"},
     {"", "==> /srv/NODE/mattermost.log <==\nLINE"},
     {"-- Logs begin at some time. --\n", "TIME+0000 NODE run.sh[41]: LINE"},
+    {"", "Tue 2026-11-03 09:00:00.0 UTC [s=1;t=65f5b7cc1c400;x=2]\n    MESSAGE=LINE\n    _HOSTNAME=NODE"},
+    {"", "__CURSOR=s=1;t=65f5b7cc1c400;x=2\n_HOSTNAME=NODE\nMESSAGE=LINE\n"},
     {"", "TIME+00:00 NODE mattermost: LINE"},
     {"", "nov. 03 09:00:00 NODE mattermost[41]: LINE"},
     {"", "11月 03 09:00:00 NODE mattermost[41]: LINE"},
