@@ -134,7 +134,7 @@ std::vector<ProcedureCommand> logCommands(const ClusterState &cluster, const QSt
             continue;
         QString command = Operations::ofService(node.install).expanded(u"{service.log}"_s);
         command = withCompose(profileOf(node.product).logsDataSource ? withLogFilter(command) : command, node.install);
-        commands.push_back({node.name, filledCommand(command, [&node](QStringView name) {
+        commands.push_back({node.name, filledCommand(withDockerAsRoot(command), [&node](QStringView name) {
                                 return name == u"service" ? node.install.service : QString();
                             })});
     }

@@ -8,6 +8,7 @@
 #include "cluster/Pods.h"
 #include "cluster/ProductProfile.h"
 #include "health/catalogue/PodSteps.h"
+#include "health/catalogue/SafeCommands.h"
 #include "health/catalogue/Wso2Steps.h"
 #include "health/parts/PartWording.h"
 #include "health/state/Balancer.h"
@@ -287,7 +288,7 @@ QString AdviceContext::rendered(const StepCommand &command, bool isFromAfar) con
     QString text = Operations::ofService(m_node.install).expanded(filled(QString::fromUtf8(command.text), client));
     if (command.does == Does::ReadPodLog && profileOf(m_node.product).logsDataSource)
         text += " >pod.log && rollcall logs pod.log"_L1;
-    return filledCommand(withKubectl(withCompose(text, m_node.install), *m_phrases.file()),
+    return filledCommand(withKubectl(withDockerAsRoot(withCompose(text, m_node.install)), *m_phrases.file()),
                          [this](QStringView name) { return value(name); });
 }
 

@@ -20,4 +20,10 @@ QString withLogFilter(const QString &command)
            uR"(s/((parse|port|escape|" after) \\*"|for network|environment assignment).*/\1.../; s#://[^ "]*@#://#g')"_s;
 }
 
+QString withDockerAsRoot(QString command)
+{
+    static const QRegularExpression Call(uR"((^|\$\(|; |&& |-I@ )docker )"_s);
+    return command.replace(Call, uR"(\1sudo docker )"_s);
+}
+
 } // namespace rollcall

@@ -10,5 +10,7 @@ namespace rollcall {
 
 /// If this template prints lines of a Mattermost log, adds a filter that cuts off what they quote of a data source.
 QString withLogFilter(const QString &command);
+/// Puts `sudo` before each call of Docker in a template, because its socket belongs to root.
+QString withDockerAsRoot(QString command);
 
 } // namespace rollcall

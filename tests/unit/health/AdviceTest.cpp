@@ -199,7 +199,8 @@ TEST(Advice, GoesByTheWayOfInstallation)
         return commands;
     };
     const QJsonObject refused{{u"kind"_s, u"refused"_s}};
-    EXPECT_EQ(commandsOf(Code::NodeUnreachable, 0, refused).back(), u"docker logs --tail 500 mm-1 2>&1 &>app1.log"_s);
+    EXPECT_EQ(commandsOf(Code::NodeUnreachable, 0, refused).back(),
+              u"sudo docker logs --tail 500 mm-1 2>&1 &>app1.log"_s);
     EXPECT_EQ(commandsOf(Code::NodeUnreachable, 1, refused)[1],
               u"sudo journalctl -u mm -n 500 --no-pager -o cat &>app2.log"_s);
     EXPECT_EQ(commandsOf(Code::ConfigMismatch, 1, {}).back(),
