@@ -79,7 +79,8 @@ ProductProfile readProfile(const QString &name, const QJsonObject &json)
                     .isLogInContainer = host[u"isLogInContainer"].toBool(),
                     .status = host[u"status"].toString(),
                     .logFolder = host[u"logFolder"].toString(),
-                    .logs = host[u"logs"].toVariant().toStringList()};
+                    .logs = host[u"logs"].toVariant().toStringList(),
+                    .folders = host[u"folders"].toVariant().toStringList()};
     for (const QJsonValue row : json[u"coverage"].toArray())
         profile.coverage.push_back({row[u"aspect"].toString(), row[u"probe"].toString(), needsIn(row)});
     profile.credential = needsIn(json[u"credential"]);

@@ -16,8 +16,11 @@ static auto outcomeOf(const ClusterState &state)
 {
     std::vector<std::tuple<Code, Severity, std::vector<TargetId>>> outcome;
     for (const Finding &finding : state.findings) {
-        if (finding.code != Code::GoroutinesAbovePeers && finding.code != Code::GoroutinesWaiting &&
-            finding.code != Code::ProxyMisconfigured)
+        // These become critical once it is known that another program has the node's port.
+        if (finding.code == Code::AnswerUnexpected || finding.code == Code::AnswerMalformed)
+            outcome.emplace_back(finding.code, Severity::Warning, finding.targets);
+        else if (finding.code != Code::GoroutinesAbovePeers && finding.code != Code::GoroutinesWaiting &&
+                 finding.code != Code::ProxyMisconfigured)
             outcome.emplace_back(finding.code, finding.severity, finding.targets);
     }
     return outcome;
@@ -49,6 +52,8 @@ Result<void> CheckCommand::start()
         return engine.error();
     m_engine = std::move(engine).value();
     connect(&m_engine->watch(), &Watch::finished, this, &CheckCommand::finish);
+    for (Inspector *inspector : m_engine->watch().findChildren<Inspector *>())
+        connect(&m_engine->watch(), &Watch::answered, inspector, &Inspector::lookAhead);
     m_question = TrustQuestion::ask(m_engine->awaited(m_wish.readsLogs), m_engine->agreements(), m_invocation,
                                     m_terminal, [this](bool) { begin(); });
     if (!m_question)

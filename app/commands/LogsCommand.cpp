@@ -192,6 +192,9 @@ void LogsCommand::takeTails()
         warnOnce(problem);
     QStringList unread;
     for (const auto &[node, status] : tails.results()) {
+        if (tails.refused().contains(node) && (m_wish.nodes.isEmpty() || m_wish.nodes.contains(node)))
+            warnOnce(u"%1: a log needs root, or for the journal the group systemd-journal; run there: %2"_s.arg(
+                node, tails.refused()[node]));
         if (status != LogFact::Status::Read && (m_wish.nodes.isEmpty() || m_wish.nodes.contains(node)))
             unread.append(node + (status == LogFact::Status::Forbidden ? u": access denied"_s
                                   : status == LogFact::Status::Failed

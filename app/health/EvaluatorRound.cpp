@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // From facts to findings: what the rules get to see, and which of their findings count by now.
 #include "health/EvaluatorPrivate.h"
+#include "health/rules/HostCauses.h"
 #include "health/tracking/DatabaseRechecks.h"
 #include "health/tracking/WorkInProgress.h"
 
@@ -287,6 +288,7 @@ std::vector<ProposedFinding> Evaluator::Private::runRules(bool &offline)
         rule(input, findings);
     judgeWorkload(input, findings);
     addLogFindings(input, findings);
+    addHostCauses(input, findings);
     addPartFacts(input, findings);
     // The advice depends on it.
     if (const QString software = file.hasProxy() ? input.target(file.proxyId()).facts->software : QString();

@@ -108,12 +108,37 @@ void addMachine(CommandList &list, const HostMachine &machine, bool isContainer)
                      u"ss -Hltun \"%1\" && echo \"PortsAsked=%2\""_s.arg(filter.join(u" or "_s), ports.join(u' ')));
 }
 
-void addOwnServices(CommandList &list, const ProductProfile &profile)
+void addOwnStatus(CommandList &list, const QString &name, const ProductProfile &profile)
 {
     // Without root it prints warnings instead of states.
-    HostCommand &status = list.add(profile.name + u"-status"_s, u"state of %1's services"_s.arg(profile.displayName),
-                                   u"{sudo}"_s + profile.host.status);
+    HostCommand &status =
+        list.add(name, u"state of %1's services"_s.arg(profile.displayName), u"{sudo}"_s + profile.host.status);
     status.shell = u"[ \"$(id -u)\" = 0 ] && "_s + status.shell;
+}
+
+void addProcess(CommandList &list, const HostMachine &machine)
+{
+    const ProductProfile &profile = profileOf(machine.product);
+    if (profile.isAnyServer && machine.install.service == machine.product)
+        return;
+    const QMap<QString, QString> &reading = Operations::ofService(machine.install).reading;
+    list.add(u"details"_s, u"how the server ended, and its memory limit"_s, reading.value(u"details"_s));
+    list.add(u"files"_s, u"its open files and their limit"_s,
+             uR"(p=%1; f=$({sudo}ls "$p/fd") && echo "$f" | wc -l && grep "open files" "$p/limits")"_s.arg(
+                 reading.value(u"process"_s)));
+    if (const QString age = reading.value(u"age."_s + profile.family); !age.isEmpty())
+        list.add(u"age"_s, u"the age of the server's process"_s, age);
+    if (profile.host.status.isEmpty() || machine.install.kind == InstallSettings::Kind::Docker)
+        return;
+    addOwnStatus(list, u"services"_s, profile);
+    list.add(
+        u"data-disks"_s, u"free space for data and logs"_s,
+        u"df --output=source,pcent,file %1; df --output=source,ipcent,file %1"_s.arg(profile.host.folders.join(u' ')));
+}
+
+void addOwnServices(CommandList &list, const ProductProfile &profile)
+{
+    addOwnStatus(list, profile.name + u"-status"_s, profile);
     for (const QString &log : profile.host.logs) {
         const QString part = log.section(u'/', 0, 0);
         list.addLog(part, part + u".log"_s, u"newest part of the log of "_s + part,
@@ -230,9 +255,12 @@ std::vector<HostCommand> inspectionCommands(const HostMachine &machine)
     list.add(u"listener"_s, u"the program that has the server's port"_s,
              uR"(l=$({sudo}ss -Hltnp "sport = :%1") && case "$l" in ""|*users:*) echo "Listeners: $l";; esac)"_s.arg(
                  machine.ports.front()));
+    // Unlike -k, this reaches back beyond a reboot. The oldest line shows how far.
     list.add(u"memory-kills"_s, u"processes that were killed for lack of memory"_s,
-             uR"(k=$({sudo}journalctl -k -n 2000 -q --no-pager -o short-unix) && [ -n "$k" ] && date +%s && )"
-             uR"(echo "$k" | grep "Killed process" | tail -n 1)"_s);
+             uR"(o=$(%1 | head -n 1 | cut -d . -f 1) && [ -n "$o" ] && k=$(%1 --since -30min) && date +%s && )"
+             uR"(echo "Oldest=$o" && echo "$k" | grep "Killed process" | tail -n 1)"_s.arg(
+                 u"{sudo}journalctl _TRANSPORT=kernel -q --no-pager -o short-unix"));
+    addProcess(list, machine);
     if (profileOf(machine.product).hasSettingsAudit) {
         list.add(u"variables"_s, u"the names of the server's environment variables, without values"_s,
                  uR"({sudo}grep -zoE "^(MM_[A-Z0-9_]+|PATH)=" %1/environ)"_s.arg(
@@ -250,6 +278,16 @@ std::vector<HostCommand> inspectionCommands(const HostMachine &machine)
         command.shown.prepend(u"[automatic] "_s);
     }
     return commands;
+}
+
+std::vector<HostCommand> formerCommands(const HostMachine &machine)
+{
+    CommandList list(machine);
+    list.add(InspectionPrefix + u"memory-kills"_s, u"processes that were killed for lack of memory"_s,
+             uR"(k=$({sudo}journalctl -k -n 2000 -q --no-pager -o short-unix) && [ -n "$k" ] && date +%s && )"
+             uR"(echo "$k" | grep "Killed process" | tail -n 1)"_s)
+        .shown.prepend(u"[automatic] "_s);
+    return list.take();
 }
 
 QString hostPreamble()

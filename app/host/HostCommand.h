@@ -61,6 +61,9 @@ std::vector<HostCommand> inspectionCommands(const HostMachine &machine);
 /// The beginning of their names.
 inline constexpr QLatin1StringView InspectionPrefix{"inspect-"};
 
+/// As an earlier release had them. Each runs in place of its namesake for as long as only it is agreed.
+std::vector<HostCommand> formerCommands(const HostMachine &machine);
+
 /// What a shell does first, so that tools are found and speak English.
 QString hostPreamble();
 

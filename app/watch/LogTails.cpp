@@ -237,6 +237,7 @@ void LogTails::take(LogIndexPtr index, std::map<QString, LogFact> facts)
     m_mayRepeat = m_mayRepeat && std::ranges::any_of(m_trouble.sick, [&facts](const QString &node) {
                       return !facts[node].findings.at(0).toObject().contains(u"role");
                   });
+    m_refused = m_fetch->refused;
     m_fetch.reset();
     m_source.reset();
     m_index = std::move(index);

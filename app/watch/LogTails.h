@@ -34,6 +34,8 @@ public:
     const LogIndexPtr &index() const { return m_index; }
     /// By node, for those that were tried.
     const std::map<QString, LogFact::Status> &results() const { return m_results; }
+    /// By node, the command for a log that the ssh user could not read the last time.
+    const QMap<QString, QString> &refused() const { return m_refused; }
     const QDateTime &readAt() const { return m_readAt; }
 
 Q_SIGNALS:
@@ -69,6 +71,7 @@ private:
     std::deque<LogTail> m_tails;
     LogIndexPtr m_index;
     std::map<QString, LogFact::Status> m_results;
+    QMap<QString, QString> m_refused;
     QDateTime m_readAt;
     Job m_judging;
 };

@@ -69,6 +69,9 @@ void TailFetch::run(HostAccess &access, const HostMachine &machine, const QStrin
             [this, output, &access, machine](const HostCommand &command, const HostOutcome &outcome) {
                 if (command.name == "recent-journal"_L1 && beginsWithinCrash(*output))
                     run(access, machine, {CrashCommand});
+                // Unlike the journal, Docker fails if it hides something, so this log is empty.
+                if (machine.install.kind == InstallSettings::Kind::Docker && outcome.exitStatus == 0)
+                    results[machine.node] = LogFact::Status::Read;
                 takeOutput(machine.node, command, outcome, std::exchange(*output, {}));
             });
     connect(collection, &HostCollection::finished, this, [this] { expect(-1); });
@@ -87,6 +90,8 @@ void TailFetch::takeOutput(const QString &node, const HostCommand &command, cons
     if (text.size() >= command.mostBytes)
         text.remove(0, text.indexOf('\n') + 1);
     text.truncate(text.lastIndexOf('\n') + 1);
+    if (outcome.status == HostOutcome::Status::Refused && !refused.contains(node))
+        refused.insert(node, outcome.byHand);
     if (!text.isEmpty())
         add({node, command.file, text});
     else if (outcome.status == HostOutcome::Status::Refused && results[node] != LogFact::Status::Read)

@@ -34,6 +34,7 @@ public:
 
     std::vector<LogTail> tails;
     std::map<QString, LogFact::Status> results; ///< by node
+    QMap<QString, QString> refused;             ///< by node, the command for a log that needs root
     bool hasApiFailed = false;
 
 private:

@@ -18,7 +18,8 @@ Watch::Watch(ClusterFile file, Clock &clock, HttpClient &http, SecretStores secr
 {
     new GoroutineInspector(*this, clock, d->inspectsByItself(), std::bind_front(&Private::tellInspection, d.get()));
     new ProxyInspector(*this, clock, options, std::bind_front(&Private::tellInspection, d.get()));
-    new HostInspector(*this, clock, std::move(options), std::bind_front(&Private::tellInspection, d.get()));
+    new HostInspector(*this, clock, std::move(options), std::bind_front(&Private::tellInspection, d.get()),
+                      std::bind_front(&Private::factsOf, d.get()));
 }
 
 Watch::~Watch() = default;

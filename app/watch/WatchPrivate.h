@@ -41,6 +41,7 @@ public:
     void agreementsChanged();
     void tellLogs(const std::map<QString, LogFact> &byNode) { m_snapshots.tellLogs(byNode); }
     void tellInspection(const QString &target, const InspectionFact &fact) { m_snapshots.tellInspection(target, fact); }
+    const TargetFacts &factsOf(TargetId target) { return *m_snapshots.builder().facts()[target.index()]; }
     bool inspectsByItself() const { return m_options.readsLogs && !m_options.isOneRound; }
     ClusterStatePtr state() const { return m_snapshots.state(); }
     const ClusterFile &file() const { return *m_file; }

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/checks/Leads.h"
+#include "cluster/Operations.h"
 #include "cluster/ProductProfile.h"
 #include "health/ConfigDifference.h"
 #include "health/catalogue/Entry.h"
@@ -18,8 +19,18 @@ QStringList Leads::commandsFor(const TargetState &node) const
     const bool hasSettings = profileOf(node.settings.product).hasSettingsAudit;
     const bool hasFolder = files && hasSettings && knownSetting(node, u"FileSettings.DriverName"_s) != u"amazons3";
     QStringList names;
-    if (process)
-        names << u"unit"_s << u"listener"_s << u"memory-kills"_s;
+    if (process) {
+        names << u"unit"_s << u"details"_s << u"listener"_s << u"memory-kills"_s;
+        if (node.facts.reachability.failure != NetFailure::Refused)
+            names << u"files"_s;
+        const ProductProfile &profile = profileOf(node.settings.product);
+        if (!isContainer)
+            names << u"journal"_s;
+        if (!isContainer && !profile.host.status.isEmpty())
+            names << u"services"_s << u"data-disks"_s;
+        if (Operations::ofService(node.settings.install).reading.contains(u"age."_s + profile.family))
+            names << u"age"_s;
+    }
     if (process || hasFolder)
         names << (isContainer && hasFolder ? u"container-disks"_s : u"disks"_s);
     if (hasFolder && !isContainer)

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/catalogue/Entry.h"
+#include "health/catalogue/HostRows.h"
 #include "health/catalogue/Reasons.h"
 #include "health/catalogue/Wso2Steps.h"
 
@@ -19,10 +20,16 @@ class NodeFindings
     Q_DECLARE_TR_FUNCTIONS(Wording)
 
 public:
+    static QString whyDown(const FindingText &s)
+    {
+        const QByteArray meaning = s.has(u"hostCause") ? serviceStateMeaning(s.word(u"hostCause")) : QByteArray();
+        return meaning.isEmpty() ? failureReason(s) : s.phrases().text({meaning.constData()});
+    }
+
     static QString unreachable(const FindingText &s)
     {
-        const QString reason = failureReason(s);
-        const int attempts = static_cast<int>(s.number(u"attempts"));
+        const QString reason = whyDown(s);
+        const int attempts = s.has(u"hostCause") ? 1 : static_cast<int>(s.number(u"attempts"));
         // The timeout may be longer than the pause between the attempts.
         const bool isTimeout = s.has(u"timeoutMs");
         QString clause;
@@ -83,7 +90,7 @@ public:
          Where::Node,
          {docs::Availability, "Red server status"}},
         SharedSteps::Journal,
-        SharedSteps::Start,
+        {SharedSteps::Start.text, {serviceCommand::Start.text, Does::Start, Look::Service}, Where::Node},
     };
     static constexpr StepText refusedByContainer[] = {SharedSteps::Container, SharedSteps::Log};
     static constexpr StepText refusedByGitLab[] = {
@@ -118,7 +125,7 @@ public:
         SharedSteps::Stages,
         {QT_TR_NOOP("If packets are lost, ask the machine from {peer}.\n0: a firewall blocks port {port}; 124: the "
                     "machine is off or cut off, so use its hypervisor or console."),
-         {"timeout 3 bash -c '</dev/tcp/$0/$1' {host} 22; echo $?", Does::AskNode},
+         {"timeout 3 bash -c '</dev/tcp/$0/$1' {host} 22; echo $?", Does::AskNode, Look::Machine},
          Where::Peer,
          {docs::Availability, "Red server status"}},
         {QT_TR_NOOP("If the process hangs, take the node out of the proxy, which goes on sending to it, and restart "
@@ -293,7 +300,7 @@ public:
          .hold = Hold::None,
          .charts = Shown::Requests,
          .sentence = unreachable,
-         .brief = failureReason,
+         .brief = whyDown,
          .advice = unreachableAdvice},
         {.code = Code::NodeStarting,
          .severity = Severity::Warning,

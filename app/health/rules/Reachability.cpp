@@ -138,6 +138,8 @@ QStringList otherAnswers(const RuleInput &input, const TargetInput &target)
         const auto spec = target.facts->specs.find(probe);
         if (spec == target.facts->specs.end() || spec->second->isPrimary || spec->second->isIndependent)
             continue;
+        if (probe.startsWith("canary."_L1)) // it uses the url's port, and reports at the end of its round
+            continue;
         // An answer counts until the port should have been probed again, so that it does not come and go between two
         // probes. What has not been probed by then is no longer known to answer.
         if (outcome.at + std::max(spec->second->interval, target.settings->interval) + late >= input.now)

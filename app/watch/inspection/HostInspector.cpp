@@ -13,18 +13,19 @@ namespace rollcall {
 
 namespace {
 
+constexpr std::size_t MostVisits = 12;
+
 using WantedCommands = std::map<QString, std::pair<const TargetState *, QStringList>>;
 
 WantedCommands wantedCommands(const ClusterState &state)
 {
-    constexpr std::size_t MostNodes = 12;
     WantedCommands wanted;
     const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
     for (const Problem &problem : diagnosis->problems) {
         const Leads leads = leadsOf(state, problem);
         for (const TargetState *node : leads.nodes) {
             const QStringList commands = leads.commandsFor(*node);
-            if (commands.isEmpty() || wanted.size() >= MostNodes ||
+            if (commands.isEmpty() || wanted.size() >= MostVisits ||
                 (node->settings.ssh.isEmpty() && !node->settings.isPod()))
                 continue;
             wanted[node->settings.name].first = node;
@@ -46,19 +47,44 @@ QJsonObject withoutSecrets(QJsonObject read, const Watch &watch)
 
 } // namespace
 
-HostInspector::HostInspector(Watch &watch, Clock &clock, Watch::Options options, Tell tell)
+HostInspector::HostInspector(Watch &watch, Clock &clock, Watch::Options options, Tell tell, FactsOf factsOf)
     : Inspector(&watch),
       m_watch(watch),
       m_clock(clock),
       m_agreements(options.agreements),
       m_isOneRound(options.isOneRound),
-      m_tell(std::move(tell))
+      m_tell(std::move(tell)),
+      m_factsOf(std::move(factsOf))
 {
     if (m_agreements)
         m_hosts = std::make_unique<SshAccess>(clock, agreedCommands(*m_agreements),
                                               SshAccess::Options{.program = std::move(options.sshProgram)});
     if (options.readsLogs && !m_isOneRound)
         connect(&watch, &Watch::stateChanged, this, &HostInspector::lookOnce);
+    connect(&watch, &Watch::finished, this, [this] {
+        for (auto &[name, visit] : m_visits) {
+            if (std::exchange(visit.isAhead, false) && !visit.end->isActive())
+                finish(visit, name);
+        }
+    });
+}
+
+void HostInspector::lookAhead()
+{
+    const ClusterFile &file = m_watch.file();
+    for (int i = 0; m_hosts && file.rules.investigate && i < std::ssize(file.nodes) && m_visits.size() < MostVisits;
+         ++i) {
+        if (m_factsOf(TargetId{i}).reachability.failure != NetFailure::Timeout)
+            continue;
+        TargetState node;
+        node.settings = file.settings(TargetId{i});
+        if (node.settings.ssh.isEmpty() || m_visits.contains(node.settings.name))
+            continue;
+        Visit &visit = m_visits[node.settings.name];
+        visit.isAhead = true;
+        visit.commands = Leads{.nodes = {}, .process = true}.commandsFor(node);
+        begin(visit, node);
+    }
 }
 
 bool HostInspector::lookOnce()
@@ -76,14 +102,18 @@ bool HostInspector::lookOnce()
         m_visits.erase(name);
     for (const auto &[name, wish] : wanted) {
         Visit &visit = m_visits[name];
-        const bool isLive = wish.first->facts.reachability.isLive();
+        const bool isLive = wish.first->facts.reachability.isLive() && isUrlWell(wish.first->facts);
         if (std::exchange(visit.commands, wish.second) != wish.second)
             visit.repeats = 0;
         if (std::exchange(visit.isLive, isLive) != isLive && visit.at) {
             visit.repeats = 0;
             outdated.append(name);
+            visit.at = m_isOneRound ? std::nullopt : visit.at;
         }
-        const std::chrono::minutes pause(1 << std::clamp(visit.repeats - 1, 0, 3));
+        // A start or a stop may end at any moment.
+        const bool isChanging = visit.result.value(u"unit")[u"state"].toString().endsWith(u"activating");
+        const std::chrono::seconds pause((isChanging && !visit.end->isActive() ? 15 : 60)
+                                         << std::clamp(visit.repeats - 1, 0, 3));
         if (!visit.at || m_clock.now() >= *visit.at + pause)
             begin(visit, *wish.first);
     }
@@ -113,13 +143,13 @@ void HostInspector::begin(Visit &visit, const TargetState &node)
 
 void HostInspector::askHost(Visit &visit, const TargetState &node)
 {
-    constexpr qsizetype MostOutput = 65'536;
+    constexpr qsizetype MostOutput = 262'144;
     HostMachine machine = machineOf(node.settings, m_watch.file().jumpHost);
     if (const QString folder = knownSetting(node, u"FileSettings.Directory"_s); !folder.isEmpty())
         machine.dataFolder = QDir::cleanPath(QDir(machine.install.path).filePath(folder));
     QStringList names = visit.commands;
     for (QString &name : names)
-        name.prepend(InspectionPrefix);
+        name.prepend(name == u"journal" ? "recent-"_L1 : InspectionPrefix);
     visit.collection = m_hosts->collect(machine, names);
     HostCollection *collection = visit.collection.get();
     connect(collection, &HostCollection::output, this, [&visit](const HostCommand &, const QByteArray &chunk) {
@@ -127,14 +157,18 @@ void HostInspector::askHost(Visit &visit, const TargetState &node)
     });
     connect(collection, &HostCollection::ended, this,
             [this, &visit, machine](const HostCommand &command, const HostOutcome &outcome) {
-                const QString name = command.name.mid(InspectionPrefix.size());
-                const QJsonObject read =
-                    readInspection(name, QString::fromUtf8(std::exchange(visit.output, {})), machine);
-                if (!read.isEmpty())
+                const QString name = command.name.section(u'-', 1);
+                const QString output = QString::fromUtf8(std::exchange(visit.output, {}));
+                // What did not run to its end may lack the line that matters.
+                const bool isUsable = outcome.exitStatus || name.endsWith(u"disks");
+                const QJsonObject read = isUsable ? readInspection(name, output, machine) : QJsonObject();
+                if (showsNoContainer(output, outcome.reason))
+                    visit.result.insert(u"unit"_s, QJsonObject{{u"load"_s, u"not-found"_s}});
+                else if (!read.isEmpty())
                     visit.result.insert(name, withoutSecrets(read, m_watch));
                 else if (!agreedCommands(*m_agreements)(machine, command))
                     visit.result.insert(u"unagreed"_s, true);
-                else if (!outcome.reason.isEmpty())
+                else if (!outcome.reason.isEmpty() && name != u"files") // it fails without a process
                     visit.result.insert(u"reason"_s, outcome.reason);
             });
     connect(collection, &HostCollection::finished, this, [this, &visit] {
@@ -173,6 +207,8 @@ void HostInspector::finish(Visit &visit, const QString &node)
     visit.collection.reset();
     visit.exchange.reset();
     visit.source.reset();
+    if (visit.isAhead)
+        return;
     m_tell(node, {u"host"_s, withoutSecrets(visit.result, m_watch)});
     if (!isBusy())
         Q_EMIT looked();

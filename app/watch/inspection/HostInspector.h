@@ -16,9 +16,11 @@ class HostInspector final : public Inspector
 {
 public:
     using Tell = std::function<void(const QString &node, const InspectionFact &)>;
-    HostInspector(Watch &watch, Clock &clock, Watch::Options options, Tell tell);
+    using FactsOf = std::function<const TargetFacts &(TargetId)>; ///< newer than the state; for lookAhead()
+    HostInspector(Watch &watch, Clock &clock, Watch::Options options, Tell tell, FactsOf factsOf = {});
 
     bool lookOnce() override;
+    void lookAhead() override;
 
 private:
     /// Kept while a problem blames the node.
@@ -26,6 +28,7 @@ private:
     {
         QStringList commands;
         bool isLive = false;
+        bool isAhead = false; ///< its result waits for the end of the round
         std::optional<TimePoint> at;
         int repeats = 0; ///< with nothing changed; each doubles the pause
         QJsonObject result;
@@ -47,6 +50,7 @@ private:
     const Agreements *m_agreements;
     bool m_isOneRound;
     Tell m_tell;
+    FactsOf m_factsOf;
     std::unique_ptr<HostAccess> m_hosts;
     std::map<QString, Visit> m_visits;
 };

@@ -3,6 +3,7 @@
 #include "watch/inspection/InspectionReaders.h"
 #include "base/JsonReading.h"
 #include "cluster/ProductProfile.h"
+#include "logs/LogLine.h"
 #include <QJsonArray>
 #include <QRegularExpression>
 
@@ -17,20 +18,97 @@ QRegularExpression linePattern(const QString &pattern)
     return QRegularExpression(pattern, QRegularExpression::MultilineOption);
 }
 
-QJsonObject serviceIn(const QString &output)
+QMap<QString, QString> propertiesIn(const QString &output)
 {
-    static const QRegularExpression pair = linePattern(uR"(^(\w+)=([\w-]{1,40})$)"_s);
+    static const QRegularExpression pair = linePattern(uR"(^(\w+)=(.*)$)"_s);
     QMap<QString, QString> values;
     for (const QRegularExpressionMatch &match : pair.globalMatch(output))
         values.insert(match.captured(1), match.captured(2));
-    // systemd calls a unit that does not exist inactive.
-    if (!values.contains(u"ActiveState"_s) || values.value(u"LoadState"_s) == u"not-found")
+    return values;
+}
+
+QJsonObject serviceIn(const QString &output)
+{
+    const QMap<QString, QString> values = propertiesIn(output);
+    if (!values.contains(u"ActiveState"_s))
         return {};
     return {
-        {u"state"_s, values.value(u"SubState"_s) == u"auto-restart" ? u"restarting"_s : values.value(u"ActiveState"_s)},
-        {u"status"_s, values.value(u"ExecMainStatus"_s, values.value(u"ExitCode"_s))},
+        {u"state"_s, values[u"SubState"_s].startsWith(u"auto-restart") ? u"restarting"_s : values[u"ActiveState"_s]},
+        {u"status"_s, values.value(u"ExecMainStatus"_s, values[u"ExitCode"_s])},
         {u"restarts"_s, values.value(u"NRestarts"_s, u"0"_s)},
-        {u"outOfMemory"_s, values.value(u"Result"_s) == u"oom-kill" || values.value(u"OOMKilled"_s) == u"true"}};
+        {u"load"_s, values[u"LoadState"_s]},
+        {u"result"_s, values[u"Result"_s]},
+        {u"enabled"_s, values[u"UnitFileState"_s]},
+        {u"started"_s, values[u"ExecMainStartTimestamp"_s].section(u' ', 1)},
+        {u"outOfMemory"_s, values[u"Result"_s] == u"oom-kill" || values[u"OOMKilled"_s] == u"true"}};
+}
+
+QJsonObject detailsIn(const QString &output)
+{
+    const QMap<QString, QString> values = propertiesIn(output);
+    if (values.isEmpty())
+        return {};
+    const qint64 limit = values[u"MemoryMax"_s].toLongLong() >> 20;
+    const Result<QJsonValue> error = json::parse(u"[%1]"_s.arg(values[u"Error"_s]).toUtf8());
+    return {{u"code"_s, values[u"ExecMainCode"_s]},
+            {u"limit"_s, limit > 0 ? u"%1 MiB"_s.arg(limit) : QString()},
+            {u"error"_s, error ? error.value()[0].toString().simplified() : QString()}};
+}
+
+/// Why systemd refused the last start, which its properties do not show, and the server's last words.
+QJsonObject journalIn(const QString &output)
+{
+    QJsonObject result{{u"unread"_s, output.trimmed().isEmpty()}};
+    const QStringList lines = output.split(u'\n', Qt::SkipEmptyParts);
+    for (const QString &text : lines.mid(std::max<qsizetype>(lines.size() - 30, 1))) { // the first may be cut
+        const LogLine line = LogLine::read(text.toUtf8());
+        if (line.origin.program != "systemd") {
+            if (line.hasOwnTime)
+                result.insert(u"step", QString::fromUtf8(line.message).remove(u"..."_s));
+        } else if (line.message.startsWith("Start")) {
+            result = {{u"unread"_s, false}};
+        } else if (text.contains(u"request repeated too quickly")) {
+            result.insert(u"refusal", u"start-limit-hit"_s);
+        } else if (text.contains(u"failed with result 'dependency'")) {
+            result.insert(u"refusal", u"dependency"_s);
+        }
+    }
+    return result;
+}
+
+/// runit's lines. A service that is down without being "normally up" was turned off.
+QJsonObject ownServicesIn(const QString &output)
+{
+    static const QRegularExpression row = linePattern(uR"(^(run|down|fail): ([\w-]{1,40}): ([^;\n]*))"_s);
+    QStringList up;
+    QStringList down;
+    for (const QRegularExpressionMatch &match : row.globalMatch(output)) {
+        if (match.captured(1) != u"down" || match.captured(3).contains(u" up"))
+            (match.captured(1) == u"run" ? up : down).append(match.captured(2));
+    }
+    return up.isEmpty() && down.isEmpty() ? QJsonObject()
+                                          : QJsonObject{{u"up"_s, up.join(u", ")}, {u"down"_s, down.join(u", ")}};
+}
+
+QJsonObject openFilesIn(const QString &output)
+{
+    static const QRegularExpression figures(uR"(\A(\d{1,10})\nMax open files +(\d{1,10}) )"_s);
+    const QRegularExpressionMatch match = figures.match(output);
+    if (!match.hasMatch())
+        return {};
+    return {{u"open"_s, match.captured(1)},
+            {u"most"_s, match.captured(2)},
+            {u"full"_s, match.captured(1).toDouble() >= 0.99 * match.captured(2).toDouble()}};
+}
+
+QJsonObject ageIn(const QString &output, const HostMachine &machine)
+{
+    const std::chrono::seconds age(propertiesIn(output).value(u"Seconds"_s, u"-1"_s).toInt());
+    if (age.count() < 0)
+        return {{u"path"_s, machine.install.path}};
+    return {{u"path"_s, machine.install.path},
+            {u"seconds"_s, int(age.count())},
+            {u"young"_s, age < profileOf(machine.product).startupGrace}};
 }
 
 QJsonObject listenerIn(const QString &output, const HostMachine &machine)
@@ -50,6 +128,10 @@ QJsonObject listenerIn(const QString &output, const HostMachine &machine)
     const QString program = pids.firstKey();
     result.insert(u"program"_s, program);
     result.insert(u"pid"_s, pids.first());
+    // Connections arrive, so no firewall is in the way, but nobody accepts them.
+    static const QRegularExpression queued(uR"(LISTEN +[1-9])"_s);
+    result.insert(u"waiting"_s, output.contains(queued));
+    result.insert(u"own"_s, program == own);
     result.insert(u"foreign"_s, pids.size() == 1 && !own.isEmpty() && program != own && !fronts.contains(program));
     return result;
 }
@@ -75,7 +157,11 @@ QJsonObject memoryKillIn(const QString &output)
     if (now <= 0)
         return {};
     const QRegularExpressionMatch match = killed.match(output);
-    return {{u"program"_s, now - match.captured(1).toDouble() <= RecentSeconds ? match.captured(2) : QString()}};
+    const bool isRecent = match.hasMatch() && now - match.captured(1).toDouble() <= RecentSeconds;
+    const double oldest = propertiesIn(output).value(u"Oldest"_s).toDouble();
+    return {{u"program"_s, isRecent ? match.captured(2) : QString()},
+            {u"ofHost"_s, isRecent && match.captured().contains(u"Out of memory")},
+            {u"complete"_s, oldest > 0 && now - oldest >= RecentSeconds}};
 }
 
 QJsonObject variablesIn(const QString &output)
@@ -93,6 +179,16 @@ QJsonObject readInspection(const QString &command, const QString &output, const 
 {
     if (command == u"unit")
         return serviceIn(output);
+    if (command == u"details")
+        return detailsIn(output);
+    if (command == u"journal")
+        return journalIn(output);
+    if (command == u"services")
+        return ownServicesIn(output);
+    if (command == u"files")
+        return openFilesIn(output);
+    if (command == u"age" && output.startsWith(u"Installed"))
+        return ageIn(output, machine);
     if (command == u"listener")
         return listenerIn(output, machine);
     if (command.endsWith(u"disks"))
@@ -110,6 +206,12 @@ QJsonObject readInspection(const QString &command, const QString &output, const 
     if (command == u"owner" && words.size() == 2 && words[1].size() == 10)
         return {{u"path"_s, machine.dataFolder}, {u"owner"_s, words[0].left(40)}, {u"mode"_s, words[1]}};
     return {};
+}
+
+bool showsNoContainer(const QString &output, const QString &error)
+{
+    return output == u"LoadState=not-found\n" || error.contains(u"no such object", Qt::CaseInsensitive) ||
+           error.contains(u"requires at least 1 argument");
 }
 
 QJsonObject readPodEvents(const QByteArray &answer, const QString &pod)

@@ -16,6 +16,8 @@ public:
 
     /// Looks into the present problems. If it returns true, looked() follows from the event loop.
     virtual bool lookOnce() = 0;
+    /// During a single round, which leaves no time at its end if a node does not answer.
+    virtual void lookAhead() {}
 
 Q_SIGNALS:
     /// The watch has been told what was found.

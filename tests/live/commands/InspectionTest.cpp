@@ -67,7 +67,7 @@ TEST_F(TakenPort, IsNamedOnceThatIsAgreed)
     EXPECT_TRUE(m_sshd.read(u"used"_s).isEmpty());
 
     const auto check = run({u"check"_s});
-    EXPECT_EQ(check->status(), status);
+    EXPECT_EQ(check->status(), 2) << "the node is known to be down";
     EXPECT_EQ(check->json().value(u"findings").toArray().size(), blind->json().value(u"findings").toArray().size());
     const QJsonValue problem = check->json().value(u"problems")[0];
     const QString headline = u"app1 cannot start: live_commands has its port"_s;

@@ -70,11 +70,12 @@ QStringList linesOf(const std::vector<HostMachine> &all)
 class Recorder
 {
 public:
-    static inline const QStringList Tools{
-        u"cat"_s,        u"chronyc"_s, u"cut"_s,  u"df"_s,         u"docker"_s, u"findmnt"_s,     u"getcap"_s,
-        u"gitlab-ctl"_s, u"grep"_s,    u"id"_s,   u"journalctl"_s, u"ls"_s,     u"nproc"_s,       u"ss"_s,
-        u"sudo"_s,       u"sysctl"_s,  u"tail"_s, u"systemctl"_s,  u"tar"_s,    u"timedatectl"_s, u"wc"_s,
-        u"find"_s,       u"sed"_s,     u"sort"_s, u"zcat"_s,       u"date"_s,   u"stat"_s};
+    static inline const QStringList Tools{u"cat"_s,        u"chronyc"_s, u"cut"_s,        u"df"_s,   u"docker"_s,
+                                          u"findmnt"_s,    u"getcap"_s,  u"gitlab-ctl"_s, u"grep"_s, u"id"_s,
+                                          u"journalctl"_s, u"ls"_s,      u"nproc"_s,      u"ss"_s,   u"sudo"_s,
+                                          u"sysctl"_s,     u"tail"_s,    u"systemctl"_s,  u"tar"_s,  u"timedatectl"_s,
+                                          u"wc"_s,         u"find"_s,    u"sed"_s,        u"sort"_s, u"zcat"_s,
+                                          u"date"_s,       u"stat"_s,    u"head"_s,       u"ps"_s};
 
     Recorder()
     {

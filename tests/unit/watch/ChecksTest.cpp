@@ -63,7 +63,7 @@ TEST_F(ProblemChecks, WhatTheHostShowedIsNotAskedFor)
     inspect({{u"unit"_s, u"LoadState=loaded\nActiveState=inactive\nExecMainStatus=0\n"_s},
              {u"listener"_s, u"Listeners: \n"_s},
              {u"disks"_s, u"/dev/a ext4 9M 5M 41% /tmp\n"_s},
-             {u"memory-kills"_s, u"9000\n100.5 a kernel: Killed process 7 (java)\n"_s}});
+             {u"memory-kills"_s, u"9000\nOldest=7\n100.5 a kernel: Killed process 7 (java)\n"_s}});
     const std::string text = said(Code::NodeUnreachable);
     for (const char *part : {"+The service on app2 is in the state inactive", "-No other program", "-The disk of /tmp",
                              "-The kernel", "systemctl start"})
@@ -71,9 +71,9 @@ TEST_F(ProblemChecks, WhatTheHostShowedIsNotAskedFor)
     EXPECT_THAT(text, Not(testing::ContainsRegex("[?]|systemctl show|ss -H")));
 }
 
-TEST_F(ProblemChecks, InodesAndMemoryKillsAreFoundAndAMissingUnitIsUnknown)
+TEST_F(ProblemChecks, InodesAndMemoryKillsAreFoundAndWhatIsMissingIsUnknown)
 {
-    inspect({{u"unit"_s, u"LoadState=not-found\nActiveState=inactive\n"_s},
+    inspect({{u"unit"_s, u"Failed to connect to bus\n"_s},
              {u"disks"_s, u"/dev/a ext4 9M 5M 41% /tmp\n/dev/b 100% /opt/my chat\n"_s},
              {u"memory-kills"_s, u"900\n100.5 a kernel: Out of memory: Killed process 7 (java) total-vm:1kB\n"_s}});
     for (const char *part :

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trust/HostAgreement.h"
 
+#include "support/FakeClock.h"
 #include "trust/AgreementWording.h"
 #include "trust/Agreements.h"
 
@@ -94,6 +95,25 @@ TEST(HostAgreement, OptionalCommandsNeitherAskNorRunUnagreed)
     for (const HostCommand &command : tailCommands(machine))
         EXPECT_EQ(agreedCommands(agreements)(machine, command),
                   command.name != CrashCommand && command.name != ZoneCommand);
+}
+
+TEST(HostAgreement, AReleasedCommandRunsUntilItsSuccessorIsAgreed)
+{
+    const HostMachine machine = machineOf(fileWith(R"("ssh": "mm@app1")").settings(TargetId{0}), {});
+    Agreement released = agreementOn(machine);
+    released.name =
+        uR"([automatic] k=$([sudo -n] journalctl -k -n 2000 -q --no-pager -o short-unix) && [ -n "$k" ] && )"
+        uR"(date +%s && echo "$k" | grep "Killed process" | tail -n 1)"_s;
+    Agreements agreements;
+    test::FakeClock clock;
+    SshAccess access(clock, agreedCommands(agreements));
+    for (const auto &[agreement, option] :
+         {std::pair(released, u"-k"_s), std::pair(agreementOn(machine), u"--since"_s)}) {
+        agreements.agreeForThisRun({agreement});
+        const HostCommand chosen = access.collect(machine, {u"inspect-memory-kills"_s})->commands().at(0);
+        EXPECT_TRUE(chosen.shell.contains(option));
+        EXPECT_TRUE(agreedCommands(agreements)(machine, chosen));
+    }
 }
 
 TEST(HostAgreement, IsOnlyNeededWhereTheFileAllowsSsh)

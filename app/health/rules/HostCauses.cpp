@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/rules/HostCauses.h"
+
+#include "health/catalogue/HostRows.h"
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+void weighFailedStart(const RuleInput &input, const TargetInput &node, Finding &finding)
+{
+    const QJsonObject log = finding.evidence.value(u"log").toObject();
+    if (log[u"node"] != node.settings->name || log.contains(u"program") || !node.isLive())
+        return;
+    const bool isTaken = log.contains(u"holderPid") || log.contains(u"stillTaken");
+    const HealthFact *health = current(node.facts->health);
+    if (!isUrlWell(*node.facts)) {
+        // Whatever the other program answers, the node is down.
+        if (isTaken && (finding.code == Code::AnswerUnexpected || finding.code == Code::AnswerMalformed) &&
+            !input.rules().severity.contains(codeName(finding.code)))
+            finding.severity = Severity::Critical;
+    } else if (health && health->healthy == true && familyOf(finding.code) != Family::Nodes &&
+               finding.code != Code::PodFailing &&
+               (isTaken || (log[u"code"] == codeName(Code::LogStartFailed) && log[u"role"] == "end"_L1))) {
+        finding.evidence.remove(u"log");
+    }
+}
+
+} // namespace
+
+void addHostCauses(const RuleInput &input, Findings &findings)
+{
+    for (ProposedFinding &each : findings.proposed) {
+        Finding &finding = each.finding;
+        for (std::size_t i = 0; i < finding.targets.size() && finding.evidence.contains(u"log"); ++i)
+            weighFailedStart(input, input.target(finding.targets[i]), finding);
+        if (finding.code != Code::NodeUnreachable)
+            continue;
+        const TargetInput &node = input.target(finding.targets.front());
+        const QJsonObject seen = node.facts->inspected[u"host"].toObject();
+        if (seen.isEmpty())
+            continue;
+        const bool hasLivePeer = std::ranges::any_of(input.peers, [](const auto &live) { return !live.empty(); });
+        const QJsonObject row = serviceStateRow(*node.settings, hostValues(*node.settings, seen, finding, hasLivePeer));
+        if (row.contains(u"id"))
+            finding.evidence.insert(u"hostCause", row[u"id"]);
+    }
+}
+
+} // namespace rollcall
