@@ -47,7 +47,7 @@ std::optional<Finding> leadingLog(const ClusterFile &file, const Problem &proble
     const bool isTelling = logged && logged->targets == problem.blamed &&
                            (logged->code != Code::LogRepeatedError || problem.part) &&
                            logged->code != Code::LogKnownError && !isOver(*logged);
-    return isTelling ? logged : std::nullopt;
+    return isTelling && !problem.cause().evidence.contains("hostCause"_L1) ? logged : std::nullopt;
 }
 
 /// What the roots say, the cause first.

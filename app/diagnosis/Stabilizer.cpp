@@ -230,8 +230,10 @@ void Stabilizer::takeFinding(const ClusterState &state, Track &track, const Find
         return;
     }
     track.hasReturned = track.hasReturned || (track.isOther && !track.other);
-    if (finding.evidence.contains("log"_L1)) // a cause needs no second proof
-        track.finding.evidence.insert("log"_L1, finding.evidence.value("log"_L1));
+    for (const QLatin1StringView cause : {"log"_L1, "hostCause"_L1}) {
+        if (finding.evidence.contains(cause)) // it needs no second proof
+            track.finding.evidence.insert(cause, finding.evidence.value(cause));
+    }
     if (isSameFault(track.finding, finding)) {
         track.finding = finding;
         track.isOther = false;

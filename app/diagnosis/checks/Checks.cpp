@@ -80,7 +80,7 @@ std::vector<Step> adviceFor(const ClusterState &state, const Problem &problem, c
         cause.evidence.insert(u"manager", manager);
     const std::vector<Step> rest = adviceAfter(exam.done, exam.phrases, cause);
     // A cause that the log names goes before what the host suggests.
-    if (steps.empty() || problem.cause().evidence.contains(u"log"))
+    if (steps.empty() || (problem.cause().evidence.contains(u"log") && !exam.isSettled))
         steps.insert(steps.begin(), rest.begin(), rest.end());
     if (steps.empty())
         steps.emplace_back().text =
