@@ -34,7 +34,8 @@ def release(version):
 
 
 class Host:
-    def __init__(self, shared, name, number):
+    def __init__(self, shared, name, number, *init):
+        self.init = init
         self.shared, self.name, self.network = shared, name, f'10.10.{number}'
         self.login = f'deploy@{self.network}.2'
         (shared / name).mkdir()
@@ -42,7 +43,7 @@ class Host:
 
     def boot(self):
         self.process = subprocess.Popen(['unshare', '--net', '--uts', '--ipc', '--pid', '--mount-proc', '--kill-child',
-                                         HERE / 'boot', self.shared, self.name],
+                                         HERE / 'boot', self.shared, self.name, *self.init],
                                         env=ENVIRONMENT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
         assert (line := self.process.stdout.readline()) == 'up\n', f'{self.name} did not boot: {line}'
         self.pid = shell(f'pgrep -P {self.process.pid}')
