@@ -31,6 +31,16 @@ void readDatabaseServer(FaultList &faults, const JsonAt &at, ClusterFile &file)
     file.database.servers.push_back(server);
 }
 
+void readDelayedReplicas(FaultList &faults, const JsonAt &at, QStringList &replicas)
+{
+    const auto isReplica = [](QStringView text) { return !text.trimmed().isEmpty() && text.size() < 64; };
+    const QString expected = FileText::tr("a list with the IP address or application_name of each replica");
+    for (const JsonAt &item : readArray(faults, at, expected).value_or(std::vector<JsonAt>())) {
+        if (const auto replica = readText(faults, item, isReplica, expected))
+            replicas.append(*replica);
+    }
+}
+
 } // namespace
 
 void readDatabase(const ObjectReading &owner, ClusterFile &file)
@@ -50,6 +60,8 @@ void readDatabase(const ObjectReading &owner, ClusterFile &file)
         object.fault("tls"_L1, FileText::tr("pin does not work with PostgreSQL; give its certificate or CA as caFile"));
     if (!database.tls && !database.certificateName.isEmpty())
         object.fault("certificateName"_L1, FileText::tr("no certificate is verified without tls; add it"));
+    if (const JsonAt *delayed = object.find("delayedReplicas"_L1))
+        readDelayedReplicas(owner.faults(), *delayed, database.delayedReplicas);
     const JsonAt *list = object.find("servers"_L1);
     const QString expected = FileText::tr("a list of at most 32 servers");
     const auto servers = list ? readArray(owner.faults(), *list, expected) : std::nullopt;

@@ -264,6 +264,10 @@ private:
     {
         OrderedJson json =
             object(database.servers.empty() ? Shape::InlineObject : Shape::Object, FileSection::Database, database);
+        OrderedJson delayed(Shape::InlineArray);
+        for (const QString &replica : database.delayedReplicas)
+            delayed.add({}, replica);
+        json.addIfSet(u"delayedReplicas"_s, delayed);
         addLogin(json, database.login);
         if (database.tls)
             json.add(u"tls"_s, tlsJson(*database.tls));

@@ -148,6 +148,7 @@ public:
            QT_TR_NOOP("Unit of QueryTimeLag"), QT_TR_NOOP("From the query")},
           {"certificateName", of<&DatabaseSettings::certificateName>,
            text(isHost, QT_TR_NOOP("one host name or address, without a port")), QT_TR_NOOP("Name in the certificate")},
+          {"delayedReplicas", ByCode, {Kind::List}, QT_TR_NOOP("Delayed replicas")},
           {"login"},
           {"tls"},
           {"servers"}}},

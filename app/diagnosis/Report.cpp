@@ -8,6 +8,7 @@
 #include "diagnosis/VerdictWording.h"
 #include "health/parts/PartKind.h"
 #include "health/parts/PartStates.h"
+#include "health/state/ConnectionLimits.h"
 #include "health/state/Databases.h"
 #include "health/state/Workload.h"
 #include "health/wording/CauseWording.h"
@@ -137,7 +138,8 @@ QJsonObject databaseJson(const ClusterState &cluster, const TargetState &server,
             {u"role"_s, status ? databaseRole(server.facts) : QJsonValue()},
             {u"version"_s, text(server.version)},
             {u"lagBytes"_s, server.lagBytes ? *server.lagBytes : QJsonValue()},
-            {u"connections"_s, statusOf(server.facts, statusPart::Connections) ? status->connections : QJsonValue()},
+            {u"connections"_s,
+             statusOf(server.facts, statusPart::Connections) ? serverConnections(server.facts) : QJsonValue()},
             {u"findings"_s, findingsOf(*cluster.file, server.findings, causes)}};
 }
 

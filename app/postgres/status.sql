@@ -19,7 +19,7 @@ SELECT json_build_object(
     'max_connections', 'superuser_reserved_connections', 'reserved_connections', 'default_transaction_read_only',
     'random_page_cost', 'shared_buffers', 'effective_cache_size', 'work_mem', 'maintenance_work_mem',
     'autovacuum_max_workers', 'autovacuum_vacuum_cost_limit', 'max_worker_processes', 'max_parallel_workers',
-    'hot_standby_feedback', 'synchronous_standby_names']) name),
+    'hot_standby_feedback', 'synchronous_standby_names', 'rds.rds_superuser_reserved_connections']) name),
   'walLimit', pg_size_bytes(current_setting('max_wal_size')),
   'readable', (SELECT json_agg(name) FROM unnest(ARRAY['db_lock', 'db_migrations', 'clusterdiscovery']) name
                WHERE NOT pg_is_in_recovery() AND has_table_privilege(to_regclass(name), 'select'))
@@ -44,11 +44,12 @@ SELECT json_build_object(
     (SELECT count(*) FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')) <
     coalesce(substring(current_setting('synchronous_standby_names') FROM '^[^"(0-9]*([0-9]+) *[(]')::numeric, 1) END,
   'paused', CASE WHEN replica THEN pg_is_wal_replay_paused() END,
+  'applyDelay', CASE WHEN replica THEN extract(epoch FROM current_setting('recovery_min_apply_delay')::interval) END,
   'replayAge', round(extract(epoch FROM now() - pg_last_xact_replay_timestamp())),
   'receiver', (SELECT status FROM pg_stat_wal_receiver),
   'source', (SELECT json_build_object('host', sender_host, 'port', sender_port) FROM pg_stat_wal_receiver),
   'senders', (SELECT json_agg(s) FROM (
-    SELECT host(client_addr) AS address, usename AS "user", replay_lsn - '0/0' AS position,
+    SELECT host(client_addr) AS address, usename AS "user", application_name AS application, replay_lsn - '0/0' AS position,
            round(extract(epoch FROM replay_lag)) AS seconds
     FROM pg_stat_replication r WHERE replay_lsn IS NOT NULL
       AND NOT EXISTS (SELECT FROM pg_replication_slots WHERE active_pid = r.pid AND slot_type = 'logical')) s)
@@ -70,6 +71,18 @@ SELECT json_build_object(
   'writers', count(backend_xid) FILTER (WHERE datname = current_database()),
   'patroni', bool_or(application_name ~ '^Patroni( |$)')
 ) FROM clients
+
+-- part: limits
+-- The product's role is taken to be the one with the most sessions in its database, monitoring aside.
+WITH clients AS (SELECT usesysid, datname = current_database() AS ours FROM pg_stat_activity WHERE backend_type = 'client backend')
+SELECT json_build_object('limits', json_build_object(
+  'database', (SELECT json_build_object('most', datconnlimit, 'used', (SELECT count(*) FROM clients WHERE ours))
+               FROM pg_database WHERE datname = current_database() AND datconnlimit >= 0),
+  'role', (SELECT CASE WHEN rolconnlimit >= 0 AND NOT rolsuper
+                       THEN json_build_object('user', rolname, 'most', rolconnlimit, 'used', count(*)) END
+           FROM clients JOIN pg_roles ON oid = usesysid WHERE rolsuper OR NOT pg_has_role(oid, 'pg_monitor', 'usage')
+           GROUP BY rolname, rolconnlimit, rolsuper HAVING bool_or(ours) AND current_database() <> 'postgres'
+           ORDER BY count(*) FILTER (WHERE ours) DESC, rolsuper, rolname LIMIT 1)))
 
 -- part: locks
 WITH activity AS MATERIALIZED (

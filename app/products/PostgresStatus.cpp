@@ -3,6 +3,7 @@
 #include "products/PostgresStatus.h"
 
 #include "base/JsonReading.h"
+#include "health/state/ConnectionLimits.h"
 #include "health/state/Databases.h"
 #include "health/state/Replication.h"
 #include <QRegularExpression>
@@ -14,11 +15,15 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// The limit of one role or database has the same code as a full server. Poolers and older recordings name no routine.
-bool isLimitOfLogin(const QJsonObject &status)
+QString refusingLimit(const QJsonObject &status)
 {
-    const QString routine = status["routine"_L1].toString();
-    return routine == "InitializeSessionUserId"_L1 || routine == "CheckMyDatabase"_L1 ||
-           status["error"_L1].toString().startsWith("too many connections for"_L1);
+    for (const auto &[kind, routine] :
+         {std::pair(u"role"_s, "InitializeSessionUserId"_L1), {u"database"_s, "CheckMyDatabase"_L1}}) {
+        if (status["routine"_L1] == routine ||
+            status["error"_L1].toString().startsWith(u"too many connections for %1"_s.arg(kind)))
+            return kind;
+    }
+    return {};
 }
 
 /// PgBouncer has one code for all its errors, and does not translate them.
@@ -36,7 +41,7 @@ DatabaseFact::Access accessIn(const QJsonObject &status)
     const QString code = status["code"_L1].toString();
     if (code == "08P01"_L1)
         return accessThroughPooler(status["error"_L1].toString());
-    if (code == "53300"_L1 && !isLimitOfLogin(status))
+    if (code == "53300"_L1 && refusingLimit(status) != u"role") // that role is Rollcall's own
         return Access::Full;
     if (code.startsWith("57P"_L1))
         return Access::NotReady;
@@ -81,12 +86,13 @@ void readReplication(const QJsonObject &status, DatabaseFact &fact)
     fact.timeline = status["timeline"_L1].toString().toInt(nullptr, 16);
     fact.position = amountIn(status["position"_L1]);
     fact.replayAge = secondsIn(status["replayAge"_L1]);
+    fact.applyDelay = secondsIn(status["applyDelay"_L1]);
     if (status["lacksSynchronous"_L1].toBool())
         fact.settings.insert(UnmetStandbyNames, u"on"_s);
     fact.walLimit = amountIn(status["walLimit"_L1]);
     for (const QJsonValue row : status["senders"_L1].toArray())
         fact.senders.push_back({row[u"address"].toString(), row[u"user"].toString(), amountIn(row[u"position"]),
-                                secondsIn(row[u"seconds"])});
+                                secondsIn(row[u"seconds"]), row[u"application"].toString()});
     for (const QJsonValue row : status["slots"_L1].toArray())
         fact.slots.push_back({row[u"name"].toString(), row[u"active"].toBool(), row[u"status"] == "lost"_L1,
                               amountIn(row[u"bytes"]), row[u"logical"].toBool()});
@@ -98,11 +104,7 @@ void readActivity(const QJsonObject &status, DatabaseFact &fact)
     const QJsonObject settings = status["settings"_L1].toObject();
     for (auto it = settings.begin(); it != settings.end(); ++it)
         fact.settings.insert(it.key(), it->toString());
-    const auto count = [&fact](const QString &name) {
-        return std::clamp(fact.settings.value(name).toInt(), 0, 1'000'000);
-    };
-    fact.available =
-        count(u"max_connections"_s) - count(u"superuser_reserved_connections"_s) - count(u"reserved_connections"_s);
+    fact.available = serverConnectionLimit(fact);
     fact.connections = status["connections"_L1].toInt();
     const QJsonObject clients = status["clients"_L1].toObject();
     for (auto it = clients.begin(); it != clients.end(); ++it)
@@ -122,6 +124,22 @@ void readActivity(const QJsonObject &status, DatabaseFact &fact)
                                  row[u"address"].toString(), row[u"state"].toString(), row[u"statement"].toString(),
                                  secondsIn(row[u"seconds"]), row[u"process"].toString(), row[u"client"].toBool(true),
                                  row[u"waiting"].toBool(), row[u"database"].toString()});
+}
+
+/// The lowest limit counts, unless another one is about to be reached.
+void readLimits(const QJsonValue &limits, DatabaseFact &fact)
+{
+    const auto tightness = [](int used, int most) {
+        const double share = used >= most ? 1 : double(used) / std::max(most, 1);
+        return std::pair(share >= 0.8 ? share : 0, -most);
+    };
+    fact.limitedName = limits[u"role"][u"user"].toString();
+    for (const QString &kind : {u"database"_s, u"role"_s}) {
+        const int used = limits[kind][u"used"].toInt();
+        const int most = limits[kind][u"most"].toInt(-1);
+        if (most >= 0 && tightness(used, most) > tightness(fact.connections, fact.available))
+            std::tie(fact.limitedBy, fact.connections, fact.available) = std::tuple(kind, used, most);
+    }
 }
 
 void readTables(const QJsonObject &status, DatabaseFact &fact)
@@ -160,6 +178,8 @@ std::vector<Fact> readPostgresStatus(const QByteArray &answer)
     DatabaseFact fact;
     fact.access = accessIn(status);
     fact.error = status["error"_L1].toString();
+    if (fact.access == DatabaseFact::Access::Full)
+        fact.limitedBy = refusingLimit(status);
     HealthFact health;
     health.healthy = fact.error.isEmpty();
     health.isOnlyAlive = true;
@@ -168,6 +188,7 @@ std::vector<Fact> readPostgresStatus(const QByteArray &answer)
     readServer(status, fact);
     readReplication(status, fact);
     readActivity(status, fact);
+    readLimits(status["limits"_L1], fact);
     readTables(status, fact);
 
     IdentityFact identity;
@@ -175,7 +196,7 @@ std::vector<Fact> readPostgresStatus(const QByteArray &answer)
     MetricsFact metrics;
     metrics.startTime = fact.started;
     if (!fact.unread.contains(statusPart::Connections))
-        metrics.series.insert(u"db_server_connections"_s, fact.connections);
+        metrics.series.insert(ServerConnections, status["connections"_L1].toInt());
     for (const DatabaseFact::Sender &sender : fact.senders) {
         double &furthest = metrics.series[u"db_replica_lag_abs"_s];
         furthest = std::max(furthest, fact.position - sender.position);

@@ -68,8 +68,12 @@ struct Names
             }
             if (!database->sourceHost.startsWith(u'/'))
                 addHost(database->sourceHost);
-            for (const DatabaseFact::Sender &sender : database->senders)
+            for (const DatabaseFact::Sender &sender : database->senders) {
                 addUser(sender.user);
+                if (sender.application != u"walreceiver" && !sender.application.endsWith(u"/main"))
+                    addHost(sender.application);
+            }
+            addUser(database->limitedName);
             for (const QString &host : database->discovery.value_or(QMap<QString, double>()).keys())
                 addHost(host);
         }
@@ -101,6 +105,8 @@ void teachNames(Pseudonyms &pseudonyms, const ClusterState &state)
         names.addPlace(node.instance);
         names.addHost(node.proxyName);
     }
+    for (const QString &replica : state.file->database.delayedReplicas)
+        names.addHost(replica);
     names.addHost(state.file->proxy.statsUrl.host());
     if (state.file->proxy.login)
         names.addUser(state.file->proxy.login->user);

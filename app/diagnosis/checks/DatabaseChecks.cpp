@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/ProductProfile.h"
 #include "diagnosis/checks/Examination.h"
+#include "health/state/ConnectionLimits.h"
 #include "health/state/Databases.h"
 
 namespace rollcall {
@@ -25,8 +26,12 @@ void checkLocks(Examination &exam, const TargetState &server)
     const bool isReported = exam.problem.find(Code::DatabaseBlocked) != nullptr;
     // A busy database always has brief waits.
     if (all.empty() || all.front().seconds <= 1) {
-        // Without a name, the database that was read may not be the product's.
-        if (!isReported && !exam.state.file->databaseName().isEmpty()) {
+        // Without a name, Rollcall reads the maintenance database, in which nothing waits.
+        if (!isReported && exam.state.file->database.name.isEmpty() && exam.state.file->databaseName() == u"postgres") {
+            exam.unknown(
+                QT_TRANSLATE_NOOP("Wording", "locks were not checked: that needs database.name in the cluster file"),
+                {});
+        } else if (!isReported) {
             exam.done.insert(Look::Locks);
             exam.ruledOut(QT_TRANSLATE_NOOP("Wording", "no statement on {node} has waited over a second for a lock"),
                           {name});
@@ -56,12 +61,18 @@ void checkConnections(Examination &exam, const TargetState &server, const Databa
     const bool isCrowded = status.connections >= 0.8 * status.available;
     const Finding *reported = exam.problem.find(Code::DatabaseConnections);
     if (!reported || reported->evidence.contains(u"name"))
-        exam.foundIf(isCrowded,
-                     QT_TRANSLATE_NOOP("Wording",
-                                       "{connections} of {most} connections are in use on the database server {nodes}"),
-                     {{"connections", exam.phrases.figure(status.connections)},
-                      {"most", exam.phrases.figure(status.available)},
-                      {"nodes", server.settings.name}});
+        exam.foundIf(
+            isCrowded,
+            !status.limitedBy.isEmpty()
+                ? QT_TRANSLATE_NOOP(
+                      "Wording",
+                      "{connections} of the {most} connections allowed for {limitedName} are in use on {nodes}")
+                : QT_TRANSLATE_NOOP("Wording",
+                                    "{connections} of {most} connections are in use on the database server {nodes}"),
+            {{"connections", exam.phrases.figure(status.connections)},
+             {"most", exam.phrases.figure(status.available)},
+             {"limitedName", Wording::plain(limitedName(*exam.state.file, status))},
+             {"nodes", server.settings.name}});
     const auto most = std::max_element(status.clients.begin(), status.clients.end());
     if (isCrowded && most == status.clients.end())
         return;

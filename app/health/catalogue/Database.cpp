@@ -17,12 +17,24 @@ public:
     static QString unreachable(const FindingText &s)
     {
         const Argument reason{"reason", failureReason(s)};
+        if (s.has(u"tookOver"))
+            return s.say({QT_TR_NOOP("the database server {nodes} is down: {reason}; {primary} is the primary now")},
+                         {reason});
         return s.has(u"onlyFromHere") ? s.say({QT_TR_NOOP("this computer cannot reach the database server {nodes} "
                                                           "({reason}), but the cluster reaches its database")},
                                               {reason})
                                       : s.say({QT_TR_N_NOOP("the database server {nodes} is down: {reason}"),
                                                "the database servers {nodes} are down: {reason}"},
                                               {reason});
+    }
+
+    static QString lacksPrimary(const FindingText &s)
+    {
+        if (s.has(u"demoted"))
+            return s.say(
+                {QT_TR_NOOP("the database has no primary: {demoted} was the primary and is now a read-only replica")});
+        return s.say({QT_TR_N_NOOP("the database has no primary: {nodes} is a read-only replica"),
+                      "the database has no primary: {nodes} are read-only replicas"});
     }
 
     static QString lag(const FindingText &s)
@@ -42,6 +54,14 @@ public:
 
     static QString connections(const FindingText &s)
     {
+        if (s.has(u"limitedBy"))
+            return s.say(
+                {!s.has(u"full")
+                     ? QT_TR_NOOP(
+                           "{connections} of the {most} connections allowed for {limitedName} are in use on {nodes}")
+                 : s.word(u"limitedBy") == u"role"
+                     ? QT_TR_NOOP("the role {limitedName} has reached its connection limit on {nodes}")
+                     : QT_TR_NOOP("the database {limitedName} has reached its connection limit on {nodes}")});
         if (s.has(u"name"))
             return s.say(
                 {s.has(u"full")
@@ -137,6 +157,27 @@ public:
         {QT_TR_NOOP("If no primary comes back, fail over with {manager}. Do not promote a replica by hand.")},
     };
     static constexpr StepText downWithManager[] = {down[0], down[1], managedFailover[0]};
+    static constexpr StepText patroni[] = {
+        {QT_TR_NOOP("Check Patroni and its store, such as etcd. Adjust the file's path if yours differs.\nErrors and "
+                    "no table: repair the store, because without it Patroni demotes the primary and cannot fail over; "
+                    "Maintenance mode: Patroni is paused; a member is missing: start Patroni there."),
+         "sudo timeout 20 patronictl -c /etc/patroni/config.yml list", Where::Node},
+        {QT_TR_NOOP(
+            "If the store works and no primary comes back, fail over with Patroni. Do not promote a replica by hand.")},
+    };
+    static constexpr StepText downBesideLeader[] = {
+        {QT_TR_NOOP("See whether Patroni has {primary} as its leader. Adjust the file's path if yours differs.\n{node} "
+                    "is missing: start Patroni there, not PostgreSQL, and it rejoins as a replica; stopped or start "
+                    "failed: read Patroni's log there."),
+         patroni[0].command, Where::Peer},
+        down[0],
+        down[1],
+    };
+    static constexpr StepText replaced[] = {
+        {QT_TR_NOOP("Point all nodes to {primary}. Do not start {node} before it is rebuilt as a replica, or there "
+                    "will be two primaries.")},
+        down[1],
+    };
     static constexpr StepText downInService[] = {
         {QT_TR_NOOP("See in {manager} whether the server is restarting, failing over or out of storage.")},
         managedFailover[0],
@@ -189,12 +230,18 @@ public:
         {QT_TR_NOOP("If it does not catch up, stop the nodes from reading from it. Until then users may miss what they "
                     "just wrote.")},
     };
+    static constexpr StepText unlistedBehind[] = {
+        behind[0],
+        behind[1],
+        {QT_TR_NOOP("If it is delayed on purpose, add its address or application_name to database.delayedReplicas.")},
+    };
     static constexpr StepText disconnected[] = {
         {QT_TR_NOOP("Read why it cannot stream.\ncould not connect: check the primary, its pg_hba.conf and the "
                     "password; has already been removed: rebuild the replica."),
          {"sudo sh -c 'grep -hE \"FATAL|PANIC\" /var/log/postgresql/*.log' | tail -n 5", Does::ReadDatabaseLog},
          Where::Node},
     };
+    static constexpr StepText disconnectedInPatroni[] = {patroni[0], disconnected[0]};
     static constexpr StepText serverFull[] = {
         {QT_TR_NOOP("See who holds the connections.\nMany idle: lower the nodes' pool sizes; many active: look for "
                     "slow queries or a lock."),
@@ -204,6 +251,20 @@ public:
          Where::Node},
         {QT_TR_NOOP(
             "Lower the clients' pool sizes, or raise max_connections and restart the servers, replicas first.")},
+    };
+    static constexpr StepText roleFull[] = {
+        serverFull[0],
+        {QT_TR_NOOP(
+             "Lower the nodes' pool sizes, or change the limit on the primary. That needs no restart; -1 removes it."),
+         {"echo 'ALTER ROLE :\"name\" CONNECTION LIMIT -1' | {asAdmin}psql{atPort} -v name={limitedName}", Does::Query},
+         Where::Node},
+    };
+    static constexpr StepText databaseFull[] = {
+        serverFull[0],
+        {roleFull[1].text,
+         {"echo 'ALTER DATABASE :\"name\" CONNECTION LIMIT -1' | {asAdmin}psql{atPort} -v name={limitedName}",
+          Does::Query},
+         Where::Node},
     };
     static constexpr StepText poolFull[] = {
         SharedSteps::Blocked,
@@ -299,23 +360,40 @@ public:
          Where::Node},
     };
 
+    static bool isInPatroni(const AdviceContext &s) { return s.word(u"manager") == u"Patroni"; }
+
     static Steps unreachableAdvice(const AdviceContext &s)
     {
         if (s.has(u"onlyFromHere"))
             return fromHere;
         if (!s.has(u"manager"))
-            return down;
+            return s.has(u"primary") ? Steps(replaced) : down;
+        if (s.has(u"primary"))
+            return isInPatroni(s) ? Steps(downBesideLeader) : Steps(downInService).first(1);
         return offersShell(s.word(u"manager")) ? Steps(downWithManager) : downInService;
     }
 
     static Steps noPrimaryAdvice(const AdviceContext &s)
     {
-        return s.has(u"manager") ? Steps(managedFailover) : noPrimary;
+        return isInPatroni(s) ? Steps(patroni) : s.has(u"manager") ? Steps(managedFailover) : noPrimary;
     }
 
-    static Steps lagAdvice(const AdviceContext &s) { return s.has(u"paused") ? Steps(paused) : behind; }
+    static Steps lagAdvice(const AdviceContext &s)
+    {
+        return s.has(u"paused") ? Steps(paused) : s.has(u"unlisted") ? Steps(unlistedBehind) : behind;
+    }
 
-    static Steps connectionsAdvice(const AdviceContext &s) { return s.has(u"name") ? Steps(poolFull) : serverFull; }
+    static Steps streamAdvice(const AdviceContext &s)
+    {
+        return isInPatroni(s) ? Steps(disconnectedInPatroni) : disconnected;
+    }
+
+    static Steps connectionsAdvice(const AdviceContext &s)
+    {
+        if (s.has(u"limitedBy"))
+            return s.word(u"limitedBy") == u"role" ? roleFull : databaseFull;
+        return s.has(u"name") ? Steps(poolFull) : serverFull;
+    }
 
     static Steps blockedAdvice(const AdviceContext &s)
     {
@@ -346,8 +424,7 @@ public:
          .needs = Need::Primary,
          .breaks = {Need::Parts, Need::Primary},
          .charts = {Shown::Requests, Shown::Connections},
-         .sentence = {QT_TR_N_NOOP("the database has no primary: {nodes} is a read-only replica"),
-                      "the database has no primary: {nodes} are read-only replicas"},
+         .sentence = lacksPrimary,
          .brief = QT_TR_NOOP("no primary"),
          .advice = noPrimaryAdvice},
         {.code = Code::DatabaseTwoPrimaries,
@@ -389,7 +466,7 @@ public:
          .sentence = {QT_TR_N_NOOP("the database replica {nodes} is not streaming from a primary"),
                       "the database replicas {nodes} are not streaming from a primary"},
          .brief = QT_TR_NOOP("not streaming"),
-         .advice = disconnected},
+         .advice = streamAdvice},
         {.code = Code::DatabaseConnections,
          .severity = Severity::Warning,
          .scope = Scope::Database,

@@ -3,6 +3,7 @@
 // What the database servers report.
 #include "health/rules/Rules.h"
 #include "health/state/Blockages.h"
+#include "health/state/ConnectionLimits.h"
 #include "health/state/Databases.h"
 #include "health/state/Replication.h"
 #include "health/wording/Wording.h"
@@ -88,20 +89,22 @@ public:
     }
 
 private:
-    /// A server that was never read is taken to be run like the others.
+    /// A server that shows none is taken to be run like the others of its origin, or like any if it was never read.
+    /// Patroni's session is missing for some seconds after it has restarted a server.
     QString managerOf(const Finding &finding) const
     {
-        QString ofOthers;
-        for (const TargetInput &server : m_servers) {
+        const auto lastRead = [](const TargetInput &server) {
             const auto &known = server.facts->database;
-            if (!known || known->value.access != DatabaseFact::Access::Read)
-                continue;
-            if (std::ranges::count(finding.targets, server.id) > 0)
-                return known->value.manager;
-            if (ofOthers.isEmpty())
-                ofOthers = known->value.manager;
+            return known && known->value.access == DatabaseFact::Access::Read ? &known->value : nullptr;
+        };
+        const DatabaseFact *own = finding.targets.empty() ? nullptr : lastRead(m_input.target(finding.targets.front()));
+        QString manager = own ? own->manager : QString();
+        for (const TargetInput &server : m_servers) {
+            if (const DatabaseFact *other = lastRead(server);
+                other && manager.isEmpty() && (!own || own->system == other->system))
+                manager = other->manager;
         }
-        return ofOthers;
+        return manager;
     }
 
     static QString addressOf(const TargetInput &server) { return serverAddress(*server.settings, *server.facts); }
@@ -175,6 +178,33 @@ private:
         return unexplained > 0;
     }
 
+    /// Names the primary if it has taken over from this server, or if a manager would see to that.
+    void addPrimary(const TargetInput &server, QJsonObject &evidence) const
+    {
+        const bool wasPrimary = server.facts->databaseTrail.wasReplica == false;
+        const QString system = server.facts->database ? server.facts->database->value.system : QString();
+        for (const TargetInput &other : m_servers) {
+            const DatabaseFact *status = statusOf(*other.facts);
+            if (!status || status->isReplica || (!system.isEmpty() && status->system != system))
+                continue;
+            if (wasPrimary && status->timeline > server.facts->databaseTrail.timeline)
+                evidence.insert(u"tookOver"_s, true);
+            else if (wasPrimary || status->manager.isEmpty())
+                continue;
+            evidence.insert(u"primary"_s, other.settings->name);
+            return;
+        }
+    }
+
+    void addConnections(Severity severity, const TargetInput &server, const DatabaseFact &status, QJsonObject evidence)
+    {
+        if (!status.limitedBy.isEmpty()) {
+            evidence.insert(u"limitedBy"_s, status.limitedBy);
+            evidence.insert(u"limitedName"_s, fit(limitedName(*m_input.file, status)));
+        }
+        m_findings.add(severity, Code::DatabaseConnections, {server.id}, evidence);
+    }
+
     void addOutage(const TargetInput &server, QJsonObject evidence)
     {
         const auto isAnother = [&](const QString &role) {
@@ -193,6 +223,8 @@ private:
         const bool isMinor = isSpared || wasReplica || (hasPrimary && !m_areNodesFailing);
         if (isOnlyFromHere)
             evidence.insert(u"onlyFromHere"_s, true);
+        else
+            addPrimary(server, evidence);
         m_findings.add(isOnlyFromHere ? Severity::Unknown
                        : isMinor      ? Severity::Warning
                                       : Severity::Critical,
@@ -216,7 +248,7 @@ private:
         if (fact->access == Access::NotReady && !isOurLogin)
             addOutage(server, detail);
         else if (fact->access == Access::Full)
-            m_findings.add(Severity::Critical, Code::DatabaseConnections, {server.id}, {{u"full"_s, true}});
+            addConnections(Severity::Critical, server, *fact, {{u"full"_s, true}});
         else if (fact->access == Access::Refused || isOurLogin)
             m_findings.add(Code::DatabaseAccess, {server.id}, detail);
         else if (fact->access == Access::NoRights && server.settings->login)
@@ -224,16 +256,19 @@ private:
     }
 
     /// `age` is the server's own estimate. It only counts for a lag from before the watch that lasted for a second
-    /// reading.
-    void judgeLag(std::vector<TargetId> targets, const ReplicaLag &lag, double age, const QString &name = {})
+    /// reading. After an idle time it is too high for as long as the replica waits on purpose, which is `delay`.
+    void judgeLag(std::vector<TargetId> targets, const ReplicaLag &lag, double age, double delay,
+                  const QString &name = {})
     {
         const bool isOlder = lag.mayBeOlder && (m_input.attempts == 1 || lag.seen >= m_input.file->retryAfter);
-        const double seconds = std::max(double(lag.seen.count()) / 1000, isOlder ? age : 0);
-        if (lag.bytes <= 0 || seconds * 1000 <= double(m_input.rules().replicaLag.count()))
+        const double seconds = std::max(double(lag.seen.count()) / 1000, isOlder && delay == 0 ? age : 0);
+        if (lag.bytes <= 0 || (seconds - delay) * 1000 <= double(m_input.rules().replicaLag.count()))
             return;
         QJsonObject evidence{{u"bytes"_s, lag.bytes}, {u"lagSeconds"_s, std::ceil(seconds)}};
-        if (!name.isEmpty())
+        if (!name.isEmpty()) {
             evidence.insert(u"name"_s, name);
+            evidence.insert(u"unlisted"_s, true);
+        }
         m_findings.add(Code::DatabaseReplicaLag, std::move(targets), evidence, name);
     }
 
@@ -248,7 +283,7 @@ private:
         for (const TargetInput &other : m_servers) {
             if (isPrimaryOf(*other.facts, *server.facts))
                 return judgeLag({server.id}, lagBehind(*other.facts, status.position, server.facts->database->at),
-                                status.replayAge);
+                                status.replayAge, status.applyDelay);
         }
         const auto isOnAnotherTimeline = [&](const TargetInput &other) {
             const DatabaseFact *primary = statusOf(*other.facts, statusPart::Replication);
@@ -273,17 +308,23 @@ private:
         if (status.transactionAge >= 5e8)
             m_findings.add(status.transactionAge >= 1e9 ? Severity::Critical : Severity::Warning,
                            Code::DatabaseWraparound, {server.id}, {{u"value"_s, status.transactionAge}});
-        for (const DatabaseFact::Sender &sender : unlistedReplicas(server))
-            judgeLag({}, lagBehind(*server.facts, sender.position, server.facts->database->at), sender.seconds,
-                     fit(sender.address.isEmpty() ? sender.user : sender.address));
+        const QStringList &delayed = m_input.file->database.delayedReplicas;
+        for (const DatabaseFact::Sender &sender : unlistedReplicas(server)) {
+            if (!delayed.contains(sender.address, Qt::CaseInsensitive) &&
+                !delayed.contains(sender.application, Qt::CaseInsensitive))
+                judgeLag({}, lagBehind(*server.facts, sender.position, server.facts->database->at), sender.seconds, 0,
+                         fit(sender.address.isEmpty() ? sender.user : sender.address));
+        }
     }
 
     void judgeLoad(const TargetInput &server, const DatabaseFact &status)
     {
-        if (status.available > 0 && status.connections >= 0.9 * status.available) {
+        if ((status.available > 0 || !status.limitedBy.isEmpty()) && status.connections >= 0.9 * status.available) {
             const bool isFull = status.connections >= status.available;
-            m_findings.add(
-                isFull ? Severity::Critical : Severity::Warning, Code::DatabaseConnections, {server.id},
+            // On a replica that the nodes do not use, the busiest role is somebody else's.
+            const bool mayBeForeign = status.isReplica && status.limitedBy == u"role" && !m_areNodesFailing;
+            addConnections(
+                isFull && !mayBeForeign ? Severity::Critical : Severity::Warning, server, status,
                 {{u"connections"_s, status.connections}, {u"most"_s, status.available}, {u"full"_s, isFull}});
         }
         for (const DatabaseFact::Slot &slot : status.slots) {
@@ -320,6 +361,31 @@ private:
                            Code::DatabaseBlocked, {server.id}, evidenceOf(*longest));
     }
 
+    /// Whether its source is a listed server: by its address, or else because one that is cut off feeds a replica.
+    bool hasListedSource(const DatabaseFact &replica) const
+    {
+        return std::ranges::any_of(m_servers, [&replica](const TargetInput &server) {
+            const DatabaseFact *source = statusOf(*server.facts);
+            return source &&
+                   ((!source->isStreaming && !source->senders.empty()) ||
+                    (source->port > 0 && source->port == replica.sourcePort &&
+                     (replica.sourceHost == source->address || replica.sourceHost == server.settings->url.host())));
+        });
+    }
+
+    /// The primary that became a replica, if all servers have shown since that none took its place. Otherwise null.
+    const TargetInput *demotedPrimary() const
+    {
+        const auto demotedAt = [](const TargetInput &server) { return server.facts->databaseTrail.demotedAt; };
+        const TargetInput &last = *std::ranges::max_element(m_servers, {}, demotedAt);
+        const auto lacksPrimary = [&](const TargetInput &server) {
+            const DatabaseFact *status = statusOf(*server.facts, statusPart::Replication);
+            return status && status->isReplica && server.facts->database->at >= demotedAt(last) &&
+                   (!status->isStreaming || hasListedSource(*status));
+        };
+        return demotedAt(last) > TimePoint::min() && std::ranges::all_of(m_servers, lacksPrimary) ? &last : nullptr;
+    }
+
     void judgeRoles()
     {
         std::map<QString, std::vector<TargetId>> primaries;
@@ -332,7 +398,9 @@ private:
             mayHavePrimary = mayHavePrimary || (status ? !status->isReplica
                                                        : server.facts->reachability.kind != Reachability::Kind::Down);
         }
-        if (!mayHavePrimary && !replicas.empty() && m_areNodesFailing)
+        if (const TargetInput *demoted = demotedPrimary())
+            m_findings.add(Code::DatabaseNoPrimary, replicas, {{u"demoted"_s, demoted->settings->name}});
+        else if (!mayHavePrimary && !replicas.empty() && m_areNodesFailing)
             m_findings.add(Code::DatabaseNoPrimary, replicas, {});
         for (const auto &[system, ids] : primaries) {
             const auto factsOf = [this](TargetId id) -> const TargetFacts & { return *m_input.target(id).facts; };

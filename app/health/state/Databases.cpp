@@ -26,6 +26,10 @@ void followServer(TargetFacts &facts, const DatabaseFact &next, TimePoint at)
     const bool isPromoted = !next.isReplica && (isAnotherServer(facts, next) ? isNewer : wasInRecovery);
     if (isPromoted)
         trail.promotedAt = at;
+    if (!next.isReplica || next.isStreaming)
+        trail.demotedAt = TimePoint::min();
+    else if (trail.wasReplica == false && !isAnotherServer(facts, next))
+        trail.demotedAt = at;
     trail.wasReplica = next.isReplica || (trail.wasReplica == true && !isPromoted);
     if (trail.wasReplica == false)
         trail.timeline = std::max(next.timeline, 1);

@@ -90,7 +90,9 @@ Explanation explanationOf(const ClusterState &state, const Coverage &coverage)
         return {QT_TRANSLATE_NOOP("Wording", "no other member is listed")};
     case Gap::NoPrimary:
         return {QT_TRANSLATE_NOOP("Wording", "lag is unknown without the primary"),
-                QT_TRANSLATE_NOOP("Wording", "add it to database.servers")};
+                std::ranges::count(state.findings, Code::DatabaseReplicaDisconnected, &Finding::code) > 0
+                    ? QT_TRANSLATE_NOOP("Wording", "see the finding")
+                    : QT_TRANSLATE_NOOP("Wording", "add it to database.servers")};
     case Gap::PartUnreadable:
         return {QT_TRANSLATE_NOOP("Wording", "some parts cannot be read")};
     case Gap::NoLagUnit:

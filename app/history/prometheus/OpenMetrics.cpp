@@ -4,6 +4,7 @@
 
 #include "base/PlainText.h"
 #include "diagnosis/Diagnosis.h"
+#include "health/state/ConnectionLimits.h"
 #include "health/state/Databases.h"
 
 #include <map>
@@ -78,8 +79,10 @@ void addDatabase(Exposition &out, const TargetState &server)
     const Labels labels{{"server", server.settings.name}};
     out.add("database_primary", "1 for a primary, 0 for a replica.", labels, !status->isReplica);
     if (!status->unread.contains(statusPart::Connections))
-        out.add("database_connections", "Client connections of a database server.", labels, status->connections);
-    out.add("database_connections_limit", "Its connections that are not reserved.", labels, status->available);
+        out.add("database_connections", "Client connections of a database server.", labels,
+                serverConnections(server.facts));
+    out.add("database_connections_limit", "Its connections that are not reserved.", labels,
+            serverConnectionLimit(*status));
     if (server.lagBytes)
         out.add("database_lag_bytes", "How far a replica is behind its primary.", labels, *server.lagBytes);
 }

@@ -102,6 +102,31 @@ TEST(RecordedIncidents, AStoppedDatabaseAndACutInTheNetwork)
                 });
 }
 
+TEST(RecordedIncidents, PatroniSwitchesFailsOverAndLosesItsStore)
+{
+    expectLines("patroni-failovers",
+                {
+                    {"12:10:30", "12:10:40", "ok app2 is healthy on 11.6.0."},
+                    {"12:10:54", "12:11:00", "ok Failover: db2 became the primary. app2 is healthy on 11.6.0."},
+                    {"12:11:31", "12:11:55",
+                     "warning The database server db2 is down: connection refused; app2 is healthy on 11.6.0."},
+                    {"12:11:31", "12:11:55",
+                     "warning The database server db2 is down: connection refused; the database replica db1 is not "
+                     "streaming from a primary; app2 is healthy on 11.6.0."},
+                    {"12:11:56", "12:12:05",
+                     "warning Failover: db1 became the primary. The database server db2 is down: connection refused; "
+                     "app2 is healthy on 11.6.0."},
+                    {"12:11:56", "12:12:20",
+                     "warning The database server db2 is down: connection refused; db1 is the primary now; app2 is "
+                     "healthy on 11.6.0."},
+                    {"12:12:37", "12:12:55", "ok app2 is healthy on 11.6.0."},
+                    {"12:13:47", "12:14:10",
+                     "critical The database has no primary: db1 was the primary and is now a read-only replica; app2 "
+                     "is healthy on 11.6.0."},
+                    {"12:14:25", "12:14:35", "ok Failover: db1 became the primary. app2 is healthy on 11.6.0."},
+                });
+}
+
 TEST(RecordedIncidents, ALonerAndAHangingDatabase)
 {
     expectLines("loner-database-hangs",

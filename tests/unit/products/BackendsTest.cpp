@@ -95,7 +95,7 @@ TEST_F(Backends, AFullServerIsToldFromTheLimitOfALogin)
     };
     EXPECT_TRUE(isFull(u"remaining connection slots are reserved for the \"rds_reserved\" role"_s, u"InitPostgres"_s));
     EXPECT_FALSE(isFull(u"zu viele Verbindungen von Rolle »rollcall«"_s, u"InitializeSessionUserId"_s));
-    EXPECT_FALSE(isFull(u"zu viele Verbindungen für Datenbank »chat«"_s, u"CheckMyDatabase"_s));
+    EXPECT_TRUE(isFull(u"zu viele Verbindungen für Datenbank »chat«"_s, u"CheckMyDatabase"_s));
     EXPECT_FALSE(isFull(u"too many connections for role \"rollcall\""_s, {}));
 }
 

@@ -127,6 +127,31 @@ TEST_F(ProblemChecks, TheDatabaseExplainsRequestsAndMembership)
                 testing::AllOf(HasSubstr("+app2 has stopped renewing"), Not(HasSubstr("psql"))));
 }
 
+TEST_F(ProblemChecks, LocksAreUnknownWithoutTheNameOfTheDatabase)
+{
+    bench.file.product = u"wso2-mi"_s;
+    bench.file.database.servers = {{u"db1"_s, u"10.0.1.1"_s}};
+    bench.answer(4, u"ping"_s, readPostgresStatus(R"({"monitor":true})"));
+    EXPECT_THAT(said(Code::ErrorsHigh), HasSubstr("?Locks were not checked: that needs database.name"));
+    bench.file.database.name = u"orders"_s;
+    EXPECT_THAT(said(Code::ErrorsHigh), HasSubstr("-No statement on db1"));
+}
+
+TEST_F(ProblemChecks, TheTightestConnectionLimitCounts)
+{
+    bench.file.database.servers = {{u"db1"_s, u"10.0.1.1"_s}};
+    const auto saidAt = [this](int connections) {
+        const QString status = uR"({"monitor":true, "connections":%1,
+            "settings":{"max_connections":"100", "rds.rds_superuser_reserved_connections":"2"},
+            "limits":{"role":{"user":"mmuser", "used":5, "most":20}, "database":{"used":6, "most":50}}})"_s;
+        bench.answer(4, u"ping"_s, readPostgresStatus(status.arg(connections).toUtf8()));
+        return said(Code::ErrorsHigh);
+    };
+    EXPECT_THAT(saidAt(60), HasSubstr("-5 of the 20 connections allowed for mmuser"));
+    EXPECT_THAT(saidAt(98), HasSubstr("+98 of 98 connections"));
+    EXPECT_EQ(bench.findings(), lines("critical database.connections db1"));
+}
+
 TEST_F(ProblemChecks, EveryNodeThatIsDownIsNamedInTheAdvice)
 {
     bench.pingAll();
@@ -150,6 +175,15 @@ TEST_F(ProblemChecks, AManagedDatabaseIsNeverPromotedByHand)
     EXPECT_THAT(adviceUnder(u"Azure"_s), testing::AllOf(HasSubstr("fail over with Azure"), Not(HasSubstr("db1$"))));
     EXPECT_THAT(said(Code::LogDatabaseUnreachable),
                 testing::AllOf(HasSubstr("tools of Azure"), Not(HasSubstr("df -P"))));
+}
+
+TEST_F(ProblemChecks, PatroniIsKnownBeforeItReconnectsToTheServerThatItDemoted)
+{
+    bench.file.database.servers = {{u"db1"_s, u"10.0.1.1"_s}, {u"db2"_s, u"10.0.1.2"_s}};
+    bench.answer(4, u"ping"_s, readPostgresStatus(R"({"monitor":true, "patroni":true})"));
+    bench.answer(4, u"ping"_s, readPostgresStatus(R"({"monitor":true, "replica":true})"));
+    bench.answer(5, u"ping"_s, readPostgresStatus(R"({"monitor":true, "replica":true, "patroni":true})"));
+    EXPECT_THAT(advice(), testing::ContainsRegex("^Check Patroni and its store.*Do not promote"));
 }
 
 TEST_F(ProblemChecks, MetricsNameEndpointsAndWebSockets)

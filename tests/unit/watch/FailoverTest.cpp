@@ -220,6 +220,73 @@ TEST_F(Failover, AWriterEndpointThatMovesToANewerPrimaryIsOneEvent)
     EXPECT_TRUE(detector.take(*bench.state()).empty());
 }
 
+TEST_F(Failover, ADemotionLeavesNoPrimaryUnlessAnUnlistedServerTookOver)
+{
+    const auto noPrimary = testing::Contains(u"critical database.no_primary db1,db2,db3"_s);
+    server(1, Primary);
+    server(2, CutOff);
+    server(3, CutOff);
+    bench.at(10);
+    server(1, CutOff);
+    EXPECT_THAT(bench.findings(), testing::Not(noPrimary)) << "the others were not asked since";
+    server(2, CutOff);
+    server(3, CutOff);
+    EXPECT_THAT(bench.findings(), noPrimary);
+    server(3, Streaming);
+    EXPECT_THAT(bench.findings(), testing::Not(noPrimary));
+    server(1, CutOff, 1000, 1, {{3, 1000}});
+    EXPECT_THAT(bench.findings(), noPrimary);
+}
+
+TEST_F(Failover, ASuccessorIsNamedInsteadOfPromotingAnother)
+{
+    server(1, Primary);
+    down(1);
+    server(2, Primary, 1000, 2);
+    EXPECT_THAT(bench.verdict().toStdString(), testing::HasSubstr("db2 is the primary now"));
+    EXPECT_TRUE(Wording()
+                    .advice(bench.file, *bench.find(Code::DatabaseUnreachable))
+                    .at(0)
+                    .text.startsWith(u"Point all nodes to db2."));
+}
+
+TEST_F(Failover, TwoFailoversAreTwoChanges)
+{
+    const auto changes = changeLines(
+        {{0, HistoryEvent::Kind::Failover, u"db2"_s, {}}, {60'000, HistoryEvent::Kind::Failover, u"db1"_s, {}}},
+        Wording());
+    ASSERT_EQ(changes.size(), 2U);
+    EXPECT_EQ(changes[1].text, u"Failover: db1 became the primary");
+    EXPECT_EQ(changes[0].at.secsTo(changes[1].at), 60);
+}
+
+TEST_F(Failover, ADelayedReplicaLagsOnlyBeyondItsDelay)
+{
+    for (const int seconds : {0, 3600, 3700}) {
+        bench.at(seconds);
+        server(1, Primary);
+        bench.answer(3, u"ping"_s, readPostgresStatus(R"({"monitor":true, "replica":true, "receiver":"streaming",
+            "position":400, "applyDelay":3600, "replayAge":90000})"));
+        EXPECT_EQ(bench.findings(), seconds > 3600 ? lines("warning database.replica_lag db2") : lines());
+    }
+}
+
+TEST_F(Failover, TheFileExcusesAnUnlistedReplica)
+{
+    const QByteArray json =
+        R"({"schema":1, "name":"chat", "product":"mattermost", "nodes":[{"name":"a","url":"http://a"}],
+        "database":{"delayedReplicas":["10.0.1.8"]}})";
+    EXPECT_FALSE(ClusterFile::parse(QByteArray(json).replace("10.0.1.8", ""), {}));
+    const QByteArray saved = ClusterFile::parse(json, {}).value().toJson();
+    bench.file.database.delayedReplicas = ClusterFile::parse(saved, {}).value().database.delayedReplicas;
+    for (const int seconds : {0, 100}) {
+        bench.at(seconds);
+        server(1, Primary, 1000, 1, {{8, 400}, {9, 400}});
+    }
+    EXPECT_EQ(bench.findings(), lines("warning database.replica_lag"));
+    EXPECT_EQ(bench.evidence(Code::DatabaseReplicaLag).value(u"name").toString(), u"10.0.1.9");
+}
+
 TEST_F(Failover, APromotionIsOneEvent)
 {
     EventDetector detector;
