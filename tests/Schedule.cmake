@@ -102,6 +102,7 @@ rollcall_schedule(hosts.terminal hosts ${hosts} Terminal)
 rollcall_schedule(hosts.systemd hosts ${hosts} Systemd)
 rollcall_schedule(hosts.configuration hosts ${hosts} Configuration)
 rollcall_schedule(hosts.databases databases ${hosts} Database)
+rollcall_schedule(hosts.patroni databases ${hosts} Patroni)
 rollcall_schedule(containers.pods containers ${hosts} Kubernetes)
 rollcall_schedule(containers.compose containers ${hosts} Compose)
 # Of those, the scenes in which a fault of the guide would cost users their service or their data.

@@ -45,7 +45,7 @@ class Server(Host):
         return self.run('cat /var/log/postgresql/*.log')
 
 
-class Scenes:
+class Stage:
     desktop = None
 
     def setUp(self):
@@ -55,15 +55,8 @@ class Scenes:
         self.db1, self.db2 = servers = [Server(site.shared, f'db{number}', 20 + number) for number in (1, 2)]
         for server in servers:
             site.callback(server.power_off)
-            server.run(f"""ip route add 10.10.0.0/16 via {server.network}.1
-                rm -rf /etc/postgresql /var/log/postgresql; install -d -o postgres /run/postgresql /var/lib/postgresql
-                pg_createcluster "$(ls /usr/lib/postgresql | tail -1)" main -o 'listen_addresses=*' -- --no-sync
-                echo 'host all,replication all 10.10.0.0/16 scram-sha-256' | tee -a /etc/postgresql/*/main/pg_hba.conf
-                runuser -u postgres -- sh -c 'umask 077; echo "*:*:*:replicator:replication-secret" >~/.pgpass'""")
-        self.db1.run(CONTROL + 'start; cd /; runuser -u postgres createdb mattermost')
-        self.db1.sql(SCHEMA)
-        self.db2.run(f"""cd /var/lib/postgresql/*/; rm -r main; PGPASSWORD=replication-secret \\
-            runuser -u postgres -- pg_basebackup -h 10.10.21.2 -U replicator -c fast -R -D main; {CONTROL} start""")
+            server.run(f'ip route add 10.10.0.0/16 via {server.network}.1')
+        self.start_servers()
         self.password = site.shared / 'password'
         self.password.touch(0o600)
         self.password.write_text(PASSWORD)
@@ -101,6 +94,28 @@ class Scenes:
 
     def roles(self):
         return [(each['role'], each['lagBytes']) for each in self.report['databases']]
+
+    def watch(self):
+        """Returns the process and the file of its output."""
+        path = self.site.shared / 'watch.jsonl'
+        with path.open('w') as output:
+            process = self.desktop.start(self.desktop.program, 'watch', self.site.file, '--json', stdout=output)
+        self.site.callback(process.kill)
+        return process, path
+
+
+class Scenes(Stage):
+    def start_servers(self):
+        for server in (self.db1, self.db2):
+            server.run("""
+                rm -rf /etc/postgresql /var/log/postgresql; install -d -o postgres /run/postgresql /var/lib/postgresql
+                pg_createcluster "$(ls /usr/lib/postgresql | tail -1)" main -o 'listen_addresses=*' -- --no-sync
+                echo 'host all,replication all 10.10.0.0/16 scram-sha-256' | tee -a /etc/postgresql/*/main/pg_hba.conf
+                runuser -u postgres -- sh -c 'umask 077; echo "*:*:*:replicator:replication-secret" >~/.pgpass'""")
+        self.db1.run(CONTROL + 'start; cd /; runuser -u postgres createdb mattermost')
+        self.db1.sql(SCHEMA)
+        self.db2.run(f"""cd /var/lib/postgresql/*/; rm -r main; PGPASSWORD=replication-secret \\
+            runuser -u postgres -- pg_basebackup -h 10.10.21.2 -U replicator -c fast -R -D main; {CONTROL} start""")
 
     def test_the_four_kinds_of_lag(self):
         self.db1.sql('INSERT INTO posts VALUES (0)')
@@ -168,6 +183,49 @@ class Scenes:
         self.assertIn('most connections to db1 is localhost', str(self.report['problems']))
         self.db1.run(crowd % 8)
         self.expect('connections critical')
+
+    def test_the_connection_limits_of_a_role_and_a_database(self):
+        self.db1.sql("CREATE ROLE \"mm'User\" LOGIN PASSWORD 'made-up' CONNECTION LIMIT 4",
+                     "CREATE ROLE reports LOGIN PASSWORD 'made-up' CONNECTION LIMIT 1")
+        client = 'PGPASSWORD=made-up psql -h 10.10.21.2 mattermost "%s" -c "SELECT pg_sleep(%d)"'
+
+        def connect(*users):
+            for user in users:
+                self.db1.run(client % (user, 600) + ' >/dev/null 2>&1 &')
+        connect('reports', *["mm'User"] * 3)
+        wait_for(lambda: self.db1.sql("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'") == '4',
+                 'the clients')
+        self.expect()
+        connect("mm'User")
+        full = self.expect('connections critical')
+        self.assertEqual(full['message'], "The role mm'User has reached its connection limit on db1.")
+        self.assertGreater(self.report['databases'][0]['connections'], 5)
+        self.assertRaisesRegex(AssertionError, 'too many connections', self.db1.run, client % ("mm'User", 0))
+        self.follow(full)
+        self.expect()
+
+        for limit in (6, 5):  # Rollcall gets the last connection, and then none
+            self.db1.sql(f'ALTER DATABASE mattermost CONNECTION LIMIT {limit}')
+            full = self.expect('connections critical')
+            self.assertEqual(full['message'], 'The database mattermost has reached its connection limit on db1.')
+        self.follow(full)
+        self.db1.run(client % ("mm'User", 0))
+
+        self.db1.sql('ALTER DATABASE mattermost SET rds.rds_superuser_reserved_connections = 91')
+        self.assertEqual(self.expect('connections critical')['evidence']['most'], 6)
+
+    def test_a_replica_that_is_delayed_on_purpose(self):
+        self.db2.set("recovery_min_apply_delay = '1h'")
+        self.site.configure(database=self.database | {'servers': self.database['servers'][:1]})
+        wait_for(lambda: self.db1.sql('INSERT INTO posts VALUES (0)',
+                                      "SELECT replay_lag > '4 s' FROM pg_stat_replication") == 't', 'the lag')
+        self.assertIn('database.delayedReplicas', str(self.expect('replica_lag warning')['advice']))
+        for name in self.db1.sql('SELECT client_addr, application_name FROM pg_stat_replication').split('|'):
+            self.site.configure(database=self.site.cluster['database'] | {'delayedReplicas': [name]})
+            self.expect()
+        self.site.configure(database=self.database | {'delayedReplicas': []})
+        self.expect()
+        self.assertGreater(self.roles()[1][1], 0)
 
     def test_outages_and_roles(self):
         self.site.configure(timeout='3s')

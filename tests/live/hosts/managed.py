@@ -33,14 +33,6 @@ class Scenes:
     def unread(self):
         return next(each.get('parts', []) for each in self.report['coverage'] if each['aspect'] == 'database')
 
-    def watch(self):
-        """Returns the process and the file of its output."""
-        path = self.site.shared / 'watch.jsonl'
-        with path.open('w') as output:
-            process = self.desktop.start(self.desktop.program, 'watch', self.site.file, '--json', stdout=output)
-        self.site.callback(process.kill)
-        return process, path
-
     def end_a_lock_without_a_shell(self):
         self.db1.sql("CREATE ROLE chief SUPERUSER LOGIN PASSWORD 'chief'")
         self.db1.leave_open('holder', 'BEGIN; LOCK posts', "query ~ 'LOCK' AND state ~ 'idle'")
