@@ -2,10 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/BoardShape.h"
 
+#include "health/parts/PartKind.h"
+#include "health/parts/PartStates.h"
 #include "health/state/Databases.h"
 #include "ui/models/BoardModel.h"
-
-#include <QCoreApplication>
+#include "ui/models/Words.h"
 
 namespace rollcall {
 
@@ -21,38 +22,6 @@ bool suffers(const TargetState &target, Code code)
                                [code](const Finding &each) { return each.code == code && !each.isPlanned; });
 }
 
-Path pathToStore(const TargetState &node, QStringView store)
-{
-    for (const Finding &finding : node.findings) {
-        if (finding.code == Code::ComponentFailed && finding.evidence.value(u"component").toString() == store)
-            return Path::Broken;
-    }
-    for (const HealthFact *health : {current(node.facts.deepHealth), current(node.facts.health)}) {
-        if (!health || !node.facts.reachability.isLive())
-            continue;
-        if (const auto found = std::ranges::find(health->components, store.toString(), &Component::name);
-            found != health->components.end())
-            return found->ok ? Path::Works : Path::Broken;
-    }
-    return Path::Unobserved;
-}
-
-/// Links the nodes to a store, which works if any of them reaches it.
-BoardShape::Part linkStore(BoardShape &shape, const BoardModel &model, QStringView component, const QString &name)
-{
-    BoardShape::Part store{.label = name};
-    for (BoardShape::Part &node : shape.nodes) {
-        const Path path = pathToStore(model.state(node.row).target(model.target(node.row)), component);
-        node.down = std::max(node.down, path);
-        if (path == Path::Broken)
-            node.label += (node.label.isEmpty() ? QString() : u", "_s) + name;
-        if (path != Path::Unobserved && store.up != Path::Works)
-            store.up = path;
-    }
-    store.state = store.up == Path::Works ? State::Ok : State::Critical;
-    return store;
-}
-
 BoardShape::Part serverPart(int row, const TargetState &server)
 {
     const DatabaseFact *status = statusOf(server.facts);
@@ -63,23 +32,36 @@ BoardShape::Part serverPart(int row, const TargetState &server)
     return {.row = row, .up = isReplica ? stream : Path::Unobserved, .isReplica = isReplica};
 }
 
-void addStores(BoardShape &shape, const BoardModel &model)
+void linkNodes(BoardShape &shape, const BoardModel &model, const PartState &part)
+{
+    // What all nodes fail with has a red chip, and their links are not to blame.
+    const bool isOfLink = !part.type->isEach && (part.target.isValid() || part.failing.size() < shape.nodes.size());
+    for (BoardShape::Part &node : shape.nodes) {
+        const bool fails = std::ranges::count(part.failing, model.target(node.row)) > 0;
+        if (fails && isOfLink) {
+            node.down = Path::Broken;
+            node.label += (node.label.isEmpty() ? QString() : u", "_s) + partLabel(part, words::wording());
+        } else if (fails || std::ranges::count(part.working, model.target(node.row)) > 0) {
+            node.down = std::max(node.down, Path::Works);
+        }
+    }
+}
+
+void linkParts(BoardShape &shape, const BoardModel &model)
 {
     std::ranges::stable_sort(shape.stores, {}, &BoardShape::Part::isReplica);
-    const BoardShape::Part database =
-        linkStore(shape, model, u"database", QCoreApplication::translate("Tile", "Database"));
-    if (std::ranges::count(shape.stores, false, &BoardShape::Part::isReplica) == 1) {
-        shape.stores.front().up = database.up;
-    } else {
-        // Without exactly one primary, nothing tells which server the nodes and the replicas use.
+    for (const PartState &part : partsOf(stableOf(model.state(0)))) {
+        linkNodes(shape, model, part);
+        shape.hasOtherParts |= !part.target.isValid();
+        if (!shape.stores.empty() && part.target == model.target(shape.stores.front().row) &&
+            !(part.working.empty() && part.failing.empty()))
+            shape.stores.front().up = Path::Works;
+    }
+    // Without exactly one primary, nothing tells which server the nodes and the replicas use.
+    if (std::ranges::count(shape.stores, false, &BoardShape::Part::isReplica) != 1) {
         for (BoardShape::Part &server : shape.stores)
             server.up = Path::Unobserved;
-        if (database.up != Path::Unobserved)
-            shape.stores.push_back(database);
     }
-    const BoardShape::Part files = linkStore(shape, model, u"filestore", QCoreApplication::translate("Tile", "Files"));
-    if (files.up != Path::Unobserved)
-        shape.stores.push_back(files);
 }
 
 } // namespace
@@ -126,7 +108,7 @@ BoardShape BoardShape::of(const BoardModel &model)
         for (Part &chip : *chips)
             chip.letters = model.tile(chip.row)->detail().size();
     }
-    addStores(shape, model);
+    linkParts(shape, model);
     return shape;
 }
 

@@ -8,20 +8,18 @@ namespace rollcall {
 
 class BoardModel;
 
-/// A small cluster as a diagram: what stands in front of the nodes, the nodes, and where they keep their data.
+/// A small cluster as a diagram: what stands in front of the nodes, the nodes, and the database servers.
 struct BoardShape
 {
     enum class Path { Unobserved, Works, Broken };
 
     struct Part
     {
-        int row = -1;               ///< in the model; -1: no target, only known from what the nodes report
+        int row = -1;               ///< in the model
         Path up = Path::Unobserved; ///< to the tier above; of a replica, to its primary
         Path down = Path::Unobserved;
         bool isReplica = false;
-        QString label = {};           ///< of a node, what it cannot reach; of a part without a row, its name
-        State state = State::Unknown; ///< of a part without a row
-
+        QString label = {};    ///< of a node, what it cannot reach
         qsizetype letters = 0; ///< in the detail of a chip, whose width follows it
         bool operator==(const Part &) const = default;
     };
@@ -29,8 +27,9 @@ struct BoardShape
     static constexpr std::size_t MostNodes = 6;
 
     std::vector<Part> front;
-    std::vector<Part> nodes;  ///< in file order, whatever their states
-    std::vector<Part> stores; ///< the primary first
+    std::vector<Part> nodes;    ///< in file order, whatever their states
+    std::vector<Part> stores;   ///< the primary first
+    bool hasOtherParts = false; ///< without a row; see PartGroup
 
     /// Empty unless the model shows one whole cluster with one to six nodes.
     static BoardShape of(const BoardModel &model);

@@ -9,6 +9,7 @@
 #include "health/tracking/WorkInProgress.h"
 #include "health/wording/CauseWording.h"
 #include "ui/models/BoardShape.h"
+#include "ui/models/PartGroup.h"
 #include "ui/models/StoredTrends.h"
 #include "ui/models/Words.h"
 
@@ -92,11 +93,16 @@ void addTrend(TileContent &tile, const ClusterState &cluster, const TargetState 
 QString causeOf(const ClusterState &cluster, const TargetState &target, const Finding &finding)
 {
     const auto isThis = [&](const Finding &effect) {
-        return effect.code == finding.code && std::ranges::count(effect.targets, target.id) > 0;
+        return effect.code == finding.code && subjectOf(effect) == subjectOf(finding) &&
+               std::ranges::count(effect.targets, target.id) > 0;
     };
     const ClusterState &stable = stableOf(cluster);
     if (stable.diagnosis && target.settings.isNode()) {
         for (const Problem &problem : stable.diagnosis->problems) {
+            if (const QString part = PartGroup::blamedFor(problem);
+                !part.isEmpty() &&
+                (std::ranges::any_of(problem.roots, isThis) || std::ranges::any_of(problem.effects, isThis)))
+                return Tile::tr("Affected by %1").arg(part);
             if (problem.blamed.size() != 1 || !stable.file->isDatabase(problem.blamed.front()) ||
                 std::ranges::none_of(problem.effects, isThis))
                 continue;

@@ -40,6 +40,7 @@ struct TileContent
     bool isNode = true;
     bool isProxy = false;
     bool isDatabase = false;
+    bool isPart = false;    ///< no target, so being unknown is no fault
     bool isLeader = false;  ///< presumably
     bool isStale = false;   ///< older than two intervals
     bool isOffline = false; ///< this computer has no network: shown in grey, whatever the last state was

@@ -106,6 +106,7 @@ void BoardPage::showCluster(ClusterKey cluster)
         return;
     if (m_filter->text().startsWith(BoardModel::groupFilter({})))
         m_filter->clear();
+    m_area->closePart();
     m_model.showOnly(cluster);
     // The selection decides which of all clusters the pages and the time strip are about, so it starts at the worst.
     m_view->setCurrentIndex(m_model.index(1));
@@ -133,7 +134,7 @@ void BoardPage::tick()
 bool BoardPage::takeEscape()
 {
     if (m_filter->text().isEmpty() && !m_filter->hasFocus())
-        return false;
+        return m_area->closePart();
     m_filter->clear();
     m_view->setFocus();
     m_area->setToolsWanted(false);

@@ -3,6 +3,8 @@
 #include "ui/panels/BoardArea.h"
 #include "ui/panels/BoardTools.h"
 #include "ui/panels/HistoryPanel.h"
+#include "ui/panels/PartCard.h"
+#include "ui/panels/PartStrip.h"
 #include "ui/panels/ProblemCard.h"
 #include "ui/panels/TrendPanel.h"
 #include "ui/parts/Card.h"
@@ -22,6 +24,8 @@ BoardArea::BoardArea(const PageContext &context, BoardModel &model, Page &page)
       m_tools(new BoardTools(m_theme, this)),
       m_view(new BoardView(model, m_theme, this)),
       m_nothingFound(new Label(m_theme, Label::Role::Muted, {}, this)),
+      m_parts(new PartStrip(m_theme, this)),
+      m_part(new PartCard(context, *m_parts, this)),
       m_problem(new ProblemCard(context, this)),
       m_history(new HistoryPanel(context, this)),
       m_trend(new TrendPanel(context, this)),
@@ -35,6 +39,12 @@ BoardArea::BoardArea(const PageContext &context, BoardModel &model, Page &page)
         connect(panel, &Panel::wanted, &page, &Page::wanted);
         connect(panel, &Panel::announced, &page, &Page::announced);
     }
+    connect(m_parts, &PartStrip::selectionChanged, this, &BoardArea::refresh);
+    connect(m_part, &PartCard::closed, this, &BoardArea::closePart);
+    connect(m_part, &PartCard::problemWanted, this, [this](int index) {
+        closePart();
+        m_problem->choose(index);
+    });
     connect(m_problem, &ProblemCard::chosen, this, &BoardArea::refresh);
     connect(m_view, &BoardView::contentHeightChanged, this, &BoardArea::refresh, Qt::QueuedConnection);
     connect(m_view, &BoardView::captionsChanged, this, [this] { m_tools->setTitle(m_view->captions().title); });
@@ -57,6 +67,15 @@ void BoardArea::setToolsWanted(bool areWanted)
 {
     if (std::exchange(m_areToolsWanted, areWanted) != areWanted)
         refresh();
+}
+
+bool BoardArea::closePart()
+{
+    const bool wasOpen = !m_part->isHidden();
+    if (m_part->isAncestorOf(window()->focusWidget()))
+        m_parts->setFocus();
+    m_parts->select({});
+    return wasOpen;
 }
 
 bool BoardArea::hasTools() const
@@ -88,6 +107,7 @@ void BoardArea::refresh()
     if (hasCards) {
         placeCards(room);
         m_problem->refresh(cluster);
+        m_part->refresh(cluster);
         m_trend->setSubject(m_problem->cause());
         m_trend->refresh(cluster);
         m_noChart->setVisible(m_trend->leastHeight(m_trend->width()) == 0);
@@ -96,8 +116,9 @@ void BoardArea::refresh()
     } else {
         placeTiles(room, true);
     }
-    show(m_problem, hasCards && m_problem->cause());
-    show(m_history, hasCards && !m_problem->cause());
+    show(m_part, hasCards && m_parts->selected());
+    show(m_problem, hasCards && !m_parts->selected() && m_problem->cause());
+    show(m_history, hasCards && !m_parts->selected() && !m_problem->cause());
     show(m_trend, hasCards);
 }
 
@@ -110,13 +131,19 @@ void BoardArea::placeTiles(const QRect &room, bool fills)
                              tiles.width() - 2 * m_theme.padding(), m_tools->sizeHint().height());
         tiles.setTop(m_tools->geometry().bottom() + m_theme.unit(0.5));
     }
+    const bool hasParts = m_clusters.contains(m_model.only()) && !m_model.isFiltered();
+    const int strip = m_parts->setCluster(hasParts ? m_clusters.state(m_model.only()) : nullptr, tiles.width(),
+                                          m_view->density() == Density::Wall);
+    tiles.setHeight(tiles.height() - strip);
     m_view->resize(tiles.width(), m_view->height());
     m_view->setHeightBudget(tiles.height());
     if (!fills)
         tiles.setHeight(std::min(tiles.height(), std::max(m_view->contentHeight(), m_theme.unit(6))));
     m_view->setGeometry(tiles);
     m_nothingFound->setGeometry(tiles);
-    const QRect card(room.topLeft(), QPoint(room.right(), tiles.bottom() + rim));
+    m_parts->setGeometry(tiles.left(), tiles.bottom(), tiles.width(), strip); // their lines meet in one row of pixels
+    m_parts->setTrunk(m_view->trunk());
+    const QRect card(room.topLeft(), QPoint(room.right(), tiles.bottom() + strip + rim));
     if (std::exchange(m_card, card) != card)
         update();
 }
@@ -139,6 +166,7 @@ void BoardArea::placeCards(const QRect &room)
     chart.setTop(m_card.bottom() + 1 + gap);
     m_problem->setGeometry(side);
     m_history->setGeometry(side);
+    m_part->setGeometry(side);
     m_trend->setGeometry(chart);
 }
 

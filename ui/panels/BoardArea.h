@@ -11,6 +11,8 @@ class BoardTools;
 class BoardView;
 class HistoryPanel;
 class Label;
+class PartCard;
+class PartStrip;
 class ProblemCard;
 class TrendPanel;
 
@@ -30,6 +32,8 @@ public:
     void setToolsWanted(bool areWanted);
     /// Updates the cards and their places.
     void refresh();
+    /// Returns whether the card of a part was open.
+    bool closePart();
     QSize minimumSizeHint() const override;
 
 protected:
@@ -49,6 +53,8 @@ private:
     BoardTools *m_tools;
     BoardView *m_view;
     Label *m_nothingFound;
+    PartStrip *m_parts;
+    PartCard *m_part;
     ProblemCard *m_problem;
     HistoryPanel *m_history;
     TrendPanel *m_trend;

@@ -90,6 +90,12 @@ void ProblemCard::copy(const QString &command)
     Q_EMIT announced(tr("Copied the command."));
 }
 
+void ProblemCard::choose(int index)
+{
+    m_chooser->choose(index);
+    m_scroll->setFocus();
+}
+
 std::optional<Code> ProblemCard::cause() const
 {
     return m_problem ? std::optional(m_problem->cause().code) : std::nullopt;

@@ -28,6 +28,8 @@ public:
     void refresh(ClusterKey cluster) override;
     /// Of the problem that it shows; absent if there is none.
     std::optional<Code> cause() const;
+    /// Shows that problem of the diagnosis, and takes the focus.
+    void choose(int index);
 
 Q_SIGNALS:
     /// The user chose another problem.

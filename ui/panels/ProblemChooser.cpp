@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/ProblemChooser.h"
 #include "health/wording/Phrases.h"
+#include "ui/models/PartGroup.h"
 #include "ui/models/Words.h"
 #include "ui/parts/SegmentedSwitch.h"
 #include <QAbstractButton>
@@ -25,12 +26,14 @@ ProblemChooser::ProblemChooser(const Theme &theme, QWidget *parent)
     line->setContentsMargins(0, 0, 0, 0);
     line->addWidget(m_switch, 0, Qt::AlignLeading);
     line->addWidget(m_list, 1);
-    const auto choose = [this](int index) {
-        m_chosen = m_keys.value(index);
-        Q_EMIT chosen();
-    };
-    connect(m_switch, &SegmentedSwitch::activated, this, choose);
-    connect(m_list, &QComboBox::activated, this, choose);
+    connect(m_switch, &SegmentedSwitch::activated, this, &ProblemChooser::choose);
+    connect(m_list, &QComboBox::activated, this, &ProblemChooser::choose);
+}
+
+void ProblemChooser::choose(int index)
+{
+    m_chosen = m_keys.value(index);
+    Q_EMIT chosen();
 }
 
 int ProblemChooser::current() const
@@ -55,8 +58,10 @@ void ProblemChooser::setProblems(const ClusterFile &file, const std::vector<Prob
     m_keys.clear();
     for (const Problem &problem : problems) {
         const QString reason = words::wording().shortReason(problem.cause());
-        names << (problem.blamed.empty() ? words::capital(reason) : phrases.names(problem.blamed, 2));
-        texts << (problem.blamed.empty() ? names.last() : tr("%1: %2").arg(names.last(), reason));
+        const QString who = problem.blamed.empty() ? PartGroup::blamedFor(problem) : phrases.names(problem.blamed, 2);
+        const bool saysAll = problem.blamed.empty() && reason.contains(who, Qt::CaseInsensitive);
+        names << (who.isEmpty() ? words::capital(reason) : who);
+        texts << (saysAll ? words::capital(reason) : tr("%1: %2").arg(who, reason));
         m_keys << file.name + (problem.id.isEmpty() ? texts.last() : problem.id);
     }
     if (!m_keys.contains(m_chosen))

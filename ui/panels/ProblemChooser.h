@@ -22,6 +22,7 @@ public:
     void setProblems(const ClusterFile &file, const std::vector<Problem> &problems, int room);
     /// The one that the user chose, while it lasts; otherwise the worst.
     int current() const;
+    void choose(int index);
 
 Q_SIGNALS:
     void chosen();

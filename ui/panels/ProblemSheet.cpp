@@ -36,8 +36,8 @@ public:
             m_sheet.evidence = Readings::of(m_state, m_problem);
         if (familyOf(cause.code) == Family::Consistency && cause.code != Code::ClockSkew)
             addLink(ProblemSheet::tr("Compare the nodes"), {u"compare"_s});
-        if (m_sheet.links.empty() && !m_problem.blamed.empty())
-            addLink(ProblemSheet::tr("Show the details"), {.page = u"node"_s, .target = m_problem.blamed.front()});
+        if (m_sheet.links.empty() && !m_problem.affected().empty())
+            addLink(ProblemSheet::tr("Show the details"), {.page = u"node"_s, .target = m_problem.affected().front()});
         m_sheet.why.push_back({Kind::Text, m_story.sentence});
         if (hasFigure && familyOf(cause.code) == Family::Load && !m_story.evidence.empty() &&
             m_story.evidence.front().result == ProblemCheck::Result::Found) { // names the function

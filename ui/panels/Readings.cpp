@@ -141,18 +141,18 @@ CardLines Readings::of(const ClusterState &state, const Problem &problem)
                             .tone = tone});
     };
     constexpr std::size_t MostRows = 3;
-    for (const TargetId id : problem.blamed) {
+    for (const TargetId id : problem.affected()) {
         if (rows.size() < MostRows && id.index() < state.targets.size())
             add(state.target(id), Tone::Warning);
     }
     if (rows.empty())
         return {};
     const std::size_t wanted = std::max(MostRows, rows.size() + 1);
-    const TargetSettings &blamed = state.target(problem.blamed.front()).settings;
+    const TargetSettings &blamed = state.target(problem.affected().front()).settings;
     for (const TargetStatePtr &peer : state.targets) {
         const bool isPeer = blamed.isDatabase ? peer->settings.isDatabase
                                               : peer->settings.isNode() && peer->settings.product == blamed.product;
-        if (rows.size() < wanted && isPeer && !std::ranges::binary_search(problem.blamed, peer->id))
+        if (rows.size() < wanted && isPeer && !std::ranges::binary_search(problem.affected(), peer->id))
             add(*peer, Tone::Neutral);
     }
     // Equal values show nothing: a fault that comes and goes may have spared the last answer.

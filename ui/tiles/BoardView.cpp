@@ -140,7 +140,7 @@ void BoardView::restyle()
 
 void BoardView::relayout()
 {
-    const int before = contentHeight();
+    const std::pair before(contentHeight(), trunk());
     m_shape = BoardShape::of(m_model);
     const QSize room(viewport()->width(), m_density == Density::Wall ? viewport()->height() : m_budget);
     m_fit = std::make_unique<BoardFit>(BoardFit::make(m_theme, m_model, m_density, room));
@@ -149,7 +149,7 @@ void BoardView::relayout()
     updateCaptions();
     updateGeometries();
     viewport()->update();
-    if (contentHeight() != before)
+    if (std::pair(contentHeight(), trunk()) != before)
         Q_EMIT contentHeightChanged();
 }
 
@@ -253,8 +253,8 @@ void BoardView::paintEvent(QPaintEvent *event)
     const int current = (m_isKeyed && hasFocus()) || !m_model.only().isValid() ? currentIndex().row() : -1;
     paintCaptions(painter);
     const int rows = m_model.rowCount();
-    if (m_fit->diagram && rows > 0)
-        m_fit->diagram->paint(painter, m_fit->small, m_model.state(0).isPaused || m_model.state(0).isOffline);
+    if (m_fit->diagram && rows > 0 && !m_model.state(0).isPaused && !m_model.state(0).isOffline)
+        m_fit->diagram->paint(painter);
     for (int row = first; row <= last && row < rows; ++row) {
         const QRect rect = m_fit->layout.rect(row).translated(0, -offset);
         if (rect.isEmpty() || !event->region().intersects(rect))

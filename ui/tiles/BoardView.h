@@ -34,6 +34,7 @@ public:
     void reset() override;
     /// The height needed to show everything.
     int contentHeight() const;
+    std::optional<int> trunk() const { return m_fit->diagram ? m_fit->diagram->trunk() : std::nullopt; }
     const BoardCaptions &captions() const { return m_captions; }
     /// Healthy nodes become small if large tiles would need more than this height.
     void setHeightBudget(int height);
@@ -44,6 +45,7 @@ Q_SIGNALS:
 
     /// The strip of a cluster was clicked, or opened with Shift+Enter.
     void clusterOpened(rollcall::ClusterKey cluster);
+    /// Also emitted when trunk() moves.
     void contentHeightChanged();
     void captionsChanged();
 

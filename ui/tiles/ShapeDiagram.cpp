@@ -21,6 +21,14 @@ ShapeDiagram::ShapeDiagram(const Theme &theme, const BoardModel &model, const Ti
     m_front = placeChips(model, shape.front, chips);
     placeNodes(model, shape.nodes, tiles);
     m_stores = placeChips(model, shape.stores, chips);
+    const auto isLinked = [](const BoardShape::Part &node) { return node.down != BoardShape::Path::Unobserved; };
+    if (!shape.hasOtherParts || std::ranges::none_of(shape.nodes, isLinked))
+        return;
+    m_trunk = m_stores.empty()
+                  ? (width - 1) / 2
+                  : std::max(m_nodes.back().rect.center().x(), m_stores.back().rect.right() + theme.unit(0.75));
+    if (m_stores.empty()) // the nodes' level line is then the bottom edge
+        m_bottom += theme.unit(1.75) - theme.unit(1);
 }
 
 void ShapeDiagram::placeLine(Tier &tier, std::span<const BoardShape::Part> parts, const std::vector<int> &widths,
@@ -43,8 +51,6 @@ ShapeDiagram::Tier ShapeDiagram::placeChips(const BoardModel &model, const std::
     enum class Detail { Whole, Brief, Cause };
     const int gap = m_theme->unit(2.5);
     const auto widthOf = [&](const BoardShape::Part &part, Detail detail) {
-        if (part.row < 0)
-            return chips.widthFor(part.label) + m_theme->unit(0.5);
         const TileContentPtr tile = model.tile(part.row);
         QString text = detail == Detail::Cause ? tile->reason : tile->detail(detail == Detail::Brief);
         std::ranges::replace_if(
@@ -87,10 +93,8 @@ BoardLayout ShapeDiagram::layout() const
 {
     std::vector<BoardLayout::Placed> tiles;
     for (const Tier *tier : {&m_front, &m_nodes, &m_stores}) {
-        for (const Box &box : *tier) {
-            if (box.part.row >= 0)
-                tiles.push_back({box.part.row, box.rect, tier != &m_nodes});
-        }
+        for (const Box &box : *tier)
+            tiles.push_back({box.part.row, box.rect, tier != &m_nodes});
     }
     return {std::move(tiles), m_bottom + m_theme->unit(1)};
 }
@@ -120,11 +124,15 @@ void ShapeDiagram::paintLinks(QPainter &painter, const Tier &upper, const Tier &
         return box.part.up != BoardShape::Path::Unobserved && !box.part.isReplica;
     };
     const auto hub = std::ranges::find_if(lower, isLinked);
-    if (upper.empty() || hub == lower.end())
-        return;
     const bool isToNodes = &lower == &m_nodes;
+    const std::optional<int> trunk = isToNodes ? std::nullopt : m_trunk;
+    if (upper.empty() || (hub == lower.end() && !trunk))
+        return;
     const int stub = m_theme->unit(1.75);
-    const QPoint joint(hub->rect.center().x(), isToNodes ? hub->rect.top() - stub : upper.back().rect.bottom() + stub);
+    const QPoint joint(trunk ? *trunk : hub->rect.center().x(),
+                       isToNodes ? hub->rect.top() - stub : upper.back().rect.bottom() + stub);
+    if (trunk)
+        paintLink(painter, QPolygon{joint, QPoint(joint.x(), m_bottom + m_theme->unit(1))}, BoardShape::Path::Works);
     const auto from = [&](const Box &box, int y) {
         const int x = box.rect.center().x();
         if (std::abs(y - joint.y()) <= stub)
@@ -143,21 +151,12 @@ void ShapeDiagram::paintLinks(QPainter &painter, const Tier &upper, const Tier &
     }
 }
 
-void ShapeDiagram::paint(QPainter &painter, const TilePainter &chips, bool isGrey) const
+void ShapeDiagram::paint(QPainter &painter) const
 {
-    if (!isGrey) {
-        paintLinks(painter, m_front, m_nodes);
-        paintLinks(painter, m_nodes, m_stores);
-    }
+    paintLinks(painter, m_front, m_nodes);
+    paintLinks(painter, m_nodes, m_stores);
     for (const Box &box : m_stores) {
-        if (box.part.row < 0) {
-            TileContent store;
-            store.isNode = false;
-            store.name = box.part.label;
-            store.state = box.part.state;
-            store.isPaused = isGrey;
-            chips.paint(painter, box.rect, store, {});
-        } else if (box.part.isReplica && !isGrey) {
+        if (box.part.isReplica) {
             const QPoint start(box.rect.left(), box.rect.center().y());
             const QPoint primary = m_stores.front().rect.center();
             const int beside = start.x() - m_theme->unit(2);

@@ -10,7 +10,7 @@
 
 namespace rollcall {
 
-/// Places the tiers of a BoardShape below each other, and paints what is no row of the model: links and stores.
+/// Places the tiers of a BoardShape below each other, and paints their links.
 class ShapeDiagram
 {
 public:
@@ -20,7 +20,9 @@ public:
     /// Whether the model has a shape, and the width is enough for every name and cause.
     bool isReadable() const { return m_isReadable; }
     BoardLayout layout() const;
-    void paint(QPainter &painter, const TilePainter &chips, bool isGrey) const;
+    /// Where the line to the other parts leaves the bottom edge; absent if there is none.
+    std::optional<int> trunk() const { return m_trunk; }
+    void paint(QPainter &painter) const;
 
 private:
     struct Box
@@ -41,6 +43,7 @@ private:
     int m_width;
     int m_bottom = 0; ///< of the tiers placed so far
     bool m_isReadable = true;
+    std::optional<int> m_trunk;
     Tier m_front;
     Tier m_nodes;
     Tier m_stores;

@@ -191,7 +191,9 @@ void TilePainter::paint(QPainter &painter, const QRect &rect, const TileContent 
     paintSurface(painter, rect, tile, look);
 
     const double ratio = painter.device()->devicePixelRatio();
-    const Tone tone = tile.isPlanned ? Tone::Accent : toneOf(tile.state);
+    const Tone tone = tile.isPlanned                                ? Tone::Accent
+                      : tile.isPart && tile.state == State::Unknown ? Tone::Neutral
+                                                                    : toneOf(tile.state);
     QPixmap &shape = m_shapes[{tone, isGreyed(tile), ratio}];
     if (shape.isNull())
         shape = isGreyed(tile) ? shapePixmap(tile.isPlanned ? Shape::Diamond : shapeOf(tile.state), m_colours.unknown,

@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/models/PartGroup.h"
+
+#include "diagnosis/Diagnosis.h"
+#include "health/parts/PartSubject.h"
+#include "ui/models/Words.h"
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+std::vector<PartGroup> PartGroup::of(const ClusterState &state)
+{
+    std::vector<PartGroup> groups;
+    for (PartState &part : partsOf(state)) {
+        if (part.target.isValid())
+            continue;
+        const QString key = part.type->isEach && part.findings.empty() ? part.type->id : partKey(part);
+        auto group = std::ranges::find(groups, key, &PartGroup::key);
+        if (group == groups.end()) {
+            group = groups.insert(group, {key, partLabel(part, words::wording())});
+        } else {
+            PartState type;
+            type.type = part.type;
+            group->label = u"%1 ×%2"_s.arg(partLabel(type, words::wording())).arg(group->parts.size() + 1);
+        }
+        if (key == u"plugin")
+            group->label = tr("Plugins");
+        group->state = std::max(group->state, part.state);
+        group->parts.push_back(std::move(part));
+    }
+    return groups;
+}
+
+std::vector<PartGroup> PartGroup::folded(std::vector<PartGroup> groups, std::size_t most)
+{
+    if (groups.size() <= most)
+        return groups;
+    const auto urgency = [](const PartGroup &group) {
+        return std::pair(std::max(group.state, State::Unknown), !group.parts.front().findings.empty());
+    };
+    PartGroup rest{u"more"_s, {}};
+    while (!groups.empty() && groups.size() >= most) {
+        const auto least = std::ranges::min_element(groups.rbegin(), groups.rend(), {}, urgency);
+        rest.state = std::max(rest.state, least->state);
+        rest.parts.insert(rest.parts.begin(), least->parts.begin(), least->parts.end());
+        groups.erase(std::next(least).base());
+    }
+    rest.label = tr("%n more", nullptr, int(rest.parts.size()));
+    groups.push_back(std::move(rest));
+    return groups;
+}
+
+QString PartGroup::blamedFor(const Problem &problem)
+{
+    if (!problem.part || !problem.blamed.empty())
+        return {};
+    PartState part;
+    part.type = problem.part;
+    if (part.type->isEach)
+        part.instance = PartSubject::of(problem.cause()).instance;
+    return partLabel(part, words::wording());
+}
+
+} // namespace rollcall

@@ -1,0 +1,31 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "health/parts/PartStates.h"
+
+#include <QCoreApplication>
+
+namespace rollcall {
+
+struct Problem;
+
+/// What one chip of the board stands for: a part, or several that were folded.
+struct PartGroup
+{
+    QString key;
+    QString label;
+    State state = State::Ok; ///< the worst
+    std::vector<PartState> parts = {};
+
+    /// The parts that have no tile of their own. Those of one type share a chip, unless they have a finding.
+    static std::vector<PartGroup> of(const ClusterState &state);
+    /// At most `most` chips, in the same order. The least urgent are folded into the last.
+    static std::vector<PartGroup> folded(std::vector<PartGroup> groups, std::size_t most);
+    /// The label of the part that is to blame; empty if a target is, or nothing.
+    static QString blamedFor(const Problem &problem);
+
+    Q_DECLARE_TR_FUNCTIONS(PartGroup)
+};
+
+} // namespace rollcall
