@@ -104,9 +104,8 @@ public:
     }
     static Steps limitedAdvice(const AdviceContext &s)
     {
-        if (s.has(u"fromNodes"))
-            return Steps(sharedLimit).subspan(s.has(u"perClient") ? 1 : 0);
-        return s.byProduct({{"mattermost", limited}}, Steps(limited).first(1));
+        const Steps own = s.has(u"fromNodes") ? Steps(sharedLimit).subspan(s.has(u"perClient") ? 1 : 0) : limited;
+        return s.byProduct({{"mattermost", own}}, Steps(limited).first(1));
     }
     static constexpr StepText slowMattermost[] = {
         {QT_TR_NOOP("Ask the server on its own machine.\nA quick answer: the network in between is slow; a slow "
