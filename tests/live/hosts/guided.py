@@ -4,11 +4,12 @@
 import json
 import re
 import shutil
+import socket
 import subprocess
 import threading
 
 from live.hosts.machines import NEW, OLD, TARBALL, Site, release, shell
-from live.hosts.proxies import User, places, report_mysql, start_haproxy, start_nginx
+from live.hosts.proxies import PORT, User, places, report_mysql, start_haproxy, start_nginx
 from support.desktop import wait_for
 
 
@@ -86,6 +87,25 @@ class Scenes:
         self.assertLessEqual(guide.answers, 5)
         self.assertIn("By the nodes' counters, requests go to the other nodes and not to node1", guide.text)
         self.assert_unnoticed(guide, NEW)
+
+    def test_the_proxy_is_inspected_with_sudo(self):
+        self.site = self.enterContext(Site())
+        self.site.open(self.desktop, 2)
+        proxy = self.site.hosts['proxy']
+        proxy.run("sed -i '1i error_log /var/log/nginx/error.log; worker_rlimit_nofile 16;' /etc/nginx/nginx.conf")
+        start_nginx(self.site)
+        for _ in range(16):
+            self.enterContext(socket.create_connection(('127.0.0.1', PORT))).send(b'GET / HTTP/1.1\r\n')
+        report = self.desktop.output(self.desktop.program, 'check', self.site.file, '--logs', '--no-retry', '--timeout', '5s')
+        self.assertIn('has run out of file descriptors', report)
+
+        proxy.run("sed -i 's/NOPASSWD://' /etc/sudoers; nginx -s stop")
+        self.assertIn('on the proxy (it needs root', json.dumps(self.check()))
+
+        proxy.run("echo 'deploy ALL=NOPASSWD: /usr/bin/socat' >>/etc/sudoers")
+        start_haproxy(self.site)
+        proxy.run("echo 'set server mattermost/node1 state maint' | socat stdio /run/haproxy/admin.sock")
+        self.assertIn('node1 (MAINT)', json.dumps(self.check()))
 
     def set_upstream(self, node, state):
         place = dict(places(self.site))[node]
