@@ -68,7 +68,7 @@ QString commandsText(const std::vector<AgreementGroup> &groups)
                : QString(
                      text +
                      u"  ([sudo -n]: only where your user gets no output, and never with a password; "
-                     "[automatic]: runs by itself during incidents and procedures; {data}: the server's folder of uploaded files)\n"_s);
+                     "[automatic]: may run by itself, even while all is well; {data}: the server's folder of uploaded files)\n"_s);
 }
 
 std::unique_ptr<TrustQuestion> TrustQuestion::ask(const std::vector<Agreement> &awaited, Agreements &agreements,

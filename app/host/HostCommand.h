@@ -20,12 +20,12 @@ struct HostMachine
     InstallSettings install = {}; ///< all values are set
     std::vector<int> ports = {};  ///< where the server listens
     QString dataFolder = {};      ///< of uploaded files; may come from the server's configuration
-    bool isProxy = false;         ///< it runs nginx, not a node
+    bool isProxy = false;         ///< it runs the proxy, not a node
 };
 
 /// The machine of a target as the cluster file describes it.
 HostMachine machineOf(const TargetSettings &settings, const QString &jumpHost);
-/// The machine of `ssh.proxy`. It has no login unless the proxy is nginx: no other configuration is audited.
+/// The machine of `ssh.proxy`. Its service is the kind of proxy, its path the socket. No login: nothing to read.
 HostMachine proxyMachineOf(const ClusterFile &file);
 /// A `sed` command that takes secrets out of an nginx configuration.
 QString nginxSecretFilter();

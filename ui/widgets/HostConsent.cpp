@@ -28,8 +28,7 @@ void askForHosts(QWidget *page, Prompts &prompts, OpenClusters &clusters, const 
     question.text =
         HostConsent::tr("Rollcall can log in with your own ssh keys and run the commands below. They only read. If you "
                         "decline, it goes on without them.");
-    question.text +=
-        u' ' + HostConsent::tr("Those marked [automatic] run by themselves during incidents and procedures.");
+    question.text += u' ' + HostConsent::tr("Those marked [automatic] run by themselves, some also while all is well.");
     const AgreementWording wording(words::wording());
     for (const AgreementGroup &group : request.groups) {
         QStringList lines;
