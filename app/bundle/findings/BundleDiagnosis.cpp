@@ -4,6 +4,7 @@
 #include "diagnosis/Blame.h"
 #include "diagnosis/Report.h"
 #include "diagnosis/UserImpact.h"
+#include "health/parts/PartWording.h"
 #include "logs/LogJudge.h"
 #include <algorithm>
 #include <map>
@@ -87,6 +88,24 @@ ProblemStory bundledStory(const std::vector<const BundleFinding *> &members, con
     return story;
 }
 
+/// The line that says why a part fails is often not the first one about it.
+void addReasonOfPart(const ClusterFile &file, const Problem &problem, ProblemStory &story)
+{
+    const Wording wording;
+    const Phrases phrases(wording.language(), &file);
+    for (const auto *findings : {&problem.roots, &problem.effects}) {
+        for (const Finding &finding : *findings) {
+            const QString cause = partCause(phrases, finding);
+            if (cause.isEmpty() || !PartSubject::of(finding).isSamePart({problem.part}))
+                continue;
+            if (problem.blamed.empty() || file.nodes.size() == 1)
+                story.headline = asHeadline(phrases.sentence({cause}));
+            story.advice = wording.advice(file, finding);
+            return;
+        }
+    }
+}
+
 void addStory(BundleFinding &cause, const ProblemStory &story)
 {
     cause.advice.clear();
@@ -140,7 +159,9 @@ void diagnoseBundle(const BundleFacts &facts, BundleJudgement &judgement)
     for (std::size_t i = 0; i < members.size(); ++i) {
         const Problem &problem = diagnosis.problems[i];
         const QJsonObject reported = reportedProblem(facts, toJson(file, problem, {}));
-        const ProblemStory story = bundledStory(members[i], reported);
+        ProblemStory story = bundledStory(members[i], reported);
+        if (reported.isEmpty() && problem.part && !problem.part->settings.isEmpty())
+            addReasonOfPart(file, problem, story);
         problems.emplace(problem.severity, toJson(file, problem, story));
         for (const BundleFinding *member : members[i]) {
             BundleFinding &finding = ordered.emplace_back(*member);

@@ -32,7 +32,7 @@ static void ruleOverload(const RuleInput &input, Findings &findings)
         findings.add(Code::ClusterOverloaded, nodes,
                      {{u"name"_s, fit(requests.endpoint)},
                       {u"ratio"_s, rounded(worst->factor(), 1)},
-                      {u"ms"_s, rounded(1000 * requests.seconds / requests.count, 100)}});
+                      {u"ms"_s, rounded(1000 * requests.seconds / requests.count, 1)}});
     }
 }
 

@@ -98,7 +98,7 @@ inline constexpr ServiceFault ServiceFaults[] = {
     {"redis-down"_L1, "cache"_L1, "Redis at redis.example.com:6379 refuses connections"_L1, "RedisAddress"},
     {"search-down"_L1, "search"_L1, "The search engine at search.example.com:9200 refuses connections"_L1,
      "ConnectionURL"},
-    {"ldap-down"_L1, "directory"_L1, "The LDAP server at ldap.example.com:636 refuses connections"_L1, "LdapServer"},
+    {"ldap-down"_L1, "directory"_L1, "The LDAP server at ldap.example.com:636 cannot be reached"_L1, "LdapServer"},
     {"sso-down"_L1, "sso"_L1, "The sign-on provider at sso.example.com refuses connections"_L1, "DiscoveryEndpoint"},
     {"push-down"_L1, "push"_L1, "The push proxy at push.example.com refuses connections"_L1, "PushNotificationServer"},
 };
