@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/ProductProfile.h"
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/Reasons.h"
 #include "health/catalogue/Wso2Steps.h"
@@ -146,7 +147,7 @@ public:
     static Steps failedAdvice(const AdviceContext &s)
     {
         const QString part = s.word(u"component");
-        if (part == Either)
+        if (part == Either && s.profile().hasEnhancedPing)
             return databaseOrFiles;
         const QString reason = trafficReason(s.evidence());
         const bool isSilent = reason == apiTraffic::Hangs || reason == "no answer in time"_L1;
