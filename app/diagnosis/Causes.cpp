@@ -57,8 +57,7 @@ bool isSameFaultOfNode(const Finding &effect, const Finding &cause)
     if (effect.targets.empty() || cause.targets.size() != 1 || effect.targets.front() != cause.targets.front() ||
         effect.code == cause.code || isImpostor(effect) || entryOf(effect.code).scope != Scope::Node)
         return false;
-    const bool isOfDoor = effect.code == Code::NodeWebsocketRefused || effect.code == Code::ProxyNodeNotReached ||
-                          effect.code == Code::ErrorsAbovePeers;
+    const bool isOfDoor = hasTrait(effect.code, Trait::AtDoor);
     if (isImpostor(cause))
         return isOfDoor || isFailedRequest(effect) || isOfLinks(effect.code) ||
                familyOf(effect.code) == Family::Answers;

@@ -5,6 +5,7 @@
 #include "diagnosis/Causes.h"
 #include "health/Evaluator.h"
 #include "health/catalogue/Entry.h"
+#include "health/parts/PartStates.h"
 #include "health/parts/PartSubject.h"
 #include <QCryptographicHash>
 #include <algorithm>
@@ -236,6 +237,20 @@ std::vector<const Finding *> findingsOf(const ClusterState &state, const TargetS
     std::vector<const Finding *> ordered;
     std::ranges::transform(places, std::back_inserter(ordered), [](const auto &each) { return each.second; });
     return ordered;
+}
+
+std::vector<PartState> diagnosedParts(const ClusterState &state)
+{
+    std::vector<PartState> parts = partsOf(stableOf(state));
+    const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
+    for (PartState &part : parts) {
+        if (std::ranges::none_of(diagnosis->problems, [&part](const Problem &each) {
+                return (each.part && each.part->kind == part.kind) ||
+                       std::ranges::binary_search(each.blamed, part.target);
+            }))
+            part.state = std::min(part.state, State::Unknown);
+    }
+    return parts;
 }
 
 void spareWitnesses(const ClusterFile &file, Evaluation &evaluation)

@@ -9,6 +9,7 @@ namespace rollcall {
 
 struct Evaluation;
 struct PartKind;
+struct PartState;
 
 /// One cause, with all that follows from it.
 struct Problem
@@ -51,6 +52,8 @@ DiagnosisPtr diagnosisOf(const ClusterState &state);
 
 /// The findings of a target in reading order: the worst first, and causes before what the diagnosis explains.
 std::vector<const Finding *> findingsOf(const ClusterState &state, const TargetState &target);
+/// Those of the stable state. A part that only passes on the fault of another is unknown.
+std::vector<PartState> diagnosedParts(const ClusterState &state);
 
 /// Takes what targets only witness out of their states.
 void spareWitnesses(const ClusterFile &file, Evaluation &evaluation);

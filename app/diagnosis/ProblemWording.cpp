@@ -73,9 +73,8 @@ QStringList effectClauses(const Phrases &phrases, const Problem &problem)
 {
     // The impact tells of failed requests, and the other codes of a family say the same in other words.
     const auto isNews = [&cause = problem.cause()](const Finding &effect) {
-        return effect.code != Code::ErrorsHigh && effect.code != Code::ErrorsAbovePeers &&
-               effect.code != Code::ConfigClientMismatch && effect.code != Code::NodeUnhealthy &&
-               familyOf(effect.code) != Family::Logs && !(isOfLinks(effect.code) && isOfLinks(cause.code));
+        return !hasTrait(effect.code, Trait::Implied) && familyOf(effect.code) != Family::Logs &&
+               !(isOfLinks(effect.code) && isOfLinks(cause.code));
     };
     QStringList clauses;
     std::optional<Code> last;

@@ -286,7 +286,7 @@ void addDiagnosis(QJsonObject &report, const ClusterState &state)
     report.insert(u"headline"_s, headlineOf(stable));
     report.insert(u"impact"_s, toJson(userImpactOf(stable)));
     report.insert(u"problems"_s, problems);
-    report.insert(u"parts"_s, toJson(partsOf(stable)));
+    report.insert(u"parts"_s, toJson(diagnosedParts(stable)));
 }
 
 QJsonObject toReport(const ClusterState &state)

@@ -45,8 +45,7 @@ bool isOfAnswers(Code code)
 /// Whether a single good answer removes the finding, though the next one may bring it back.
 bool isFickle(Code code)
 {
-    return isOfAnswers(code) || code == Code::NodeUnhealthy || code == Code::NodeGoroutinesOverThreshold ||
-           code == Code::GoroutinesAbovePeers;
+    return isOfAnswers(code) || hasTrait(code, Trait::Fickle);
 }
 
 /// Whether it is still the same fault, though it may show on other endpoints or in other requests by now.

@@ -16,28 +16,12 @@ using ImpactLevel = UserImpact::Level;
 
 constexpr std::array ImpactNames{"unknown"_L1, "none"_L1, "degraded"_L1, "outage"_L1};
 
-/// Faults that users notice although no request fails.
-constexpr std::pair<Code, const char *> Hardships[] = {
-    {Code::DeliveryFailed, QT_TRANSLATE_NOOP("Wording", "Some users do not see new messages: test messages are lost.")},
-    {Code::ProxyWebsocketRefused, QT_TRANSLATE_NOOP("Wording", "Users get no live updates: WebSockets are refused.")},
-    {Code::ProxyOriginRefused, QT_TRANSLATE_NOOP("Wording", "Users get no live updates: WebSockets are refused.")},
-    {Code::NodeWebsocketRefused,
-     QT_TRANSLATE_NOOP("Wording", "Some users get no live updates: their node refuses WebSockets.")},
-    {Code::DeliverySlow, QT_TRANSLATE_NOOP("Wording", "New messages reach users late.")},
-    {Code::ProxyStranger, QT_TRANSLATE_NOOP("Wording", "Some users reach a server that is not in the cluster.")},
-};
-
 /// Whether users may suffer from it in a way that the nodes' counters do not show.
 bool escapesCounters(const Finding &finding)
 {
-    const Family family = familyOf(finding.code);
     return finding.severity >= Severity::Warning &&
-           (finding.code == Code::DatabaseBlocked || finding.code == Code::AnswerSlow || family == Family::Components ||
-            finding.code == Code::ClusterOverloaded || finding.code == Code::DatabaseReplicaLag ||
-            finding.code == Code::GoroutinesWaiting || finding.code == Code::PluginFailed ||
-            finding.code == Code::ErrorsAbovePeers || finding.code == Code::ClusterNotFormed ||
-            finding.code == Code::AnswerRateLimited || finding.code == Code::ProxyMisconfigured ||
-            (finding.severity == Severity::Critical && family != Family::Consistency &&
+           (hasTrait(finding.code, Trait::Uncounted) ||
+            (finding.severity == Severity::Critical && familyOf(finding.code) != Family::Consistency &&
              finding.code != Code::NodeUnreachable));
 }
 
@@ -70,8 +54,8 @@ public:
                 return each.evidence.contains(u"fromNodes") && !each.evidence.contains(u"perClient");
             }))
             return say(ImpactLevel::Degraded, QT_TRANSLATE_NOOP("Wording", "Some users are refused with HTTP 429."));
-        for (const auto &[code, text] : Hardships) {
-            if (find(code))
+        for (const Finding &finding : m_state.findings) {
+            if (const char *text = entryOf(finding.code).hardship)
                 return say(ImpactLevel::Degraded, text, share());
         }
         return withoutFailures();

@@ -32,12 +32,6 @@ bool isOfSecrets(const Finding &finding)
     return finding.code == Code::SecretUnreadable || finding.code == Code::SecretUntrusted;
 }
 
-bool isOfGoroutines(Code code)
-{
-    return code == Code::NodeGoroutinesOverThreshold || code == Code::GoroutinesRising ||
-           code == Code::GoroutinesAbovePeers;
-}
-
 /// Nodes pass their health checks while their users' queries wait, and failures without a known cause may reach them
 /// next.
 bool holdsUpAllNodes(const Problem &problem)
@@ -133,9 +127,10 @@ void Verdict::sayEffects(const Finding &version)
             const bool isOfOddOne = finding.code == code && finding.severity != Severity::Info &&
                                     std::find(version.targets.begin(), version.targets.end(),
                                               finding.targets.front()) != version.targets.end();
-            if (!isOfOddOne || (isOfGoroutines(code) && m_counted.contains(finding.targets.front())) || ++said > Most)
+            if (!isOfOddOne || (hasTrait(code, Trait::OfGoroutines) && m_counted.contains(finding.targets.front())) ||
+                ++said > Most)
                 continue;
-            if (isOfGoroutines(code))
+            if (hasTrait(code, Trait::OfGoroutines))
                 m_counted.insert(finding.targets.front());
             const FindingText subject(m_phrases, finding, finding.targets);
             m_clauses.append(entryOf(code).sentence.of(subject));
@@ -156,7 +151,7 @@ void Verdict::say(const FindingGroup &group, qsizetype longest)
         if (!m_clauses.contains(clause)) // an effect may quote the same log as its cause
             m_clauses.append(clause);
     }
-    if (isOfGoroutines(finding.code))
+    if (hasTrait(finding.code, Trait::OfGoroutines))
         m_counted.insert(group.targets.begin(), group.targets.end());
     if (finding.code == Code::VersionMismatch)
         sayEffects(finding);
@@ -189,7 +184,7 @@ void Verdict::sayFindings(Severity severity)
     std::size_t skipped = 0;
     std::set<TargetId> unnamed;
     for (const FindingGroup &group : groupsOf(severity)) {
-        if (isOfGoroutines(group.finding.code) &&
+        if (hasTrait(group.finding.code, Trait::OfGoroutines) &&
             std::ranges::all_of(group.targets, [this](TargetId id) { return m_counted.contains(id); }))
             continue;
         if (severity == Severity::Unknown && isOfSecrets(group.finding))

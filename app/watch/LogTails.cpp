@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/LogTails.h"
 
+#include "health/parts/PartSubject.h"
 #include "logs/LogIndexer.h"
 #include "platform/BackgroundTask.h"
 #include "platform/NamedFile.h"
@@ -33,6 +34,14 @@ QStringList witnessesLast(QStringList nodes, const ClusterState &state)
     std::stable_partition(nodes.begin(), nodes.end(),
                           [&witnesses](const QString &node) { return !witnesses.contains(node); });
     return nodes;
+}
+
+/// A health check logs at once that a part fails, but often only a user's request logs why.
+bool isConclusive(const QJsonObject &logged)
+{
+    const std::optional<Code> code = codeFromName(logged[u"code"].toString());
+    const PartKind *part = code ? PartSubject::of(*code, logged).type : nullptr;
+    return logged.contains(u"role") && (!part || part->settings.isEmpty() || !partReasonIn(logged).isEmpty());
 }
 
 } // namespace
@@ -235,7 +244,7 @@ void LogTails::take(LogIndexPtr index, std::map<QString, LogFact> facts)
             return std::ranges::count(file.nodes, each.first, &Node::name) == 0;
         });
     m_mayRepeat = m_mayRepeat && std::ranges::any_of(m_trouble.sick, [&facts](const QString &node) {
-                      return !facts[node].findings.at(0).toObject().contains(u"role");
+                      return !isConclusive(facts[node].findings.at(0).toObject());
                   });
     m_refused = m_fetch->refused;
     m_fetch.reset();

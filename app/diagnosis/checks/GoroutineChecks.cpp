@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/checks/GoroutineChecks.h"
+#include "health/catalogue/Entry.h"
 #include "health/wording/PlaceWording.h"
 #include "stacks/Places.h"
 #include <QJsonArray>
@@ -14,13 +15,10 @@ namespace {
 
 std::set<TargetId> nodesWithDumps(const Problem &problem)
 {
-    static const std::set<Code> codes{Code::GoroutinesRising,  Code::GoroutinesAbovePeers,
-                                      Code::GoroutinesWaiting, Code::NodeGoroutinesOverThreshold,
-                                      Code::ErrorsHigh,        Code::AnswerSlow};
     std::set<TargetId> nodes;
     for (const auto *findings : {&problem.roots, &problem.effects}) {
         for (const Finding &finding : *findings) {
-            if (codes.contains(finding.code) || finding.evidence[u"kind"] == "timeout"_L1 ||
+            if (hasTrait(finding.code, Trait::InDumps) || finding.evidence[u"kind"] == "timeout"_L1 ||
                 finding.evidence.contains(u"timeoutMs"))
                 nodes.insert(finding.targets.begin(), finding.targets.end());
         }

@@ -6,6 +6,7 @@
 #include "health/ConfigDifference.h"
 #include "health/catalogue/Entry.h"
 #include "health/parts/PartKind.h"
+#include "health/parts/PartStates.h"
 
 using namespace Qt::StringLiterals;
 
@@ -17,7 +18,7 @@ QStringList Leads::commandsFor(const TargetState &node) const
         return process ? QStringList{u"events"_s} : QStringList();
     const bool isContainer = node.settings.install.kind == InstallSettings::Kind::Docker;
     const bool hasSettings = profileOf(node.settings.product).hasSettingsAudit;
-    const bool hasFolder = files && hasSettings && knownSetting(node, u"FileSettings.DriverName"_s) != u"amazons3";
+    const bool hasFolder = files && hasSettings;
     QStringList names;
     if (process) {
         names << u"unit"_s << u"details"_s << u"listener"_s << u"memory-kills"_s;
@@ -44,9 +45,9 @@ Leads leadsOf(const ClusterState &state, const Problem &problem)
 {
     constexpr std::size_t MostNodes = 3;
     const Finding &cause = problem.cause();
-    const auto has = [&problem](std::initializer_list<Code> codes) {
-        return std::ranges::any_of(codes, [&problem](Code code) { return problem.find(code) != nullptr; });
-    };
+    Traits traits = entryOf(cause.code).traits;
+    for (const Finding &effect : problem.effects)
+        traits |= entryOf(effect.code).traits;
     Leads leads;
     for (const TargetId id : problem.affected().empty() ? cause.targets : problem.affected()) {
         if (leads.nodes.size() < MostNodes && id.index() < state.targets.size() && state.file->isNode(id))
@@ -54,26 +55,25 @@ Leads leadsOf(const ClusterState &state, const Problem &problem)
     }
     const QString component = cause.evidence[u"component"].toString();
     const Family family = codeFamilies[std::size_t(cause.code)];
-    leads.process =
-        cause.code == Code::NodeUnhealthy || cause.evidence[u"log"][u"known"] == "port"_L1 ||
-        (!leads.nodes.empty() && !isUrlWell(leads.nodes.front()->facts) && family == Family::Membership) ||
-        has({Code::NodeUnreachable, Code::NodeRestarting, Code::PodFailing, Code::LogPortTaken,
-             Code::LogStartFailed}) ||
-        (component.isEmpty() && cause.code != Code::ErrorsHigh && has({Code::AnswerUnexpected, Code::AnswerMalformed}));
-    leads.requests = has({Code::ErrorsHigh, Code::ErrorsAbovePeers, Code::AnswerSlow, Code::DeliverySlow});
+    leads.process = cause.code == Code::NodeUnhealthy || cause.evidence[u"log"][u"known"] == "port"_L1 ||
+                    (!leads.nodes.empty() && !isUrlWell(leads.nodes.front()->facts) && family == Family::Membership) ||
+                    traits.testFlag(Trait::OfProcess) || problem.find(Code::LogPortTaken) ||
+                    problem.find(Code::LogStartFailed) ||
+                    (component.isEmpty() && cause.code != Code::ErrorsHigh &&
+                     (problem.find(Code::AnswerUnexpected) || problem.find(Code::AnswerMalformed)));
+    leads.requests = traits.testFlag(Trait::OfRequests);
     // Without a part, all that the requests need are suspects.
     const QStringList checks = problem.part ? problem.part->checks : QStringList();
     const bool isUnclear = !problem.part && cause.evidence.contains(u"timeoutMs") && !component.isEmpty();
-    leads.database = isUnclear || has({Code::DatabaseBlocked, Code::DatabaseConnections}) ||
+    leads.database = isUnclear || traits.testFlag(Trait::OfDatabase) ||
                      (problem.part ? checks.contains(u"database") && family != Family::Database
                                    : leads.requests && entryOf(cause.code).rank >= Rank::Requests);
-    leads.files = isUnclear || checks.contains(u"files") || has({Code::LogDiskFull});
+    leads.files = (isUnclear || checks.contains(u"files") || problem.find(Code::LogDiskFull)) &&
+                  partNamed(u"s3"_s)->settingsIn(settingsOf(state)).isEmpty();
     leads.settings = !differingKeys(cause).isEmpty();
     leads.membership = !leads.process &&
                        (family == Family::Membership || family == Family::Gossip || cause.code == Code::DeliveryFailed);
-    leads.goroutines =
-        Codes{Code::NodeGoroutinesOverThreshold, Code::GoroutinesRising, Code::GoroutinesAbovePeers}.contains(
-            cause.code);
+    leads.goroutines = hasTrait(cause.code, Trait::OfGoroutines);
     return leads;
 }
 
@@ -83,15 +83,6 @@ QStringList differingKeys(const Finding &finding)
         return tellingFirst(namesIn(finding.evidence[u"keys"]));
     const QString setting = finding.evidence[u"setting"].toString();
     return finding.code == Code::SettingMismatch && setting.contains(u'.') ? QStringList{setting} : QStringList();
-}
-
-QString knownSetting(const TargetState &node, const QString &key)
-{
-    for (const auto &[probe, settings] : node.facts.settings) {
-        if (settings.value.values.contains(key))
-            return settings.value.values.value(key);
-    }
-    return node.facts.config ? node.facts.config->value.values.value(key) : QString();
 }
 
 } // namespace rollcall

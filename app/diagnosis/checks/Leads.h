@@ -26,7 +26,5 @@ Leads leadsOf(const ClusterState &state, const Problem &problem);
 
 /// The settings in which the nodes differ, the most telling first.
 QStringList differingKeys(const Finding &finding);
-/// Empty if it is unknown.
-QString knownSetting(const TargetState &node, const QString &key);
 
 } // namespace rollcall

@@ -183,6 +183,7 @@ public:
          .hold = Hold::Retry,
          .breaks = Need::Parts,
          .charts = Shown::Requests,
+         .traits = Trait::Uncounted,
          .sentence = failed,
          .brief = failedBrief,
          .advice = failedAdvice,

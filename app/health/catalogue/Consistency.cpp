@@ -504,6 +504,7 @@ public:
          .rank = Rank::Effect,
          .hold = Hold::Cause,
          .needs = Need::OneConfiguration,
+         .traits = Trait::Implied,
          .sentence = clientConfig,
          .brief = QT_TR_NOOP("another client configuration"),
          .advice = clientAdvice},
@@ -531,6 +532,7 @@ public:
          .rank = Rank::Proxy, // after everything that concerns whole nodes
          .hold = Hold::Cause,
          .breaks = Need::Plugins,
+         .traits = Trait::Uncounted,
          .sentence = pluginFailed,
          .brief = pluginFailedBrief,
          .advice = failedPluginAdvice},

@@ -63,16 +63,14 @@ enum class Need {
     Disk = 1 << 3,
     Process = 1 << 4,  ///< one that keeps running
     Start = 1 << 5,    ///< one that succeeds
-    Time = 1 << 6,     ///< to answer before others give up
-    Capacity = 1 << 7, ///< for more goroutines
-    UsualLoad = 1 << 8,
-    Requests = 1 << 9,
-    OneVersion = 1 << 10,
-    OneConfiguration = 1 << 11,
-    Plugins = 1 << 12,
-    Links = 1 << 13, ///< between the nodes
-    Proxy = 1 << 14,
-    ProxySettings = 1 << 15,
+    Capacity = 1 << 6, ///< for more goroutines
+    UsualLoad = 1 << 7,
+    Requests = 1 << 8,
+    OneVersion = 1 << 9,
+    OneConfiguration = 1 << 10,
+    Plugins = 1 << 11,
+    Links = 1 << 12, ///< between the nodes
+    Proxy = 1 << 13,
 };
 Q_DECLARE_FLAGS(ClusterNeeds, Need)
 
@@ -90,6 +88,20 @@ enum class Shown {
     Requests = Failures | Latency,
 };
 Q_DECLARE_FLAGS(ShownFigures, Shown)
+
+/// How the diagnosis treats a finding.
+enum class Trait {
+    OfProcess = 1 << 0, ///< these four say what its checks look at
+    OfRequests = 1 << 1,
+    OfDatabase = 1 << 2,
+    OfGoroutines = 1 << 3, ///< their number
+    InDumps = 1 << 4,      ///< a dump may show its cause
+    Uncounted = 1 << 5,    ///< users may suffer in a way that the nodes' counters miss
+    Fickle = 1 << 6,       ///< one good answer ends it, and the next may bring it back
+    Implied = 1 << 7,      ///< as an effect, it adds nothing to its cause and the impact
+    AtDoor = 1 << 8,       ///< follows when a node turns requests away
+};
+Q_DECLARE_FLAGS(Traits, Trait)
 
 /// A small set of codes, usable at compile time.
 class Codes
@@ -162,6 +174,8 @@ struct Entry // NOLINT(clang-analyzer-optin.performance.Padding): in the order i
     ClusterNeeds needs = {}; ///< besides a node that is up
     ClusterNeeds breaks = {};
     ShownFigures charts = {};
+    Traits traits = {};
+    const char *hardship = nullptr; ///< what users notice although no request fails
     /// One clause: no full stop, and a lower-case first letter unless it begins with a name, so that it
     /// fits anywhere in a sentence. What stands before `{cut}` is its headline, if the whole is too long for one.
     Sentence sentence;
@@ -207,6 +221,11 @@ constexpr bool isComplete(std::span<const Entry> entries, Family family)
 }
 
 const Entry &entryOf(Code code);
+
+inline bool hasTrait(Code code, Trait trait)
+{
+    return entryOf(code).traits.testFlag(trait);
+}
 
 /// Whether the finding stays the same when other nodes have it: all nodes share the component, or the way to them.
 inline bool isShared(Code code)

@@ -333,6 +333,7 @@ public:
          .rank = Rank::Configuration,
          .hold = Hold::Cause,
          .breaks = Need::Links,
+         .traits = Trait::Uncounted,
          .sentence = notFormed,
          .brief = QT_TR_NOOP("the nodes form no cluster"),
          .advice = notFormedAdvice},

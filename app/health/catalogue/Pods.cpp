@@ -172,6 +172,7 @@ public:
          .rank = Rank::Away,
          .hold = Hold::None,
          .charts = Shown::Memory,
+         .traits = Trait::OfProcess,
          .sentence = failing,
          .brief = reasonOf,
          .advice = forPod},

@@ -22,14 +22,11 @@ public:
 
     std::vector<PartState> find()
     {
-        std::vector<const TargetFacts *> nodes;
         for (const TargetStatePtr &target : m_state.targets) {
-            if (target->settings.isNode())
-                nodes.push_back(&target->facts);
-            else if (target->settings.isProxy || target->settings.isDatabase)
+            if (target->settings.isProxy || target->settings.isDatabase)
                 addTarget(*target);
         }
-        const ConfigFact *config = newestSettings(nodes);
+        const ConfigFact *config = settingsOf(m_state);
         for (const PartKind &type : partKinds()) {
             if (!type.settingsIn(config).isEmpty() && !placeOf({&type}).target.isValid())
                 placeOf({&type}).address = type.addressIn(config);
@@ -173,6 +170,14 @@ private:
 
 } // namespace
 
+const ConfigFact *settingsOf(const ClusterState &state)
+{
+    std::vector<const TargetFacts *> all;
+    std::ranges::transform(state.targets, std::back_inserter(all),
+                           [](const TargetStatePtr &each) { return &each->facts; });
+    return newestSettings(all);
+}
+
 std::vector<PartState> partsOf(const ClusterState &state)
 {
     return PartFinder(state).find();
@@ -216,7 +221,7 @@ QStringList partFacts(const ClusterState &state, const PartState &part, const Wo
                              {{"nodes", phrases.names(part.working)}});
     else if (part.state == State::Ok && !part.target.isValid())
         lines << phrases.text({QT_TRANSLATE_NOOP("Wording", "Its latest job or probe succeeded.")});
-    if (part.state != State::Unknown || part.target.isValid())
+    if (part.state != State::Unknown || part.target.isValid() || !part.findings.empty())
         return lines;
     lines << phrases.text({QT_TRANSLATE_NOOP(
         "Wording", "No node has recently shown whether it works, and Rollcall does not connect to it itself.")});

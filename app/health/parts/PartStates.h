@@ -22,6 +22,9 @@ struct PartState
     std::vector<Finding> findings; ///< that speak of it
 };
 
+/// Those that were read last from any node; null if none were.
+const ConfigFact *settingsOf(const ClusterState &state);
+
 /// In the order of the board. Pass the stable state.
 std::vector<PartState> partsOf(const ClusterState &state);
 QJsonArray toJson(const std::vector<PartState> &parts);

@@ -3,6 +3,7 @@
 #include "watch/inspection/HostInspector.h"
 #include "base/PlainText.h"
 #include "diagnosis/checks/Leads.h"
+#include "health/parts/PartStates.h"
 #include "trust/HostAgreement.h"
 #include "watch/inspection/InspectionReaders.h"
 #include <QDir>
@@ -145,7 +146,9 @@ void HostInspector::askHost(Visit &visit, const TargetState &node)
 {
     constexpr qsizetype MostOutput = 262'144;
     HostMachine machine = machineOf(node.settings, m_watch.file().jumpHost);
-    if (const QString folder = knownSetting(node, u"FileSettings.Directory"_s); !folder.isEmpty())
+    const ConfigFact *config = node.facts.config ? &node.facts.config->value : settingsOf(*m_watch.state());
+    if (const QString folder = config ? config->values.value(u"FileSettings.Directory"_s) : QString();
+        !folder.isEmpty())
         machine.dataFolder = QDir::cleanPath(QDir(machine.install.path).filePath(folder));
     QStringList names = visit.commands;
     for (QString &name : names)

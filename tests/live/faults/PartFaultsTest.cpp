@@ -18,7 +18,7 @@ namespace {
 QStringList sickParts(const ClusterState &state)
 {
     QStringList kinds;
-    for (const PartState &part : partsOf(state)) {
+    for (const PartState &part : diagnosedParts(state)) {
         if (part.state > State::Unknown)
             kinds.append(part.kind);
     }

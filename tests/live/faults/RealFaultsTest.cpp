@@ -64,7 +64,7 @@ struct Told
             if (problem.part)
                 blamed.insert(problem.part->kind);
         }
-        for (const PartState &part : partsOf(state)) {
+        for (const PartState &part : diagnosedParts(state)) {
             if (part.state > State::Unknown)
                 blamed.insert(part.kind);
         }

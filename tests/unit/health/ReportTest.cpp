@@ -18,7 +18,7 @@ TEST(Report, HoldsEveryKeyOfTheContract)
     Bench bench(2, true);
     const QJsonObject report = toReport(*bench.state());
     EXPECT_EQ(report.keys(), (QStringList{u"cluster"_s, u"coverage"_s, u"databases"_s, u"findings"_s, u"finishedAt"_s,
-                                          u"headline"_s, u"impact"_s, u"nodes"_s, u"problems"_s, u"proxy"_s,
+                                          u"headline"_s, u"impact"_s, u"nodes"_s, u"parts"_s, u"problems"_s, u"proxy"_s,
                                           u"rollcall"_s, u"schema"_s, u"startedAt"_s, u"state"_s, u"verdict"_s}));
     const QJsonObject node = report.value("nodes"_L1).toArray().at(0).toObject();
     EXPECT_EQ(bytes(node), R"({"ageMs":null,"build":null,"certificateExpiresAt":null,"clientConfigHash":null,)"
@@ -109,7 +109,8 @@ TEST(Report, Whole)
         R"("severity":"critical","since":"2026-11-20T20:00:15.040Z"}],"goroutines":null,)"
         R"("gossipAddress":"10.0.0.2","holds":null,"hostname":"app2","latencyMs":null,"name":"app2","product":"mattermost",)"
         R"("schemaVersion":"121","searchBackend":null,"sees":null,"state":"critical",)"
-        R"("url":"http://10.0.0.2:8065","version":null}],"proxy":null,"rollcall":")" ROLLCALL_VERSION R"(","schema":1,)"
+        R"("url":"http://10.0.0.2:8065","version":null}],"parts":[],"proxy":null,"rollcall":")" ROLLCALL_VERSION
+        R"(","schema":1,)"
         R"("startedAt":"2026-11-20T20:00:00.000Z","state":"critical",)"
         R"("verdict":"app2 is down: connection refused, twice in 15 s; app1 is healthy on 10.11.2."})");
 }
