@@ -19,6 +19,16 @@ bool isToolRemark(QByteArrayView text)
            (startsWithAny(text, "+ ", "- ") && text.contains(" › "));
 }
 
+/// Absent unless the line begins an entry in journalctl's format `verbose` or `export`.
+std::optional<qint64> timeOfJournalCursor(QByteArrayView text)
+{
+    constexpr qint64 Latest = 9'000'000'000'000;
+    if (!startsWithAny(text, "__CURSOR=s=") &&
+        !(text.endsWith(']') && headOf(text, 60).contains(" [s=") && text.contains(";t=")))
+        return std::nullopt;
+    return std::clamp<qint64>(between(text, ";t=", ";").toByteArray().toLongLong(nullptr, 16) / 1000, 0, Latest);
+}
+
 bool isOfServiceManager(const LogLine &line)
 {
     const QByteArray &program = line.origin.program;
@@ -36,13 +46,6 @@ void LogUnwrapper::take(QByteArrayView text, quint32 number)
         return;
     if (m_object.isEmpty())
         m_number = number;
-    if ((text.endsWith(']') && headOf(text, 60).contains(" [s=") && text.contains(";t=")) ||
-        text.startsWith("__CURSOR=s=")) {
-        constexpr qint64 Latest = 9'000'000'000'000;
-        m_journalEntry = {
-            {}, {.at = std::clamp<qint64>(between(text, ";t=", ";").toLongLong(nullptr, 16) / 1000, 0, Latest)}};
-        return;
-    }
     if (m_table) {
         const QByteArray margin = m_margin.value_or(QByteArray());
         if (text != "```")
@@ -50,6 +53,10 @@ void LogUnwrapper::take(QByteArrayView text, quint32 number)
         return;
     }
     text = withoutMargin(text);
+    if (const std::optional<qint64> at = timeOfJournalCursor(text)) {
+        m_journalEntry = {{}, {.at = *at}};
+        return;
+    }
     if (text.isEmpty() || isToolRemark(text) || takeIndentedJson(text))
         return;
     if (!m_hasEntries && number <= LastHeaderLine)
@@ -60,7 +67,8 @@ void LogUnwrapper::take(QByteArrayView text, quint32 number)
 
 void LogUnwrapper::finish()
 {
-    takeJournalField({});
+    if (m_journalEntry)
+        takeRecord(*std::exchange(m_journalEntry, std::nullopt), 0);
     if (m_table)
         takeRow(m_table->finish());
     if (!m_object.isEmpty())
@@ -113,6 +121,8 @@ bool LogUnwrapper::takeJournalField(QByteArrayView text)
     constexpr QByteArrayView Continued("            ");
     if (!m_journalEntry)
         return false;
+    if (m_margin && text.startsWith(m_margin->left(text.size())))
+        text = text.sliced(std::min(text.size(), m_margin->size()));
     LogRecord &entry = *m_journalEntry;
     if (m_isInMessage && text.startsWith(Continued) && entry.text.size() < LongestLine) {
         entry.text.append('\n').append(text.sliced(Continued.size()));
@@ -126,7 +136,7 @@ bool LogUnwrapper::takeJournalField(QByteArrayView text)
         entry.text = value.toByteArray();
     else if (key == "_HOSTNAME" || key == "SYSLOG_IDENTIFIER")
         (key == "_HOSTNAME" ? entry.origin.host : entry.origin.program) = headOf(value, 300).toByteArray();
-    if (text.startsWith("    ") || (!key.isEmpty() && !key.contains(' ') && key != "__CURSOR"))
+    if (text.isEmpty() || text.startsWith("    ") || (!key.isEmpty() && !key.contains(' ') && key != "__CURSOR"))
         return true;
     takeRecord(std::move(entry), 0);
     m_journalEntry.reset();
