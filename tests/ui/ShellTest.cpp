@@ -167,8 +167,9 @@ TEST_F(ShellTest, TabVisitsEveryControlOfEveryPage)
                     continue;
                 const QString what =
                     page() + u' ' + QLatin1StringView(widget->metaObject()->className()) + u' ' + widget->objectName();
-                // The arrow keys lead to the other segments of a switch.
-                const bool isSegment = widget->parent()->inherits("rollcall::SegmentedSwitch");
+                // The arrow keys lead to the other segments of a switch, and to the other parts.
+                const bool isSegment = widget->parent()->inherits("rollcall::SegmentedSwitch") ||
+                                       widget->parentWidget()->inherits("rollcall::PartStrip");
                 EXPECT_TRUE(visited.contains(isSegment ? widget->parentWidget()->focusProxy() : widget))
                     << qPrintable(what);
                 EXPECT_NE(QAccessible::queryAccessibleInterface(widget)->text(QAccessible::Name), QString())

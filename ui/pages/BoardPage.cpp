@@ -154,6 +154,7 @@ void BoardPage::setWall(bool isWall)
     m_isWall = isWall;
 
     if (isWall) {
+        m_area->closePart();
         m_densityBeforeWall = density();
         m_view->setDensity(Density::Wall);
     } else {

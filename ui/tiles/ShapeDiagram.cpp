@@ -24,11 +24,13 @@ ShapeDiagram::ShapeDiagram(const Theme &theme, const BoardModel &model, const Ti
     const auto isLinked = [](const BoardShape::Part &node) { return node.down != BoardShape::Path::Unobserved; };
     if (!shape.hasOtherParts || std::ranges::none_of(shape.nodes, isLinked))
         return;
-    m_trunk = m_stores.empty()
-                  ? (width - 1) / 2
-                  : std::max(m_nodes.back().rect.center().x(), m_stores.back().rect.right() + theme.unit(0.75));
-    if (m_stores.empty()) // the nodes' level line is then the bottom edge
-        m_bottom += theme.unit(1.75) - theme.unit(1);
+    if (m_stores.empty()) {
+        m_trunk = (width - 1) / 2;
+        m_bottom += theme.unit(1.75) - theme.unit(1); // the nodes' level line becomes the bottom edge
+    } else {
+        const int beside = std::min(m_stores.back().rect.right() + theme.unit(2), width - theme.unit(0.5));
+        m_trunk = std::max(m_nodes.back().rect.center().x(), beside);
+    }
 }
 
 void ShapeDiagram::placeLine(Tier &tier, std::span<const BoardShape::Part> parts, const std::vector<int> &widths,
