@@ -10,6 +10,7 @@ namespace rollcall::demo {
 const std::vector<PartFault> &partFaults()
 {
     constexpr auto Failed = "500 Internal Server Error";
+    auto next = [number = int(Trouble::OtherPart)]() mutable { return Trouble(number++); };
     static const std::vector<PartFault> faults{
         {Trouble::S3Down,
          {"s3-down", QT_TRANSLATE_NOOP("Faults", "S3 is down"),
@@ -24,7 +25,7 @@ const std::vector<PartFault> &partFaults()
            R"("error":"TestConnection: Unable to connect to S3. Verify your Amazon S3 connection authorization )"
            R"(parameters and authentication settings., unable to check if the S3 bucket exists: )"
            R"(Error response code .")"}}},
-        {Trouble::RedisDown,
+        {next(),
          {"redis-down", QT_TRANSLATE_NOOP("Faults", "Redis does not answer"),
           QT_TRANSLATE_NOOP("Faults", "Posting fails, while reading and the health check still work.")},
          "192.0.2.12:6379",
@@ -44,7 +45,7 @@ const std::vector<PartFault> &partFaults()
          {{"warn", "searchlayer/post_layer.go:195", "Encountered error on SearchPostsInTeamForUser.",
            R"("search_engine":"elasticsearch",)"
            R"("error":"Elasticsearch.SearchPosts: Search failed to complete, err=%1")"}}},
-        {Trouble::LdapDown,
+        {next(),
          {"ldap-down", QT_TRANSLATE_NOOP("Faults", "LDAP server is down"),
           QT_TRANSLATE_NOOP("Faults", "Every login fails as if its password were wrong.")},
          "192.0.2.14:636",
@@ -53,7 +54,7 @@ const std::vector<PartFault> &partFaults()
           {"testLdap", Failed, "ent.ldap.do_login.unable_to_connect.app_error",
            "Unable to connect to AD/LDAP server."}},
          {}},
-        {Trouble::SsoDown,
+        {next(),
          {"sso-down", QT_TRANSLATE_NOOP("Faults", "Sign-on provider is down"),
           QT_TRANSLATE_NOOP("Faults", "Logins with OpenID fail at their last step.")},
          "192.0.2.15:443",
@@ -61,7 +62,7 @@ const std::vector<PartFault> &partFaults()
          {{"error", "web/context.go:120", "Token request failed.",
            R"("path":"/signup/openid/complete","err_where":"AuthorizeOAuthUser","http_code":500,)"
            R"("error":"AuthorizeOAuthUser: Token request failed., Post \"https://sso.example.com/token\": %1")"}}},
-        {Trouble::MailDown,
+        {next(),
          {"mail-down", QT_TRANSLATE_NOOP("Faults", "Mail server is down"),
           QT_TRANSLATE_NOOP("Faults", "No mail goes out. Only the log shows it.")},
          "192.0.2.16:465",

@@ -73,12 +73,9 @@ enum class Trouble {
     ReplicaDown,
     // These have their rows in PartFaults.cpp.
     S3Down,
-    RedisDown,
     SearchDown,
-    LdapDown,
-    SsoDown,
-    MailDown,
     PushDown,
+    OtherPart, ///< and those after it: their rows say all about them
 };
 
 /// A post of the demonstration's channel; deleted ones are gone.

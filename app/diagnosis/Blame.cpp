@@ -85,7 +85,8 @@ std::vector<TargetId> targetsNamed(const ClusterFile &file, const QJsonArray &na
 
 std::vector<TargetId> blamedFor(const ClusterFile &file, const Finding &cause)
 {
-    if (familyOf(cause.code) == Family::Computer || cause.evidence.contains("fromNodes"_L1))
+    if (familyOf(cause.code) == Family::Computer || cause.code == Code::ClusterOverloaded ||
+        cause.evidence.contains("fromNodes"_L1))
         return {};
     if (cause.code != Code::ClusterSplit)
         return cause.targets;

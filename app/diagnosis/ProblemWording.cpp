@@ -118,8 +118,7 @@ QString headlineOf(const ClusterFile &file, const Problem &problem, const Wordin
         headline = rootClauses(phrases, problem, true).value(0);
     headline = asHeadline(phrases.sentence({headline}), longestHeadline(wording));
     const Finding &cause = problem.cause();
-    if (problem.blamed.empty() || cause.code == Code::ClusterOverloaded || leadingLog(file, problem) ||
-        familyOf(cause.code) == Family::Logs)
+    if (problem.blamed.empty() || leadingLog(file, problem) || familyOf(cause.code) == Family::Logs)
         return headline;
     // The few words of a tile are better than half a sentence, or one that does not say where.
     const bool isOfSome = file.isNode(problem.blamed.front()) && problem.blamed.size() < file.nodes.size();

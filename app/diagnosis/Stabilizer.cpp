@@ -284,7 +284,7 @@ void Stabilizer::noteAbsence(const ClusterState &state, Track &track) const
     track.other.reset();
     track.otherSince = state.at;
     track.endsAfter = Milliseconds::zero();
-    if (isFickle(track.finding.code))
+    if (isFickle(track.finding.code) && !track.finding.evidence.value(u"log")[u"stillTaken"].toBool())
         track.endsAfter = secondAttempt(file) + (track.hasReturned ? IntervalsAfterReturn : 0) * file.interval;
     else if (rank >= Rank::Configuration && rank <= Rank::Membership && std::ranges::any_of(state.targets, isListLate))
         track.endsAfter = file.interval + secondAttempt(file); // until the list is read again, and confirmed

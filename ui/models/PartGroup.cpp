@@ -13,7 +13,7 @@ namespace rollcall {
 std::vector<PartGroup> PartGroup::of(const ClusterState &state)
 {
     std::vector<PartGroup> groups;
-    for (PartState &part : partsOf(state)) {
+    for (PartState &part : diagnosedParts(state)) {
         if (part.target.isValid())
             continue;
         const QString key = part.type->isEach && part.findings.empty() ? part.type->id : partKey(part);

@@ -27,12 +27,13 @@ bool addUses(PartUse &use, double worked, double failed, TimePoint at)
     return use.failures != before;
 }
 
-/// Then the failures that it counts may have nothing to do with a part.
-bool failsAtLarge(const TargetFacts &facts)
+/// Then the failures that the node counts may be those of something that the part needs.
+bool failsAtLarge(const PartKind &part, const TargetFacts &facts)
 {
     const HealthFact *health = current(facts.deepHealth);
-    return (health && !std::ranges::all_of(health->components, &Component::ok)) ||
-           (facts.traffic && facts.traffic->isHigh() && facts.traffic->failing().size() > 1);
+    const auto isLacking = [&part](const Component &each) { return !each.ok && part.needs.contains(each.name); };
+    return (health && std::ranges::any_of(health->components, isLacking)) ||
+           (!part.needs.isEmpty() && facts.traffic && facts.traffic->isHigh() && facts.traffic->failing().size() > 2);
 }
 
 bool hasJobSince(const PartKind &part, const TargetFacts &node, QStringView status, const Outcome *test)
@@ -82,8 +83,8 @@ bool notePartUses(TargetFacts &facts, const Observation &observation)
             const double failed = now.failed - before.failed;
             const double worked = now.count - before.count - failed;
             // Totals with both do not tell which came last.
-            if (!isFirst || worked == 0 || failed == 0)
-                isNews = addUses(use, worked, failsAtLarge(facts) ? 0 : failed, at) || isNews;
+            if (partNamed(id) && (!isFirst || worked == 0 || failed == 0))
+                isNews = addUses(use, worked, failsAtLarge(*partNamed(id), facts) ? 0 : failed, at) || isNews;
         }
     }
     return isNews;
@@ -137,7 +138,7 @@ bool isTestDue(const PartKind &part, const TargetFacts &node, const std::vector<
             run != each->outcomes.end() && (!last || run->second.at > last->at))
             last = &run->second;
     }
-    if (part.settingsIn(newestSettings(all)).isEmpty() || failsAtLarge(node))
+    if (part.settingsIn(newestSettings(all)).isEmpty() || failsAtLarge(part, node))
         return false;
     if (last && failedTestOf(part, node)) {
         // Users who do not need the part succeed all along, so each test in vain makes the pause longer.

@@ -41,11 +41,14 @@ bool logExplains(const QJsonObject &logged, const Finding &finding)
         return isOfGossipLog(code) && code != Code::LogPeerLost;
     const bool isNewError = role == "new"_L1 && (code == Code::LogRepeatedError || code == Code::LogKnownError);
     const PartSubject said = PartSubject::of(code, logged);
+    if (said.type && !said.type->isOptional && logged.value("over"_L1).toBool())
+        return false;
     if (const PartSubject part = PartSubject::of(finding); part.failing())
         return said.type ? part.isSamePart(said) : !part.type->isOptional && (code == Code::LogDiskFull || isNewError);
     if (said.type && said.type->isBackground && !said.type->isEach)
         return false;
-    if (said.type && code == Code::LogRepeatedError && finding.code == Code::ErrorsHigh)
+    if (said.type && code == Code::LogRepeatedError &&
+        (finding.code == Code::ErrorsHigh || finding.code == Code::ErrorsAbovePeers || isFailedRequest(finding)))
         return true;
     return isNewError || code == Code::LogDatabaseTimeout || logged.value("severity"_L1) == "critical"_L1 ||
            ((finding.code == Code::ErrorsAbovePeers || finding.code == Code::ErrorsHigh) &&
@@ -67,7 +70,8 @@ QJsonObject withPortHolder(QJsonObject logged, const TargetFacts &facts)
     return logged;
 }
 
-/// Among the entries of one part, the one with the most telling reason moves up to the first one's place.
+/// Drops what a part stopped logging before another failure. Among the entries of one part, the one with the most
+/// telling reason moves up to the first one's place.
 QJsonArray reasonsFirst(QJsonArray all)
 {
     static const QJsonArray reasons = causeData(u"reasons").toArray();
@@ -78,6 +82,21 @@ QJsonArray reasonsFirst(QJsonArray all)
         return PartSubject::of(codeFromName(all.at(i)[u"code"].toString()).value_or(Code::LogClientsSlow),
                                all.at(i).toObject());
     };
+    const auto last = [&all](qsizetype i) {
+        return QDateTime::fromString(all.at(i)[u"last"].toString(), Qt::ISODateWithMs);
+    };
+    for (qsizetype old = all.size(); old-- > 0;) {
+        const PartSubject part = subject(old);
+        for (qsizetype other = 0; part.type && !part.type->isBackground && other < all.size(); ++other) {
+            const bool isOtherFailure = part.isSamePart(subject(other)) ? place(other) != reasons.end()
+                                        : subject(other).type           ? !subject(other).type->isBackground
+                                                                        : all.at(other)[u"status"].isDouble();
+            if (isOtherFailure && last(old).secsTo(last(other)) > 30) {
+                all.removeAt(old);
+                break;
+            }
+        }
+    }
     for (qsizetype first = 0; first < all.size(); ++first) {
         const PartSubject part = subject(first);
         for (qsizetype other = first + 1; part.type && !part.type->settings.isEmpty() && other < all.size(); ++other) {

@@ -50,6 +50,21 @@ void TargetTracker::endOutage(TimePoint begin, TimePoint end)
     }
 }
 
+/// What another program on the node's port answered to rare probes says nothing once the node has the port again.
+void TargetTracker::forgetStranger()
+{
+    std::erase_if(facts.outcomes, [this](const auto &entry) {
+        const auto &[probe, outcome] = entry;
+        const auto spec = facts.specs.find(probe);
+        const bool isRare = probe.startsWith(u"canary.") ||
+                            (spec != facts.specs.end() &&
+                             (spec->second->isThorough || spec->second->kind == ProbeInfo::Kind::WebSocket));
+        if (isRare)
+            endFacts(probe, false);
+        return isRare;
+    });
+}
+
 /// Ends everything that this probe has yielded: it becomes outdated, or is forgotten.
 void TargetTracker::endFacts(const QString &probe, bool isForgotten)
 {

@@ -176,6 +176,9 @@ FoldResult TargetTracker::fold(const Observation &observation, const TargetSetti
         result.isRelevant = true;
     } else {
         result.isRelevant = !sameToRules(known->second, outcome, how.rules.slow);
+        if (settings.isNode() && observation.spec->isPrimary && !observation.spec->isThorough && outcome.answered() &&
+            known->second.kind == Outcome::Kind::Unexpected && known->second.status < 500)
+            forgetStranger();
         known->second = outcome;
         if (auto &spec = facts.specs[probe]; !spec || *spec != *observation.spec)
             spec = observation.spec;

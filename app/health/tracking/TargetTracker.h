@@ -62,6 +62,7 @@ private:
     void foldLateness(const Observation &observation, const Outcome &outcome, const FoldSettings &how,
                       FoldResult &result);
     TimePoint silentSince(TimePoint failedAt) const;
+    void forgetStranger();
     void endOutage(TimePoint begin, TimePoint end);
     void endFacts(const QString &probe, bool isForgotten);
     /// Whether the meaning of a failed exchange has to wait for the second attempt, as it does when the target

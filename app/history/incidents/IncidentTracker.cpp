@@ -34,10 +34,11 @@ milliseconds holdOf(Code code, const ClusterFile &file)
 }
 
 /// Findings about the cluster as a whole stay the same incident whichever nodes they name: islands change, nodes
-/// are upgraded one by one.
-QStringList ownersOf(Code code, const QStringList &targets)
+/// are upgraded one by one. So do those about a part whose failure each node notices only when it uses it.
+QStringList ownersOf(Code code, const QStringList &targets, const QJsonObject &evidence)
 {
-    return entryOf(code).scope == Scope::Cluster ? QStringList{} : targets;
+    const bool isOfUse = code == Code::ComponentFailed && (evidence.contains(u"part") || evidence.contains(u"reason"));
+    return entryOf(code).scope == Scope::Cluster || isOfUse ? QStringList{} : targets;
 }
 
 /// How long a finding must be gone before its incident closes.
@@ -98,7 +99,7 @@ auto IncidentTracker::Key::operator<=>(const Key &other) const
 
 IncidentTracker::Key IncidentTracker::keyOf(const Finding &finding, const QStringList &targets)
 {
-    return {finding.code, ownersOf(finding.code, targets), subjectOf(finding.evidence)};
+    return {finding.code, ownersOf(finding.code, targets, finding.evidence), subjectOf(finding.evidence)};
 }
 
 void IncidentTracker::restore(std::vector<Incident> open, qint64 nextId)
@@ -110,7 +111,8 @@ void IncidentTracker::restore(std::vector<Incident> open, qint64 nextId)
         m_nextId = std::max(m_nextId, incident.id + 1);
         if (incident.course.empty()) // stored by an earlier version
             incident.turn(incident.openedAt, incident.severity);
-        Key key{incident.code, ownersOf(incident.code, incident.targets), subjectOf(incident.evidence)};
+        Key key{incident.code, ownersOf(incident.code, incident.targets, incident.evidence),
+                subjectOf(incident.evidence)};
         Track &track = m_tracks[std::move(key)];
         if (track.incident)
             renamed[track.incident->id] = incident.id;

@@ -28,6 +28,11 @@ QStringList sourcesIn(const std::map<QString, Known<Value>> &facts, Fits fits)
 
 QStringList componentSources(const TargetFault &fault, const TargetFacts &facts)
 {
+    // No health check knows of a part that shows only in counters.
+    const QString counted = fault.subject.section(u'=', 1);
+    if (facts.parts.contains(counted) || fault.sources.contains(u"counters"))
+        return sourceIf(current(facts.metrics) && (facts.parts[counted].workedAt || facts.parts[counted].failures > 0),
+                        "counters");
     const HealthFact *plain = current(facts.health);
     const HealthFact *deep = current(facts.deepHealth);
     QStringList sources = sourceIf(deep || (plain && !plain->isOnlyAlive), "health");

@@ -6,6 +6,7 @@
 #include "diagnosis/ProblemWording.h"
 #include "health/parts/PartKind.h"
 #include "health/parts/PartStates.h"
+#include "history/incidents/IncidentTracker.h"
 #include "support/PrintTo.h"
 
 #include <gmock/gmock.h>
@@ -34,7 +35,13 @@ TEST(PartFaults, BlameThePartAndEndWithIt)
         ASSERT_TRUE(watched.runUntil(2min, isWell));
         ASSERT_FALSE(watched.runUntil(20s, std::not_fn(isWell)));
         ASSERT_TRUE(watched.demo.inject(fault.name).ok());
-        const auto isNamed = [&] { return headlineOf(watched.state()) == fault.headline; };
+        IncidentTracker incidents;
+        const auto isNamed = [&] {
+            for (const IncidentChange &change : incidents.take(*watched.snapshot()))
+                EXPECT_FALSE(change.kind == IncidentChange::Kind::Closed && change.incident.cause == 0)
+                    << "while it lasts";
+            return headlineOf(watched.state()) == fault.headline;
+        };
         EXPECT_TRUE(watched.runUntil(6min, isNamed)) << headlineOf(watched.state()).toStdString();
         EXPECT_FALSE(watched.runUntil(90s, std::not_fn(isNamed))) << headlineOf(watched.state()).toStdString();
         const DiagnosisPtr diagnosis = diagnosisOf(watched.state());

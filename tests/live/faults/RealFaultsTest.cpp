@@ -38,12 +38,12 @@ constexpr RealFault RealFaults[] = {
      "app3 is down[^>]*> app3 ended[^>]*> The file store fails on app1 and app2 > The S3 file store at 10.77.0.30:9000 "
      "refuses connections",
      "Start the service at 10.77.0.30:9000"},
-    {"bot-flood", 1, "app1 app2 app3", "The cluster is overloaded by requests for getPostsForChannel",
-     "Find who sends them"},
-    {"frozen", 1, "app2", "(app2 is down[^>]*> )?app2 hangs[^>]*", "Take app2 out of the proxy"},
+    {"bot-flood", 1, "", "The cluster is overloaded by requests for getPostsForChannel", "Find who sends them"},
+    {"frozen", 1, "app2", "app2 is down: no answer[^>]*> app2 is down: the process hangs[^>]*",
+     "Take app2 out of the proxy"},
     {"port-taken", 1, "app2",
      "app2 answers[^>]*> app2 cannot start: another[^>]*> app2 cannot start: python3 has its port", "End python3"},
-    {"rate-limit", 1, "", "[^>]*", "TrustedProxyIPHeader"},
+    {"rate-limit", 1, "", "Mattermost's rate limit[^>]*", "TrustedProxyIPHeader"},
 };
 
 /// What people were told while a recording played.

@@ -161,6 +161,28 @@ TEST_F(Parts, FailedLoginsAskForOneTestAndProveNothing)
     EXPECT_TRUE(isLdapTestDue(2));
 }
 
+TEST_F(Parts, TheLogOfAnEarlierFaultDoesNotExplainTheNext)
+{
+    MetricsFact metrics;
+    for (const double failed : {0, 50}) {
+        metrics.users = {{u"createPost"_s, 100 + 2 * failed, failed}};
+        read(2, metrics);
+    }
+    const auto logged = [](const QString &known, const QString &time) {
+        return QJsonObject{{u"code"_s, u"log.repeated_error"_s},
+                           {u"node"_s, u"app2"_s},
+                           {u"role"_s, u"new"_s},
+                           {u"known"_s, known},
+                           {u"last"_s, u"2026-11-20T%1Z"_s.arg(time)}};
+    };
+    bench.answer(2, u"log"_s,
+                 {LogFact{LogFact::Status::Read,
+                          {logged(u"upload"_s, u"19:59:10"_s), logged(u"push"_s, u"20:00:09"_s),
+                           logged(u"redis"_s, u"20:00:08"_s)}}});
+    EXPECT_EQ(problems().at(0).part, partNamed(u"redis"_s));
+    EXPECT_EQ(problems().at(0).blamed, std::vector{bench.id(2)});
+}
+
 TEST_F(Parts, OneNodesSettingsGiveTheUnitOfAnothersLag)
 {
     configure({{u"SqlSettings.ReplicaLagSettings.0.QueryTimeLag"_s,

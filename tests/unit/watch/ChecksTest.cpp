@@ -35,6 +35,7 @@ struct ProblemChecks : testing::Test
     /// The steps for the worst problem.
     std::string advice()
     {
+        problem.part = diagnose(bench.file, problem.roots).problems.at(0).part;
         const ClusterStatePtr state = bench.state();
         QString text;
         for (const Step &step : adviceFor(*state, diagnosisOf(*state)->problems.at(0), Wording()))
