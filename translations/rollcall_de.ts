@@ -155,6 +155,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>The fault cannot be started</source>
         <translation>Die Störung kann nicht ausgelöst werden</translation>
     </message>
+    <message>
+        <source>All Nodes</source>
+        <translation>Alle Knoten</translation>
+    </message>
 </context>
 <context>
     <name>BeliefMatrix</name>
@@ -1415,6 +1419,18 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>an http:// or https:// URL without credentials</source>
         <translation>eine URL mit http:// oder https:// ohne Zugangsdaten</translation>
     </message>
+    <message>
+        <source>a list with the IP address or application_name of each replica</source>
+        <translation>eine Liste mit der IP-Adresse oder dem application_name jedes Replikats</translation>
+    </message>
+    <message>
+        <source>Delayed replicas</source>
+        <translation>Verzögerte Replikate</translation>
+    </message>
+    <message>
+        <source>Part that it tests</source>
+        <translation>Geprüfte Komponente</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -2501,10 +2517,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Knoten</translation>
     </message>
     <message>
-        <source>Database, Storage and Services</source>
-        <translation>Datenbank, Speicher und Dienste</translation>
-    </message>
-    <message>
         <source>Gossip and Delivery</source>
         <translation>Gossip und Zustellung</translation>
     </message>
@@ -2647,6 +2659,66 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Most user requests fail on all nodes, and nothing shows why.</source>
         <translation>Die meisten Benutzeranfragen schlagen auf allen Knoten ohne erkennbare Ursache fehl.</translation>
+    </message>
+    <message>
+        <source>Database and Disks</source>
+        <translation>Datenbank und Datenträger</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>Dienste</translation>
+    </message>
+    <message>
+        <source>S3 is down</source>
+        <translation>S3 fällt aus</translation>
+    </message>
+    <message>
+        <source>All nodes switch to S3, where uploads and downloads fail.</source>
+        <translation>Alle Knoten wechseln zu S3, wo Uploads und Downloads fehlschlagen.</translation>
+    </message>
+    <message>
+        <source>Posting fails, while reading and the health check still work.</source>
+        <translation>Das Senden schlägt fehl; Lesen und Zustandsprüfung funktionieren weiter.</translation>
+    </message>
+    <message>
+        <source>Search engine is down</source>
+        <translation>Suchmaschine fällt aus</translation>
+    </message>
+    <message>
+        <source>Searches fall back to the database.</source>
+        <translation>Die Suche weicht auf die Datenbank aus.</translation>
+    </message>
+    <message>
+        <source>LDAP server is down</source>
+        <translation>LDAP-Server fällt aus</translation>
+    </message>
+    <message>
+        <source>Every login fails as if its password were wrong.</source>
+        <translation>Jede Anmeldung scheitert, als wäre das Passwort falsch.</translation>
+    </message>
+    <message>
+        <source>Sign-on provider is down</source>
+        <translation>SSO-Anbieter fällt aus</translation>
+    </message>
+    <message>
+        <source>Logins with OpenID fail at their last step.</source>
+        <translation>Anmeldungen mit OpenID scheitern im letzten Schritt.</translation>
+    </message>
+    <message>
+        <source>Mail server is down</source>
+        <translation>Mailserver fällt aus</translation>
+    </message>
+    <message>
+        <source>No mail goes out. Only the log shows it.</source>
+        <translation>Es geht keine E-Mail hinaus. Das zeigt nur das Log.</translation>
+    </message>
+    <message>
+        <source>Push proxy is down</source>
+        <translation>Push-Proxy fällt aus</translation>
+    </message>
+    <message>
+        <source>No push notification goes out.</source>
+        <translation>Es geht keine Push-Benachrichtigung hinaus.</translation>
     </message>
 </context>
 <context>
@@ -3330,8 +3402,8 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Ihre Zustimmung konnte nicht gespeichert werden, Sie werden also wieder gefragt.</translation>
     </message>
     <message>
-        <source>Those marked [automatic] run by themselves during incidents and procedures.</source>
-        <translation>Die mit [automatic] markierten laufen bei Vorfällen und Verfahren von selbst.</translation>
+        <source>Those marked [automatic] run by themselves, some also while all is well.</source>
+        <translation>Die mit [automatic] markierten laufen von selbst, einige auch, wenn alles in Ordnung ist.</translation>
     </message>
 </context>
 <context>
@@ -3724,6 +3796,20 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>The file of this cluster cannot be changed here.</source>
         <translation>Die Datei dieses Clusters lässt sich hier nicht ändern.</translation>
+    </message>
+</context>
+<context>
+    <name>PartGroup</name>
+    <message>
+        <source>Plugins</source>
+        <translation>Plugins</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n weiterer</numerusform>
+            <numerusform>%n weitere</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4168,14 +4254,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>role unknown</source>
         <translation>Rolle unbekannt</translation>
-    </message>
-    <message>
-        <source>Database</source>
-        <translation>Datenbank</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Dateien</translation>
     </message>
     <message>
         <source>%1 of %2 pods ready</source>
@@ -4829,84 +4907,28 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>der öffentliche Schlüssel von {nodes} ist nicht der gepinnte</translation>
     </message>
     <message>
-        <source>the database fails on {nodes}</source>
-        <translation>die Datenbank ist auf {nodes} ausgefallen</translation>
-    </message>
-    <message>
-        <source>the database {instance} fails on {nodes}</source>
-        <translation>die Datenbank {instance} ist auf {nodes} ausgefallen</translation>
-    </message>
-    <message>
         <source>database failed</source>
         <translation>Datenbank ausgefallen</translation>
-    </message>
-    <message>
-        <source>the file store fails on {nodes}</source>
-        <translation>der Dateispeicher ist auf {nodes} ausgefallen</translation>
-    </message>
-    <message>
-        <source>the file store {instance} fails on {nodes}</source>
-        <translation>der Dateispeicher {instance} ist auf {nodes} ausgefallen</translation>
     </message>
     <message>
         <source>file store failed</source>
         <translation>Dateispeicher ausgefallen</translation>
     </message>
     <message>
-        <source>Redis fails on {nodes}</source>
-        <translation>Redis ist auf {nodes} ausgefallen</translation>
-    </message>
-    <message>
-        <source>Redis {instance} fails on {nodes}</source>
-        <translation>Redis {instance} ist auf {nodes} ausgefallen</translation>
-    </message>
-    <message>
         <source>Redis failed</source>
         <translation>Redis ausgefallen</translation>
-    </message>
-    <message>
-        <source>Gitaly fails on {nodes}</source>
-        <translation>Gitaly ist auf {nodes} ausgefallen</translation>
-    </message>
-    <message>
-        <source>Gitaly {instance} fails on {nodes}</source>
-        <translation>Gitaly {instance} ist auf {nodes} ausgefallen</translation>
     </message>
     <message>
         <source>Gitaly failed</source>
         <translation>Gitaly ausgefallen</translation>
     </message>
     <message>
-        <source>the registry fails on {nodes}</source>
-        <translation>die Registry ist auf {nodes} ausgefallen</translation>
-    </message>
-    <message>
-        <source>the registry {instance} fails on {nodes}</source>
-        <translation>die Registry {instance} ist auf {nodes} ausgefallen</translation>
-    </message>
-    <message>
         <source>registry failed</source>
         <translation>Registry ausgefallen</translation>
     </message>
     <message>
-        <source>Clair fails on {nodes}</source>
-        <translation>Clair ist auf {nodes} ausgefallen</translation>
-    </message>
-    <message>
-        <source>Clair {instance} fails on {nodes}</source>
-        <translation>Clair {instance} ist auf {nodes} ausgefallen</translation>
-    </message>
-    <message>
         <source>Clair failed</source>
         <translation>Clair ausgefallen</translation>
-    </message>
-    <message>
-        <source>the LDAP server fails on {nodes}</source>
-        <translation>der LDAP-Server ist auf {nodes} ausgefallen</translation>
-    </message>
-    <message>
-        <source>the LDAP server {instance} fails on {nodes}</source>
-        <translation>der LDAP-Server {instance} ist auf {nodes} ausgefallen</translation>
     </message>
     <message>
         <source>LDAP server failed</source>
@@ -5020,24 +5042,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>in a value that is masked</source>
         <translation>in einem verdeckten Wert</translation>
-    </message>
-    <message>
-        <source>{nodes} have different client configurations, so browsers reload again and again</source>
-        <translation>{nodes} haben verschiedene Client-Konfigurationen, daher laden Browser immer wieder neu</translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} has another client configuration than the other {count}, so browsers reload again and again</source>
-        <translation>
-            <numerusform>{nodes} hat eine andere Client-Konfiguration als die anderen {count}, daher laden Browser immer wieder neu</numerusform>
-            <numerusform>{nodes} haben eine andere Client-Konfiguration als die anderen {count}, daher laden Browser immer wieder neu</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} has another client configuration than {count} others, so browsers reload again and again</source>
-        <translation>
-            <numerusform>{nodes} hat eine andere Client-Konfiguration als {count} andere, daher laden Browser immer wieder neu</numerusform>
-            <numerusform>{nodes} haben eine andere Client-Konfiguration als {count} andere, daher laden Browser immer wieder neu</numerusform>
-        </translation>
     </message>
     <message>
         <source>the nodes have different database schemas: {versions}</source>
@@ -5294,16 +5298,8 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>die Mitgliederlisten unterscheiden sich; jede dieser Gruppen hat ihre eigene: {groups}</translation>
     </message>
     <message>
-        <source>the cluster is split: {one} on one side, {other} on the other, and each side elects its own leader and runs the scheduled jobs</source>
-        <translation>der Cluster ist geteilt: {one} auf der einen Seite, {other} auf der anderen, und jede Seite wählt sich einen eigenen Leader und führt die geplanten Jobs aus</translation>
-    </message>
-    <message>
         <source>the cluster is split into {count} parts: {parts}; each elects its own leader and runs the scheduled jobs</source>
         <translation>der Cluster ist in {count} Teile zerfallen: {parts}; jeder wählt sich einen eigenen Leader und führt die geplanten Jobs aus</translation>
-    </message>
-    <message>
-        <source>{node} is split off from {others}: it sees nobody, nobody sees it, and it elects itself leader and runs the scheduled jobs a second time</source>
-        <translation>{node} ist von {others} abgetrennt: er sieht niemanden, niemand sieht ihn, und er wählt sich selbst zum Leader und führt die geplanten Jobs ein zweites Mal aus</translation>
     </message>
     <message numerus="yes">
         <source>{node} sees nobody, though {others} sees it</source>
@@ -5461,10 +5457,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>all WebSockets through the proxy led to {only}, nothing to {nodes} (so it is from this workstation: a proxy that binds an address to one node looks the same)</source>
         <translation>alle WebSockets durch den Proxy führten zu {only}, nichts zu {nodes} (so ist es von diesem Rechner aus: ein Proxy, der eine Adresse an einen Knoten bindet, sieht genauso aus)</translation>
-    </message>
-    <message>
-        <source>the proxy answers HTTP {status}, and no node made that answer</source>
-        <translation>der Proxy antwortet mit HTTP {status}, und die Antwort stammt von keinem Knoten</translation>
     </message>
     <message>
         <source>no answer within {timeoutMs}</source>
@@ -6630,13 +6622,6 @@ Der Befehl zeigt, was er jetzt sendet.</translation>
     <message>
         <source>this computer cannot ask {nodes}: {reason}</source>
         <translation>dieser Rechner kann {nodes} nicht abfragen: {reason}</translation>
-    </message>
-    <message numerus="yes">
-        <source>{clause}, so {unknown} is unknown</source>
-        <translation>
-            <numerusform>{clause}, daher ist unbekannt: {unknown}</numerusform>
-            <numerusform>{clause}, daher sind unbekannt: {unknown}</numerusform>
-        </translation>
     </message>
     <message>
         <source>{secret} is missing</source>
@@ -9124,12 +9109,6 @@ Unter 65536: LimitNOFILE mit systemctl edit erhöhen und ihn neu starten; genug:
         <translation>Prüfen, welche Platte voll ist, und ob Platz oder Inodes fehlen.</translation>
     </message>
     <message>
-        <source>See where the files are, and compare with another node.
-A local disk here and nfs there: the mount is missing, so take the node out of the proxy; no answer: the file server hangs.</source>
-        <translation>Prüfen, wo die Dateien liegen, und mit einem anderen Knoten vergleichen.
-Hier eine lokale Platte und dort nfs: der Mount fehlt, also den Knoten aus dem Proxy nehmen; keine Antwort: der Dateiserver hängt.</translation>
-    </message>
-    <message>
         <source>Look at what the other node did at that time. If its log has a gap there, it hung or was killed; if it went on, the network between the two failed.</source>
         <translation>Nachsehen, was der andere Knoten zu dieser Zeit tat. Hat sein Log dort eine Lücke, hing er oder wurde beendet; lief er weiter, war das Netz zwischen beiden gestört.</translation>
     </message>
@@ -9274,10 +9253,6 @@ Hier eine lokale Platte und dort nfs: der Mount fehlt, also den Knoten aus dem P
         <translation>zwei Knoten mit einem Namen</translation>
     </message>
     <message>
-        <source>{nodes} dropped gossip messages, because too many came at once</source>
-        <translation>Gossip-Nachrichten gingen auf {nodes} verloren, weil zu viele auf einmal kamen</translation>
-    </message>
-    <message>
         <source>gossip messages dropped</source>
         <translation>Gossip-Nachrichten verworfen</translation>
     </message>
@@ -9342,10 +9317,6 @@ Hier eine lokale Platte und dort nfs: der Mount fehlt, also den Knoten aus dem P
             <numerusform>der Proxy schickt Benutzer weiterhin zu {hanging}, der nicht antwortet ({failed} von {connections} Anfragen fehlgeschlagen)</numerusform>
             <numerusform>der Proxy schickt Benutzer weiterhin zu {hanging}, die nicht antworten ({failed} von {connections} Anfragen fehlgeschlagen)</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}, and no node made that answer</source>
-        <translation>{failed} von {connections} Anfragen durch den Proxy scheiterten mit HTTP {status}, und kein Knoten hat so geantwortet</translation>
     </message>
     <message>
         <source>{failed} of {connections} requests through the proxy got no answer</source>
@@ -9613,18 +9584,6 @@ HTML oder Location: ein falscher Port, oder vor dem Knoten steht ein Proxy oder 
         <translation>anderer Build</translation>
     </message>
     <message>
-        <source>the configuration hash differs on {nodes}, but all readable settings are equal: either a value differs that is masked or hidden from this token, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
-        <translation>der Konfigurations-Hash weicht auf {nodes} ab, aber alle lesbaren Einstellungen sind gleich: Entweder unterscheidet sich ein Wert, der maskiert oder für dieses Token verborgen ist, oder der Hash stammt nur vom Start eines Knotens, wie es vor Mattermost 12.1 vorkommt</translation>
-    </message>
-    <message>
-        <source>the configuration hash differs on {nodes}, but the readable settings differ only in each node&apos;s own addresses and folders: a masked value may differ too, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
-        <translation>der Konfigurations-Hash weicht auf {nodes} ab, aber die lesbaren Einstellungen unterscheiden sich nur in den eigenen Adressen und Ordnern der Knoten: Auch ein maskierter Wert kann abweichen, oder der Hash stammt nur vom Start eines Knotens, wie es vor Mattermost 12.1 vorkommt</translation>
-    </message>
-    <message>
-        <source>the configuration hash differs on {nodes}, but all readable settings are equal: either a masked value differs, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
-        <translation>der Konfigurations-Hash weicht auf {nodes} ab, aber alle lesbaren Einstellungen sind gleich: Entweder unterscheidet sich ein maskierter Wert, oder der Hash stammt nur vom Start eines Knotens, wie es vor Mattermost 12.1 vorkommt</translation>
-    </message>
-    <message>
         <source>another configuration hash</source>
         <translation>anderer Konfigurations-Hash</translation>
     </message>
@@ -9739,10 +9698,6 @@ HTML oder Location: ein falscher Port, oder vor dem Knoten steht ein Proxy oder 
 404: correct its path in the cluster file; 401 or 403: choose a path that needs no login.</source>
         <translation>Prüfen Sie, was die url des Knotens antwortet.
 404: korrigieren Sie den Pfad in der Clusterdatei; 401 oder 403: wählen Sie einen Pfad ohne Anmeldung.</translation>
-    </message>
-    <message>
-        <source>browsers&apos; WebSockets are refused, because their origin {origin} is not the servers&apos; SiteURL {siteUrl}</source>
-        <translation>die WebSockets der Browser werden abgelehnt, weil ihr Origin {origin} nicht die SiteURL {siteUrl} der Server ist</translation>
     </message>
     <message>
         <source>browsers&apos; WebSockets are refused for their origin {origin}</source>
@@ -11064,20 +11019,12 @@ Keine Verbindung: starten Sie ihn; DOWN: seine Prüfung des Knotens schlägt feh
         </translation>
     </message>
     <message>
-        <source>the database replica {replica} has paused its replay, so reads from it are outdated</source>
-        <translation>das Datenbankreplikat {replica} hat das Einspielen angehalten, Lesezugriffe darauf sind also veraltet</translation>
-    </message>
-    <message>
         <source>the database replica {replica} lags by {size}</source>
         <translation>das Datenbankreplikat {replica} liegt {size} zurück</translation>
     </message>
     <message>
         <source>the database replica {replica} lags by {lagSeconds}</source>
         <translation>das Datenbankreplikat {replica} liegt {lagSeconds} zurück</translation>
-    </message>
-    <message>
-        <source>all {most} connections of the database pool {name} are in use on {nodes}, and requests wait</source>
-        <translation>alle {most} Verbindungen des Datenbankpools {name} sind auf {nodes} belegt, und Anfragen warten</translation>
     </message>
     <message>
         <source>{connections} of {most} connections of the database pool {name} are in use on {nodes}</source>
@@ -11314,10 +11261,6 @@ Viele idle: die Pools der Knoten verkleinern; viele active: langsame Abfragen od
     <message>
         <source>job is stuck</source>
         <translation>Job hängt</translation>
-    </message>
-    <message>
-        <source>the search engine is not in use on {nodes}, so searches fall back to the database</source>
-        <translation>die Suchmaschine wird auf {nodes} nicht genutzt, Suchen weichen also auf die Datenbank aus</translation>
     </message>
     <message>
         <source>search engine not in use</source>
@@ -13181,6 +13124,804 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
     <message>
         <source>{peer} has changed to the configuration that {nodes} had already.</source>
         <translation>{peer} hat jetzt die Konfiguration, die auf {nodes} schon galt.</translation>
+    </message>
+    <message>
+        <source>nginx drops idle WebSockets, because proxy_read_timeout is only {seconds} s</source>
+        <translation>nginx trennt inaktive WebSockets, weil proxy_read_timeout nur {seconds} s beträgt</translation>
+    </message>
+    <message>
+        <source>nginx keeps idle WebSockets open for {seconds} s</source>
+        <translation>nginx hält inaktive WebSockets {seconds} s offen</translation>
+    </message>
+    <message>
+        <source>Set proxy_read_timeout to 600s in the location for WebSockets, then reload nginx.</source>
+        <translation>Setzen Sie proxy_read_timeout im location-Block für WebSockets auf 600s und laden Sie nginx neu.</translation>
+    </message>
+    <message>
+        <source>locks were not checked: that needs database.name in the cluster file</source>
+        <translation>Sperren wurden nicht geprüft: dafür braucht die Clusterdatei database.name</translation>
+    </message>
+    <message>
+        <source>{connections} of the {most} connections allowed for {limitedName} are in use on {nodes}</source>
+        <translation>auf {nodes} sind {connections} der {most} für {limitedName} erlaubten Verbindungen belegt</translation>
+    </message>
+    <message>
+        <source>the proxy was not inspected, which needs ssh.proxy, rollcall trust and rules.investigate</source>
+        <translation>der Proxy wurde nicht untersucht; dazu sind ssh.proxy, rollcall trust und rules.investigate nötig</translation>
+    </message>
+    <message>
+        <source>not everything could be read on the proxy ({reason})</source>
+        <translation>auf dem Proxy konnte nicht alles gelesen werden ({reason})</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s latest error: {error}</source>
+        <translation>der letzte Fehler des Proxys: {error}</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s error log has no recent error</source>
+        <translation>das Fehlerprotokoll des Proxys enthält keinen aktuellen Fehler</translation>
+    </message>
+    <message>
+        <source>the proxy lists every node, and none as down</source>
+        <translation>der Proxy führt alle Knoten auf, keinen davon als ausgefallen</translation>
+    </message>
+    <message>
+        <source>Some users are refused with HTTP 429.</source>
+        <translation>Einige Benutzer werden mit HTTP 429 abgewiesen.</translation>
+    </message>
+    <message>
+        <source>Set ServiceSettings.TrustedProxyIPHeader to the header in which the proxy passes the client&apos;s address, such as X-Real-IP, and restart the nodes one by one. Without it, all users share one limit.</source>
+        <translation>Setzen Sie ServiceSettings.TrustedProxyIPHeader auf den Header, in dem der Proxy die Client-Adresse übergibt, etwa X-Real-IP, und starten Sie die Knoten nacheinander neu. Sonst teilen sich alle Benutzer ein Limit.</translation>
+    </message>
+    <message>
+        <source>If each client has its own limit, raise RateLimitSettings.PerSec and MaxBurst, and restart the nodes one by one.</source>
+        <translation>Hat jeder Client ein eigenes Limit, erhöhen Sie RateLimitSettings.PerSec und MaxBurst und starten Sie die Knoten nacheinander neu.</translation>
+    </message>
+    <message>
+        <source>Mattermost&apos;s rate limit refuses requests to the users&apos; address</source>
+        <translation>das Ratenlimit von Mattermost weist Anfragen an die Adresse der Benutzer ab</translation>
+    </message>
+    <message>
+        <source>it is WSO2&apos;s stock certificate</source>
+        <translation>es ist das Standardzertifikat von WSO2</translation>
+    </message>
+    <message>
+        <source>it is WSO2&apos;s stock certificate; until it is replaced, set tls.pin to {pin}</source>
+        <translation>es ist das Standardzertifikat von WSO2; bis es ersetzt ist, setzen Sie tls.pin auf {pin}</translation>
+    </message>
+    <message>
+        <source>Replace WSO2&apos;s stock certificate, whose private key comes with every download. Put your own into a new keystore, name that in deployment.toml, and restart. Then update tls in the cluster file.</source>
+        <translation>Ersetzen Sie das Standardzertifikat von WSO2, dessen privater Schlüssel jedem Download beiliegt. Legen Sie Ihr eigenes in einen neuen Keystore, tragen Sie diesen in deployment.toml ein und starten Sie neu. Passen Sie dann tls in der Clusterdatei an.</translation>
+    </message>
+    <message>
+        <source>Check which certificate the server presents.</source>
+        <translation>Prüfen Sie, welches Zertifikat der Server vorlegt.</translation>
+    </message>
+    <message>
+        <source>test files fail on {nodes}</source>
+        <translation>der Dateitest schlägt auf {nodes} fehl</translation>
+    </message>
+    <message>
+        <source>test files fail</source>
+        <translation>Dateitest fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>the last {failed} logins failed, and so did the server&apos;s own test</source>
+        <translation>die letzten {failed} Anmeldungen sind fehlgeschlagen, ebenso der Test des Servers</translation>
+    </message>
+    <message>
+        <source>the last {failed} attempts to use it failed</source>
+        <translation>die letzten {failed} Zugriffe darauf sind fehlgeschlagen</translation>
+    </message>
+    <message numerus="yes">
+        <source>{clause}{cut}, so {unknown} is unknown</source>
+        <translation>
+            <numerusform>{clause}{cut}, daher ist unbekannt: {unknown}</numerusform>
+            <numerusform>{clause}{cut}, daher sind unbekannt: {unknown}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the configuration hash differs on {nodes}{cut}, but all readable settings are equal: either a value differs that is masked or hidden from this token, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
+        <translation>der Konfigurations-Hash weicht auf {nodes} ab{cut}, aber alle lesbaren Einstellungen sind gleich: Entweder unterscheidet sich ein Wert, der maskiert oder für dieses Token verborgen ist, oder der Hash stammt nur vom Start eines Knotens, wie es vor Mattermost 12.1 vorkommt</translation>
+    </message>
+    <message>
+        <source>the configuration hash differs on {nodes}{cut}, but the readable settings differ only in each node&apos;s own addresses and folders: a masked value may differ too, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
+        <translation>der Konfigurations-Hash weicht auf {nodes} ab{cut}, aber die lesbaren Einstellungen unterscheiden sich nur in den eigenen Adressen und Ordnern der Knoten: Auch ein maskierter Wert kann abweichen, oder der Hash stammt nur vom Start eines Knotens, wie es vor Mattermost 12.1 vorkommt</translation>
+    </message>
+    <message>
+        <source>the configuration hash differs on {nodes}{cut}, but all readable settings are equal: either a masked value differs, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
+        <translation>der Konfigurations-Hash weicht auf {nodes} ab{cut}, aber alle lesbaren Einstellungen sind gleich: Entweder unterscheidet sich ein maskierter Wert, oder der Hash stammt nur vom Start eines Knotens, wie es vor Mattermost 12.1 vorkommt</translation>
+    </message>
+    <message>
+        <source>{nodes} have different client configurations{cut}, so browsers reload again and again</source>
+        <translation>{nodes} haben verschiedene Client-Konfigurationen{cut}, daher laden Browser immer wieder neu</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another client configuration than the other {count}{cut}, so browsers reload again and again</source>
+        <translation>
+            <numerusform>{nodes} hat eine andere Client-Konfiguration als die anderen {count}{cut}, daher laden Browser immer wieder neu</numerusform>
+            <numerusform>{nodes} haben eine andere Client-Konfiguration als die anderen {count}{cut}, daher laden Browser immer wieder neu</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another client configuration than {count} others{cut}, so browsers reload again and again</source>
+        <translation>
+            <numerusform>{nodes} hat eine andere Client-Konfiguration als {count} andere{cut}, daher laden Browser immer wieder neu</numerusform>
+            <numerusform>{nodes} haben eine andere Client-Konfiguration als {count} andere{cut}, daher laden Browser immer wieder neu</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{lacking} lacks {items}</source>
+        <translation>
+            <numerusform>{lacking} hat {items} nicht</numerusform>
+            <numerusform>{lacking} haben {items} nicht</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>only some nodes have {items}</source>
+        <translation>nur einige Knoten haben {items}</translation>
+    </message>
+    <message>
+        <source>the database server {nodes} is down: {reason}; {primary} is the primary now</source>
+        <translation>der Datenbankserver {nodes} ist ausgefallen: {reason}; {primary} ist jetzt der Primärserver</translation>
+    </message>
+    <message>
+        <source>the database has no primary: {demoted} was the primary and is now a read-only replica</source>
+        <translation>die Datenbank hat keinen Primärserver: {demoted} war es und ist jetzt ein schreibgeschütztes Replikat</translation>
+    </message>
+    <message>
+        <source>the database replica {replica} has paused its replay{cut}, so reads from it are outdated</source>
+        <translation>das Datenbankreplikat {replica} hat das Einspielen angehalten{cut}, Lesezugriffe darauf sind also veraltet</translation>
+    </message>
+    <message>
+        <source>the role {limitedName} has reached its connection limit on {nodes}</source>
+        <translation>die Rolle {limitedName} hat auf {nodes} ihr Verbindungslimit erreicht</translation>
+    </message>
+    <message>
+        <source>the database {limitedName} has reached its connection limit on {nodes}</source>
+        <translation>die Datenbank {limitedName} hat auf {nodes} ihr Verbindungslimit erreicht</translation>
+    </message>
+    <message>
+        <source>all {most} connections of the database pool {name} are in use on {nodes}{cut}, and requests wait</source>
+        <translation>alle {most} Verbindungen des Datenbankpools {name} sind auf {nodes} belegt{cut}, und Anfragen warten</translation>
+    </message>
+    <message>
+        <source>Check Patroni and its store, such as etcd. Adjust the file&apos;s path if yours differs.
+Errors and no table: repair the store, because without it Patroni demotes the primary and cannot fail over; Maintenance mode: Patroni is paused; a member is missing: start Patroni there.</source>
+        <translation>Prüfen Sie Patroni und seinen Konfigurationsspeicher, etwa etcd. Passen Sie den Dateipfad bei Bedarf an.
+Fehler und keine Tabelle: den Speicher reparieren, denn ohne ihn stuft Patroni den Primärserver herab und kann kein Failover durchführen; Maintenance mode: Patroni ist pausiert; ein Mitglied fehlt: dort Patroni starten.</translation>
+    </message>
+    <message>
+        <source>If the store works and no primary comes back, fail over with Patroni. Do not promote a replica by hand.</source>
+        <translation>Funktioniert der Speicher und kommt kein Primärserver zurück, führen Sie das Failover mit Patroni durch. Stufen Sie kein Replikat von Hand hoch.</translation>
+    </message>
+    <message>
+        <source>See whether Patroni has {primary} as its leader. Adjust the file&apos;s path if yours differs.
+{node} is missing: start Patroni there, not PostgreSQL, and it rejoins as a replica; stopped or start failed: read Patroni&apos;s log there.</source>
+        <translation>Prüfen Sie, ob Patroni {primary} als Leader führt. Passen Sie den Dateipfad bei Bedarf an.
+{node} fehlt: dort Patroni starten, nicht PostgreSQL, dann kehrt der Server als Replikat zurück; stopped oder start failed: dort das Log von Patroni lesen.</translation>
+    </message>
+    <message>
+        <source>Point all nodes to {primary}. Do not start {node} before it is rebuilt as a replica, or there will be two primaries.</source>
+        <translation>Stellen Sie alle Knoten auf {primary} um. Starten Sie {node} erst nach dem Neuaufbau als Replikat, sonst gibt es zwei Primärserver.</translation>
+    </message>
+    <message>
+        <source>If it is delayed on purpose, add its address or application_name to database.delayedReplicas.</source>
+        <translation>Ist es absichtlich verzögert, tragen Sie seine Adresse oder seinen application_name in database.delayedReplicas ein.</translation>
+    </message>
+    <message>
+        <source>Lower the nodes&apos; pool sizes, or change the limit on the primary. That needs no restart; -1 removes it.</source>
+        <translation>Verkleinern Sie die Pools der Knoten, oder ändern Sie das Limit auf dem Primärserver. Das geht ohne Neustart; -1 hebt es auf.</translation>
+    </message>
+    <message>
+        <source>the search engine is not in use on {nodes}{cut}, so searches fall back to the database</source>
+        <translation>die Suchmaschine wird auf {nodes} nicht genutzt{cut}, Suchen weichen also auf die Datenbank aus</translation>
+    </message>
+    <message>
+        <source>Find who sends them in the proxy&apos;s access log. Stop that client, or revoke its token.</source>
+        <translation>Suchen Sie den Absender im Zugriffsprotokoll des Proxys. Stoppen Sie diesen Client oder widerrufen Sie sein Token.</translation>
+    </message>
+    <message>
+        <source>If the requests are wanted, limit their rate or add capacity.</source>
+        <translation>Sind die Anfragen erwünscht, begrenzen Sie ihre Rate oder erhöhen Sie die Kapazität.</translation>
+    </message>
+    <message>
+        <source>the cluster is overloaded by requests for {name}</source>
+        <translation>der Cluster ist durch Anfragen an {name} überlastet</translation>
+    </message>
+    <message>
+        <source>overloaded</source>
+        <translation>überlastet</translation>
+    </message>
+    <message>
+        <source>there are {ratio} times as many as before, and each takes {ms}</source>
+        <translation>es sind {ratio}-mal so viele wie zuvor, und jede dauert {ms}</translation>
+    </message>
+    <message>
+        <source>{nodes} dropped gossip messages{cut}, because too many came at once</source>
+        <translation>Gossip-Nachrichten gingen auf {nodes} verloren{cut}, weil zu viele auf einmal kamen</translation>
+    </message>
+    <message>
+        <source>the cluster is split: {one} on one side, {other} on the other{cut}, and each side elects its own leader and runs the scheduled jobs</source>
+        <translation>der Cluster ist geteilt: {one} auf der einen Seite, {other} auf der anderen{cut}, und jede Seite wählt sich einen eigenen Leader und führt die geplanten Jobs aus</translation>
+    </message>
+    <message>
+        <source>{node} is split off from {others}: it sees nobody, nobody sees it{cut}, and it elects itself leader and runs the scheduled jobs a second time</source>
+        <translation>{node} ist von {others} abgetrennt: er sieht niemanden, niemand sieht ihn{cut}, und er wählt sich selbst zum Leader und führt die geplanten Jobs ein zweites Mal aus</translation>
+    </message>
+    <message>
+        <source>the proxy answers HTTP {status}{cut}, and no node made that answer</source>
+        <translation>der Proxy antwortet mit HTTP {status}{cut}, und die Antwort stammt von keinem Knoten</translation>
+    </message>
+    <message>
+        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}{cut}, and no node made that answer</source>
+        <translation>{failed} von {connections} Anfragen durch den Proxy scheiterten mit HTTP {status}{cut}, und kein Knoten hat so geantwortet</translation>
+    </message>
+    <message>
+        <source>browsers&apos; WebSockets are refused{cut}, because their origin {origin} is not the servers&apos; SiteURL {siteUrl}</source>
+        <translation>die WebSockets der Browser werden abgelehnt{cut}, weil ihr Origin {origin} nicht die SiteURL {siteUrl} der Server ist</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s setting {setting} harms users</source>
+        <translation>die Proxy-Einstellung {setting} beeinträchtigt die Benutzer</translation>
+    </message>
+    <message>
+        <source>wrong setting</source>
+        <translation>falsche Einstellung</translation>
+    </message>
+    <message>
+        <source>Address: {address}</source>
+        <translation>Adresse: {address}</translation>
+    </message>
+    <message>
+        <source>It fails on {nodes}.</source>
+        <translation>Der Zugriff schlägt auf {nodes} fehl.</translation>
+    </message>
+    <message>
+        <source>It worked when it was last used on {nodes}.</source>
+        <translation>Der letzte Zugriff auf {nodes} war erfolgreich.</translation>
+    </message>
+    <message>
+        <source>Its latest job or probe succeeded.</source>
+        <translation>Der letzte Job oder Test war erfolgreich.</translation>
+    </message>
+    <message>
+        <source>No node has recently shown whether it works, and Rollcall does not connect to it itself.</source>
+        <translation>Kein Knoten hat zuletzt gezeigt, ob die Komponente funktioniert, und Rollcall verbindet sich nicht selbst mit ihr.</translation>
+    </message>
+    <message>
+        <source>Its failures show in the nodes&apos; logs.</source>
+        <translation>Fehler zeigen sich in den Logs der Knoten.</translation>
+    </message>
+    <message>
+        <source>{part} is slow on {nodes}</source>
+        <translation>{part} ist auf {nodes} langsam</translation>
+    </message>
+    <message>
+        <source>{part} failed on {nodes}</source>
+        <translation>{part} fiel auf {nodes} aus</translation>
+    </message>
+    <message>
+        <source>{part} fails on {nodes}</source>
+        <translation>{part} ist auf {nodes} ausgefallen</translation>
+    </message>
+    <message>
+        <source>{part} is slow</source>
+        <translation>{part} ist langsam</translation>
+    </message>
+    <message>
+        <source>{part} at {address}</source>
+        <translation>{part} unter {address}</translation>
+    </message>
+    <message>
+        <source>this is over, because the readiness check passes on {nodes}</source>
+        <translation>das ist vorbei, denn die Bereitschaftsprüfung auf {nodes} ist erfolgreich</translation>
+    </message>
+    <message>
+        <source>A provider runs {partAddress}. Check that your firewall or outgoing proxy lets the nodes reach it, then the provider&apos;s status page.</source>
+        <translation>{partAddress} wird von einem Anbieter betrieben. Prüfen Sie, ob Ihre Firewall oder Ihr ausgehender Proxy die Knoten durchlässt, und dann die Statusseite des Anbieters.</translation>
+    </message>
+    <message>
+        <source>Bring back the service behind this endpoint, or correct its address. The server has suspended the endpoint, and tries it again by itself.</source>
+        <translation>Bringen Sie den Dienst hinter diesem Endpunkt wieder in Gang oder korrigieren Sie seine Adresse. Der Server hat den Endpunkt ausgesetzt und versucht es von selbst erneut.</translation>
+    </message>
+    <message>
+        <source>Bring the replica back, or take it out of SqlSettings.DataSourceReplicas. Until then the other database servers answer its queries.</source>
+        <translation>Nehmen Sie das Replikat wieder in Betrieb oder entfernen Sie es aus SqlSettings.DataSourceReplicas. Bis dahin übernehmen die anderen Datenbankserver seine Abfragen.</translation>
+    </message>
+    <message>
+        <source>Check EmailSettings.PushNotificationServer, and that the nodes reach it. If you run the push proxy yourself, read its log.</source>
+        <translation>Prüfen Sie EmailSettings.PushNotificationServer und ob die Knoten ihn erreichen. Betreiben Sie den Push-Proxy selbst, lesen Sie sein Log.</translation>
+    </message>
+    <message>
+        <source>Check that Redis runs, and read its log. Restart no node until it works: a node cannot start without it.</source>
+        <translation>Prüfen Sie, ob Redis läuft, und lesen Sie sein Log. Starten Sie bis dahin keinen Knoten neu: Ohne Redis startet er nicht.</translation>
+    </message>
+    <message>
+        <source>Check that the S3 service runs and that the nodes reach it. Then check the key and the bucket under System Console &gt; Environment &gt; File Storage.</source>
+        <translation>Prüfen Sie, ob der S3-Dienst läuft und die Knoten ihn erreichen. Prüfen Sie dann Schlüssel und Bucket unter System Console &gt; Environment &gt; File Storage.</translation>
+    </message>
+    <message>
+        <source>Check that the nodes reach the provider, and that the client&apos;s secret has not expired.</source>
+        <translation>Prüfen Sie, ob die Knoten den Anbieter erreichen und das Client-Secret noch gültig ist.</translation>
+    </message>
+    <message>
+        <source>Check that the service at {partAddress} runs, and that no firewall blocks the nodes. If it has moved, correct {addressSetting}.</source>
+        <translation>Prüfen Sie, ob der Dienst unter {partAddress} läuft und keine Firewall die Knoten blockiert. Ist er umgezogen, korrigieren Sie {addressSetting}.</translation>
+    </message>
+    <message>
+        <source>Check the load on the storage, and the network between it and the nodes. Restarting a node does not help.</source>
+        <translation>Prüfen Sie die Last des Speichers und das Netz zwischen ihm und den Knoten. Ein Neustart eines Knotens hilft nicht.</translation>
+    </message>
+    <message>
+        <source>Check {loginSetting}. The key must be allowed to list the bucket, and to read, write and delete its objects.</source>
+        <translation>Prüfen Sie {loginSetting}. Der Schlüssel muss den Bucket auflisten und dessen Objekte lesen, schreiben und löschen dürfen.</translation>
+    </message>
+    <message>
+        <source>Clair</source>
+        <translation>Clair</translation>
+    </message>
+    <message>
+        <source>Collect a bundle before the restart, which destroys the evidence.</source>
+        <translation>Erstellen Sie vor dem Neustart ein Bundle, denn er vernichtet die Spuren.</translation>
+    </message>
+    <message>
+        <source>Correct FileSettings.AmazonS3Bucket and AmazonS3Region, or restore that bucket.</source>
+        <translation>Korrigieren Sie FileSettings.AmazonS3Bucket und AmazonS3Region oder stellen Sie den Bucket wieder her.</translation>
+    </message>
+    <message>
+        <source>Correct the name in {addressSetting}, or the nodes&apos; DNS.</source>
+        <translation>Korrigieren Sie den Namen in {addressSetting} oder das DNS der Knoten.</translation>
+    </message>
+    <message>
+        <source>Correct {loginSetting}. If they are right, check whether that account is locked or has expired.</source>
+        <translation>Korrigieren Sie {loginSetting}. Stimmen die Angaben, prüfen Sie, ob das Konto gesperrt oder abgelaufen ist.</translation>
+    </message>
+    <message>
+        <source>Create this user and group, or correct them in the unit.</source>
+        <translation>Legen Sie diesen Benutzer und diese Gruppe an, oder korrigieren Sie sie in der Unit.</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Datenbank</translation>
+    </message>
+    <message>
+        <source>Docker could not start the container</source>
+        <translation>Docker konnte den Container nicht starten</translation>
+    </message>
+    <message>
+        <source>Docker on {node} reports: {error}</source>
+        <translation>Docker auf {node} meldet: {error}</translation>
+    </message>
+    <message>
+        <source>Enable and start the service, unless it was disabled on purpose.</source>
+        <translation>Aktivieren und starten Sie den Dienst, sofern er nicht absichtlich deaktiviert wurde.</translation>
+    </message>
+    <message>
+        <source>Endpoint</source>
+        <translation>Endpunkt</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Dateien</translation>
+    </message>
+    <message>
+        <source>Find the server&apos;s name in this list, and correct install.service in the cluster file.</source>
+        <translation>Suchen Sie den Namen des Servers in dieser Liste und korrigieren Sie install.service in der Clusterdatei.</translation>
+    </message>
+    <message>
+        <source>Find the unit that failed, and repair it.</source>
+        <translation>Suchen Sie die fehlgeschlagene Unit und reparieren Sie sie.</translation>
+    </message>
+    <message>
+        <source>Fix what made it fail, if anything did. Then clear the start limit and start the server.</source>
+        <translation>Beheben Sie gegebenenfalls den Fehler. Setzen Sie dann das Startlimit zurück und starten Sie den Server.</translation>
+    </message>
+    <message>
+        <source>For an invalid signature, upload the provider&apos;s current certificate under System Console &gt; Authentication &gt; SAML 2.0. For an invalid time, correct the clocks.</source>
+        <translation>Laden Sie bei ungültiger Signatur das aktuelle Zertifikat des Anbieters unter System Console &gt; Authentication &gt; SAML 2.0 hoch. Stellen Sie bei ungültiger Zeit die Uhren richtig.</translation>
+    </message>
+    <message>
+        <source>Free disk space on the search engine&apos;s servers, then check that its indexes can be written again.</source>
+        <translation>Schaffen Sie Platz auf den Servern der Suchmaschine und prüfen Sie dann, ob die Indizes wieder beschreibbar sind.</translation>
+    </message>
+    <message>
+        <source>Gitaly</source>
+        <translation>Gitaly</translation>
+    </message>
+    <message>
+        <source>HAProxy has run out of connections: maxconn is {limit}</source>
+        <translation>HAProxy hat keine freien Verbindungen mehr: maxconn ist {limit}</translation>
+    </message>
+    <message>
+        <source>If it hangs, collect a bundle, and then restart it.</source>
+        <translation>Hängt er, erstellen Sie ein Bundle und starten Sie ihn dann neu.</translation>
+    </message>
+    <message>
+        <source>If such uploads are wanted, raise client_max_body_size, then reload nginx.</source>
+        <translation>Sind solche Uploads erwünscht, erhöhen Sie client_max_body_size und laden Sie nginx neu.</translation>
+    </message>
+    <message>
+        <source>In the proxy&apos;s server line for {instance}, change port {wrongPort} to {rightPort}. Then reload the proxy.</source>
+        <translation>Ändern Sie in der server-Zeile des Proxys für {instance} den Port {wrongPort} in {rightPort}. Laden Sie dann den Proxy neu.</translation>
+    </message>
+    <message>
+        <source>LDAP</source>
+        <translation>LDAP</translation>
+    </message>
+    <message>
+        <source>Mail</source>
+        <translation>E-Mail</translation>
+    </message>
+    <message>
+        <source>Not every node reports this. Check that {partAddress} is up, then compare {addressSetting}, the firewall and the route on {node} with those on {peer}.</source>
+        <translation>Nicht alle Knoten melden das. Prüfen Sie, ob {partAddress} läuft, und vergleichen Sie dann {addressSetting}, Firewall und Route auf {node} mit denen auf {peer}.</translation>
+    </message>
+    <message>
+        <source>Once the cause is fixed, start the server.</source>
+        <translation>Starten Sie den Server, sobald die Ursache behoben ist.</translation>
+    </message>
+    <message>
+        <source>Plugin</source>
+        <translation>Plugin</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>Proxy</translation>
+    </message>
+    <message>
+        <source>Push</source>
+        <translation>Push</translation>
+    </message>
+    <message>
+        <source>Raise its memory limit of {limit}: MemoryMax in a unit, mem_limit for a container.</source>
+        <translation>Erhöhen Sie sein Speicherlimit von {limit}: MemoryMax in einer Unit, mem_limit bei einem Container.</translation>
+    </message>
+    <message>
+        <source>Raise maxconn in haproxy.cfg, then reload HAProxy. Each WebSocket keeps a connection open.</source>
+        <translation>Erhöhen Sie maxconn in haproxy.cfg und laden Sie HAProxy neu. Jeder WebSocket hält eine Verbindung offen.</translation>
+    </message>
+    <message>
+        <source>Raise the limit to at least 65536: LimitNOFILE in a unit, ulimits for a container. If it is that high already, the server leaks connections.</source>
+        <translation>Erhöhen Sie das Limit auf mindestens 65536: LimitNOFILE in einer Unit, ulimits bei einem Container. Ist es schon so hoch, gibt der Server Verbindungen nicht frei.</translation>
+    </message>
+    <message>
+        <source>Raise worker_connections in nginx.conf, and worker_rlimit_nofile with it, then reload nginx. Each WebSocket takes two connections.</source>
+        <translation>Erhöhen Sie in nginx.conf worker_connections und damit auch worker_rlimit_nofile, und laden Sie nginx neu. Jeder WebSocket belegt zwei Verbindungen.</translation>
+    </message>
+    <message>
+        <source>Redis</source>
+        <translation>Redis</translation>
+    </message>
+    <message>
+        <source>Registry</source>
+        <translation>Registry</translation>
+    </message>
+    <message>
+        <source>Renew the certificate of {partAddress}, or add its CA to the nodes&apos; trust store. It must list the name in {addressSetting}.</source>
+        <translation>Erneuern Sie das Zertifikat von {partAddress} oder nehmen Sie dessen CA in den Vertrauensspeicher der Knoten auf. Es muss den Namen aus {addressSetting} enthalten.</translation>
+    </message>
+    <message>
+        <source>Replica</source>
+        <translation>Replikat</translation>
+    </message>
+    <message>
+        <source>Restart the server. This cuts its users off.</source>
+        <translation>Starten Sie den Server neu. Das trennt seine Benutzer.</translation>
+    </message>
+    <message>
+        <source>Resume the container, unless it was paused on purpose.</source>
+        <translation>Setzen Sie den Container fort, sofern er nicht absichtlich pausiert wurde.</translation>
+    </message>
+    <message>
+        <source>S3</source>
+        <translation>S3</translation>
+    </message>
+    <message>
+        <source>SAML</source>
+        <translation>SAML</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>Suche</translation>
+    </message>
+    <message>
+        <source>Set client_max_body_size to {size}M, Mattermost&apos;s maximum file size, then reload nginx.</source>
+        <translation>Setzen Sie client_max_body_size auf {size}M, die maximale Dateigröße von Mattermost, und laden Sie nginx neu.</translation>
+    </message>
+    <message>
+        <source>Set worker_rlimit_nofile in nginx.conf to twice worker_connections, then reload nginx.</source>
+        <translation>Setzen Sie worker_rlimit_nofile in nginx.conf auf das Doppelte von worker_connections und laden Sie nginx neu.</translation>
+    </message>
+    <message>
+        <source>Sign-on</source>
+        <translation>SSO</translation>
+    </message>
+    <message>
+        <source>Start the server with its script in {installPath}/bin, unless it was stopped on purpose.</source>
+        <translation>Starten Sie den Server mit seinem Skript in {installPath}/bin, sofern er nicht absichtlich gestoppt wurde.</translation>
+    </message>
+    <message>
+        <source>Start the service at {partAddress}. If it has moved, correct {addressSetting}.</source>
+        <translation>Starten Sie den Dienst unter {partAddress}. Ist er umgezogen, korrigieren Sie {addressSetting}.</translation>
+    </message>
+    <message>
+        <source>Take {node} out of the proxy, so that no more users are sent to it.</source>
+        <translation>Nehmen Sie {node} aus dem Proxy, damit keine Benutzer mehr dorthin geleitet werden.</translation>
+    </message>
+    <message>
+        <source>Take {node} out of the proxy, unless only this computer cannot reach it.</source>
+        <translation>Nehmen Sie {node} aus dem Proxy, außer wenn nur dieser Computer den Knoten nicht erreicht.</translation>
+    </message>
+    <message>
+        <source>Test the connection under System Console &gt; Authentication &gt; AD/LDAP, and correct what it names.</source>
+        <translation>Testen Sie die Verbindung unter System Console &gt; Authentication &gt; AD/LDAP und beheben Sie den gemeldeten Fehler.</translation>
+    </message>
+    <message>
+        <source>The service runs, so see where it listens.
+Another port, or only 127.0.0.1: correct its settings or the node&apos;s url; nowhere: it is still starting; the right address: a firewall rejects the connection.</source>
+        <translation>Der Dienst läuft; sehen Sie nach, wo er lauscht.
+Anderer Port oder nur 127.0.0.1: Korrigieren Sie seine Einstellungen oder die url des Knotens; nirgends: Er startet noch; richtige Adresse: Eine Firewall weist die Verbindung ab.</translation>
+    </message>
+    <message>
+        <source>To let Rollcall read the journal, add its ssh user to the group systemd-journal.</source>
+        <translation>Damit Rollcall das Journal lesen kann, nehmen Sie den ssh-Benutzer in die Gruppe systemd-journal auf.</translation>
+    </message>
+    <message>
+        <source>Traffic manager</source>
+        <translation>Traffic Manager</translation>
+    </message>
+    <message>
+        <source>Unmask and start the service, unless it was masked on purpose.</source>
+        <translation>Heben Sie die Maskierung auf und starten Sie den Dienst, sofern er nicht absichtlich maskiert wurde.</translation>
+    </message>
+    <message>
+        <source>Wait until systemd ends it, or kill it now, which loses its unfinished work.</source>
+        <translation>Warten Sie, bis systemd ihn beendet, oder beenden Sie ihn sofort. Dabei geht unfertige Arbeit verloren.</translation>
+    </message>
+    <message>
+        <source>Wait, because a restart would begin any migration again. If it takes too long, find out what its last step waits for.</source>
+        <translation>Warten Sie, denn nach einem Neustart begänne eine Migration von vorn. Dauert es zu lange, klären Sie, worauf der letzte Schritt wartet.</translation>
+    </message>
+    <message>
+        <source>Wait: it logs little while it starts, and opens this port last.</source>
+        <translation>Warten Sie: Beim Start protokolliert er wenig und öffnet diesen Port zuletzt.</translation>
+    </message>
+    <message>
+        <source>a request was larger than client_max_body_size</source>
+        <translation>eine Anfrage war größer als client_max_body_size</translation>
+    </message>
+    <message>
+        <source>a unit that the service needs has failed</source>
+        <translation>eine Unit, die der Dienst braucht, ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>a web service is not running</source>
+        <translation>ein Webdienst läuft nicht</translation>
+    </message>
+    <message>
+        <source>nginx has run out of connections</source>
+        <translation>nginx hat keine freien Verbindungen mehr</translation>
+    </message>
+    <message>
+        <source>nginx has run out of connections: worker_connections is {limit}</source>
+        <translation>nginx hat keine freien Verbindungen mehr: worker_connections ist {limit}</translation>
+    </message>
+    <message>
+        <source>nginx has run out of file descriptors</source>
+        <translation>nginx hat keine freien Dateideskriptoren mehr</translation>
+    </message>
+    <message>
+        <source>nginx refuses uploads, because client_max_body_size is too low</source>
+        <translation>nginx weist Uploads ab, weil client_max_body_size zu niedrig ist</translation>
+    </message>
+    <message>
+        <source>no server runs from {path} on {node}</source>
+        <translation>auf {node} läuft kein Server aus {path}</translation>
+    </message>
+    <message>
+        <source>systemd gave up after too many starts</source>
+        <translation>systemd hat nach zu vielen Starts aufgegeben</translation>
+    </message>
+    <message>
+        <source>the LDAP server</source>
+        <translation>der LDAP-Server</translation>
+    </message>
+    <message>
+        <source>the S3 file store</source>
+        <translation>der S3-Dateispeicher</translation>
+    </message>
+    <message>
+        <source>the SAML login</source>
+        <translation>die SAML-Anmeldung</translation>
+    </message>
+    <message>
+        <source>the container is paused</source>
+        <translation>der Container ist pausiert</translation>
+    </message>
+    <message>
+        <source>the database</source>
+        <translation>die Datenbank</translation>
+    </message>
+    <message>
+        <source>the database replica</source>
+        <translation>das Datenbankreplikat</translation>
+    </message>
+    <message>
+        <source>the endpoint</source>
+        <translation>der Endpunkt</translation>
+    </message>
+    <message>
+        <source>the file store</source>
+        <translation>der Dateispeicher</translation>
+    </message>
+    <message>
+        <source>the journal of {node} was not read: it is empty, or the ssh user may not read it</source>
+        <translation>das Journal von {node} wurde nicht gelesen: Es ist leer, oder der ssh-Benutzer darf es nicht lesen</translation>
+    </message>
+    <message>
+        <source>the kernel log of {node} shows no out-of-memory kill, but may not cover the last 30 minutes</source>
+        <translation>das Kernel-Log von {node} zeigt keinen Abbruch wegen Speichermangels, deckt aber vielleicht nicht die letzten 30 Minuten ab</translation>
+    </message>
+    <message>
+        <source>the mail server</source>
+        <translation>der Mailserver</translation>
+    </message>
+    <message>
+        <source>the plugin</source>
+        <translation>das Plugin</translation>
+    </message>
+    <message>
+        <source>the process</source>
+        <translation>der Prozess</translation>
+    </message>
+    <message>
+        <source>the process hangs</source>
+        <translation>der Prozess hängt</translation>
+    </message>
+    <message>
+        <source>the process hangs, or a firewall blocks its port</source>
+        <translation>der Prozess hängt, oder eine Firewall sperrt seinen Port</translation>
+    </message>
+    <message>
+        <source>the process has reached its limit of open files</source>
+        <translation>der Prozess hat sein Limit für offene Dateien erreicht</translation>
+    </message>
+    <message>
+        <source>the product&apos;s own services</source>
+        <translation>die Dienste des Produkts</translation>
+    </message>
+    <message>
+        <source>the proxy has the wrong port for {instance}: {wrongPort} instead of {rightPort}</source>
+        <translation>der Proxy hat für {instance} den falschen Port: {wrongPort} statt {rightPort}</translation>
+    </message>
+    <message>
+        <source>the push proxy</source>
+        <translation>der Push-Proxy</translation>
+    </message>
+    <message>
+        <source>the registry</source>
+        <translation>die Registry</translation>
+    </message>
+    <message>
+        <source>the search engine</source>
+        <translation>die Suchmaschine</translation>
+    </message>
+    <message>
+        <source>the server is not running</source>
+        <translation>der Server läuft nicht</translation>
+    </message>
+    <message>
+        <source>the server is still starting</source>
+        <translation>der Server startet noch</translation>
+    </message>
+    <message>
+        <source>the server is still stopping</source>
+        <translation>der Server fährt noch herunter</translation>
+    </message>
+    <message>
+        <source>the server on {node} has {open} files open, and its limit is {most}</source>
+        <translation>der Server auf {node} hat {open} Dateien geöffnet, sein Limit ist {most}</translation>
+    </message>
+    <message>
+        <source>the server ran out of memory</source>
+        <translation>dem Server ging der Arbeitsspeicher aus</translation>
+    </message>
+    <message>
+        <source>the server&apos;s process on {node} has been running for {age}</source>
+        <translation>der Serverprozess auf {node} läuft schon {age}</translation>
+    </message>
+    <message>
+        <source>the service is masked</source>
+        <translation>der Dienst ist maskiert</translation>
+    </message>
+    <message>
+        <source>the service is stopped, and not enabled at boot</source>
+        <translation>der Dienst ist gestoppt und startet beim Booten nicht</translation>
+    </message>
+    <message>
+        <source>the service on {node} has been starting since {started} (automatic restarts: {restarts})</source>
+        <translation>der Dienst auf {node} startet seit {started} (automatische Neustarts: {restarts})</translation>
+    </message>
+    <message>
+        <source>the service on {node} is in the state {state} (killed by {signal}, automatic restarts: {restarts})</source>
+        <translation>der Dienst auf {node} ist im Zustand {state} (beendet durch {signal}, automatische Neustarts: {restarts})</translation>
+    </message>
+    <message>
+        <source>the service on {node} may use at most {limit} of memory</source>
+        <translation>der Dienst auf {node} darf höchstens {limit} Arbeitsspeicher nutzen</translation>
+    </message>
+    <message>
+        <source>the sign-on provider</source>
+        <translation>der SSO-Anbieter</translation>
+    </message>
+    <message>
+        <source>the traffic manager</source>
+        <translation>der Traffic Manager</translation>
+    </message>
+    <message>
+        <source>the unit file is invalid</source>
+        <translation>die Unit-Datei ist ungültig</translation>
+    </message>
+    <message>
+        <source>the unit&apos;s user or group does not exist</source>
+        <translation>der Benutzer oder die Gruppe der Unit existiert nicht</translation>
+    </message>
+    <message>
+        <source>there is no container</source>
+        <translation>es gibt keinen Container</translation>
+    </message>
+    <message>
+        <source>these services are down on {node}: {down}</source>
+        <translation>diese Dienste laufen auf {node} nicht: {down}</translation>
+    </message>
+    <message>
+        <source>these services run on {node}: {up}</source>
+        <translation>diese Dienste laufen auf {node}: {up}</translation>
+    </message>
+    <message>
+        <source>{node} has no container named {service}</source>
+        <translation>{node} hat keinen Container namens {service}</translation>
+    </message>
+    <message>
+        <source>{node} has no unit named {service}</source>
+        <translation>{node} hat keine Unit namens {service}</translation>
+    </message>
+    <message>
+        <source>{part} cannot be reached</source>
+        <translation>{part} ist nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>{part} denies access</source>
+        <translation>{part} verweigert den Zugriff</translation>
+    </message>
+    <message>
+        <source>{part} does not answer</source>
+        <translation>{part} antwortet nicht</translation>
+    </message>
+    <message>
+        <source>{part} does not have the bucket</source>
+        <translation>{part} kennt den Bucket nicht</translation>
+    </message>
+    <message>
+        <source>{part} has a certificate that the nodes do not accept</source>
+        <translation>{part} hat ein Zertifikat, das die Knoten ablehnen</translation>
+    </message>
+    <message>
+        <source>{part} has a name that does not resolve</source>
+        <translation>{part} hat einen Namen, der sich nicht auflösen lässt</translation>
+    </message>
+    <message>
+        <source>{part} is full</source>
+        <translation>{part} ist voll</translation>
+    </message>
+    <message>
+        <source>{part} refuses connections</source>
+        <translation>{part} lehnt Verbindungen ab</translation>
+    </message>
+    <message>
+        <source>{part} refuses the user or password</source>
+        <translation>{part} lehnt Benutzer oder Passwort ab</translation>
     </message>
 </context>
 <context>
@@ -17800,6 +18541,32 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
     <message>
         <source>Back to where you came from (Escape)</source>
         <translation>Zurück zur vorigen Ansicht (Escape)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::PartCard</name>
+    <message>
+        <source>Show the problem</source>
+        <translation>Problem anzeigen</translation>
+    </message>
+    <message>
+        <source>What is known</source>
+        <translation>Was bekannt ist</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>Befunde</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::PartStrip</name>
+    <message>
+        <source>What the nodes need</source>
+        <translation>Was die Knoten brauchen</translation>
     </message>
 </context>
 <context>

@@ -160,6 +160,16 @@
     </message>
 </context>
 <context>
+    <name>PartGroup</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n more</numerusform>
+            <numerusform>%n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Tile</name>
     <message numerus="yes">
         <source>%1, reaches %n node(s)</source>

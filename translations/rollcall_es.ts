@@ -155,6 +155,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>The fault cannot be started</source>
         <translation>No se puede provocar el fallo</translation>
     </message>
+    <message>
+        <source>All Nodes</source>
+        <translation>Todos los nodos</translation>
+    </message>
 </context>
 <context>
     <name>BeliefMatrix</name>
@@ -1415,6 +1419,18 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>an http:// or https:// URL without credentials</source>
         <translation>una URL http:// o https:// sin credenciales</translation>
     </message>
+    <message>
+        <source>a list with the IP address or application_name of each replica</source>
+        <translation>una lista con la dirección IP o el application_name de cada réplica</translation>
+    </message>
+    <message>
+        <source>Delayed replicas</source>
+        <translation>Réplicas diferidas</translation>
+    </message>
+    <message>
+        <source>Part that it tests</source>
+        <translation>Componente que prueba</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -1943,10 +1959,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Node</source>
         <translation>Nodo</translation>
-    </message>
-    <message>
-        <source>Database, Storage and Services</source>
-        <translation>Base de datos, almacenamiento y servicios</translation>
     </message>
     <message>
         <source>Gossip and Delivery</source>
@@ -2648,6 +2660,66 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Most user requests fail on all nodes, and nothing shows why.</source>
         <translation>La mayoría de las solicitudes de los usuarios fallan en todos los nodos, sin causa visible.</translation>
     </message>
+    <message>
+        <source>Database and Disks</source>
+        <translation>Base de datos y discos</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>Servicios</translation>
+    </message>
+    <message>
+        <source>S3 is down</source>
+        <translation>S3 cae</translation>
+    </message>
+    <message>
+        <source>All nodes switch to S3, where uploads and downloads fail.</source>
+        <translation>Todos los nodos pasan a S3, donde fallan las subidas y las descargas.</translation>
+    </message>
+    <message>
+        <source>Posting fails, while reading and the health check still work.</source>
+        <translation>Publicar falla, pero la lectura y la comprobación de estado siguen funcionando.</translation>
+    </message>
+    <message>
+        <source>Search engine is down</source>
+        <translation>El motor de búsqueda cae</translation>
+    </message>
+    <message>
+        <source>Searches fall back to the database.</source>
+        <translation>Las búsquedas recurren a la base de datos.</translation>
+    </message>
+    <message>
+        <source>LDAP server is down</source>
+        <translation>El servidor LDAP cae</translation>
+    </message>
+    <message>
+        <source>Every login fails as if its password were wrong.</source>
+        <translation>Todos los inicios de sesión fallan como si la contraseña fuera incorrecta.</translation>
+    </message>
+    <message>
+        <source>Sign-on provider is down</source>
+        <translation>El proveedor de SSO cae</translation>
+    </message>
+    <message>
+        <source>Logins with OpenID fail at their last step.</source>
+        <translation>Los inicios de sesión con OpenID fallan en el último paso.</translation>
+    </message>
+    <message>
+        <source>Mail server is down</source>
+        <translation>El servidor de correo cae</translation>
+    </message>
+    <message>
+        <source>No mail goes out. Only the log shows it.</source>
+        <translation>No sale ningún correo. Solo se ve en el registro.</translation>
+    </message>
+    <message>
+        <source>Push proxy is down</source>
+        <translation>El proxy push cae</translation>
+    </message>
+    <message>
+        <source>No push notification goes out.</source>
+        <translation>No sale ninguna notificación push.</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -3330,8 +3402,8 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>No se pudo guardar su autorización, así que se le volverá a pedir.</translation>
     </message>
     <message>
-        <source>Those marked [automatic] run by themselves during incidents and procedures.</source>
-        <translation>Los marcados con [automatic] se ejecutan solos durante incidentes y procedimientos.</translation>
+        <source>Those marked [automatic] run by themselves, some also while all is well.</source>
+        <translation>Los marcados con [automatic] se ejecutan solos, algunos también cuando todo va bien.</translation>
     </message>
 </context>
 <context>
@@ -3724,6 +3796,20 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>The threshold of this cluster cannot be changed here.</source>
         <translation>Aquí no se puede cambiar el umbral de este clúster.</translation>
+    </message>
+</context>
+<context>
+    <name>PartGroup</name>
+    <message>
+        <source>Plugins</source>
+        <translation>Plugins</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n más</numerusform>
+            <numerusform>%n más</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4168,14 +4254,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>role unknown</source>
         <translation>rol desconocido</translation>
-    </message>
-    <message>
-        <source>Database</source>
-        <translation>Base de datos</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Archivos</translation>
     </message>
     <message>
         <source>%1 of %2 pods ready</source>
@@ -6517,84 +6595,28 @@ Coincide con el nuevo: se renovó la clave, cambie tls.pin; no coincide: puede h
         <translation>cambió la clave pública</translation>
     </message>
     <message>
-        <source>the database fails on {nodes}</source>
-        <translation>la base de datos falla en {nodes}</translation>
-    </message>
-    <message>
-        <source>the database {instance} fails on {nodes}</source>
-        <translation>la base de datos {instance} falla en {nodes}</translation>
-    </message>
-    <message>
         <source>database failed</source>
         <translation>falla la base de datos</translation>
-    </message>
-    <message>
-        <source>the file store fails on {nodes}</source>
-        <translation>el almacén de archivos falla en {nodes}</translation>
-    </message>
-    <message>
-        <source>the file store {instance} fails on {nodes}</source>
-        <translation>el almacén de archivos {instance} falla en {nodes}</translation>
     </message>
     <message>
         <source>file store failed</source>
         <translation>falla el almacén de archivos</translation>
     </message>
     <message>
-        <source>Redis fails on {nodes}</source>
-        <translation>Redis falla en {nodes}</translation>
-    </message>
-    <message>
-        <source>Redis {instance} fails on {nodes}</source>
-        <translation>Redis {instance} falla en {nodes}</translation>
-    </message>
-    <message>
         <source>Redis failed</source>
         <translation>falla Redis</translation>
-    </message>
-    <message>
-        <source>Gitaly fails on {nodes}</source>
-        <translation>Gitaly falla en {nodes}</translation>
-    </message>
-    <message>
-        <source>Gitaly {instance} fails on {nodes}</source>
-        <translation>Gitaly {instance} falla en {nodes}</translation>
     </message>
     <message>
         <source>Gitaly failed</source>
         <translation>falla Gitaly</translation>
     </message>
     <message>
-        <source>the registry fails on {nodes}</source>
-        <translation>el registro falla en {nodes}</translation>
-    </message>
-    <message>
-        <source>the registry {instance} fails on {nodes}</source>
-        <translation>el registro {instance} falla en {nodes}</translation>
-    </message>
-    <message>
         <source>registry failed</source>
         <translation>falla el registro</translation>
     </message>
     <message>
-        <source>Clair fails on {nodes}</source>
-        <translation>Clair falla en {nodes}</translation>
-    </message>
-    <message>
-        <source>Clair {instance} fails on {nodes}</source>
-        <translation>Clair {instance} falla en {nodes}</translation>
-    </message>
-    <message>
         <source>Clair failed</source>
         <translation>falla Clair</translation>
-    </message>
-    <message>
-        <source>the LDAP server fails on {nodes}</source>
-        <translation>el servidor LDAP falla en {nodes}</translation>
-    </message>
-    <message>
-        <source>the LDAP server {instance} fails on {nodes}</source>
-        <translation>el servidor LDAP {instance} falla en {nodes}</translation>
     </message>
     <message>
         <source>LDAP server failed</source>
@@ -6778,13 +6800,6 @@ Nada: inicie el servicio; algo: un firewall.</translation>
         <source>this computer cannot ask {nodes}: {reason}</source>
         <translation>este equipo no puede consultar {nodes}: {reason}</translation>
     </message>
-    <message numerus="yes">
-        <source>{clause}, so {unknown} is unknown</source>
-        <translation>
-            <numerusform>{clause}, por lo que se desconoce {unknown}</numerusform>
-            <numerusform>{clause}, por lo que se desconocen {unknown}</numerusform>
-        </translation>
-    </message>
     <message>
         <source>{secret} is missing</source>
         <translation>falta {secret}</translation>
@@ -6966,24 +6981,6 @@ Una interfaz distinta de la habitual, o unreachable: reconecte la red o la VPN.<
     <message>
         <source>in a value that is masked</source>
         <translation>en un valor enmascarado</translation>
-    </message>
-    <message>
-        <source>{nodes} have different client configurations, so browsers reload again and again</source>
-        <translation>{nodes} tienen configuraciones de cliente distintas, por lo que los navegadores recargan sin parar</translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} has another client configuration than the other {count}, so browsers reload again and again</source>
-        <translation>
-            <numerusform>{nodes} no tiene la misma configuración de cliente que los otros {count}, por lo que los navegadores recargan sin parar</numerusform>
-            <numerusform>{nodes} no tienen la misma configuración de cliente que los otros {count}, por lo que los navegadores recargan sin parar</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} has another client configuration than {count} others, so browsers reload again and again</source>
-        <translation>
-            <numerusform>{nodes} no tiene la misma configuración de cliente que otros {count}, por lo que los navegadores recargan sin parar</numerusform>
-            <numerusform>{nodes} no tienen la misma configuración de cliente que otros {count}, por lo que los navegadores recargan sin parar</numerusform>
-        </translation>
     </message>
     <message>
         <source>the nodes have different database schemas: {versions}</source>
@@ -7482,12 +7479,6 @@ Menos de 65536: aumente LimitNOFILE con systemctl edit y reinícielo; suficiente
         <translation>Compruebe qué disco está lleno y si se quedó sin espacio o sin inodos.</translation>
     </message>
     <message>
-        <source>See where the files are, and compare with another node.
-A local disk here and nfs there: the mount is missing, so take the node out of the proxy; no answer: the file server hangs.</source>
-        <translation>Compruebe dónde están los archivos y compare con otro nodo.
-Disco local aquí y nfs allí: falta el montaje, saque el nodo del proxy; sin respuesta: el servidor de archivos está colgado.</translation>
-    </message>
-    <message>
         <source>Look at what the other node did at that time. If its log has a gap there, it hung or was killed; if it went on, the network between the two failed.</source>
         <translation>Revise qué hacía el otro nodo en ese momento. Si su log tiene un hueco, se colgó o se forzó su cierre; si continúa, falló la red entre ambos.</translation>
     </message>
@@ -7632,10 +7623,6 @@ Disco local aquí y nfs allí: falta el montaje, saque el nodo del proxy; sin re
         <translation>dos nodos con el mismo nombre</translation>
     </message>
     <message>
-        <source>{nodes} dropped gossip messages, because too many came at once</source>
-        <translation>se descartaron mensajes de gossip en {nodes} porque llegaron demasiados a la vez</translation>
-    </message>
-    <message>
         <source>gossip messages dropped</source>
         <translation>mensajes de gossip descartados</translation>
     </message>
@@ -7732,16 +7719,8 @@ Disco local aquí y nfs allí: falta el montaje, saque el nodo del proxy; sin re
         <translation>las listas de miembros difieren; cada uno de estos tiene la suya: {groups}</translation>
     </message>
     <message>
-        <source>the cluster is split: {one} on one side, {other} on the other, and each side elects its own leader and runs the scheduled jobs</source>
-        <translation>el clúster está dividido: {one} por un lado y {other} por otro; cada lado elige su propio líder y ejecuta las tareas programadas</translation>
-    </message>
-    <message>
         <source>the cluster is split into {count} parts: {parts}; each elects its own leader and runs the scheduled jobs</source>
         <translation>el clúster está dividido en {count} partes: {parts}; cada una elige su propio líder y ejecuta las tareas programadas</translation>
-    </message>
-    <message>
-        <source>{node} is split off from {others}: it sees nobody, nobody sees it, and it elects itself leader and runs the scheduled jobs a second time</source>
-        <translation>{node} está aislado de {others}: no ve a nadie, nadie lo ve, se elige líder y ejecuta por duplicado las tareas programadas</translation>
     </message>
     <message numerus="yes">
         <source>{node} sees nobody, though {others} sees it</source>
@@ -8094,14 +8073,6 @@ true: necesita más memoria; false y un número distinto de 0: se cae.</translat
             <numerusform>el proxy aún envía usuarios a {hanging}, que no responde (solicitudes fallidas: {failed} de {connections})</numerusform>
             <numerusform>el proxy aún envía usuarios a {hanging}, que no responden (solicitudes fallidas: {failed} de {connections})</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>the proxy answers HTTP {status}, and no node made that answer</source>
-        <translation>el proxy responde HTTP {status}, y esa respuesta no procede de ningún nodo</translation>
-    </message>
-    <message>
-        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}, and no node made that answer</source>
-        <translation>hubo un error HTTP {status} en {failed} de {connections} solicitudes por el proxy, y esa respuesta no procede de ningún nodo</translation>
     </message>
     <message>
         <source>{failed} of {connections} requests through the proxy got no answer</source>
@@ -9613,18 +9584,6 @@ HTML o Location: un puerto incorrecto, o un proxy o una página de inicio de ses
         <translation>otra compilación</translation>
     </message>
     <message>
-        <source>the configuration hash differs on {nodes}, but all readable settings are equal: either a value differs that is masked or hidden from this token, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
-        <translation>el hash de configuración difiere en {nodes}, pero todos los ajustes legibles son iguales: o difiere un valor enmascarado u oculto para este token, o el hash solo data del arranque de un nodo, como puede ocurrir antes de Mattermost 12.1</translation>
-    </message>
-    <message>
-        <source>the configuration hash differs on {nodes}, but the readable settings differ only in each node&apos;s own addresses and folders: a masked value may differ too, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
-        <translation>el hash de configuración difiere en {nodes}, pero los ajustes legibles solo difieren en las direcciones y carpetas propias de cada nodo: también puede diferir un valor enmascarado, o el hash solo data del arranque de un nodo, como puede ocurrir antes de Mattermost 12.1</translation>
-    </message>
-    <message>
-        <source>the configuration hash differs on {nodes}, but all readable settings are equal: either a masked value differs, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
-        <translation>el hash de configuración difiere en {nodes}, pero todos los ajustes legibles son iguales: o difiere un valor enmascarado, o el hash solo data del arranque de un nodo, como puede ocurrir antes de Mattermost 12.1</translation>
-    </message>
-    <message>
         <source>another configuration hash</source>
         <translation>otro hash de configuración</translation>
     </message>
@@ -9739,10 +9698,6 @@ HTML o Location: un puerto incorrecto, o un proxy o una página de inicio de ses
 404: correct its path in the cluster file; 401 or 403: choose a path that needs no login.</source>
         <translation>Compruebe qué responde la url del nodo.
 404: corrija su ruta en el archivo del clúster; 401 o 403: elija una ruta que no requiera inicio de sesión.</translation>
-    </message>
-    <message>
-        <source>browsers&apos; WebSockets are refused, because their origin {origin} is not the servers&apos; SiteURL {siteUrl}</source>
-        <translation>se rechazan los WebSockets de los navegadores porque su origen {origin} no es la SiteURL {siteUrl} de los servidores</translation>
     </message>
     <message>
         <source>browsers&apos; WebSockets are refused for their origin {origin}</source>
@@ -11064,20 +11019,12 @@ Sin conexión: inícielo; DOWN: falla su comprobación del nodo; MAINT o DRAIN: 
         </translation>
     </message>
     <message>
-        <source>the database replica {replica} has paused its replay, so reads from it are outdated</source>
-        <translation>la réplica {replica} ha pausado su reproducción, así que sus lecturas están desfasadas</translation>
-    </message>
-    <message>
         <source>the database replica {replica} lags by {size}</source>
         <translation>la réplica {replica} lleva {size} de retraso</translation>
     </message>
     <message>
         <source>the database replica {replica} lags by {lagSeconds}</source>
         <translation>la réplica {replica} lleva {lagSeconds} de retraso</translation>
-    </message>
-    <message>
-        <source>all {most} connections of the database pool {name} are in use on {nodes}, and requests wait</source>
-        <translation>las {most} conexiones del pool {name} están en uso en {nodes} y hay solicitudes esperando</translation>
     </message>
     <message>
         <source>{connections} of {most} connections of the database pool {name} are in use on {nodes}</source>
@@ -11314,10 +11261,6 @@ Muchas idle: reduzca los pools de los nodos; muchas active: busque consultas len
     <message>
         <source>job is stuck</source>
         <translation>trabajo atascado</translation>
-    </message>
-    <message>
-        <source>the search engine is not in use on {nodes}, so searches fall back to the database</source>
-        <translation>el motor de búsqueda no se usa en {nodes}, así que las búsquedas recurren a la base de datos</translation>
     </message>
     <message>
         <source>search engine not in use</source>
@@ -13181,6 +13124,804 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
     <message>
         <source>{peer} has changed to the configuration that {nodes} had already.</source>
         <translation>{peer} tiene ahora la configuración que ya había en {nodes}.</translation>
+    </message>
+    <message>
+        <source>nginx drops idle WebSockets, because proxy_read_timeout is only {seconds} s</source>
+        <translation>nginx corta los WebSockets inactivos porque proxy_read_timeout es de solo {seconds} s</translation>
+    </message>
+    <message>
+        <source>nginx keeps idle WebSockets open for {seconds} s</source>
+        <translation>nginx mantiene abiertos los WebSockets inactivos durante {seconds} s</translation>
+    </message>
+    <message>
+        <source>Set proxy_read_timeout to 600s in the location for WebSockets, then reload nginx.</source>
+        <translation>Ponga proxy_read_timeout en 600s en el bloque location de los WebSockets y recargue nginx.</translation>
+    </message>
+    <message>
+        <source>locks were not checked: that needs database.name in the cluster file</source>
+        <translation>no se comprobaron los bloqueos: hace falta database.name en el archivo del clúster</translation>
+    </message>
+    <message>
+        <source>{connections} of the {most} connections allowed for {limitedName} are in use on {nodes}</source>
+        <translation>{connections} de las {most} conexiones permitidas para {limitedName} están en uso en {nodes}</translation>
+    </message>
+    <message>
+        <source>the proxy was not inspected, which needs ssh.proxy, rollcall trust and rules.investigate</source>
+        <translation>no se inspeccionó el proxy, lo que requiere ssh.proxy, rollcall trust y rules.investigate</translation>
+    </message>
+    <message>
+        <source>not everything could be read on the proxy ({reason})</source>
+        <translation>no se pudo leer todo en el proxy ({reason})</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s latest error: {error}</source>
+        <translation>último error del proxy: {error}</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s error log has no recent error</source>
+        <translation>el registro de errores del proxy no tiene errores recientes</translation>
+    </message>
+    <message>
+        <source>the proxy lists every node, and none as down</source>
+        <translation>el proxy incluye todos los nodos y ninguno figura como caído</translation>
+    </message>
+    <message>
+        <source>Some users are refused with HTTP 429.</source>
+        <translation>Algunos usuarios son rechazados con HTTP 429.</translation>
+    </message>
+    <message>
+        <source>Set ServiceSettings.TrustedProxyIPHeader to the header in which the proxy passes the client&apos;s address, such as X-Real-IP, and restart the nodes one by one. Without it, all users share one limit.</source>
+        <translation>Indique en ServiceSettings.TrustedProxyIPHeader la cabecera en la que el proxy pasa la dirección del cliente, como X-Real-IP, y reinicie los nodos uno a uno. Si no, todos los usuarios comparten un límite.</translation>
+    </message>
+    <message>
+        <source>If each client has its own limit, raise RateLimitSettings.PerSec and MaxBurst, and restart the nodes one by one.</source>
+        <translation>Si cada cliente tiene su propio límite, aumente RateLimitSettings.PerSec y MaxBurst y reinicie los nodos uno a uno.</translation>
+    </message>
+    <message>
+        <source>Mattermost&apos;s rate limit refuses requests to the users&apos; address</source>
+        <translation>el límite de solicitudes de Mattermost rechaza accesos a la dirección de los usuarios</translation>
+    </message>
+    <message>
+        <source>it is WSO2&apos;s stock certificate</source>
+        <translation>es el certificado predeterminado de WSO2</translation>
+    </message>
+    <message>
+        <source>it is WSO2&apos;s stock certificate; until it is replaced, set tls.pin to {pin}</source>
+        <translation>es el certificado predeterminado de WSO2; hasta que lo sustituya, ponga en tls.pin {pin}</translation>
+    </message>
+    <message>
+        <source>Replace WSO2&apos;s stock certificate, whose private key comes with every download. Put your own into a new keystore, name that in deployment.toml, and restart. Then update tls in the cluster file.</source>
+        <translation>Sustituya el certificado predeterminado de WSO2, cuya clave privada viene en cada descarga. Ponga el suyo en un almacén de claves nuevo, indíquelo en deployment.toml y reinicie. Después actualice tls en el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>Check which certificate the server presents.</source>
+        <translation>Compruebe qué certificado presenta el servidor.</translation>
+    </message>
+    <message>
+        <source>test files fail on {nodes}</source>
+        <translation>la prueba de archivos falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>test files fail</source>
+        <translation>falla la prueba de archivos</translation>
+    </message>
+    <message>
+        <source>the last {failed} logins failed, and so did the server&apos;s own test</source>
+        <translation>fallaron los últimos {failed} inicios de sesión, y también la prueba del propio servidor</translation>
+    </message>
+    <message>
+        <source>the last {failed} attempts to use it failed</source>
+        <translation>fallaron los últimos {failed} intentos de acceso</translation>
+    </message>
+    <message numerus="yes">
+        <source>{clause}{cut}, so {unknown} is unknown</source>
+        <translation>
+            <numerusform>{clause}{cut}, por lo que se desconoce {unknown}</numerusform>
+            <numerusform>{clause}{cut}, por lo que se desconocen {unknown}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the configuration hash differs on {nodes}{cut}, but all readable settings are equal: either a value differs that is masked or hidden from this token, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
+        <translation>el hash de configuración difiere en {nodes}{cut}, pero todos los ajustes legibles son iguales: o difiere un valor enmascarado u oculto para este token, o el hash solo data del arranque de un nodo, como puede ocurrir antes de Mattermost 12.1</translation>
+    </message>
+    <message>
+        <source>the configuration hash differs on {nodes}{cut}, but the readable settings differ only in each node&apos;s own addresses and folders: a masked value may differ too, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
+        <translation>el hash de configuración difiere en {nodes}{cut}, pero los ajustes legibles solo difieren en las direcciones y carpetas propias de cada nodo: también puede diferir un valor enmascarado, o el hash solo data del arranque de un nodo, como puede ocurrir antes de Mattermost 12.1</translation>
+    </message>
+    <message>
+        <source>the configuration hash differs on {nodes}{cut}, but all readable settings are equal: either a masked value differs, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
+        <translation>el hash de configuración difiere en {nodes}{cut}, pero todos los ajustes legibles son iguales: o difiere un valor enmascarado, o el hash solo data del arranque de un nodo, como puede ocurrir antes de Mattermost 12.1</translation>
+    </message>
+    <message>
+        <source>{nodes} have different client configurations{cut}, so browsers reload again and again</source>
+        <translation>{nodes} tienen configuraciones de cliente distintas{cut}, por lo que los navegadores recargan sin parar</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another client configuration than the other {count}{cut}, so browsers reload again and again</source>
+        <translation>
+            <numerusform>{nodes} no tiene la misma configuración de cliente que los otros {count}{cut}, por lo que los navegadores recargan sin parar</numerusform>
+            <numerusform>{nodes} no tienen la misma configuración de cliente que los otros {count}{cut}, por lo que los navegadores recargan sin parar</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another client configuration than {count} others{cut}, so browsers reload again and again</source>
+        <translation>
+            <numerusform>{nodes} no tiene la misma configuración de cliente que otros {count}{cut}, por lo que los navegadores recargan sin parar</numerusform>
+            <numerusform>{nodes} no tienen la misma configuración de cliente que otros {count}{cut}, por lo que los navegadores recargan sin parar</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{lacking} lacks {items}</source>
+        <translation>
+            <numerusform>{lacking} no tiene {items}</numerusform>
+            <numerusform>{lacking} no tienen {items}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>only some nodes have {items}</source>
+        <translation>solo algunos nodos tienen {items}</translation>
+    </message>
+    <message>
+        <source>the database server {nodes} is down: {reason}; {primary} is the primary now</source>
+        <translation>el servidor de base de datos {nodes} está caído: {reason}; ahora el primario es {primary}</translation>
+    </message>
+    <message>
+        <source>the database has no primary: {demoted} was the primary and is now a read-only replica</source>
+        <translation>la base de datos no tiene primario: {demoted} lo era y ahora es una réplica de solo lectura</translation>
+    </message>
+    <message>
+        <source>the database replica {replica} has paused its replay{cut}, so reads from it are outdated</source>
+        <translation>la réplica {replica} ha pausado su reproducción{cut}, así que sus lecturas están desfasadas</translation>
+    </message>
+    <message>
+        <source>the role {limitedName} has reached its connection limit on {nodes}</source>
+        <translation>el rol {limitedName} ha alcanzado su límite de conexiones en {nodes}</translation>
+    </message>
+    <message>
+        <source>the database {limitedName} has reached its connection limit on {nodes}</source>
+        <translation>la base de datos {limitedName} ha alcanzado su límite de conexiones en {nodes}</translation>
+    </message>
+    <message>
+        <source>all {most} connections of the database pool {name} are in use on {nodes}{cut}, and requests wait</source>
+        <translation>las {most} conexiones del pool {name} están en uso en {nodes}{cut} y hay solicitudes esperando</translation>
+    </message>
+    <message>
+        <source>Check Patroni and its store, such as etcd. Adjust the file&apos;s path if yours differs.
+Errors and no table: repair the store, because without it Patroni demotes the primary and cannot fail over; Maintenance mode: Patroni is paused; a member is missing: start Patroni there.</source>
+        <translation>Revise Patroni y su almacén de configuración, como etcd. Ajuste la ruta del archivo si hace falta.
+Errores y ninguna tabla: repare el almacén, porque sin él Patroni degrada el primario y no puede conmutar; Maintenance mode: Patroni está en pausa; falta un miembro: inicie Patroni allí.</translation>
+    </message>
+    <message>
+        <source>If the store works and no primary comes back, fail over with Patroni. Do not promote a replica by hand.</source>
+        <translation>Si el almacén funciona y no vuelve ningún primario, haga la conmutación con Patroni. No promueva una réplica a mano.</translation>
+    </message>
+    <message>
+        <source>See whether Patroni has {primary} as its leader. Adjust the file&apos;s path if yours differs.
+{node} is missing: start Patroni there, not PostgreSQL, and it rejoins as a replica; stopped or start failed: read Patroni&apos;s log there.</source>
+        <translation>Compruebe si {primary} es el líder en Patroni. Ajuste la ruta del archivo si hace falta.
+Falta {node}: inicie allí Patroni, no PostgreSQL, y volverá como réplica; stopped o start failed: lea allí el registro de Patroni.</translation>
+    </message>
+    <message>
+        <source>Point all nodes to {primary}. Do not start {node} before it is rebuilt as a replica, or there will be two primaries.</source>
+        <translation>Apunte todos los nodos a {primary}. No inicie {node} antes de rehacerlo como réplica, o habrá dos primarios.</translation>
+    </message>
+    <message>
+        <source>If it is delayed on purpose, add its address or application_name to database.delayedReplicas.</source>
+        <translation>Si el retraso es intencionado, añada su dirección o su application_name a database.delayedReplicas.</translation>
+    </message>
+    <message>
+        <source>Lower the nodes&apos; pool sizes, or change the limit on the primary. That needs no restart; -1 removes it.</source>
+        <translation>Reduzca los pools de los nodos, o cambie el límite en el primario. Esto no requiere reiniciar; -1 lo elimina.</translation>
+    </message>
+    <message>
+        <source>the search engine is not in use on {nodes}{cut}, so searches fall back to the database</source>
+        <translation>el motor de búsqueda no se usa en {nodes}{cut}, así que las búsquedas recurren a la base de datos</translation>
+    </message>
+    <message>
+        <source>Find who sends them in the proxy&apos;s access log. Stop that client, or revoke its token.</source>
+        <translation>Busque quién las envía en el registro de acceso del proxy. Detenga ese cliente o revoque su token.</translation>
+    </message>
+    <message>
+        <source>If the requests are wanted, limit their rate or add capacity.</source>
+        <translation>Si las solicitudes son legítimas, limite su frecuencia o amplíe la capacidad.</translation>
+    </message>
+    <message>
+        <source>the cluster is overloaded by requests for {name}</source>
+        <translation>el clúster está sobrecargado por solicitudes de {name}</translation>
+    </message>
+    <message>
+        <source>overloaded</source>
+        <translation>sobrecargado</translation>
+    </message>
+    <message>
+        <source>there are {ratio} times as many as before, and each takes {ms}</source>
+        <translation>se han multiplicado por {ratio}, y cada una tarda {ms}</translation>
+    </message>
+    <message>
+        <source>{nodes} dropped gossip messages{cut}, because too many came at once</source>
+        <translation>se descartaron mensajes de gossip en {nodes}{cut} porque llegaron demasiados a la vez</translation>
+    </message>
+    <message>
+        <source>the cluster is split: {one} on one side, {other} on the other{cut}, and each side elects its own leader and runs the scheduled jobs</source>
+        <translation>el clúster está dividido: {one} por un lado y {other} por otro{cut}; cada lado elige su propio líder y ejecuta las tareas programadas</translation>
+    </message>
+    <message>
+        <source>{node} is split off from {others}: it sees nobody, nobody sees it{cut}, and it elects itself leader and runs the scheduled jobs a second time</source>
+        <translation>{node} está aislado de {others}: no ve a nadie, nadie lo ve{cut}, se elige líder y ejecuta por duplicado las tareas programadas</translation>
+    </message>
+    <message>
+        <source>the proxy answers HTTP {status}{cut}, and no node made that answer</source>
+        <translation>el proxy responde HTTP {status}{cut}, y esa respuesta no procede de ningún nodo</translation>
+    </message>
+    <message>
+        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}{cut}, and no node made that answer</source>
+        <translation>hubo un error HTTP {status} en {failed} de {connections} solicitudes por el proxy{cut}, y esa respuesta no procede de ningún nodo</translation>
+    </message>
+    <message>
+        <source>browsers&apos; WebSockets are refused{cut}, because their origin {origin} is not the servers&apos; SiteURL {siteUrl}</source>
+        <translation>se rechazan los WebSockets de los navegadores{cut} porque su origen {origin} no es la SiteURL {siteUrl} de los servidores</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s setting {setting} harms users</source>
+        <translation>el ajuste {setting} del proxy perjudica a los usuarios</translation>
+    </message>
+    <message>
+        <source>wrong setting</source>
+        <translation>ajuste incorrecto</translation>
+    </message>
+    <message>
+        <source>Address: {address}</source>
+        <translation>Dirección: {address}</translation>
+    </message>
+    <message>
+        <source>It fails on {nodes}.</source>
+        <translation>Falla en {nodes}.</translation>
+    </message>
+    <message>
+        <source>It worked when it was last used on {nodes}.</source>
+        <translation>Funcionó la última vez que se usó en {nodes}.</translation>
+    </message>
+    <message>
+        <source>Its latest job or probe succeeded.</source>
+        <translation>Su última tarea o sonda terminó bien.</translation>
+    </message>
+    <message>
+        <source>No node has recently shown whether it works, and Rollcall does not connect to it itself.</source>
+        <translation>Ningún nodo ha mostrado últimamente si funciona, y Rollcall no se conecta directamente.</translation>
+    </message>
+    <message>
+        <source>Its failures show in the nodes&apos; logs.</source>
+        <translation>Sus fallos aparecen en los registros de los nodos.</translation>
+    </message>
+    <message>
+        <source>{part} is slow on {nodes}</source>
+        <translation>{part} responde con lentitud en {nodes}</translation>
+    </message>
+    <message>
+        <source>{part} failed on {nodes}</source>
+        <translation>{part} falló en {nodes}</translation>
+    </message>
+    <message>
+        <source>{part} fails on {nodes}</source>
+        <translation>{part} falla en {nodes}</translation>
+    </message>
+    <message>
+        <source>{part} is slow</source>
+        <translation>{part} responde con lentitud</translation>
+    </message>
+    <message>
+        <source>{part} at {address}</source>
+        <translation>{part} en {address}</translation>
+    </message>
+    <message>
+        <source>this is over, because the readiness check passes on {nodes}</source>
+        <translation>ya no ocurre, porque la comprobación de disponibilidad es correcta en {nodes}</translation>
+    </message>
+    <message>
+        <source>A provider runs {partAddress}. Check that your firewall or outgoing proxy lets the nodes reach it, then the provider&apos;s status page.</source>
+        <translation>Un proveedor gestiona {partAddress}. Compruebe que su cortafuegos o proxy de salida deja pasar a los nodos y consulte la página de estado del proveedor.</translation>
+    </message>
+    <message>
+        <source>Bring back the service behind this endpoint, or correct its address. The server has suspended the endpoint, and tries it again by itself.</source>
+        <translation>Restablezca el servicio de este endpoint o corrija su dirección. El servidor lo ha suspendido y volverá a intentarlo por sí solo.</translation>
+    </message>
+    <message>
+        <source>Bring the replica back, or take it out of SqlSettings.DataSourceReplicas. Until then the other database servers answer its queries.</source>
+        <translation>Restablezca la réplica o quítela de SqlSettings.DataSourceReplicas. Mientras tanto, los demás servidores de base de datos atienden sus consultas.</translation>
+    </message>
+    <message>
+        <source>Check EmailSettings.PushNotificationServer, and that the nodes reach it. If you run the push proxy yourself, read its log.</source>
+        <translation>Compruebe EmailSettings.PushNotificationServer y que los nodos llegan a él. Si gestiona usted el proxy push, lea su registro.</translation>
+    </message>
+    <message>
+        <source>Check that Redis runs, and read its log. Restart no node until it works: a node cannot start without it.</source>
+        <translation>Compruebe que Redis está en marcha y lea su registro. No reinicie ningún nodo hasta que funcione: no puede arrancar sin Redis.</translation>
+    </message>
+    <message>
+        <source>Check that the S3 service runs and that the nodes reach it. Then check the key and the bucket under System Console &gt; Environment &gt; File Storage.</source>
+        <translation>Compruebe que el servicio S3 funciona y que los nodos llegan a él. Después revise la clave y el bucket en System Console &gt; Environment &gt; File Storage.</translation>
+    </message>
+    <message>
+        <source>Check that the nodes reach the provider, and that the client&apos;s secret has not expired.</source>
+        <translation>Compruebe que los nodos llegan al proveedor y que el secreto del cliente no ha caducado.</translation>
+    </message>
+    <message>
+        <source>Check that the service at {partAddress} runs, and that no firewall blocks the nodes. If it has moved, correct {addressSetting}.</source>
+        <translation>Compruebe que el servicio en {partAddress} funciona y que ningún cortafuegos bloquea los nodos. Si ha cambiado de dirección, corrija {addressSetting}.</translation>
+    </message>
+    <message>
+        <source>Check the load on the storage, and the network between it and the nodes. Restarting a node does not help.</source>
+        <translation>Revise la carga del almacenamiento y la red que lo une a los nodos. Reiniciar un nodo no ayuda.</translation>
+    </message>
+    <message>
+        <source>Check {loginSetting}. The key must be allowed to list the bucket, and to read, write and delete its objects.</source>
+        <translation>Revise {loginSetting}. La clave debe poder listar el bucket y leer, escribir y borrar sus objetos.</translation>
+    </message>
+    <message>
+        <source>Clair</source>
+        <translation>Clair</translation>
+    </message>
+    <message>
+        <source>Collect a bundle before the restart, which destroys the evidence.</source>
+        <translation>Recopile un paquete de diagnóstico antes del reinicio, que borra las pruebas.</translation>
+    </message>
+    <message>
+        <source>Correct FileSettings.AmazonS3Bucket and AmazonS3Region, or restore that bucket.</source>
+        <translation>Corrija FileSettings.AmazonS3Bucket y AmazonS3Region, o restaure ese bucket.</translation>
+    </message>
+    <message>
+        <source>Correct the name in {addressSetting}, or the nodes&apos; DNS.</source>
+        <translation>Corrija el nombre en {addressSetting} o el DNS de los nodos.</translation>
+    </message>
+    <message>
+        <source>Correct {loginSetting}. If they are right, check whether that account is locked or has expired.</source>
+        <translation>Corrija {loginSetting}. Si los datos son correctos, compruebe si la cuenta está bloqueada o ha caducado.</translation>
+    </message>
+    <message>
+        <source>Create this user and group, or correct them in the unit.</source>
+        <translation>Cree este usuario y este grupo, o corríjalos en la unidad.</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Base de datos</translation>
+    </message>
+    <message>
+        <source>Docker could not start the container</source>
+        <translation>Docker no pudo iniciar el contenedor</translation>
+    </message>
+    <message>
+        <source>Docker on {node} reports: {error}</source>
+        <translation>Docker informa en {node}: {error}</translation>
+    </message>
+    <message>
+        <source>Enable and start the service, unless it was disabled on purpose.</source>
+        <translation>Habilite e inicie el servicio, salvo que se haya deshabilitado a propósito.</translation>
+    </message>
+    <message>
+        <source>Endpoint</source>
+        <translation>Endpoint</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Archivos</translation>
+    </message>
+    <message>
+        <source>Find the server&apos;s name in this list, and correct install.service in the cluster file.</source>
+        <translation>Busque el nombre del servidor en esta lista y corrija install.service en el archivo del clúster.</translation>
+    </message>
+    <message>
+        <source>Find the unit that failed, and repair it.</source>
+        <translation>Busque la unidad que falló y repárela.</translation>
+    </message>
+    <message>
+        <source>Fix what made it fail, if anything did. Then clear the start limit and start the server.</source>
+        <translation>Corrija la causa del fallo, si la hay. Después restablezca el límite de inicios e inicie el servidor.</translation>
+    </message>
+    <message>
+        <source>For an invalid signature, upload the provider&apos;s current certificate under System Console &gt; Authentication &gt; SAML 2.0. For an invalid time, correct the clocks.</source>
+        <translation>Si la firma no es válida, suba el certificado actual del proveedor en System Console &gt; Authentication &gt; SAML 2.0. Si es la hora, ajuste los relojes.</translation>
+    </message>
+    <message>
+        <source>Free disk space on the search engine&apos;s servers, then check that its indexes can be written again.</source>
+        <translation>Libere espacio en los servidores del motor de búsqueda y compruebe que se puede volver a escribir en sus índices.</translation>
+    </message>
+    <message>
+        <source>Gitaly</source>
+        <translation>Gitaly</translation>
+    </message>
+    <message>
+        <source>HAProxy has run out of connections: maxconn is {limit}</source>
+        <translation>HAProxy se ha quedado sin conexiones: maxconn es {limit}</translation>
+    </message>
+    <message>
+        <source>If it hangs, collect a bundle, and then restart it.</source>
+        <translation>Si está colgado, recopile un paquete de diagnóstico y reinícielo.</translation>
+    </message>
+    <message>
+        <source>If such uploads are wanted, raise client_max_body_size, then reload nginx.</source>
+        <translation>Si desea permitir esas subidas, aumente client_max_body_size y recargue nginx.</translation>
+    </message>
+    <message>
+        <source>In the proxy&apos;s server line for {instance}, change port {wrongPort} to {rightPort}. Then reload the proxy.</source>
+        <translation>En la línea server del proxy para {instance}, cambie el puerto {wrongPort} por {rightPort}. Después recargue el proxy.</translation>
+    </message>
+    <message>
+        <source>LDAP</source>
+        <translation>LDAP</translation>
+    </message>
+    <message>
+        <source>Mail</source>
+        <translation>Correo</translation>
+    </message>
+    <message>
+        <source>Not every node reports this. Check that {partAddress} is up, then compare {addressSetting}, the firewall and the route on {node} with those on {peer}.</source>
+        <translation>No todos los nodos lo notifican. Compruebe que {partAddress} funciona y compare {addressSetting}, el cortafuegos y la ruta de {node} con los de {peer}.</translation>
+    </message>
+    <message>
+        <source>Once the cause is fixed, start the server.</source>
+        <translation>Una vez corregida la causa, inicie el servidor.</translation>
+    </message>
+    <message>
+        <source>Plugin</source>
+        <translation>Plugin</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>Proxy</translation>
+    </message>
+    <message>
+        <source>Push</source>
+        <translation>Push</translation>
+    </message>
+    <message>
+        <source>Raise its memory limit of {limit}: MemoryMax in a unit, mem_limit for a container.</source>
+        <translation>Suba su límite de memoria de {limit}: MemoryMax en una unidad, mem_limit en un contenedor.</translation>
+    </message>
+    <message>
+        <source>Raise maxconn in haproxy.cfg, then reload HAProxy. Each WebSocket keeps a connection open.</source>
+        <translation>Aumente maxconn en haproxy.cfg y recargue HAProxy. Cada WebSocket mantiene una conexión abierta.</translation>
+    </message>
+    <message>
+        <source>Raise the limit to at least 65536: LimitNOFILE in a unit, ulimits for a container. If it is that high already, the server leaks connections.</source>
+        <translation>Suba el límite al menos a 65536: LimitNOFILE en una unidad, ulimits en un contenedor. Si ya es tan alto, el servidor tiene una fuga de conexiones.</translation>
+    </message>
+    <message>
+        <source>Raise worker_connections in nginx.conf, and worker_rlimit_nofile with it, then reload nginx. Each WebSocket takes two connections.</source>
+        <translation>Aumente worker_connections junto con worker_rlimit_nofile en nginx.conf y recargue nginx. Cada WebSocket ocupa dos conexiones.</translation>
+    </message>
+    <message>
+        <source>Redis</source>
+        <translation>Redis</translation>
+    </message>
+    <message>
+        <source>Registry</source>
+        <translation>Registro</translation>
+    </message>
+    <message>
+        <source>Renew the certificate of {partAddress}, or add its CA to the nodes&apos; trust store. It must list the name in {addressSetting}.</source>
+        <translation>Renueve el certificado de {partAddress} o añada su CA al almacén de confianza de los nodos. Debe incluir el nombre de {addressSetting}.</translation>
+    </message>
+    <message>
+        <source>Replica</source>
+        <translation>Réplica</translation>
+    </message>
+    <message>
+        <source>Restart the server. This cuts its users off.</source>
+        <translation>Reinicie el servidor. Esto desconecta a sus usuarios.</translation>
+    </message>
+    <message>
+        <source>Resume the container, unless it was paused on purpose.</source>
+        <translation>Reanude el contenedor, salvo que se haya pausado a propósito.</translation>
+    </message>
+    <message>
+        <source>S3</source>
+        <translation>S3</translation>
+    </message>
+    <message>
+        <source>SAML</source>
+        <translation>SAML</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>Búsqueda</translation>
+    </message>
+    <message>
+        <source>Set client_max_body_size to {size}M, Mattermost&apos;s maximum file size, then reload nginx.</source>
+        <translation>Ponga client_max_body_size en {size}M, el tamaño máximo de archivo de Mattermost, y recargue nginx.</translation>
+    </message>
+    <message>
+        <source>Set worker_rlimit_nofile in nginx.conf to twice worker_connections, then reload nginx.</source>
+        <translation>Ponga worker_rlimit_nofile al doble de worker_connections en nginx.conf y recargue nginx.</translation>
+    </message>
+    <message>
+        <source>Sign-on</source>
+        <translation>SSO</translation>
+    </message>
+    <message>
+        <source>Start the server with its script in {installPath}/bin, unless it was stopped on purpose.</source>
+        <translation>Inicie el servidor con su script de {installPath}/bin, salvo que se haya detenido a propósito.</translation>
+    </message>
+    <message>
+        <source>Start the service at {partAddress}. If it has moved, correct {addressSetting}.</source>
+        <translation>Inicie el servicio en {partAddress}. Si ha cambiado de dirección, corrija {addressSetting}.</translation>
+    </message>
+    <message>
+        <source>Take {node} out of the proxy, so that no more users are sent to it.</source>
+        <translation>Saque {node} del proxy para que no reciba más usuarios.</translation>
+    </message>
+    <message>
+        <source>Take {node} out of the proxy, unless only this computer cannot reach it.</source>
+        <translation>Saque {node} del proxy, salvo que solo este equipo no pueda acceder a él.</translation>
+    </message>
+    <message>
+        <source>Test the connection under System Console &gt; Authentication &gt; AD/LDAP, and correct what it names.</source>
+        <translation>Pruebe la conexión en System Console &gt; Authentication &gt; AD/LDAP y corrija el error indicado.</translation>
+    </message>
+    <message>
+        <source>The service runs, so see where it listens.
+Another port, or only 127.0.0.1: correct its settings or the node&apos;s url; nowhere: it is still starting; the right address: a firewall rejects the connection.</source>
+        <translation>El servicio se ejecuta, así que compruebe dónde escucha.
+Otro puerto, o solo 127.0.0.1: corrija sus ajustes o la url del nodo; en ninguna parte: aún se está iniciando; la dirección correcta: un cortafuegos rechaza la conexión.</translation>
+    </message>
+    <message>
+        <source>To let Rollcall read the journal, add its ssh user to the group systemd-journal.</source>
+        <translation>Para que Rollcall pueda leer el journal, añada su usuario de ssh al grupo systemd-journal.</translation>
+    </message>
+    <message>
+        <source>Traffic manager</source>
+        <translation>Traffic Manager</translation>
+    </message>
+    <message>
+        <source>Unmask and start the service, unless it was masked on purpose.</source>
+        <translation>Desenmascare e inicie el servicio, salvo que se haya enmascarado a propósito.</translation>
+    </message>
+    <message>
+        <source>Wait until systemd ends it, or kill it now, which loses its unfinished work.</source>
+        <translation>Espere a que systemd lo termine, o termínelo ahora y perderá su trabajo en curso.</translation>
+    </message>
+    <message>
+        <source>Wait, because a restart would begin any migration again. If it takes too long, find out what its last step waits for.</source>
+        <translation>Espere, porque un reinicio repetiría cualquier migración. Si tarda demasiado, averigüe a qué espera su último paso.</translation>
+    </message>
+    <message>
+        <source>Wait: it logs little while it starts, and opens this port last.</source>
+        <translation>Espere: registra poco durante el inicio y abre este puerto al final.</translation>
+    </message>
+    <message>
+        <source>a request was larger than client_max_body_size</source>
+        <translation>una solicitud superó client_max_body_size</translation>
+    </message>
+    <message>
+        <source>a unit that the service needs has failed</source>
+        <translation>falló una unidad que el servicio necesita</translation>
+    </message>
+    <message>
+        <source>a web service is not running</source>
+        <translation>un servicio web no está en ejecución</translation>
+    </message>
+    <message>
+        <source>nginx has run out of connections</source>
+        <translation>nginx se ha quedado sin conexiones</translation>
+    </message>
+    <message>
+        <source>nginx has run out of connections: worker_connections is {limit}</source>
+        <translation>nginx se ha quedado sin conexiones: worker_connections es {limit}</translation>
+    </message>
+    <message>
+        <source>nginx has run out of file descriptors</source>
+        <translation>nginx se ha quedado sin descriptores de archivo</translation>
+    </message>
+    <message>
+        <source>nginx refuses uploads, because client_max_body_size is too low</source>
+        <translation>nginx rechaza subidas porque client_max_body_size es demasiado bajo</translation>
+    </message>
+    <message>
+        <source>no server runs from {path} on {node}</source>
+        <translation>ningún servidor se ejecuta desde {path} en {node}</translation>
+    </message>
+    <message>
+        <source>systemd gave up after too many starts</source>
+        <translation>systemd desistió tras demasiados inicios</translation>
+    </message>
+    <message>
+        <source>the LDAP server</source>
+        <translation>el servidor LDAP</translation>
+    </message>
+    <message>
+        <source>the S3 file store</source>
+        <translation>el almacén S3</translation>
+    </message>
+    <message>
+        <source>the SAML login</source>
+        <translation>el inicio de sesión SAML</translation>
+    </message>
+    <message>
+        <source>the container is paused</source>
+        <translation>el contenedor está en pausa</translation>
+    </message>
+    <message>
+        <source>the database</source>
+        <translation>la base de datos</translation>
+    </message>
+    <message>
+        <source>the database replica</source>
+        <translation>la réplica</translation>
+    </message>
+    <message>
+        <source>the endpoint</source>
+        <translation>el endpoint</translation>
+    </message>
+    <message>
+        <source>the file store</source>
+        <translation>el almacén de archivos</translation>
+    </message>
+    <message>
+        <source>the journal of {node} was not read: it is empty, or the ssh user may not read it</source>
+        <translation>no se leyó el journal de {node}: está vacío o el usuario de ssh no puede leerlo</translation>
+    </message>
+    <message>
+        <source>the kernel log of {node} shows no out-of-memory kill, but may not cover the last 30 minutes</source>
+        <translation>el registro del kernel de {node} no muestra procesos terminados por falta de memoria, pero quizá no abarque los últimos 30 minutos</translation>
+    </message>
+    <message>
+        <source>the mail server</source>
+        <translation>el servidor de correo</translation>
+    </message>
+    <message>
+        <source>the plugin</source>
+        <translation>el plugin</translation>
+    </message>
+    <message>
+        <source>the process</source>
+        <translation>el proceso</translation>
+    </message>
+    <message>
+        <source>the process hangs</source>
+        <translation>el proceso está colgado</translation>
+    </message>
+    <message>
+        <source>the process hangs, or a firewall blocks its port</source>
+        <translation>el proceso está colgado o un cortafuegos bloquea su puerto</translation>
+    </message>
+    <message>
+        <source>the process has reached its limit of open files</source>
+        <translation>el proceso alcanzó su límite de archivos abiertos</translation>
+    </message>
+    <message>
+        <source>the product&apos;s own services</source>
+        <translation>los servicios del producto</translation>
+    </message>
+    <message>
+        <source>the proxy has the wrong port for {instance}: {wrongPort} instead of {rightPort}</source>
+        <translation>el proxy tiene un puerto incorrecto para {instance}: {wrongPort} en lugar de {rightPort}</translation>
+    </message>
+    <message>
+        <source>the push proxy</source>
+        <translation>el proxy push</translation>
+    </message>
+    <message>
+        <source>the registry</source>
+        <translation>el registro</translation>
+    </message>
+    <message>
+        <source>the search engine</source>
+        <translation>el motor de búsqueda</translation>
+    </message>
+    <message>
+        <source>the server is not running</source>
+        <translation>el servidor no está en ejecución</translation>
+    </message>
+    <message>
+        <source>the server is still starting</source>
+        <translation>el servidor aún se está iniciando</translation>
+    </message>
+    <message>
+        <source>the server is still stopping</source>
+        <translation>el servidor aún se está deteniendo</translation>
+    </message>
+    <message>
+        <source>the server on {node} has {open} files open, and its limit is {most}</source>
+        <translation>el servidor de {node} tiene {open} archivos abiertos y su límite es {most}</translation>
+    </message>
+    <message>
+        <source>the server ran out of memory</source>
+        <translation>el servidor se quedó sin memoria</translation>
+    </message>
+    <message>
+        <source>the server&apos;s process on {node} has been running for {age}</source>
+        <translation>el proceso del servidor de {node} lleva {age} en ejecución</translation>
+    </message>
+    <message>
+        <source>the service is masked</source>
+        <translation>el servicio está enmascarado</translation>
+    </message>
+    <message>
+        <source>the service is stopped, and not enabled at boot</source>
+        <translation>el servicio está detenido y no está habilitado en el arranque</translation>
+    </message>
+    <message>
+        <source>the service on {node} has been starting since {started} (automatic restarts: {restarts})</source>
+        <translation>el servicio de {node} se está iniciando desde {started} (reinicios automáticos: {restarts})</translation>
+    </message>
+    <message>
+        <source>the service on {node} is in the state {state} (killed by {signal}, automatic restarts: {restarts})</source>
+        <translation>el servicio de {node} está en estado {state} (terminado por {signal}, reinicios automáticos: {restarts})</translation>
+    </message>
+    <message>
+        <source>the service on {node} may use at most {limit} of memory</source>
+        <translation>el servicio de {node} puede usar como máximo {limit} de memoria</translation>
+    </message>
+    <message>
+        <source>the sign-on provider</source>
+        <translation>el proveedor de identidad</translation>
+    </message>
+    <message>
+        <source>the traffic manager</source>
+        <translation>el Traffic Manager</translation>
+    </message>
+    <message>
+        <source>the unit file is invalid</source>
+        <translation>el archivo de unidad no es válido</translation>
+    </message>
+    <message>
+        <source>the unit&apos;s user or group does not exist</source>
+        <translation>el usuario o el grupo de la unidad no existe</translation>
+    </message>
+    <message>
+        <source>there is no container</source>
+        <translation>no hay ningún contenedor</translation>
+    </message>
+    <message>
+        <source>these services are down on {node}: {down}</source>
+        <translation>estos servicios están detenidos en {node}: {down}</translation>
+    </message>
+    <message>
+        <source>these services run on {node}: {up}</source>
+        <translation>estos servicios se ejecutan en {node}: {up}</translation>
+    </message>
+    <message>
+        <source>{node} has no container named {service}</source>
+        <translation>{node} no tiene ningún contenedor llamado {service}</translation>
+    </message>
+    <message>
+        <source>{node} has no unit named {service}</source>
+        <translation>{node} no tiene ninguna unidad llamada {service}</translation>
+    </message>
+    <message>
+        <source>{part} cannot be reached</source>
+        <translation>{part} no está accesible</translation>
+    </message>
+    <message>
+        <source>{part} denies access</source>
+        <translation>{part} deniega el acceso</translation>
+    </message>
+    <message>
+        <source>{part} does not answer</source>
+        <translation>{part} no responde</translation>
+    </message>
+    <message>
+        <source>{part} does not have the bucket</source>
+        <translation>{part} no tiene el bucket</translation>
+    </message>
+    <message>
+        <source>{part} has a certificate that the nodes do not accept</source>
+        <translation>{part} tiene un certificado que los nodos rechazan</translation>
+    </message>
+    <message>
+        <source>{part} has a name that does not resolve</source>
+        <translation>{part} tiene un nombre que no se resuelve</translation>
+    </message>
+    <message>
+        <source>{part} is full</source>
+        <translation>{part} no tiene espacio</translation>
+    </message>
+    <message>
+        <source>{part} refuses connections</source>
+        <translation>{part} rechaza las conexiones</translation>
+    </message>
+    <message>
+        <source>{part} refuses the user or password</source>
+        <translation>{part} rechaza el usuario o la contraseña</translation>
     </message>
 </context>
 <context>
@@ -17800,6 +18541,32 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
     <message>
         <source>Back to where you came from (Escape)</source>
         <translation>Volver a la página anterior (Esc)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::PartCard</name>
+    <message>
+        <source>Show the problem</source>
+        <translation>Mostrar el problema</translation>
+    </message>
+    <message>
+        <source>What is known</source>
+        <translation>Lo que se sabe</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Cerrar</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>Hallazgos</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::PartStrip</name>
+    <message>
+        <source>What the nodes need</source>
+        <translation>Lo que necesitan los nodos</translation>
     </message>
 </context>
 <context>

@@ -155,6 +155,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>The fault cannot be started</source>
         <translation>Impossible de déclencher la panne</translation>
     </message>
+    <message>
+        <source>All Nodes</source>
+        <translation>Tous les nœuds</translation>
+    </message>
 </context>
 <context>
     <name>BeliefMatrix</name>
@@ -1415,6 +1419,18 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>an http:// or https:// URL without credentials</source>
         <translation>une URL http:// ou https:// sans identifiants</translation>
     </message>
+    <message>
+        <source>a list with the IP address or application_name of each replica</source>
+        <translation>une liste avec l’adresse IP ou l’application_name de chaque réplica</translation>
+    </message>
+    <message>
+        <source>Delayed replicas</source>
+        <translation>Réplicas différés</translation>
+    </message>
+    <message>
+        <source>Part that it tests</source>
+        <translation>Composant testé</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -1943,10 +1959,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Node</source>
         <translation>Nœud</translation>
-    </message>
-    <message>
-        <source>Database, Storage and Services</source>
-        <translation>Base de données, stockage et services</translation>
     </message>
     <message>
         <source>Gossip and Delivery</source>
@@ -2648,6 +2660,66 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Most user requests fail on all nodes, and nothing shows why.</source>
         <translation>La plupart des requêtes des utilisateurs échouent sur tous les nœuds, sans cause visible.</translation>
     </message>
+    <message>
+        <source>Database and Disks</source>
+        <translation>Base de données et disques</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>Services</translation>
+    </message>
+    <message>
+        <source>S3 is down</source>
+        <translation>S3 est en panne</translation>
+    </message>
+    <message>
+        <source>All nodes switch to S3, where uploads and downloads fail.</source>
+        <translation>Tous les nœuds passent à S3, où les envois et les téléchargements échouent.</translation>
+    </message>
+    <message>
+        <source>Posting fails, while reading and the health check still work.</source>
+        <translation>La publication échoue, mais la lecture et le contrôle de santé fonctionnent.</translation>
+    </message>
+    <message>
+        <source>Search engine is down</source>
+        <translation>Le moteur de recherche est en panne</translation>
+    </message>
+    <message>
+        <source>Searches fall back to the database.</source>
+        <translation>Les recherches se rabattent sur la base de données.</translation>
+    </message>
+    <message>
+        <source>LDAP server is down</source>
+        <translation>Le serveur LDAP est en panne</translation>
+    </message>
+    <message>
+        <source>Every login fails as if its password were wrong.</source>
+        <translation>Chaque connexion échoue comme si le mot de passe était incorrect.</translation>
+    </message>
+    <message>
+        <source>Sign-on provider is down</source>
+        <translation>Le fournisseur SSO est en panne</translation>
+    </message>
+    <message>
+        <source>Logins with OpenID fail at their last step.</source>
+        <translation>Les connexions par OpenID échouent à la dernière étape.</translation>
+    </message>
+    <message>
+        <source>Mail server is down</source>
+        <translation>Le serveur de messagerie est en panne</translation>
+    </message>
+    <message>
+        <source>No mail goes out. Only the log shows it.</source>
+        <translation>Aucun e-mail ne part. Seul le journal le montre.</translation>
+    </message>
+    <message>
+        <source>Push proxy is down</source>
+        <translation>Le proxy push est en panne</translation>
+    </message>
+    <message>
+        <source>No push notification goes out.</source>
+        <translation>Aucune notification push ne part.</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -3330,8 +3402,8 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Votre accord n’a pas pu être enregistré&#xa0;; il vous sera redemandé.</translation>
     </message>
     <message>
-        <source>Those marked [automatic] run by themselves during incidents and procedures.</source>
-        <translation>Celles marquées [automatic] s&apos;exécutent seules pendant les incidents et les procédures.</translation>
+        <source>Those marked [automatic] run by themselves, some also while all is well.</source>
+        <translation>Celles marquées [automatic] s’exécutent d’elles-mêmes, certaines même quand tout va bien.</translation>
     </message>
 </context>
 <context>
@@ -3724,6 +3796,20 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>The threshold of this cluster cannot be changed here.</source>
         <translation>Le seuil de ce cluster n’est pas modifiable ici.</translation>
+    </message>
+</context>
+<context>
+    <name>PartGroup</name>
+    <message>
+        <source>Plugins</source>
+        <translation>Plugins</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n autre</numerusform>
+            <numerusform>%n autres</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4168,14 +4254,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>role unknown</source>
         <translation>rôle inconnu</translation>
-    </message>
-    <message>
-        <source>Database</source>
-        <translation>Base de données</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Fichiers</translation>
     </message>
     <message>
         <source>%1 of %2 pods ready</source>
@@ -6517,84 +6595,28 @@ The new pin: the key was renewed, so change tls.pin; another pin: somebody may b
         <translation>clé publique modifiée</translation>
     </message>
     <message>
-        <source>the database fails on {nodes}</source>
-        <translation>la base de données est en échec sur {nodes}</translation>
-    </message>
-    <message>
-        <source>the database {instance} fails on {nodes}</source>
-        <translation>la base de données {instance} est en échec sur {nodes}</translation>
-    </message>
-    <message>
         <source>database failed</source>
         <translation>base de données en échec</translation>
-    </message>
-    <message>
-        <source>the file store fails on {nodes}</source>
-        <translation>le stockage de fichiers est en échec sur {nodes}</translation>
-    </message>
-    <message>
-        <source>the file store {instance} fails on {nodes}</source>
-        <translation>le stockage de fichiers {instance} est en échec sur {nodes}</translation>
     </message>
     <message>
         <source>file store failed</source>
         <translation>stockage de fichiers en échec</translation>
     </message>
     <message>
-        <source>Redis fails on {nodes}</source>
-        <translation>Redis est en échec sur {nodes}</translation>
-    </message>
-    <message>
-        <source>Redis {instance} fails on {nodes}</source>
-        <translation>Redis {instance} est en échec sur {nodes}</translation>
-    </message>
-    <message>
         <source>Redis failed</source>
         <translation>Redis en échec</translation>
-    </message>
-    <message>
-        <source>Gitaly fails on {nodes}</source>
-        <translation>Gitaly est en échec sur {nodes}</translation>
-    </message>
-    <message>
-        <source>Gitaly {instance} fails on {nodes}</source>
-        <translation>Gitaly {instance} est en échec sur {nodes}</translation>
     </message>
     <message>
         <source>Gitaly failed</source>
         <translation>Gitaly en échec</translation>
     </message>
     <message>
-        <source>the registry fails on {nodes}</source>
-        <translation>le registre est en échec sur {nodes}</translation>
-    </message>
-    <message>
-        <source>the registry {instance} fails on {nodes}</source>
-        <translation>le registre {instance} est en échec sur {nodes}</translation>
-    </message>
-    <message>
         <source>registry failed</source>
         <translation>registre en échec</translation>
     </message>
     <message>
-        <source>Clair fails on {nodes}</source>
-        <translation>Clair est en échec sur {nodes}</translation>
-    </message>
-    <message>
-        <source>Clair {instance} fails on {nodes}</source>
-        <translation>Clair {instance} est en échec sur {nodes}</translation>
-    </message>
-    <message>
         <source>Clair failed</source>
         <translation>Clair en échec</translation>
-    </message>
-    <message>
-        <source>the LDAP server fails on {nodes}</source>
-        <translation>le serveur LDAP est en échec sur {nodes}</translation>
-    </message>
-    <message>
-        <source>the LDAP server {instance} fails on {nodes}</source>
-        <translation>le serveur LDAP {instance} est en échec sur {nodes}</translation>
     </message>
     <message>
         <source>LDAP server failed</source>
@@ -6778,13 +6800,6 @@ Non&#xa0;: démarrez le service&#xa0;; oui&#xa0;: un pare-feu.</translation>
         <source>this computer cannot ask {nodes}: {reason}</source>
         <translation>cet ordinateur ne peut pas interroger {nodes}&#xa0;: {reason}</translation>
     </message>
-    <message numerus="yes">
-        <source>{clause}, so {unknown} is unknown</source>
-        <translation>
-            <numerusform>{clause}, ce qui empêche de déterminer {unknown}</numerusform>
-            <numerusform>{clause}, ce qui empêche de déterminer {unknown}</numerusform>
-        </translation>
-    </message>
     <message>
         <source>{secret} is missing</source>
         <translation>{secret} est introuvable</translation>
@@ -6966,24 +6981,6 @@ Interface inhabituelle, ou unreachable&#xa0;: reconnectez le réseau ou le VPN.<
     <message>
         <source>in a value that is masked</source>
         <translation>l’écart porte sur une valeur masquée</translation>
-    </message>
-    <message>
-        <source>{nodes} have different client configurations, so browsers reload again and again</source>
-        <translation>{nodes} ont des configurations client différentes, si bien que les navigateurs rechargent sans cesse la page</translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} has another client configuration than the other {count}, so browsers reload again and again</source>
-        <translation>
-            <numerusform>{nodes} n’a pas la même configuration client que les {count} autres, si bien que les navigateurs rechargent sans cesse la page</numerusform>
-            <numerusform>{nodes} n’ont pas la même configuration client que les {count} autres, si bien que les navigateurs rechargent sans cesse la page</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} has another client configuration than {count} others, so browsers reload again and again</source>
-        <translation>
-            <numerusform>{nodes} n’a pas la même configuration client que {count} autres, si bien que les navigateurs rechargent sans cesse la page</numerusform>
-            <numerusform>{nodes} n’ont pas la même configuration client que {count} autres, si bien que les navigateurs rechargent sans cesse la page</numerusform>
-        </translation>
     </message>
     <message>
         <source>the nodes have different database schemas: {versions}</source>
@@ -7482,12 +7479,6 @@ Moins de 65536&#xa0;: augmentez LimitNOFILE avec systemctl edit et redémarrez-l
         <translation>Vérifiez quel disque est plein, et s’il manque d’espace ou d’inodes.</translation>
     </message>
     <message>
-        <source>See where the files are, and compare with another node.
-A local disk here and nfs there: the mount is missing, so take the node out of the proxy; no answer: the file server hangs.</source>
-        <translation>Vérifiez où sont les fichiers et comparez avec un autre nœud.
-Disque local ici, nfs là-bas&#xa0;: le montage manque, retirez le nœud du proxy&#xa0;; pas de réponse&#xa0;: le serveur de fichiers est bloqué.</translation>
-    </message>
-    <message>
         <source>Look at what the other node did at that time. If its log has a gap there, it hung or was killed; if it went on, the network between the two failed.</source>
         <translation>Regardez ce que faisait l’autre nœud à ce moment-là. Si son log présente un trou, il était bloqué ou a été tué&#xa0;; sinon, le réseau entre les deux est tombé.</translation>
     </message>
@@ -7632,10 +7623,6 @@ Disque local ici, nfs là-bas&#xa0;: le montage manque, retirez le nœud du prox
         <translation>deux nœuds de même nom</translation>
     </message>
     <message>
-        <source>{nodes} dropped gossip messages, because too many came at once</source>
-        <translation>des messages gossip ont été abandonnés sur {nodes}, car il en arrivait trop à la fois</translation>
-    </message>
-    <message>
         <source>gossip messages dropped</source>
         <translation>messages gossip abandonnés</translation>
     </message>
@@ -7732,16 +7719,8 @@ Disque local ici, nfs là-bas&#xa0;: le montage manque, retirez le nœud du prox
         <translation>les listes de membres diffèrent, chaque groupe a la sienne&#xa0;: {groups}</translation>
     </message>
     <message>
-        <source>the cluster is split: {one} on one side, {other} on the other, and each side elects its own leader and runs the scheduled jobs</source>
-        <translation>le cluster est scindé&#xa0;: {one} d’un côté, {other} de l’autre, et chaque côté élit son leader et exécute les tâches planifiées</translation>
-    </message>
-    <message>
         <source>the cluster is split into {count} parts: {parts}; each elects its own leader and runs the scheduled jobs</source>
         <translation>le cluster est scindé en {count} parties&#xa0;: {parts}&#xa0;; chacune élit son leader et exécute les tâches planifiées</translation>
-    </message>
-    <message>
-        <source>{node} is split off from {others}: it sees nobody, nobody sees it, and it elects itself leader and runs the scheduled jobs a second time</source>
-        <translation>{node} est coupé de {others}&#xa0;: il ne voit personne, personne ne le voit, il s’élit leader et exécute les tâches planifiées en double</translation>
     </message>
     <message numerus="yes">
         <source>{node} sees nobody, though {others} sees it</source>
@@ -8094,14 +8073,6 @@ true&#xa0;: il manque de mémoire&#xa0;; false et un nombre autre que 0&#xa0;: i
             <numerusform>le proxy dirige encore des utilisateurs vers {hanging}, qui ne répond pas (requêtes en échec&#xa0;: {failed} sur {connections})</numerusform>
             <numerusform>le proxy dirige encore des utilisateurs vers {hanging}, qui ne répondent pas (requêtes en échec&#xa0;: {failed} sur {connections})</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>the proxy answers HTTP {status}, and no node made that answer</source>
-        <translation>le proxy répond HTTP {status}, et cette réponse ne vient d’aucun nœud</translation>
-    </message>
-    <message>
-        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}, and no node made that answer</source>
-        <translation>des requêtes via le proxy ({failed} sur {connections}) ont échoué avec HTTP {status}, et cette réponse ne vient d’aucun nœud</translation>
     </message>
     <message>
         <source>{failed} of {connections} requests through the proxy got no answer</source>
@@ -9613,18 +9584,6 @@ HTML ou Location&#xa0;: mauvais port, ou proxy ou page de connexion devant le n�
         <translation>autre build</translation>
     </message>
     <message>
-        <source>the configuration hash differs on {nodes}, but all readable settings are equal: either a value differs that is masked or hidden from this token, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
-        <translation>le hachage de configuration diffère sur {nodes}, mais tous les paramètres lisibles sont identiques&#xa0;: soit une valeur masquée ou inaccessible à ce jeton diffère, soit le hachage date du démarrage d’un nœud, comme cela arrive avant Mattermost 12.1</translation>
-    </message>
-    <message>
-        <source>the configuration hash differs on {nodes}, but the readable settings differ only in each node&apos;s own addresses and folders: a masked value may differ too, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
-        <translation>le hachage de configuration diffère sur {nodes}, mais les paramètres lisibles ne diffèrent que par les adresses et dossiers propres à chaque nœud&#xa0;: une valeur masquée peut aussi différer, ou le hachage date du démarrage d’un nœud, comme cela arrive avant Mattermost 12.1</translation>
-    </message>
-    <message>
-        <source>the configuration hash differs on {nodes}, but all readable settings are equal: either a masked value differs, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
-        <translation>le hachage de configuration diffère sur {nodes}, mais tous les paramètres lisibles sont identiques&#xa0;: soit une valeur masquée diffère, soit le hachage date du démarrage d’un nœud, comme cela arrive avant Mattermost 12.1</translation>
-    </message>
-    <message>
         <source>another configuration hash</source>
         <translation>autre hachage de configuration</translation>
     </message>
@@ -9739,10 +9698,6 @@ HTML ou Location&#xa0;: mauvais port, ou proxy ou page de connexion devant le n�
 404: correct its path in the cluster file; 401 or 403: choose a path that needs no login.</source>
         <translation>Regardez ce que répond l’url du nœud.
 404&#xa0;: corrigez son chemin dans le fichier de cluster&#xa0;; 401 ou 403&#xa0;: choisissez un chemin sans authentification.</translation>
-    </message>
-    <message>
-        <source>browsers&apos; WebSockets are refused, because their origin {origin} is not the servers&apos; SiteURL {siteUrl}</source>
-        <translation>les WebSockets des navigateurs sont refusés, car leur origine {origin} n’est pas la SiteURL {siteUrl} des serveurs</translation>
     </message>
     <message>
         <source>browsers&apos; WebSockets are refused for their origin {origin}</source>
@@ -11064,20 +11019,12 @@ Pas de connexion : démarrez-le ; DOWN : son test du nœud échoue ; MAINT ou DR
         </translation>
     </message>
     <message>
-        <source>the database replica {replica} has paused its replay, so reads from it are outdated</source>
-        <translation>le réplica {replica} a suspendu son rejeu, les lectures y sont donc périmées</translation>
-    </message>
-    <message>
         <source>the database replica {replica} lags by {size}</source>
         <translation>le réplica {replica} a {size} de retard</translation>
     </message>
     <message>
         <source>the database replica {replica} lags by {lagSeconds}</source>
         <translation>le réplica {replica} a {lagSeconds} de retard</translation>
-    </message>
-    <message>
-        <source>all {most} connections of the database pool {name} are in use on {nodes}, and requests wait</source>
-        <translation>les {most} connexions du pool {name} sont toutes utilisées sur {nodes} et des requêtes attendent</translation>
     </message>
     <message>
         <source>{connections} of {most} connections of the database pool {name} are in use on {nodes}</source>
@@ -11314,10 +11261,6 @@ Beaucoup de idle : réduisez les pools des nœuds ; beaucoup de active : cherche
     <message>
         <source>job is stuck</source>
         <translation>tâche bloquée</translation>
-    </message>
-    <message>
-        <source>the search engine is not in use on {nodes}, so searches fall back to the database</source>
-        <translation>le moteur de recherche n’est pas utilisé sur {nodes}, les recherches se rabattent sur la base</translation>
     </message>
     <message>
         <source>search engine not in use</source>
@@ -13181,6 +13124,804 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     <message>
         <source>{peer} has changed to the configuration that {nodes} had already.</source>
         <translation>{peer} a désormais la configuration déjà en place sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>nginx drops idle WebSockets, because proxy_read_timeout is only {seconds} s</source>
+        <translation>nginx coupe les WebSockets inactifs, car proxy_read_timeout n’est que de {seconds} s</translation>
+    </message>
+    <message>
+        <source>nginx keeps idle WebSockets open for {seconds} s</source>
+        <translation>nginx garde les WebSockets inactifs ouverts pendant {seconds} s</translation>
+    </message>
+    <message>
+        <source>Set proxy_read_timeout to 600s in the location for WebSockets, then reload nginx.</source>
+        <translation>Réglez proxy_read_timeout sur 600s dans le bloc location des WebSockets, puis rechargez nginx.</translation>
+    </message>
+    <message>
+        <source>locks were not checked: that needs database.name in the cluster file</source>
+        <translation>les verrous n’ont pas été vérifiés : il faut database.name dans le fichier de cluster</translation>
+    </message>
+    <message>
+        <source>{connections} of the {most} connections allowed for {limitedName} are in use on {nodes}</source>
+        <translation>{connections} des {most} connexions autorisées pour {limitedName} sont utilisées sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the proxy was not inspected, which needs ssh.proxy, rollcall trust and rules.investigate</source>
+        <translation>le proxy n’a pas été inspecté, ce qui demande ssh.proxy, rollcall trust et rules.investigate</translation>
+    </message>
+    <message>
+        <source>not everything could be read on the proxy ({reason})</source>
+        <translation>tout n’a pas pu être lu sur le proxy ({reason})</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s latest error: {error}</source>
+        <translation>dernière erreur du proxy : {error}</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s error log has no recent error</source>
+        <translation>le journal d’erreurs du proxy ne contient aucune erreur récente</translation>
+    </message>
+    <message>
+        <source>the proxy lists every node, and none as down</source>
+        <translation>le proxy connaît tous les nœuds, et aucun n’est marqué hors service</translation>
+    </message>
+    <message>
+        <source>Some users are refused with HTTP 429.</source>
+        <translation>Certains utilisateurs sont refusés avec HTTP 429.</translation>
+    </message>
+    <message>
+        <source>Set ServiceSettings.TrustedProxyIPHeader to the header in which the proxy passes the client&apos;s address, such as X-Real-IP, and restart the nodes one by one. Without it, all users share one limit.</source>
+        <translation>Indiquez dans ServiceSettings.TrustedProxyIPHeader l’en-tête où le proxy transmet l’adresse du client, par exemple X-Real-IP, puis redémarrez les nœuds un par un. Sinon, tous les utilisateurs partagent la même limite.</translation>
+    </message>
+    <message>
+        <source>If each client has its own limit, raise RateLimitSettings.PerSec and MaxBurst, and restart the nodes one by one.</source>
+        <translation>Si chaque client a sa propre limite, augmentez RateLimitSettings.PerSec et MaxBurst, puis redémarrez les nœuds un par un.</translation>
+    </message>
+    <message>
+        <source>Mattermost&apos;s rate limit refuses requests to the users&apos; address</source>
+        <translation>la limite de débit de Mattermost refuse des requêtes à l’adresse des utilisateurs</translation>
+    </message>
+    <message>
+        <source>it is WSO2&apos;s stock certificate</source>
+        <translation>c’est le certificat par défaut de WSO2</translation>
+    </message>
+    <message>
+        <source>it is WSO2&apos;s stock certificate; until it is replaced, set tls.pin to {pin}</source>
+        <translation>c’est le certificat par défaut de WSO2 ; en attendant de le remplacer, réglez tls.pin sur {pin}</translation>
+    </message>
+    <message>
+        <source>Replace WSO2&apos;s stock certificate, whose private key comes with every download. Put your own into a new keystore, name that in deployment.toml, and restart. Then update tls in the cluster file.</source>
+        <translation>Remplacez le certificat par défaut de WSO2, dont la clé privée figure dans chaque téléchargement. Placez le vôtre dans un nouveau keystore, indiquez celui-ci dans deployment.toml et redémarrez. Mettez ensuite tls à jour dans le fichier de cluster.</translation>
+    </message>
+    <message>
+        <source>Check which certificate the server presents.</source>
+        <translation>Vérifiez quel certificat le serveur présente.</translation>
+    </message>
+    <message>
+        <source>test files fail on {nodes}</source>
+        <translation>le test de fichiers échoue sur {nodes}</translation>
+    </message>
+    <message>
+        <source>test files fail</source>
+        <translation>test de fichiers en échec</translation>
+    </message>
+    <message>
+        <source>the last {failed} logins failed, and so did the server&apos;s own test</source>
+        <translation>les {failed} dernières connexions ont échoué, tout comme le test du serveur</translation>
+    </message>
+    <message>
+        <source>the last {failed} attempts to use it failed</source>
+        <translation>les {failed} dernières tentatives d’accès ont échoué</translation>
+    </message>
+    <message numerus="yes">
+        <source>{clause}{cut}, so {unknown} is unknown</source>
+        <translation>
+            <numerusform>{clause}{cut}, ce qui empêche de déterminer {unknown}</numerusform>
+            <numerusform>{clause}{cut}, ce qui empêche de déterminer {unknown}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the configuration hash differs on {nodes}{cut}, but all readable settings are equal: either a value differs that is masked or hidden from this token, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
+        <translation>le hachage de configuration diffère sur {nodes}{cut}, mais tous les paramètres lisibles sont identiques : soit une valeur masquée ou inaccessible à ce jeton diffère, soit le hachage date du démarrage d’un nœud, comme cela arrive avant Mattermost 12.1</translation>
+    </message>
+    <message>
+        <source>the configuration hash differs on {nodes}{cut}, but the readable settings differ only in each node&apos;s own addresses and folders: a masked value may differ too, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
+        <translation>le hachage de configuration diffère sur {nodes}{cut}, mais les paramètres lisibles ne diffèrent que par les adresses et dossiers propres à chaque nœud : une valeur masquée peut aussi différer, ou le hachage date du démarrage d’un nœud, comme cela arrive avant Mattermost 12.1</translation>
+    </message>
+    <message>
+        <source>the configuration hash differs on {nodes}{cut}, but all readable settings are equal: either a masked value differs, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
+        <translation>le hachage de configuration diffère sur {nodes}{cut}, mais tous les paramètres lisibles sont identiques : soit une valeur masquée diffère, soit le hachage date du démarrage d’un nœud, comme cela arrive avant Mattermost 12.1</translation>
+    </message>
+    <message>
+        <source>{nodes} have different client configurations{cut}, so browsers reload again and again</source>
+        <translation>{nodes} ont des configurations client différentes{cut}, si bien que les navigateurs rechargent sans cesse la page</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another client configuration than the other {count}{cut}, so browsers reload again and again</source>
+        <translation>
+            <numerusform>{nodes} n’a pas la même configuration client que les {count} autres{cut}, si bien que les navigateurs rechargent sans cesse la page</numerusform>
+            <numerusform>{nodes} n’ont pas la même configuration client que les {count} autres{cut}, si bien que les navigateurs rechargent sans cesse la page</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another client configuration than {count} others{cut}, so browsers reload again and again</source>
+        <translation>
+            <numerusform>{nodes} n’a pas la même configuration client que {count} autres{cut}, si bien que les navigateurs rechargent sans cesse la page</numerusform>
+            <numerusform>{nodes} n’ont pas la même configuration client que {count} autres{cut}, si bien que les navigateurs rechargent sans cesse la page</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{lacking} lacks {items}</source>
+        <translation>
+            <numerusform>{lacking} n’a pas {items}</numerusform>
+            <numerusform>{lacking} n’ont pas {items}</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>only some nodes have {items}</source>
+        <translation>seuls certains nœuds ont {items}</translation>
+    </message>
+    <message>
+        <source>the database server {nodes} is down: {reason}; {primary} is the primary now</source>
+        <translation>le serveur de base {nodes} est en panne : {reason} ; {primary} est maintenant le primaire</translation>
+    </message>
+    <message>
+        <source>the database has no primary: {demoted} was the primary and is now a read-only replica</source>
+        <translation>la base n’a pas de primaire : {demoted} l’était et n’est plus qu’un réplica en lecture seule</translation>
+    </message>
+    <message>
+        <source>the database replica {replica} has paused its replay{cut}, so reads from it are outdated</source>
+        <translation>le réplica {replica} a suspendu son rejeu{cut}, les lectures y sont donc périmées</translation>
+    </message>
+    <message>
+        <source>the role {limitedName} has reached its connection limit on {nodes}</source>
+        <translation>le rôle {limitedName} a atteint sa limite de connexions sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the database {limitedName} has reached its connection limit on {nodes}</source>
+        <translation>la base {limitedName} a atteint sa limite de connexions sur {nodes}</translation>
+    </message>
+    <message>
+        <source>all {most} connections of the database pool {name} are in use on {nodes}{cut}, and requests wait</source>
+        <translation>les {most} connexions du pool {name} sont toutes utilisées sur {nodes}{cut} et des requêtes attendent</translation>
+    </message>
+    <message>
+        <source>Check Patroni and its store, such as etcd. Adjust the file&apos;s path if yours differs.
+Errors and no table: repair the store, because without it Patroni demotes the primary and cannot fail over; Maintenance mode: Patroni is paused; a member is missing: start Patroni there.</source>
+        <translation>Vérifiez Patroni et son magasin de configuration, etcd par exemple. Adaptez le chemin du fichier si besoin.
+Des erreurs et aucun tableau : réparez le magasin, car sans lui Patroni rétrograde le primaire et ne peut pas basculer ; Maintenance mode : Patroni est en pause ; un membre manque : démarrez-y Patroni.</translation>
+    </message>
+    <message>
+        <source>If the store works and no primary comes back, fail over with Patroni. Do not promote a replica by hand.</source>
+        <translation>Si le magasin fonctionne et qu’aucun primaire ne revient, basculez avec Patroni. Ne promouvez pas de réplica à la main.</translation>
+    </message>
+    <message>
+        <source>See whether Patroni has {primary} as its leader. Adjust the file&apos;s path if yours differs.
+{node} is missing: start Patroni there, not PostgreSQL, and it rejoins as a replica; stopped or start failed: read Patroni&apos;s log there.</source>
+        <translation>Vérifiez que {primary} est le leader de Patroni. Adaptez le chemin du fichier si besoin.
+{node} manque : démarrez-y Patroni, et non PostgreSQL, et il reviendra comme réplica ; stopped ou start failed : lisez-y le journal de Patroni.</translation>
+    </message>
+    <message>
+        <source>Point all nodes to {primary}. Do not start {node} before it is rebuilt as a replica, or there will be two primaries.</source>
+        <translation>Faites pointer tous les nœuds vers {primary}. Ne démarrez pas {node} avant de l’avoir reconstruit en réplica, sinon il y aura deux primaires.</translation>
+    </message>
+    <message>
+        <source>If it is delayed on purpose, add its address or application_name to database.delayedReplicas.</source>
+        <translation>Si son retard est voulu, ajoutez son adresse ou son application_name à database.delayedReplicas.</translation>
+    </message>
+    <message>
+        <source>Lower the nodes&apos; pool sizes, or change the limit on the primary. That needs no restart; -1 removes it.</source>
+        <translation>Réduisez les pools des nœuds, ou modifiez la limite sur le primaire. Cela ne demande aucun redémarrage ; -1 la supprime.</translation>
+    </message>
+    <message>
+        <source>the search engine is not in use on {nodes}{cut}, so searches fall back to the database</source>
+        <translation>le moteur de recherche n’est pas utilisé sur {nodes}{cut}, les recherches se rabattent sur la base</translation>
+    </message>
+    <message>
+        <source>Find who sends them in the proxy&apos;s access log. Stop that client, or revoke its token.</source>
+        <translation>Cherchez leur émetteur dans le journal d’accès du proxy. Arrêtez ce client ou révoquez son jeton.</translation>
+    </message>
+    <message>
+        <source>If the requests are wanted, limit their rate or add capacity.</source>
+        <translation>Si ces requêtes sont légitimes, limitez leur débit ou augmentez la capacité.</translation>
+    </message>
+    <message>
+        <source>the cluster is overloaded by requests for {name}</source>
+        <translation>le cluster est surchargé par des requêtes {name}</translation>
+    </message>
+    <message>
+        <source>overloaded</source>
+        <translation>surchargé</translation>
+    </message>
+    <message>
+        <source>there are {ratio} times as many as before, and each takes {ms}</source>
+        <translation>elles sont {ratio} fois plus nombreuses qu’avant, et chacune prend {ms}</translation>
+    </message>
+    <message>
+        <source>{nodes} dropped gossip messages{cut}, because too many came at once</source>
+        <translation>des messages gossip ont été abandonnés sur {nodes}{cut}, car il en arrivait trop à la fois</translation>
+    </message>
+    <message>
+        <source>the cluster is split: {one} on one side, {other} on the other{cut}, and each side elects its own leader and runs the scheduled jobs</source>
+        <translation>le cluster est scindé : {one} d’un côté, {other} de l’autre{cut}, et chaque côté élit son leader et exécute les tâches planifiées</translation>
+    </message>
+    <message>
+        <source>{node} is split off from {others}: it sees nobody, nobody sees it{cut}, and it elects itself leader and runs the scheduled jobs a second time</source>
+        <translation>{node} est coupé de {others} : il ne voit personne, personne ne le voit{cut}, il s’élit leader et exécute les tâches planifiées en double</translation>
+    </message>
+    <message>
+        <source>the proxy answers HTTP {status}{cut}, and no node made that answer</source>
+        <translation>le proxy répond HTTP {status}{cut}, et cette réponse ne vient d’aucun nœud</translation>
+    </message>
+    <message>
+        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}{cut}, and no node made that answer</source>
+        <translation>des requêtes via le proxy ({failed} sur {connections}) ont échoué avec HTTP {status}{cut}, et cette réponse ne vient d’aucun nœud</translation>
+    </message>
+    <message>
+        <source>browsers&apos; WebSockets are refused{cut}, because their origin {origin} is not the servers&apos; SiteURL {siteUrl}</source>
+        <translation>les WebSockets des navigateurs sont refusés{cut}, car leur origine {origin} n’est pas la SiteURL {siteUrl} des serveurs</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s setting {setting} harms users</source>
+        <translation>le paramètre {setting} du proxy gêne les utilisateurs</translation>
+    </message>
+    <message>
+        <source>wrong setting</source>
+        <translation>paramètre incorrect</translation>
+    </message>
+    <message>
+        <source>Address: {address}</source>
+        <translation>Adresse : {address}</translation>
+    </message>
+    <message>
+        <source>It fails on {nodes}.</source>
+        <translation>L’accès échoue sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>It worked when it was last used on {nodes}.</source>
+        <translation>Le dernier accès a réussi sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>Its latest job or probe succeeded.</source>
+        <translation>Sa dernière tâche ou sonde a réussi.</translation>
+    </message>
+    <message>
+        <source>No node has recently shown whether it works, and Rollcall does not connect to it itself.</source>
+        <translation>Aucun nœud n’a montré récemment si ce composant fonctionne, et Rollcall ne s’y connecte pas lui-même.</translation>
+    </message>
+    <message>
+        <source>Its failures show in the nodes&apos; logs.</source>
+        <translation>Ses pannes apparaissent dans les journaux des nœuds.</translation>
+    </message>
+    <message>
+        <source>{part} is slow on {nodes}</source>
+        <translation>{part} répond lentement sur {nodes}</translation>
+    </message>
+    <message>
+        <source>{part} failed on {nodes}</source>
+        <translation>{part} a échoué sur {nodes}</translation>
+    </message>
+    <message>
+        <source>{part} fails on {nodes}</source>
+        <translation>{part} est en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>{part} is slow</source>
+        <translation>{part} répond lentement</translation>
+    </message>
+    <message>
+        <source>{part} at {address}</source>
+        <translation>{part} à l’adresse {address}</translation>
+    </message>
+    <message>
+        <source>this is over, because the readiness check passes on {nodes}</source>
+        <translation>c’est terminé, car le contrôle de disponibilité réussit sur {nodes}</translation>
+    </message>
+    <message>
+        <source>A provider runs {partAddress}. Check that your firewall or outgoing proxy lets the nodes reach it, then the provider&apos;s status page.</source>
+        <translation>{partAddress} est exploité par un fournisseur. Vérifiez que votre pare-feu ou proxy sortant laisse passer les nœuds, puis consultez la page d’état du fournisseur.</translation>
+    </message>
+    <message>
+        <source>Bring back the service behind this endpoint, or correct its address. The server has suspended the endpoint, and tries it again by itself.</source>
+        <translation>Rétablissez le service derrière ce point de terminaison ou corrigez son adresse. Le serveur l’a suspendu et réessaiera de lui-même.</translation>
+    </message>
+    <message>
+        <source>Bring the replica back, or take it out of SqlSettings.DataSourceReplicas. Until then the other database servers answer its queries.</source>
+        <translation>Rétablissez le réplica ou retirez-le de SqlSettings.DataSourceReplicas. D’ici là, les autres serveurs de base de données traitent ses requêtes.</translation>
+    </message>
+    <message>
+        <source>Check EmailSettings.PushNotificationServer, and that the nodes reach it. If you run the push proxy yourself, read its log.</source>
+        <translation>Vérifiez EmailSettings.PushNotificationServer et que les nœuds y accèdent. Si vous hébergez le proxy push, lisez son journal.</translation>
+    </message>
+    <message>
+        <source>Check that Redis runs, and read its log. Restart no node until it works: a node cannot start without it.</source>
+        <translation>Vérifiez que Redis tourne et lisez son journal. Ne redémarrez aucun nœud d’ici là : il ne peut pas démarrer sans Redis.</translation>
+    </message>
+    <message>
+        <source>Check that the S3 service runs and that the nodes reach it. Then check the key and the bucket under System Console &gt; Environment &gt; File Storage.</source>
+        <translation>Vérifiez que le service S3 tourne et que les nœuds y accèdent. Vérifiez ensuite la clé et le bucket dans System Console &gt; Environment &gt; File Storage.</translation>
+    </message>
+    <message>
+        <source>Check that the nodes reach the provider, and that the client&apos;s secret has not expired.</source>
+        <translation>Vérifiez que les nœuds accèdent au fournisseur et que le secret du client n’a pas expiré.</translation>
+    </message>
+    <message>
+        <source>Check that the service at {partAddress} runs, and that no firewall blocks the nodes. If it has moved, correct {addressSetting}.</source>
+        <translation>Vérifiez que le service tourne sur {partAddress} et qu’aucun pare-feu ne bloque les nœuds. S’il a changé d’adresse, corrigez {addressSetting}.</translation>
+    </message>
+    <message>
+        <source>Check the load on the storage, and the network between it and the nodes. Restarting a node does not help.</source>
+        <translation>Vérifiez la charge du stockage et le réseau qui le relie aux nœuds. Redémarrer un nœud ne sert à rien.</translation>
+    </message>
+    <message>
+        <source>Check {loginSetting}. The key must be allowed to list the bucket, and to read, write and delete its objects.</source>
+        <translation>Vérifiez {loginSetting}. La clé doit pouvoir lister le bucket, et lire, écrire et supprimer ses objets.</translation>
+    </message>
+    <message>
+        <source>Clair</source>
+        <translation>Clair</translation>
+    </message>
+    <message>
+        <source>Collect a bundle before the restart, which destroys the evidence.</source>
+        <translation>Créez une archive de diagnostic avant le redémarrage, qui efface les indices.</translation>
+    </message>
+    <message>
+        <source>Correct FileSettings.AmazonS3Bucket and AmazonS3Region, or restore that bucket.</source>
+        <translation>Corrigez FileSettings.AmazonS3Bucket et AmazonS3Region, ou restaurez ce bucket.</translation>
+    </message>
+    <message>
+        <source>Correct the name in {addressSetting}, or the nodes&apos; DNS.</source>
+        <translation>Corrigez le nom dans {addressSetting}, ou le DNS des nœuds.</translation>
+    </message>
+    <message>
+        <source>Correct {loginSetting}. If they are right, check whether that account is locked or has expired.</source>
+        <translation>Corrigez {loginSetting}. Si tout est juste, vérifiez si ce compte est verrouillé ou a expiré.</translation>
+    </message>
+    <message>
+        <source>Create this user and group, or correct them in the unit.</source>
+        <translation>Créez cet utilisateur et ce groupe, ou corrigez-les dans l’unité.</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Base de données</translation>
+    </message>
+    <message>
+        <source>Docker could not start the container</source>
+        <translation>Docker n’a pas pu démarrer le conteneur</translation>
+    </message>
+    <message>
+        <source>Docker on {node} reports: {error}</source>
+        <translation>Docker sur {node} signale : {error}</translation>
+    </message>
+    <message>
+        <source>Enable and start the service, unless it was disabled on purpose.</source>
+        <translation>Activez et démarrez le service, sauf s’il a été désactivé volontairement.</translation>
+    </message>
+    <message>
+        <source>Endpoint</source>
+        <translation>Point de terminaison</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Fichiers</translation>
+    </message>
+    <message>
+        <source>Find the server&apos;s name in this list, and correct install.service in the cluster file.</source>
+        <translation>Cherchez le nom du serveur dans cette liste et corrigez install.service dans le fichier de cluster.</translation>
+    </message>
+    <message>
+        <source>Find the unit that failed, and repair it.</source>
+        <translation>Trouvez l’unité en échec et réparez-la.</translation>
+    </message>
+    <message>
+        <source>Fix what made it fail, if anything did. Then clear the start limit and start the server.</source>
+        <translation>Corrigez la cause de l’échec, s’il y en a une. Réinitialisez ensuite la limite de démarrages et démarrez le serveur.</translation>
+    </message>
+    <message>
+        <source>For an invalid signature, upload the provider&apos;s current certificate under System Console &gt; Authentication &gt; SAML 2.0. For an invalid time, correct the clocks.</source>
+        <translation>Si la signature est invalide, importez le certificat actuel du fournisseur dans System Console &gt; Authentication &gt; SAML 2.0. Si c’est l’heure, réglez les horloges.</translation>
+    </message>
+    <message>
+        <source>Free disk space on the search engine&apos;s servers, then check that its indexes can be written again.</source>
+        <translation>Libérez de l’espace sur les serveurs du moteur de recherche, puis vérifiez que ses index acceptent de nouveau les écritures.</translation>
+    </message>
+    <message>
+        <source>Gitaly</source>
+        <translation>Gitaly</translation>
+    </message>
+    <message>
+        <source>HAProxy has run out of connections: maxconn is {limit}</source>
+        <translation>HAProxy n’a plus de connexions libres : maxconn vaut {limit}</translation>
+    </message>
+    <message>
+        <source>If it hangs, collect a bundle, and then restart it.</source>
+        <translation>S’il est bloqué, créez une archive de diagnostic, puis redémarrez-le.</translation>
+    </message>
+    <message>
+        <source>If such uploads are wanted, raise client_max_body_size, then reload nginx.</source>
+        <translation>Si ces envois sont souhaités, augmentez client_max_body_size, puis rechargez nginx.</translation>
+    </message>
+    <message>
+        <source>In the proxy&apos;s server line for {instance}, change port {wrongPort} to {rightPort}. Then reload the proxy.</source>
+        <translation>Dans la ligne server du proxy pour {instance}, remplacez le port {wrongPort} par {rightPort}. Rechargez ensuite le proxy.</translation>
+    </message>
+    <message>
+        <source>LDAP</source>
+        <translation>LDAP</translation>
+    </message>
+    <message>
+        <source>Mail</source>
+        <translation>E-mail</translation>
+    </message>
+    <message>
+        <source>Not every node reports this. Check that {partAddress} is up, then compare {addressSetting}, the firewall and the route on {node} with those on {peer}.</source>
+        <translation>Tous les nœuds ne le signalent pas. Vérifiez que {partAddress} fonctionne, puis comparez {addressSetting}, le pare-feu et la route de {node} à ceux de {peer}.</translation>
+    </message>
+    <message>
+        <source>Once the cause is fixed, start the server.</source>
+        <translation>Une fois la cause corrigée, démarrez le serveur.</translation>
+    </message>
+    <message>
+        <source>Plugin</source>
+        <translation>Plugin</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>Proxy</translation>
+    </message>
+    <message>
+        <source>Push</source>
+        <translation>Push</translation>
+    </message>
+    <message>
+        <source>Raise its memory limit of {limit}: MemoryMax in a unit, mem_limit for a container.</source>
+        <translation>Relevez sa limite de mémoire, actuellement de {limit} : MemoryMax dans une unité, mem_limit pour un conteneur.</translation>
+    </message>
+    <message>
+        <source>Raise maxconn in haproxy.cfg, then reload HAProxy. Each WebSocket keeps a connection open.</source>
+        <translation>Augmentez maxconn dans haproxy.cfg, puis rechargez HAProxy. Chaque WebSocket garde une connexion ouverte.</translation>
+    </message>
+    <message>
+        <source>Raise the limit to at least 65536: LimitNOFILE in a unit, ulimits for a container. If it is that high already, the server leaks connections.</source>
+        <translation>Portez la limite à au moins 65536 : LimitNOFILE dans une unité, ulimits pour un conteneur. Si elle est déjà aussi haute, le serveur a une fuite de connexions.</translation>
+    </message>
+    <message>
+        <source>Raise worker_connections in nginx.conf, and worker_rlimit_nofile with it, then reload nginx. Each WebSocket takes two connections.</source>
+        <translation>Augmentez worker_connections ainsi que worker_rlimit_nofile dans nginx.conf, puis rechargez nginx. Chaque WebSocket occupe deux connexions.</translation>
+    </message>
+    <message>
+        <source>Redis</source>
+        <translation>Redis</translation>
+    </message>
+    <message>
+        <source>Registry</source>
+        <translation>Registre</translation>
+    </message>
+    <message>
+        <source>Renew the certificate of {partAddress}, or add its CA to the nodes&apos; trust store. It must list the name in {addressSetting}.</source>
+        <translation>Renouvelez le certificat de {partAddress} ou ajoutez son AC au magasin de confiance des nœuds. Il doit contenir le nom indiqué dans {addressSetting}.</translation>
+    </message>
+    <message>
+        <source>Replica</source>
+        <translation>Réplica</translation>
+    </message>
+    <message>
+        <source>Restart the server. This cuts its users off.</source>
+        <translation>Redémarrez le serveur. Cela déconnecte ses utilisateurs.</translation>
+    </message>
+    <message>
+        <source>Resume the container, unless it was paused on purpose.</source>
+        <translation>Relancez le conteneur, sauf s’il a été mis en pause volontairement.</translation>
+    </message>
+    <message>
+        <source>S3</source>
+        <translation>S3</translation>
+    </message>
+    <message>
+        <source>SAML</source>
+        <translation>SAML</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>Recherche</translation>
+    </message>
+    <message>
+        <source>Set client_max_body_size to {size}M, Mattermost&apos;s maximum file size, then reload nginx.</source>
+        <translation>Réglez client_max_body_size sur {size}M, la taille de fichier maximale de Mattermost, puis rechargez nginx.</translation>
+    </message>
+    <message>
+        <source>Set worker_rlimit_nofile in nginx.conf to twice worker_connections, then reload nginx.</source>
+        <translation>Réglez worker_rlimit_nofile sur le double de worker_connections dans nginx.conf, puis rechargez nginx.</translation>
+    </message>
+    <message>
+        <source>Sign-on</source>
+        <translation>SSO</translation>
+    </message>
+    <message>
+        <source>Start the server with its script in {installPath}/bin, unless it was stopped on purpose.</source>
+        <translation>Démarrez le serveur avec son script dans {installPath}/bin, sauf s’il a été arrêté volontairement.</translation>
+    </message>
+    <message>
+        <source>Start the service at {partAddress}. If it has moved, correct {addressSetting}.</source>
+        <translation>Démarrez le service sur {partAddress}. S’il a changé d’adresse, corrigez {addressSetting}.</translation>
+    </message>
+    <message>
+        <source>Take {node} out of the proxy, so that no more users are sent to it.</source>
+        <translation>Retirez {node} du proxy pour qu’il ne reçoive plus d’utilisateurs.</translation>
+    </message>
+    <message>
+        <source>Take {node} out of the proxy, unless only this computer cannot reach it.</source>
+        <translation>Retirez {node} du proxy, sauf si seul cet ordinateur ne peut pas le joindre.</translation>
+    </message>
+    <message>
+        <source>Test the connection under System Console &gt; Authentication &gt; AD/LDAP, and correct what it names.</source>
+        <translation>Testez la connexion dans System Console &gt; Authentication &gt; AD/LDAP et corrigez l’erreur indiquée.</translation>
+    </message>
+    <message>
+        <source>The service runs, so see where it listens.
+Another port, or only 127.0.0.1: correct its settings or the node&apos;s url; nowhere: it is still starting; the right address: a firewall rejects the connection.</source>
+        <translation>Le service tourne : regardez où il écoute.
+Un autre port, ou seulement 127.0.0.1 : corrigez ses paramètres ou l’url du nœud ; nulle part : il démarre encore ; la bonne adresse : un pare-feu rejette la connexion.</translation>
+    </message>
+    <message>
+        <source>To let Rollcall read the journal, add its ssh user to the group systemd-journal.</source>
+        <translation>Pour que Rollcall puisse lire le journal, ajoutez son utilisateur ssh au groupe systemd-journal.</translation>
+    </message>
+    <message>
+        <source>Traffic manager</source>
+        <translation>Traffic Manager</translation>
+    </message>
+    <message>
+        <source>Unmask and start the service, unless it was masked on purpose.</source>
+        <translation>Démasquez et démarrez le service, sauf s’il a été masqué volontairement.</translation>
+    </message>
+    <message>
+        <source>Wait until systemd ends it, or kill it now, which loses its unfinished work.</source>
+        <translation>Attendez que systemd l’arrête, ou tuez-le maintenant, au prix de son travail en cours.</translation>
+    </message>
+    <message>
+        <source>Wait, because a restart would begin any migration again. If it takes too long, find out what its last step waits for.</source>
+        <translation>Patientez, car un redémarrage relancerait toute migration. Si c’est trop long, cherchez ce qu’attend sa dernière étape.</translation>
+    </message>
+    <message>
+        <source>Wait: it logs little while it starts, and opens this port last.</source>
+        <translation>Patientez : il journalise peu pendant son démarrage et ouvre ce port en dernier.</translation>
+    </message>
+    <message>
+        <source>a request was larger than client_max_body_size</source>
+        <translation>une requête dépassait client_max_body_size</translation>
+    </message>
+    <message>
+        <source>a unit that the service needs has failed</source>
+        <translation>une unité dont le service dépend a échoué</translation>
+    </message>
+    <message>
+        <source>a web service is not running</source>
+        <translation>un service web ne tourne pas</translation>
+    </message>
+    <message>
+        <source>nginx has run out of connections</source>
+        <translation>nginx n’a plus de connexions libres</translation>
+    </message>
+    <message>
+        <source>nginx has run out of connections: worker_connections is {limit}</source>
+        <translation>nginx n’a plus de connexions libres : worker_connections vaut {limit}</translation>
+    </message>
+    <message>
+        <source>nginx has run out of file descriptors</source>
+        <translation>nginx n’a plus de descripteurs de fichier</translation>
+    </message>
+    <message>
+        <source>nginx refuses uploads, because client_max_body_size is too low</source>
+        <translation>nginx refuse des envois de fichiers, car client_max_body_size est trop bas</translation>
+    </message>
+    <message>
+        <source>no server runs from {path} on {node}</source>
+        <translation>aucun serveur ne tourne depuis {path} sur {node}</translation>
+    </message>
+    <message>
+        <source>systemd gave up after too many starts</source>
+        <translation>systemd a abandonné après trop de démarrages</translation>
+    </message>
+    <message>
+        <source>the LDAP server</source>
+        <translation>le serveur LDAP</translation>
+    </message>
+    <message>
+        <source>the S3 file store</source>
+        <translation>le stockage S3</translation>
+    </message>
+    <message>
+        <source>the SAML login</source>
+        <translation>la connexion SAML</translation>
+    </message>
+    <message>
+        <source>the container is paused</source>
+        <translation>le conteneur est en pause</translation>
+    </message>
+    <message>
+        <source>the database</source>
+        <translation>la base de données</translation>
+    </message>
+    <message>
+        <source>the database replica</source>
+        <translation>le réplica</translation>
+    </message>
+    <message>
+        <source>the endpoint</source>
+        <translation>le point de terminaison</translation>
+    </message>
+    <message>
+        <source>the file store</source>
+        <translation>le stockage de fichiers</translation>
+    </message>
+    <message>
+        <source>the journal of {node} was not read: it is empty, or the ssh user may not read it</source>
+        <translation>le journal de {node} n’a pas été lu : il est vide, ou l’utilisateur ssh n’a pas le droit de le lire</translation>
+    </message>
+    <message>
+        <source>the kernel log of {node} shows no out-of-memory kill, but may not cover the last 30 minutes</source>
+        <translation>le journal du noyau de {node} ne montre aucun processus tué faute de mémoire, mais ne couvre peut-être pas les 30 dernières minutes</translation>
+    </message>
+    <message>
+        <source>the mail server</source>
+        <translation>le serveur de messagerie</translation>
+    </message>
+    <message>
+        <source>the plugin</source>
+        <translation>le plugin</translation>
+    </message>
+    <message>
+        <source>the process</source>
+        <translation>le processus</translation>
+    </message>
+    <message>
+        <source>the process hangs</source>
+        <translation>le processus est bloqué</translation>
+    </message>
+    <message>
+        <source>the process hangs, or a firewall blocks its port</source>
+        <translation>le processus est bloqué, ou un pare-feu filtre son port</translation>
+    </message>
+    <message>
+        <source>the process has reached its limit of open files</source>
+        <translation>le processus a atteint sa limite de fichiers ouverts</translation>
+    </message>
+    <message>
+        <source>the product&apos;s own services</source>
+        <translation>les services du produit</translation>
+    </message>
+    <message>
+        <source>the proxy has the wrong port for {instance}: {wrongPort} instead of {rightPort}</source>
+        <translation>le proxy a le mauvais port pour {instance} : {wrongPort} au lieu de {rightPort}</translation>
+    </message>
+    <message>
+        <source>the push proxy</source>
+        <translation>le proxy push</translation>
+    </message>
+    <message>
+        <source>the registry</source>
+        <translation>le registre</translation>
+    </message>
+    <message>
+        <source>the search engine</source>
+        <translation>le moteur de recherche</translation>
+    </message>
+    <message>
+        <source>the server is not running</source>
+        <translation>le serveur ne tourne pas</translation>
+    </message>
+    <message>
+        <source>the server is still starting</source>
+        <translation>le serveur est encore en cours de démarrage</translation>
+    </message>
+    <message>
+        <source>the server is still stopping</source>
+        <translation>le serveur est encore en cours d’arrêt</translation>
+    </message>
+    <message>
+        <source>the server on {node} has {open} files open, and its limit is {most}</source>
+        <translation>le serveur sur {node} a {open} fichiers ouverts, pour une limite de {most}</translation>
+    </message>
+    <message>
+        <source>the server ran out of memory</source>
+        <translation>le serveur a manqué de mémoire</translation>
+    </message>
+    <message>
+        <source>the server&apos;s process on {node} has been running for {age}</source>
+        <translation>le processus du serveur sur {node} tourne depuis {age}</translation>
+    </message>
+    <message>
+        <source>the service is masked</source>
+        <translation>le service est masqué</translation>
+    </message>
+    <message>
+        <source>the service is stopped, and not enabled at boot</source>
+        <translation>le service est arrêté et n’est pas activé au démarrage</translation>
+    </message>
+    <message>
+        <source>the service on {node} has been starting since {started} (automatic restarts: {restarts})</source>
+        <translation>le service sur {node} démarre depuis {started} (redémarrages automatiques : {restarts})</translation>
+    </message>
+    <message>
+        <source>the service on {node} is in the state {state} (killed by {signal}, automatic restarts: {restarts})</source>
+        <translation>le service sur {node} est dans l’état {state} (tué par {signal}, redémarrages automatiques : {restarts})</translation>
+    </message>
+    <message>
+        <source>the service on {node} may use at most {limit} of memory</source>
+        <translation>le service sur {node} peut utiliser au plus {limit} de mémoire</translation>
+    </message>
+    <message>
+        <source>the sign-on provider</source>
+        <translation>le fournisseur d’identité</translation>
+    </message>
+    <message>
+        <source>the traffic manager</source>
+        <translation>le Traffic Manager</translation>
+    </message>
+    <message>
+        <source>the unit file is invalid</source>
+        <translation>le fichier d’unité est invalide</translation>
+    </message>
+    <message>
+        <source>the unit&apos;s user or group does not exist</source>
+        <translation>l’utilisateur ou le groupe de l’unité n’existe pas</translation>
+    </message>
+    <message>
+        <source>there is no container</source>
+        <translation>il n’y a pas de conteneur</translation>
+    </message>
+    <message>
+        <source>these services are down on {node}: {down}</source>
+        <translation>ces services sont arrêtés sur {node} : {down}</translation>
+    </message>
+    <message>
+        <source>these services run on {node}: {up}</source>
+        <translation>ces services tournent sur {node} : {up}</translation>
+    </message>
+    <message>
+        <source>{node} has no container named {service}</source>
+        <translation>{node} n’a pas de conteneur nommé {service}</translation>
+    </message>
+    <message>
+        <source>{node} has no unit named {service}</source>
+        <translation>{node} n’a pas d’unité nommée {service}</translation>
+    </message>
+    <message>
+        <source>{part} cannot be reached</source>
+        <translation>{part} est injoignable</translation>
+    </message>
+    <message>
+        <source>{part} denies access</source>
+        <translation>{part} refuse l’accès</translation>
+    </message>
+    <message>
+        <source>{part} does not answer</source>
+        <translation>{part} ne répond pas</translation>
+    </message>
+    <message>
+        <source>{part} does not have the bucket</source>
+        <translation>{part} ne contient pas le bucket</translation>
+    </message>
+    <message>
+        <source>{part} has a certificate that the nodes do not accept</source>
+        <translation>{part} a un certificat que les nœuds refusent</translation>
+    </message>
+    <message>
+        <source>{part} has a name that does not resolve</source>
+        <translation>{part} a un nom impossible à résoudre</translation>
+    </message>
+    <message>
+        <source>{part} is full</source>
+        <translation>{part} n’a plus d’espace</translation>
+    </message>
+    <message>
+        <source>{part} refuses connections</source>
+        <translation>{part} refuse les connexions</translation>
+    </message>
+    <message>
+        <source>{part} refuses the user or password</source>
+        <translation>{part} refuse l’utilisateur ou le mot de passe</translation>
     </message>
 </context>
 <context>
@@ -17800,6 +18541,32 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     <message>
         <source>Back to where you came from (Escape)</source>
         <translation>Revenir à la page précédente (Échap)</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::PartCard</name>
+    <message>
+        <source>Show the problem</source>
+        <translation>Afficher le problème</translation>
+    </message>
+    <message>
+        <source>What is known</source>
+        <translation>Ce que l’on sait</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Fermer</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>Constats</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::PartStrip</name>
+    <message>
+        <source>What the nodes need</source>
+        <translation>Ce dont les nœuds ont besoin</translation>
     </message>
 </context>
 <context>

@@ -155,6 +155,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>The fault cannot be started</source>
         <translation>障害を発生させることができません</translation>
     </message>
+    <message>
+        <source>All Nodes</source>
+        <translation>すべてのノード</translation>
+    </message>
 </context>
 <context>
     <name>BeliefMatrix</name>
@@ -1411,6 +1415,18 @@ Or, after step 1 and mmctl auth login:</source>
         <source>an http:// or https:// URL without credentials</source>
         <translation>認証情報を含まない http:// または https:// の URL</translation>
     </message>
+    <message>
+        <source>a list with the IP address or application_name of each replica</source>
+        <translation>各レプリカのIPアドレスまたはapplication_nameのリスト</translation>
+    </message>
+    <message>
+        <source>Delayed replicas</source>
+        <translation>遅延レプリカ</translation>
+    </message>
+    <message>
+        <source>Part that it tests</source>
+        <translation>テスト対象のコンポーネント</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -1939,10 +1955,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Node</source>
         <translation>ノード</translation>
-    </message>
-    <message>
-        <source>Database, Storage and Services</source>
-        <translation>データベース、ストレージ、サービス</translation>
     </message>
     <message>
         <source>Gossip and Delivery</source>
@@ -2644,6 +2656,66 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Most user requests fail on all nodes, and nothing shows why.</source>
         <translation>すべてのノードでユーザーのリクエストの大半が失敗しますが、原因はどこにも現れません。</translation>
     </message>
+    <message>
+        <source>Database and Disks</source>
+        <translation>データベースとディスク</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>サービス</translation>
+    </message>
+    <message>
+        <source>S3 is down</source>
+        <translation>S3 が停止</translation>
+    </message>
+    <message>
+        <source>All nodes switch to S3, where uploads and downloads fail.</source>
+        <translation>すべてのノードが S3 に切り替わり、アップロードとダウンロードが失敗します。</translation>
+    </message>
+    <message>
+        <source>Posting fails, while reading and the health check still work.</source>
+        <translation>投稿は失敗しますが、閲覧とヘルスチェックは動作します。</translation>
+    </message>
+    <message>
+        <source>Search engine is down</source>
+        <translation>検索エンジンが停止</translation>
+    </message>
+    <message>
+        <source>Searches fall back to the database.</source>
+        <translation>検索はデータベースにフォールバックします。</translation>
+    </message>
+    <message>
+        <source>LDAP server is down</source>
+        <translation>LDAP サーバーが停止</translation>
+    </message>
+    <message>
+        <source>Every login fails as if its password were wrong.</source>
+        <translation>すべてのログインが、パスワードの誤りと同じように失敗します。</translation>
+    </message>
+    <message>
+        <source>Sign-on provider is down</source>
+        <translation>SSO プロバイダーが停止</translation>
+    </message>
+    <message>
+        <source>Logins with OpenID fail at their last step.</source>
+        <translation>OpenID でのログインが最後の段階で失敗します。</translation>
+    </message>
+    <message>
+        <source>Mail server is down</source>
+        <translation>メールサーバーが停止</translation>
+    </message>
+    <message>
+        <source>No mail goes out. Only the log shows it.</source>
+        <translation>メールが送信されません。ログにのみ現れます。</translation>
+    </message>
+    <message>
+        <source>Push proxy is down</source>
+        <translation>プッシュプロキシが停止</translation>
+    </message>
+    <message>
+        <source>No push notification goes out.</source>
+        <translation>プッシュ通知が送信されません。</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -3316,8 +3388,8 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>同意を保存できなかったため、次回も確認します。</translation>
     </message>
     <message>
-        <source>Those marked [automatic] run by themselves during incidents and procedures.</source>
-        <translation>[automatic] の付いたものは、インシデントや手順の間に自動で実行されます。</translation>
+        <source>Those marked [automatic] run by themselves, some also while all is well.</source>
+        <translation>[automatic] の付いたものは自動で実行されます。一部は正常時にも実行されます。</translation>
     </message>
 </context>
 <context>
@@ -3704,6 +3776,19 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>The threshold of this cluster cannot be changed here.</source>
         <translation>このクラスターのしきい値は、ここでは変更できません。</translation>
+    </message>
+</context>
+<context>
+    <name>PartGroup</name>
+    <message>
+        <source>Plugins</source>
+        <translation>プラグイン</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>他 %n 件</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4145,14 +4230,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>role unknown</source>
         <translation>役割は不明</translation>
-    </message>
-    <message>
-        <source>Database</source>
-        <translation>データベース</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>ファイル</translation>
     </message>
     <message>
         <source>%1 of %2 pods ready</source>
@@ -6412,84 +6489,28 @@ The new pin: the key was renewed, so change tls.pin; another pin: somebody may b
         <translation>公開鍵の変更</translation>
     </message>
     <message>
-        <source>the database fails on {nodes}</source>
-        <translation>{nodes}でデータベース障害が発生しています</translation>
-    </message>
-    <message>
-        <source>the database {instance} fails on {nodes}</source>
-        <translation>{nodes}でデータベース{instance}の障害が発生しています</translation>
-    </message>
-    <message>
         <source>database failed</source>
         <translation>データベース障害</translation>
-    </message>
-    <message>
-        <source>the file store fails on {nodes}</source>
-        <translation>{nodes}でファイルストア障害が発生しています</translation>
-    </message>
-    <message>
-        <source>the file store {instance} fails on {nodes}</source>
-        <translation>{nodes}でファイルストア{instance}の障害が発生しています</translation>
     </message>
     <message>
         <source>file store failed</source>
         <translation>ファイルストア障害</translation>
     </message>
     <message>
-        <source>Redis fails on {nodes}</source>
-        <translation>{nodes}でRedisの障害が発生しています</translation>
-    </message>
-    <message>
-        <source>Redis {instance} fails on {nodes}</source>
-        <translation>{nodes}でRedis {instance}の障害が発生しています</translation>
-    </message>
-    <message>
         <source>Redis failed</source>
         <translation>Redis障害</translation>
-    </message>
-    <message>
-        <source>Gitaly fails on {nodes}</source>
-        <translation>{nodes}でGitalyの障害が発生しています</translation>
-    </message>
-    <message>
-        <source>Gitaly {instance} fails on {nodes}</source>
-        <translation>{nodes}でGitaly {instance}の障害が発生しています</translation>
     </message>
     <message>
         <source>Gitaly failed</source>
         <translation>Gitaly障害</translation>
     </message>
     <message>
-        <source>the registry fails on {nodes}</source>
-        <translation>{nodes}でレジストリ障害が発生しています</translation>
-    </message>
-    <message>
-        <source>the registry {instance} fails on {nodes}</source>
-        <translation>{nodes}でレジストリ{instance}の障害が発生しています</translation>
-    </message>
-    <message>
         <source>registry failed</source>
         <translation>レジストリ障害</translation>
     </message>
     <message>
-        <source>Clair fails on {nodes}</source>
-        <translation>{nodes}でClairの障害が発生しています</translation>
-    </message>
-    <message>
-        <source>Clair {instance} fails on {nodes}</source>
-        <translation>{nodes}でClair {instance}の障害が発生しています</translation>
-    </message>
-    <message>
         <source>Clair failed</source>
         <translation>Clair障害</translation>
-    </message>
-    <message>
-        <source>the LDAP server fails on {nodes}</source>
-        <translation>{nodes}でLDAPサーバーの障害が発生しています</translation>
-    </message>
-    <message>
-        <source>the LDAP server {instance} fails on {nodes}</source>
-        <translation>{nodes}でLDAPサーバー{instance}の障害が発生しています</translation>
     </message>
     <message>
         <source>LDAP server failed</source>
@@ -6671,12 +6692,6 @@ No output: start the service; a listening socket: a firewall blocks the port.</s
         <source>this computer cannot ask {nodes}: {reason}</source>
         <translation>この端末から{nodes}に問い合わせできません: {reason}</translation>
     </message>
-    <message numerus="yes">
-        <source>{clause}, so {unknown} is unknown</source>
-        <translation>
-            <numerusform>{clause}。そのため、{unknown}は不明です</numerusform>
-        </translation>
-    </message>
     <message>
         <source>{secret} is missing</source>
         <translation>{secret}がありません</translation>
@@ -6850,22 +6865,6 @@ An unusual interface, or unreachable: reconnect the network or the VPN.</source>
     <message>
         <source>in a value that is masked</source>
         <translation>マスクされた値に差異</translation>
-    </message>
-    <message>
-        <source>{nodes} have different client configurations, so browsers reload again and again</source>
-        <translation>{nodes}のクライアント設定が一致しないため、ブラウザーが再読み込みを繰り返します</translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} has another client configuration than the other {count}, so browsers reload again and again</source>
-        <translation>
-            <numerusform>{nodes}のクライアント設定が残り{count}台と異なるため、ブラウザーが再読み込みを繰り返します</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>{nodes} has another client configuration than {count} others, so browsers reload again and again</source>
-        <translation>
-            <numerusform>{nodes}のクライアント設定が他の{count}台と異なるため、ブラウザーが再読み込みを繰り返します</numerusform>
-        </translation>
     </message>
     <message>
         <source>the nodes have different database schemas: {versions}</source>
@@ -7350,12 +7349,6 @@ Below 65536: raise LimitNOFILE with systemctl edit, and restart it; 65536 or mor
         <translation>どのディスクが満杯か、不足しているのが容量かinodeかを確認します。</translation>
     </message>
     <message>
-        <source>See where the files are, and compare with another node.
-A local disk here and nfs there: the mount is missing, so take the node out of the proxy; no answer: the file server hangs.</source>
-        <translation>ファイルの保存先を他のノードと比較します。
-こちらはローカルディスクで相手はnfs: マウントされていないため、ノードをプロキシから切り離します。応答なし: ファイルサーバーがハングしています。</translation>
-    </message>
-    <message>
         <source>Look at what the other node did at that time. If its log has a gap there, it hung or was killed; if it went on, the network between the two failed.</source>
         <translation>その時刻の相手ノードの状況を確認します。ログが途切れていればハングか強制終了、続いていればノード間のネットワーク障害です。</translation>
     </message>
@@ -7496,10 +7489,6 @@ A local disk here and nfs there: the mount is missing, so take the node out of t
         <translation>ノード名の重複</translation>
     </message>
     <message>
-        <source>{nodes} dropped gossip messages, because too many came at once</source>
-        <translation>受信が集中したため、{nodes}がゴシップメッセージを破棄しました</translation>
-    </message>
-    <message>
         <source>gossip messages dropped</source>
         <translation>ゴシップメッセージの破棄</translation>
     </message>
@@ -7592,16 +7581,8 @@ A local disk here and nfs there: the mount is missing, so take the node out of t
         <translation>メンバーリストが次のグループごとに異なります: {groups}</translation>
     </message>
     <message>
-        <source>the cluster is split: {one} on one side, {other} on the other, and each side elects its own leader and runs the scheduled jobs</source>
-        <translation>クラスターが{one}の側と{other}の側に分断され、それぞれがリーダーを選出して定期ジョブを実行しています</translation>
-    </message>
-    <message>
         <source>the cluster is split into {count} parts: {parts}; each elects its own leader and runs the scheduled jobs</source>
         <translation>クラスターが{count}個に分断されています: {parts}。それぞれがリーダーを選出して定期ジョブを実行しています</translation>
-    </message>
-    <message>
-        <source>{node} is split off from {others}: it sees nobody, nobody sees it, and it elects itself leader and runs the scheduled jobs a second time</source>
-        <translation>{node}が{others}から分断されています。互いに認識できず、自らリーダーになって定期ジョブを二重に実行しています</translation>
     </message>
     <message numerus="yes">
         <source>{node} sees nobody, though {others} sees it</source>
@@ -7938,14 +7919,6 @@ true: メモリ不足です。falseで数値が0以外: クラッシュしてい
         <translation>
             <numerusform>応答しない{hanging}にプロキシが振り分けを続けています（リクエスト{connections}件中{failed}件が失敗）</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>the proxy answers HTTP {status}, and no node made that answer</source>
-        <translation>ノードではなくプロキシ自身がHTTP {status}を返しています</translation>
-    </message>
-    <message>
-        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}, and no node made that answer</source>
-        <translation>プロキシ経由のリクエスト{connections}件中{failed}件がHTTP {status}で失敗しました。ノードが返した応答ではありません</translation>
     </message>
     <message>
         <source>{failed} of {connections} requests through the proxy got no answer</source>
@@ -9420,18 +9393,6 @@ HTMLまたはLocation: ポートが違うか、前段にプロキシやログイ
         <translation>ビルドが異なる</translation>
     </message>
     <message>
-        <source>the configuration hash differs on {nodes}, but all readable settings are equal: either a value differs that is masked or hidden from this token, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
-        <translation>{nodes}の設定ハッシュが異なりますが、参照できる設定はすべて同じです。マスクされた値かこのトークンでは参照できない値が異なるか、ハッシュがノード起動時のままです（Mattermost 12.1より前で発生）</translation>
-    </message>
-    <message>
-        <source>the configuration hash differs on {nodes}, but the readable settings differ only in each node&apos;s own addresses and folders: a masked value may differ too, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
-        <translation>{nodes}の設定ハッシュが異なりますが、参照できる設定の差異は各ノード固有のアドレスとフォルダーだけです。マスクされた値も異なるか、ハッシュがノード起動時のままの可能性があります（Mattermost 12.1より前で発生）</translation>
-    </message>
-    <message>
-        <source>the configuration hash differs on {nodes}, but all readable settings are equal: either a masked value differs, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
-        <translation>{nodes}の設定ハッシュが異なりますが、参照できる設定はすべて同じです。マスクされた値が異なるか、ハッシュがノード起動時のままです（Mattermost 12.1より前で発生）</translation>
-    </message>
-    <message>
         <source>another configuration hash</source>
         <translation>設定ハッシュが異なる</translation>
     </message>
@@ -9546,10 +9507,6 @@ HTMLまたはLocation: ポートが違うか、前段にプロキシやログイ
 404: correct its path in the cluster file; 401 or 403: choose a path that needs no login.</source>
         <translation>ノードのurlの応答を確認します。
 404: クラスターファイルのパスを修正します。401または403: ログイン不要のパスを選びます。</translation>
-    </message>
-    <message>
-        <source>browsers&apos; WebSockets are refused, because their origin {origin} is not the servers&apos; SiteURL {siteUrl}</source>
-        <translation>オリジン{origin}がサーバーのSiteURL {siteUrl}と異なるため、ブラウザーのWebSocketが拒否されます</translation>
     </message>
     <message>
         <source>browsers&apos; WebSockets are refused for their origin {origin}</source>
@@ -10862,20 +10819,12 @@ No connection: start it; DOWN: its check of that node fails; MAINT or DRAIN: the
         </translation>
     </message>
     <message>
-        <source>the database replica {replica} has paused its replay, so reads from it are outdated</source>
-        <translation>データベースレプリカ {replica} は再生を一時停止しており、読み取り結果が古くなっています</translation>
-    </message>
-    <message>
         <source>the database replica {replica} lags by {size}</source>
         <translation>データベースレプリカ {replica} は {size} 遅れています</translation>
     </message>
     <message>
         <source>the database replica {replica} lags by {lagSeconds}</source>
         <translation>データベースレプリカ {replica} は {lagSeconds} 遅れています</translation>
-    </message>
-    <message>
-        <source>all {most} connections of the database pool {name} are in use on {nodes}, and requests wait</source>
-        <translation>{nodes} でデータベースプール {name} の全 {most} 接続が使用中で、リクエストが待機しています</translation>
     </message>
     <message>
         <source>{connections} of {most} connections of the database pool {name} are in use on {nodes}</source>
@@ -11110,10 +11059,6 @@ idle が多い: ノードのプールを小さくします; active が多い: �
     <message>
         <source>job is stuck</source>
         <translation>ジョブが停滞</translation>
-    </message>
-    <message>
-        <source>the search engine is not in use on {nodes}, so searches fall back to the database</source>
-        <translation>{nodes} で検索エンジンが使われておらず、検索はデータベースで行われます</translation>
     </message>
     <message>
         <source>search engine not in use</source>
@@ -12972,6 +12917,800 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
     <message>
         <source>{peer} has changed to the configuration that {nodes} had already.</source>
         <translation>{peer} の設定が、{nodes} の既存の設定と同じになりました。</translation>
+    </message>
+    <message>
+        <source>nginx drops idle WebSockets, because proxy_read_timeout is only {seconds} s</source>
+        <translation>proxy_read_timeout が {seconds} 秒しかないため、nginx がアイドル状態の WebSocket を切断します</translation>
+    </message>
+    <message>
+        <source>nginx keeps idle WebSockets open for {seconds} s</source>
+        <translation>nginx はアイドル状態の WebSocket を {seconds} 秒間維持します</translation>
+    </message>
+    <message>
+        <source>Set proxy_read_timeout to 600s in the location for WebSockets, then reload nginx.</source>
+        <translation>WebSocket 用の location で proxy_read_timeout を 600s に設定し、nginx を再読み込みしてください。</translation>
+    </message>
+    <message>
+        <source>locks were not checked: that needs database.name in the cluster file</source>
+        <translation>ロックは未確認です: クラスターファイルにdatabase.nameが必要です</translation>
+    </message>
+    <message>
+        <source>{connections} of the {most} connections allowed for {limitedName} are in use on {nodes}</source>
+        <translation>{nodes} で {limitedName} に許可された {most} 接続のうち {connections} が使用中です</translation>
+    </message>
+    <message>
+        <source>the proxy was not inspected, which needs ssh.proxy, rollcall trust and rules.investigate</source>
+        <translation>プロキシは未調査です。調査には ssh.proxy、rollcall trust、rules.investigate が必要です</translation>
+    </message>
+    <message>
+        <source>not everything could be read on the proxy ({reason})</source>
+        <translation>プロキシで一部の情報を読み取れませんでした（{reason}）</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s latest error: {error}</source>
+        <translation>プロキシの最新のエラー：{error}</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s error log has no recent error</source>
+        <translation>プロキシのエラーログに最近のエラーはありません</translation>
+    </message>
+    <message>
+        <source>the proxy lists every node, and none as down</source>
+        <translation>プロキシには全ノードが登録されており、停止扱いのものはありません</translation>
+    </message>
+    <message>
+        <source>Some users are refused with HTTP 429.</source>
+        <translation>一部のユーザーが HTTP 429 で拒否されています。</translation>
+    </message>
+    <message>
+        <source>Set ServiceSettings.TrustedProxyIPHeader to the header in which the proxy passes the client&apos;s address, such as X-Real-IP, and restart the nodes one by one. Without it, all users share one limit.</source>
+        <translation>ServiceSettings.TrustedProxyIPHeader に、プロキシがクライアントのアドレスを渡すヘッダー（X-Real-IP など）を設定し、ノードを1台ずつ再起動してください。未設定の場合、全ユーザーが1つの制限を共有します。</translation>
+    </message>
+    <message>
+        <source>If each client has its own limit, raise RateLimitSettings.PerSec and MaxBurst, and restart the nodes one by one.</source>
+        <translation>制限がクライアントごとの場合は、RateLimitSettings.PerSec と MaxBurst を引き上げ、ノードを1台ずつ再起動してください。</translation>
+    </message>
+    <message>
+        <source>Mattermost&apos;s rate limit refuses requests to the users&apos; address</source>
+        <translation>Mattermost のレート制限がユーザー用アドレスへのリクエストを拒否しています</translation>
+    </message>
+    <message>
+        <source>it is WSO2&apos;s stock certificate</source>
+        <translation>WSO2の既定の証明書です</translation>
+    </message>
+    <message>
+        <source>it is WSO2&apos;s stock certificate; until it is replaced, set tls.pin to {pin}</source>
+        <translation>WSO2の既定の証明書です。置き換えるまではtls.pinに次の値を設定してください: {pin}</translation>
+    </message>
+    <message>
+        <source>Replace WSO2&apos;s stock certificate, whose private key comes with every download. Put your own into a new keystore, name that in deployment.toml, and restart. Then update tls in the cluster file.</source>
+        <translation>WSO2の既定の証明書は秘密鍵が配布物に含まれているため、置き換えてください。独自の証明書を新しいキーストアに入れ、deployment.tomlで指定して再起動します。その後、クラスターファイルのtlsを更新します。</translation>
+    </message>
+    <message>
+        <source>Check which certificate the server presents.</source>
+        <translation>サーバーが提示する証明書を確認します。</translation>
+    </message>
+    <message>
+        <source>test files fail on {nodes}</source>
+        <translation>{nodes}でファイルのテストに失敗しています</translation>
+    </message>
+    <message>
+        <source>test files fail</source>
+        <translation>ファイルのテスト失敗</translation>
+    </message>
+    <message>
+        <source>the last {failed} logins failed, and so did the server&apos;s own test</source>
+        <translation>直近{failed}回のログインとサーバー自身のテストが失敗しました</translation>
+    </message>
+    <message>
+        <source>the last {failed} attempts to use it failed</source>
+        <translation>直近{failed}回のアクセスが失敗しました</translation>
+    </message>
+    <message numerus="yes">
+        <source>{clause}{cut}, so {unknown} is unknown</source>
+        <translation>
+            <numerusform>{clause}{cut}。そのため、{unknown}は不明です</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the configuration hash differs on {nodes}{cut}, but all readable settings are equal: either a value differs that is masked or hidden from this token, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
+        <translation>{nodes}の設定ハッシュが異なります{cut}が、参照できる設定はすべて同じです。マスクされた値かこのトークンでは参照できない値が異なるか、ハッシュがノード起動時のままです（Mattermost 12.1より前で発生）</translation>
+    </message>
+    <message>
+        <source>the configuration hash differs on {nodes}{cut}, but the readable settings differ only in each node&apos;s own addresses and folders: a masked value may differ too, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
+        <translation>{nodes}の設定ハッシュが異なります{cut}が、参照できる設定の差異は各ノード固有のアドレスとフォルダーだけです。マスクされた値も異なるか、ハッシュがノード起動時のままの可能性があります（Mattermost 12.1より前で発生）</translation>
+    </message>
+    <message>
+        <source>the configuration hash differs on {nodes}{cut}, but all readable settings are equal: either a masked value differs, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
+        <translation>{nodes}の設定ハッシュが異なります{cut}が、参照できる設定はすべて同じです。マスクされた値が異なるか、ハッシュがノード起動時のままです（Mattermost 12.1より前で発生）</translation>
+    </message>
+    <message>
+        <source>{nodes} have different client configurations{cut}, so browsers reload again and again</source>
+        <translation>{nodes}のクライアント設定が一致しません{cut}。そのため、ブラウザーが再読み込みを繰り返します</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another client configuration than the other {count}{cut}, so browsers reload again and again</source>
+        <translation>
+            <numerusform>{nodes}のクライアント設定が残り{count}台と異なります{cut}。そのため、ブラウザーが再読み込みを繰り返します</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} has another client configuration than {count} others{cut}, so browsers reload again and again</source>
+        <translation>
+            <numerusform>{nodes}のクライアント設定が他の{count}台と異なります{cut}。そのため、ブラウザーが再読み込みを繰り返します</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{lacking} lacks {items}</source>
+        <translation>
+            <numerusform>{lacking}に{items}がありません</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>only some nodes have {items}</source>
+        <translation>{items}は一部のノードにしかありません</translation>
+    </message>
+    <message>
+        <source>the database server {nodes} is down: {reason}; {primary} is the primary now</source>
+        <translation>データベースサーバー {nodes} が停止しています: {reason}。現在のプライマリは {primary} です</translation>
+    </message>
+    <message>
+        <source>the database has no primary: {demoted} was the primary and is now a read-only replica</source>
+        <translation>データベースにプライマリがありません: プライマリだった {demoted} は読み取り専用レプリカになっています</translation>
+    </message>
+    <message>
+        <source>the database replica {replica} has paused its replay{cut}, so reads from it are outdated</source>
+        <translation>データベースレプリカ {replica} は再生を一時停止しています{cut}。読み取り結果が古くなっています</translation>
+    </message>
+    <message>
+        <source>the role {limitedName} has reached its connection limit on {nodes}</source>
+        <translation>ロール {limitedName} が {nodes} で接続数の上限に達しています</translation>
+    </message>
+    <message>
+        <source>the database {limitedName} has reached its connection limit on {nodes}</source>
+        <translation>データベース {limitedName} が {nodes} で接続数の上限に達しています</translation>
+    </message>
+    <message>
+        <source>all {most} connections of the database pool {name} are in use on {nodes}{cut}, and requests wait</source>
+        <translation>{nodes} でデータベースプール {name} の全 {most} 接続が使用中です{cut}。リクエストが待機しています</translation>
+    </message>
+    <message>
+        <source>Check Patroni and its store, such as etcd. Adjust the file&apos;s path if yours differs.
+Errors and no table: repair the store, because without it Patroni demotes the primary and cannot fail over; Maintenance mode: Patroni is paused; a member is missing: start Patroni there.</source>
+        <translation>Patroniとそのストア（etcdなど）を確認します。ファイルのパスは環境に合わせてください。
+エラーだけで表が出ない: ストアを修復します。ストアがないとPatroniはプライマリを降格し、フェイルオーバーもできません; Maintenance mode: Patroniは一時停止中です; メンバーが足りない: そのサーバーでPatroniを起動します。</translation>
+    </message>
+    <message>
+        <source>If the store works and no primary comes back, fail over with Patroni. Do not promote a replica by hand.</source>
+        <translation>ストアが正常でもプライマリが復旧しない場合は、Patroniでフェイルオーバーしてください。レプリカを手動で昇格させないでください。</translation>
+    </message>
+    <message>
+        <source>See whether Patroni has {primary} as its leader. Adjust the file&apos;s path if yours differs.
+{node} is missing: start Patroni there, not PostgreSQL, and it rejoins as a replica; stopped or start failed: read Patroni&apos;s log there.</source>
+        <translation>Patroniのリーダーが {primary} かどうかを確認します。ファイルのパスは環境に合わせてください。
+{node} がない: そこでPostgreSQLではなくPatroniを起動すると、レプリカとして復帰します; stopped または start failed: そこでPatroniのログを読みます。</translation>
+    </message>
+    <message>
+        <source>Point all nodes to {primary}. Do not start {node} before it is rebuilt as a replica, or there will be two primaries.</source>
+        <translation>すべてのノードの接続先を {primary} にします。プライマリが2台になるため、{node} はレプリカとして再構築するまで起動しないでください。</translation>
+    </message>
+    <message>
+        <source>If it is delayed on purpose, add its address or application_name to database.delayedReplicas.</source>
+        <translation>意図的に遅延させている場合は、そのアドレスかapplication_nameをdatabase.delayedReplicasに追加します。</translation>
+    </message>
+    <message>
+        <source>Lower the nodes&apos; pool sizes, or change the limit on the primary. That needs no restart; -1 removes it.</source>
+        <translation>ノードのプールを小さくするか、プライマリで上限を変更します。上限の変更に再起動は不要で、-1は無制限です。</translation>
+    </message>
+    <message>
+        <source>the search engine is not in use on {nodes}{cut}, so searches fall back to the database</source>
+        <translation>{nodes} で検索エンジンが使われていません{cut}。検索はデータベースで行われます</translation>
+    </message>
+    <message>
+        <source>Find who sends them in the proxy&apos;s access log. Stop that client, or revoke its token.</source>
+        <translation>プロキシのアクセスログで送信元を特定し、そのクライアントを停止するかトークンを失効させてください。</translation>
+    </message>
+    <message>
+        <source>If the requests are wanted, limit their rate or add capacity.</source>
+        <translation>必要なリクエストであれば、レートを制限するか処理能力を増やしてください。</translation>
+    </message>
+    <message>
+        <source>the cluster is overloaded by requests for {name}</source>
+        <translation>{name}へのリクエストでクラスターが過負荷になっています</translation>
+    </message>
+    <message>
+        <source>overloaded</source>
+        <translation>過負荷</translation>
+    </message>
+    <message>
+        <source>there are {ratio} times as many as before, and each takes {ms}</source>
+        <translation>件数は以前の{ratio}倍で、1件あたり{ms}かかっています</translation>
+    </message>
+    <message>
+        <source>{nodes} dropped gossip messages{cut}, because too many came at once</source>
+        <translation>受信が集中したため、{nodes}がゴシップメッセージを破棄しました{cut}</translation>
+    </message>
+    <message>
+        <source>the cluster is split: {one} on one side, {other} on the other{cut}, and each side elects its own leader and runs the scheduled jobs</source>
+        <translation>クラスターが{one}の側と{other}の側に分断されています{cut}。それぞれがリーダーを選出して定期ジョブを実行しています</translation>
+    </message>
+    <message>
+        <source>{node} is split off from {others}: it sees nobody, nobody sees it{cut}, and it elects itself leader and runs the scheduled jobs a second time</source>
+        <translation>{node}が{others}から分断されています{cut}。互いに認識できず、自らリーダーになって定期ジョブを二重に実行しています</translation>
+    </message>
+    <message>
+        <source>the proxy answers HTTP {status}{cut}, and no node made that answer</source>
+        <translation>ノードではなくプロキシ自身がHTTP {status}を返しています{cut}</translation>
+    </message>
+    <message>
+        <source>{failed} of {connections} requests through the proxy failed with HTTP {status}{cut}, and no node made that answer</source>
+        <translation>プロキシ経由のリクエスト{connections}件中{failed}件がHTTP {status}で失敗しました{cut}。ノードが返した応答ではありません</translation>
+    </message>
+    <message>
+        <source>browsers&apos; WebSockets are refused{cut}, because their origin {origin} is not the servers&apos; SiteURL {siteUrl}</source>
+        <translation>オリジン{origin}がサーバーのSiteURL {siteUrl}と異なるため、ブラウザーのWebSocketが拒否されます{cut}</translation>
+    </message>
+    <message>
+        <source>the proxy&apos;s setting {setting} harms users</source>
+        <translation>プロキシの設定 {setting} がユーザーに影響しています</translation>
+    </message>
+    <message>
+        <source>wrong setting</source>
+        <translation>設定の誤り</translation>
+    </message>
+    <message>
+        <source>Address: {address}</source>
+        <translation>アドレス: {address}</translation>
+    </message>
+    <message>
+        <source>It fails on {nodes}.</source>
+        <translation>{nodes}で失敗しています。</translation>
+    </message>
+    <message>
+        <source>It worked when it was last used on {nodes}.</source>
+        <translation>{nodes}での直近の使用時は正常でした。</translation>
+    </message>
+    <message>
+        <source>Its latest job or probe succeeded.</source>
+        <translation>直近のジョブまたはプローブは成功しました。</translation>
+    </message>
+    <message>
+        <source>No node has recently shown whether it works, and Rollcall does not connect to it itself.</source>
+        <translation>最近の動作状況を示すノードがありません。Rollcallが直接接続することはありません。</translation>
+    </message>
+    <message>
+        <source>Its failures show in the nodes&apos; logs.</source>
+        <translation>障害はノードのログに記録されます。</translation>
+    </message>
+    <message>
+        <source>{part} is slow on {nodes}</source>
+        <translation>{nodes}で{part}の応答が遅くなっています</translation>
+    </message>
+    <message>
+        <source>{part} failed on {nodes}</source>
+        <translation>{nodes}で{part}障害が発生しました</translation>
+    </message>
+    <message>
+        <source>{part} fails on {nodes}</source>
+        <translation>{nodes}で{part}障害が発生しています</translation>
+    </message>
+    <message>
+        <source>{part} is slow</source>
+        <translation>{part}の応答が遅くなっています</translation>
+    </message>
+    <message>
+        <source>{part} at {address}</source>
+        <translation>{address}の{part}</translation>
+    </message>
+    <message>
+        <source>this is over, because the readiness check passes on {nodes}</source>
+        <translation>{nodes}の準備状態チェックが成功しているため、解消済みです</translation>
+    </message>
+    <message>
+        <source>A provider runs {partAddress}. Check that your firewall or outgoing proxy lets the nodes reach it, then the provider&apos;s status page.</source>
+        <translation>{partAddress}はプロバイダーが運用しています。ファイアウォールや送信プロキシがノードの通信を許可しているかを確認し、次にプロバイダーのステータスページを確認してください。</translation>
+    </message>
+    <message>
+        <source>Bring back the service behind this endpoint, or correct its address. The server has suspended the endpoint, and tries it again by itself.</source>
+        <translation>このエンドポイントの接続先サービスを復旧するか、アドレスを修正してください。サーバーはエンドポイントを一時停止しており、自動的に再試行します。</translation>
+    </message>
+    <message>
+        <source>Bring the replica back, or take it out of SqlSettings.DataSourceReplicas. Until then the other database servers answer its queries.</source>
+        <translation>レプリカを復旧するか、SqlSettings.DataSourceReplicasから外してください。それまでは他のデータベースサーバーがクエリを処理します。</translation>
+    </message>
+    <message>
+        <source>Check EmailSettings.PushNotificationServer, and that the nodes reach it. If you run the push proxy yourself, read its log.</source>
+        <translation>EmailSettings.PushNotificationServerの値と、ノードから到達できるかを確認してください。プッシュプロキシを自前で運用している場合は、そのログを確認してください。</translation>
+    </message>
+    <message>
+        <source>Check that Redis runs, and read its log. Restart no node until it works: a node cannot start without it.</source>
+        <translation>Redisが稼働しているかとそのログを確認してください。Redisなしではノードが起動できないため、復旧まで再起動しないでください。</translation>
+    </message>
+    <message>
+        <source>Check that the S3 service runs and that the nodes reach it. Then check the key and the bucket under System Console &gt; Environment &gt; File Storage.</source>
+        <translation>S3サービスが稼働し、ノードから到達できるかを確認してください。次にSystem Console &gt; Environment &gt; File Storageでキーとバケットを確認してください。</translation>
+    </message>
+    <message>
+        <source>Check that the nodes reach the provider, and that the client&apos;s secret has not expired.</source>
+        <translation>ノードからプロバイダーに到達できるか、クライアントシークレットが期限切れでないかを確認してください。</translation>
+    </message>
+    <message>
+        <source>Check that the service at {partAddress} runs, and that no firewall blocks the nodes. If it has moved, correct {addressSetting}.</source>
+        <translation>{partAddress}のサービスが稼働し、ファイアウォールがノードを遮断していないかを確認してください。移転した場合は{addressSetting}を修正してください。</translation>
+    </message>
+    <message>
+        <source>Check the load on the storage, and the network between it and the nodes. Restarting a node does not help.</source>
+        <translation>ストレージの負荷と、ノードとの間のネットワークを確認してください。ノードを再起動しても改善しません。</translation>
+    </message>
+    <message>
+        <source>Check {loginSetting}. The key must be allowed to list the bucket, and to read, write and delete its objects.</source>
+        <translation>{loginSetting}を確認してください。キーには、バケットの一覧取得とオブジェクトの読み取り、書き込み、削除の権限が必要です。</translation>
+    </message>
+    <message>
+        <source>Clair</source>
+        <translation>Clair</translation>
+    </message>
+    <message>
+        <source>Collect a bundle before the restart, which destroys the evidence.</source>
+        <translation>再起動すると手がかりが失われるため、先にバンドルを収集します。</translation>
+    </message>
+    <message>
+        <source>Correct FileSettings.AmazonS3Bucket and AmazonS3Region, or restore that bucket.</source>
+        <translation>FileSettings.AmazonS3BucketとAmazonS3Regionを修正するか、バケットを復元してください。</translation>
+    </message>
+    <message>
+        <source>Correct the name in {addressSetting}, or the nodes&apos; DNS.</source>
+        <translation>{addressSetting}の名前、またはノードのDNSを修正してください。</translation>
+    </message>
+    <message>
+        <source>Correct {loginSetting}. If they are right, check whether that account is locked or has expired.</source>
+        <translation>{loginSetting}を修正してください。正しい場合は、アカウントがロックされていないか、期限切れでないかを確認してください。</translation>
+    </message>
+    <message>
+        <source>Create this user and group, or correct them in the unit.</source>
+        <translation>このユーザーとグループを作成するか、ユニットの指定を修正します。</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>データベース</translation>
+    </message>
+    <message>
+        <source>Docker could not start the container</source>
+        <translation>Dockerがコンテナを起動できませんでした</translation>
+    </message>
+    <message>
+        <source>Docker on {node} reports: {error}</source>
+        <translation>{node}のDockerからの報告: {error}</translation>
+    </message>
+    <message>
+        <source>Enable and start the service, unless it was disabled on purpose.</source>
+        <translation>意図的に無効にしたのでなければ、サービスを有効にして起動します。</translation>
+    </message>
+    <message>
+        <source>Endpoint</source>
+        <translation>エンドポイント</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>ファイル</translation>
+    </message>
+    <message>
+        <source>Find the server&apos;s name in this list, and correct install.service in the cluster file.</source>
+        <translation>この一覧でサーバーの名前を確認し、クラスターファイルのinstall.serviceを修正します。</translation>
+    </message>
+    <message>
+        <source>Find the unit that failed, and repair it.</source>
+        <translation>失敗したユニットを特定して修復します。</translation>
+    </message>
+    <message>
+        <source>Fix what made it fail, if anything did. Then clear the start limit and start the server.</source>
+        <translation>失敗の原因があれば解消します。その後、起動回数の制限をリセットしてサーバーを起動します。</translation>
+    </message>
+    <message>
+        <source>For an invalid signature, upload the provider&apos;s current certificate under System Console &gt; Authentication &gt; SAML 2.0. For an invalid time, correct the clocks.</source>
+        <translation>署名が無効な場合は、System Console &gt; Authentication &gt; SAML 2.0でプロバイダーの現在の証明書をアップロードしてください。時刻が無効な場合は時計を合わせてください。</translation>
+    </message>
+    <message>
+        <source>Free disk space on the search engine&apos;s servers, then check that its indexes can be written again.</source>
+        <translation>検索エンジンのサーバーの空き容量を確保し、インデックスに再び書き込めるかを確認してください。</translation>
+    </message>
+    <message>
+        <source>Gitaly</source>
+        <translation>Gitaly</translation>
+    </message>
+    <message>
+        <source>HAProxy has run out of connections: maxconn is {limit}</source>
+        <translation>HAProxy の接続数が上限に達しました：maxconn は {limit} です</translation>
+    </message>
+    <message>
+        <source>If it hangs, collect a bundle, and then restart it.</source>
+        <translation>ハングしている場合は、バンドルを収集してから再起動します。</translation>
+    </message>
+    <message>
+        <source>If such uploads are wanted, raise client_max_body_size, then reload nginx.</source>
+        <translation>このようなアップロードを許可する場合は、client_max_body_size を引き上げ、nginx を再読み込みしてください。</translation>
+    </message>
+    <message>
+        <source>In the proxy&apos;s server line for {instance}, change port {wrongPort} to {rightPort}. Then reload the proxy.</source>
+        <translation>プロキシの {instance} の server 行でポート {wrongPort} を {rightPort} に変更し、プロキシを再読み込みしてください。</translation>
+    </message>
+    <message>
+        <source>LDAP</source>
+        <translation>LDAP</translation>
+    </message>
+    <message>
+        <source>Mail</source>
+        <translation>メール</translation>
+    </message>
+    <message>
+        <source>Not every node reports this. Check that {partAddress} is up, then compare {addressSetting}, the firewall and the route on {node} with those on {peer}.</source>
+        <translation>報告しているのは一部のノードだけです。{partAddress}の稼働を確認してから、{node}の{addressSetting}、ファイアウォール、経路を{peer}と比較してください。</translation>
+    </message>
+    <message>
+        <source>Once the cause is fixed, start the server.</source>
+        <translation>原因を解消したら、サーバーを起動します。</translation>
+    </message>
+    <message>
+        <source>Plugin</source>
+        <translation>プラグイン</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>プロキシ</translation>
+    </message>
+    <message>
+        <source>Push</source>
+        <translation>プッシュ</translation>
+    </message>
+    <message>
+        <source>Raise its memory limit of {limit}: MemoryMax in a unit, mem_limit for a container.</source>
+        <translation>メモリの上限{limit}を引き上げます（ユニットではMemoryMax、コンテナではmem_limit）。</translation>
+    </message>
+    <message>
+        <source>Raise maxconn in haproxy.cfg, then reload HAProxy. Each WebSocket keeps a connection open.</source>
+        <translation>haproxy.cfg の maxconn を引き上げ、HAProxy を再読み込みしてください。各 WebSocket は接続を開いたままにします。</translation>
+    </message>
+    <message>
+        <source>Raise the limit to at least 65536: LimitNOFILE in a unit, ulimits for a container. If it is that high already, the server leaks connections.</source>
+        <translation>上限を65536以上に引き上げます（ユニットではLimitNOFILE、コンテナではulimits）。すでにその値なら、接続がリークしています。</translation>
+    </message>
+    <message>
+        <source>Raise worker_connections in nginx.conf, and worker_rlimit_nofile with it, then reload nginx. Each WebSocket takes two connections.</source>
+        <translation>nginx.conf の worker_connections と worker_rlimit_nofile を引き上げ、nginx を再読み込みしてください。WebSocket は1つにつき2つの接続を使います。</translation>
+    </message>
+    <message>
+        <source>Redis</source>
+        <translation>Redis</translation>
+    </message>
+    <message>
+        <source>Registry</source>
+        <translation>レジストリ</translation>
+    </message>
+    <message>
+        <source>Renew the certificate of {partAddress}, or add its CA to the nodes&apos; trust store. It must list the name in {addressSetting}.</source>
+        <translation>{partAddress}の証明書を更新するか、そのCAをノードのトラストストアに追加してください。証明書には{addressSetting}の名前が必要です。</translation>
+    </message>
+    <message>
+        <source>Replica</source>
+        <translation>レプリカ</translation>
+    </message>
+    <message>
+        <source>Restart the server. This cuts its users off.</source>
+        <translation>サーバーを再起動します。接続中のユーザーは切断されます。</translation>
+    </message>
+    <message>
+        <source>Resume the container, unless it was paused on purpose.</source>
+        <translation>意図的に一時停止したのでなければ、コンテナを再開します。</translation>
+    </message>
+    <message>
+        <source>S3</source>
+        <translation>S3</translation>
+    </message>
+    <message>
+        <source>SAML</source>
+        <translation>SAML</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>検索</translation>
+    </message>
+    <message>
+        <source>Set client_max_body_size to {size}M, Mattermost&apos;s maximum file size, then reload nginx.</source>
+        <translation>client_max_body_size を Mattermost の最大ファイルサイズである {size}M に設定し、nginx を再読み込みしてください。</translation>
+    </message>
+    <message>
+        <source>Set worker_rlimit_nofile in nginx.conf to twice worker_connections, then reload nginx.</source>
+        <translation>nginx.conf の worker_rlimit_nofile を worker_connections の2倍に設定し、nginx を再読み込みしてください。</translation>
+    </message>
+    <message>
+        <source>Sign-on</source>
+        <translation>SSO</translation>
+    </message>
+    <message>
+        <source>Start the server with its script in {installPath}/bin, unless it was stopped on purpose.</source>
+        <translation>意図的に停止したのでなければ、{installPath}/binのスクリプトでサーバーを起動します。</translation>
+    </message>
+    <message>
+        <source>Start the service at {partAddress}. If it has moved, correct {addressSetting}.</source>
+        <translation>{partAddress}のサービスを起動してください。移転した場合は{addressSetting}を修正してください。</translation>
+    </message>
+    <message>
+        <source>Take {node} out of the proxy, so that no more users are sent to it.</source>
+        <translation>ユーザーが振り分けられないように、{node}をプロキシから切り離します。</translation>
+    </message>
+    <message>
+        <source>Take {node} out of the proxy, unless only this computer cannot reach it.</source>
+        <translation>このコンピューターからだけ接続できない場合を除き、{node}をプロキシから切り離します。</translation>
+    </message>
+    <message>
+        <source>Test the connection under System Console &gt; Authentication &gt; AD/LDAP, and correct what it names.</source>
+        <translation>System Console &gt; Authentication &gt; AD/LDAPで接続をテストし、示された問題を修正してください。</translation>
+    </message>
+    <message>
+        <source>The service runs, so see where it listens.
+Another port, or only 127.0.0.1: correct its settings or the node&apos;s url; nowhere: it is still starting; the right address: a firewall rejects the connection.</source>
+        <translation>サービスは稼働しているため、待ち受け先を確認します。
+別のポート、または127.0.0.1のみ: 設定かノードのurlを修正します。なし: まだ起動中です。正しいアドレス: ファイアウォールが接続を拒否しています。</translation>
+    </message>
+    <message>
+        <source>To let Rollcall read the journal, add its ssh user to the group systemd-journal.</source>
+        <translation>Rollcallがジャーナルを読めるように、sshユーザーをsystemd-journalグループに追加します。</translation>
+    </message>
+    <message>
+        <source>Traffic manager</source>
+        <translation>Traffic Manager</translation>
+    </message>
+    <message>
+        <source>Unmask and start the service, unless it was masked on purpose.</source>
+        <translation>意図的にマスクしたのでなければ、マスクを解除してサービスを起動します。</translation>
+    </message>
+    <message>
+        <source>Wait until systemd ends it, or kill it now, which loses its unfinished work.</source>
+        <translation>systemdが終了させるまで待つか、今すぐ強制終了します。強制終了すると処理中の作業は失われます。</translation>
+    </message>
+    <message>
+        <source>Wait, because a restart would begin any migration again. If it takes too long, find out what its last step waits for.</source>
+        <translation>再起動するとマイグレーションがやり直しになるため、待ちます。長すぎる場合は、最後の処理が何を待っているか調べます。</translation>
+    </message>
+    <message>
+        <source>Wait: it logs little while it starts, and opens this port last.</source>
+        <translation>しばらく待ちます。起動中はログがほとんど出ず、このポートは最後に開きます。</translation>
+    </message>
+    <message>
+        <source>a request was larger than client_max_body_size</source>
+        <translation>リクエストが client_max_body_size を超えました</translation>
+    </message>
+    <message>
+        <source>a unit that the service needs has failed</source>
+        <translation>サービスが依存するユニットが失敗しました</translation>
+    </message>
+    <message>
+        <source>a web service is not running</source>
+        <translation>Webサービスが停止しています</translation>
+    </message>
+    <message>
+        <source>nginx has run out of connections</source>
+        <translation>nginx の接続数が上限に達しました</translation>
+    </message>
+    <message>
+        <source>nginx has run out of connections: worker_connections is {limit}</source>
+        <translation>nginx の接続数が上限に達しました：worker_connections は {limit} です</translation>
+    </message>
+    <message>
+        <source>nginx has run out of file descriptors</source>
+        <translation>nginx のファイル記述子が不足しています</translation>
+    </message>
+    <message>
+        <source>nginx refuses uploads, because client_max_body_size is too low</source>
+        <translation>client_max_body_size が小さすぎるため、nginx がアップロードを拒否しています</translation>
+    </message>
+    <message>
+        <source>no server runs from {path} on {node}</source>
+        <translation>{node}の{path}から実行中のサーバーはありません</translation>
+    </message>
+    <message>
+        <source>systemd gave up after too many starts</source>
+        <translation>起動回数が多すぎるため、systemdが起動を中止しました</translation>
+    </message>
+    <message>
+        <source>the LDAP server</source>
+        <translation>LDAPサーバー</translation>
+    </message>
+    <message>
+        <source>the S3 file store</source>
+        <translation>S3ファイルストア</translation>
+    </message>
+    <message>
+        <source>the SAML login</source>
+        <translation>SAMLログイン</translation>
+    </message>
+    <message>
+        <source>the container is paused</source>
+        <translation>コンテナが一時停止しています</translation>
+    </message>
+    <message>
+        <source>the database</source>
+        <translation>データベース</translation>
+    </message>
+    <message>
+        <source>the database replica</source>
+        <translation>データベースレプリカ</translation>
+    </message>
+    <message>
+        <source>the endpoint</source>
+        <translation>エンドポイント</translation>
+    </message>
+    <message>
+        <source>the file store</source>
+        <translation>ファイルストア</translation>
+    </message>
+    <message>
+        <source>the journal of {node} was not read: it is empty, or the ssh user may not read it</source>
+        <translation>{node}のジャーナルは読み取れませんでした: 空であるか、sshユーザーに権限がありません</translation>
+    </message>
+    <message>
+        <source>the kernel log of {node} shows no out-of-memory kill, but may not cover the last 30 minutes</source>
+        <translation>{node}のカーネルログにメモリ不足による強制終了はありませんが、過去30分間を網羅していない可能性があります</translation>
+    </message>
+    <message>
+        <source>the mail server</source>
+        <translation>メールサーバー</translation>
+    </message>
+    <message>
+        <source>the plugin</source>
+        <translation>プラグイン</translation>
+    </message>
+    <message>
+        <source>the process</source>
+        <translation>プロセス</translation>
+    </message>
+    <message>
+        <source>the process hangs</source>
+        <translation>プロセスがハングしています</translation>
+    </message>
+    <message>
+        <source>the process hangs, or a firewall blocks its port</source>
+        <translation>プロセスがハングしているか、ファイアウォールがポートを遮断しています</translation>
+    </message>
+    <message>
+        <source>the process has reached its limit of open files</source>
+        <translation>プロセスが開けるファイル数の上限に達しました</translation>
+    </message>
+    <message>
+        <source>the product&apos;s own services</source>
+        <translation>製品内のサービス</translation>
+    </message>
+    <message>
+        <source>the proxy has the wrong port for {instance}: {wrongPort} instead of {rightPort}</source>
+        <translation>プロキシに設定された {instance} のポートが {rightPort} ではなく {wrongPort} になっています</translation>
+    </message>
+    <message>
+        <source>the push proxy</source>
+        <translation>プッシュプロキシ</translation>
+    </message>
+    <message>
+        <source>the registry</source>
+        <translation>レジストリ</translation>
+    </message>
+    <message>
+        <source>the search engine</source>
+        <translation>検索エンジン</translation>
+    </message>
+    <message>
+        <source>the server is not running</source>
+        <translation>サーバーが実行されていません</translation>
+    </message>
+    <message>
+        <source>the server is still starting</source>
+        <translation>サーバーはまだ起動処理中です</translation>
+    </message>
+    <message>
+        <source>the server is still stopping</source>
+        <translation>サーバーはまだ停止処理中です</translation>
+    </message>
+    <message>
+        <source>the server on {node} has {open} files open, and its limit is {most}</source>
+        <translation>{node}のサーバーは{open}個のファイルを開いており、上限は{most}です</translation>
+    </message>
+    <message>
+        <source>the server ran out of memory</source>
+        <translation>サーバーのメモリが不足しました</translation>
+    </message>
+    <message>
+        <source>the server&apos;s process on {node} has been running for {age}</source>
+        <translation>{node}のサーバープロセスは起動から{age}経過しています</translation>
+    </message>
+    <message>
+        <source>the service is masked</source>
+        <translation>サービスがマスクされています</translation>
+    </message>
+    <message>
+        <source>the service is stopped, and not enabled at boot</source>
+        <translation>サービスは停止しており、自動起動も無効です</translation>
+    </message>
+    <message>
+        <source>the service on {node} has been starting since {started} (automatic restarts: {restarts})</source>
+        <translation>{node}のサービスは{started}から起動処理中です（自動再起動: {restarts}回）</translation>
+    </message>
+    <message>
+        <source>the service on {node} is in the state {state} (killed by {signal}, automatic restarts: {restarts})</source>
+        <translation>{node}のサービスの状態は{state}です（{signal}で終了、自動再起動: {restarts}回）</translation>
+    </message>
+    <message>
+        <source>the service on {node} may use at most {limit} of memory</source>
+        <translation>{node}のサービスが使えるメモリは最大{limit}です</translation>
+    </message>
+    <message>
+        <source>the sign-on provider</source>
+        <translation>SSOプロバイダー</translation>
+    </message>
+    <message>
+        <source>the traffic manager</source>
+        <translation>Traffic Manager</translation>
+    </message>
+    <message>
+        <source>the unit file is invalid</source>
+        <translation>ユニットファイルが不正です</translation>
+    </message>
+    <message>
+        <source>the unit&apos;s user or group does not exist</source>
+        <translation>ユニットのユーザーまたはグループが存在しません</translation>
+    </message>
+    <message>
+        <source>there is no container</source>
+        <translation>コンテナがありません</translation>
+    </message>
+    <message>
+        <source>these services are down on {node}: {down}</source>
+        <translation>{node}で停止しているサービス: {down}</translation>
+    </message>
+    <message>
+        <source>these services run on {node}: {up}</source>
+        <translation>{node}で稼働しているサービス: {up}</translation>
+    </message>
+    <message>
+        <source>{node} has no container named {service}</source>
+        <translation>{node}に{service}というコンテナはありません</translation>
+    </message>
+    <message>
+        <source>{node} has no unit named {service}</source>
+        <translation>{node}に{service}というユニットはありません</translation>
+    </message>
+    <message>
+        <source>{part} cannot be reached</source>
+        <translation>{part}に到達できません</translation>
+    </message>
+    <message>
+        <source>{part} denies access</source>
+        <translation>{part}がアクセスを拒否しています</translation>
+    </message>
+    <message>
+        <source>{part} does not answer</source>
+        <translation>{part}が応答しません</translation>
+    </message>
+    <message>
+        <source>{part} does not have the bucket</source>
+        <translation>{part}にバケットがありません</translation>
+    </message>
+    <message>
+        <source>{part} has a certificate that the nodes do not accept</source>
+        <translation>{part}の証明書をノードが受け入れません</translation>
+    </message>
+    <message>
+        <source>{part} has a name that does not resolve</source>
+        <translation>{part}の名前を解決できません</translation>
+    </message>
+    <message>
+        <source>{part} is full</source>
+        <translation>{part}に空きがありません</translation>
+    </message>
+    <message>
+        <source>{part} refuses connections</source>
+        <translation>{part}が接続を拒否しています</translation>
+    </message>
+    <message>
+        <source>{part} refuses the user or password</source>
+        <translation>{part}がユーザーまたはパスワードを拒否しています</translation>
     </message>
 </context>
 <context>
@@ -17574,6 +18313,32 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
     <message>
         <source>Back to where you came from (Escape)</source>
         <translation>前の画面に戻ります（Esc）</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::PartCard</name>
+    <message>
+        <source>Show the problem</source>
+        <translation>問題を表示</translation>
+    </message>
+    <message>
+        <source>What is known</source>
+        <translation>判明していること</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>閉じる</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>検出事項</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::PartStrip</name>
+    <message>
+        <source>What the nodes need</source>
+        <translation>ノードが必要とするもの</translation>
     </message>
 </context>
 <context>
