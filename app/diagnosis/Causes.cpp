@@ -35,7 +35,10 @@ bool isLoggedSideOf(const Finding &logged, const Finding &seen)
     if (familyOf(logged.code) != Family::Logs || familyOf(seen.code) == Family::Logs ||
         !overlap(seen.targets, logged.targets))
         return false;
-    if (seen.evidence.value("log"_L1)["code"_L1] == codeName(logged.code))
+    if (const QJsonValue quoted = seen.evidence[u"log"];
+        quoted[u"code"] == codeName(logged.code) &&
+        (logged.code != Code::LogRepeatedError || !PartSubject::of(logged).type ||
+         quoted[u"known"] == logged.evidence[u"known"]))
         return true;
     if (isOver(logged))
         return false;

@@ -42,7 +42,8 @@ std::vector<std::size_t> rootsOf(const ClusterFile &file, const std::vector<Find
 QString faultOf(const Finding &finding)
 {
     QString fault = codeName(finding.code);
-    if (familyOf(finding.code) == Family::Delivery || finding.code == Code::DatabaseConnections)
+    if (familyOf(finding.code) == Family::Delivery ||
+        (finding.code == Code::DatabaseConnections && finding.evidence.contains(u"name")))
         return fault;
     // One listener may have several ports, and the message names it.
     if (finding.evidence.value("component"_L1).toString().startsWith("port"_L1))
@@ -245,7 +246,7 @@ std::vector<PartState> diagnosedParts(const ClusterState &state)
     const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
     for (PartState &part : parts) {
         if (std::ranges::none_of(diagnosis->problems, [&part](const Problem &each) {
-                return (each.part && each.part->kind == part.kind) ||
+                return (each.part && PartSubject{each.part}.isSamePart({part.type})) ||
                        std::ranges::binary_search(each.blamed, part.target);
             }))
             part.state = std::min(part.state, State::Unknown);

@@ -277,7 +277,9 @@ private:
     {
         const LogEntry &ours = m_index[into.all.row];
         const LogEntry &theirs = m_index[finding.all.row];
-        if (into.isNewest != finding.isNewest || into.severity < finding.severity ||
+        const bool namesOtherPart =
+            theirs.known() && theirs.known()->code == Code::LogRepeatedError && theirs.known() != ours.known();
+        if (namesOtherPart || into.isNewest != finding.isNewest || into.severity < finding.severity ||
             into.all.first > finding.all.last + Minute || finding.all.first > into.all.last + Minute)
             return;
         const bool isCovered =

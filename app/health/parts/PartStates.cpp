@@ -23,6 +23,7 @@ public:
     std::vector<PartState> find()
     {
         for (const TargetStatePtr &target : m_state.targets) {
+            m_live += target->settings.isNode() && target->facts.reachability.isLive() ? 1 : 0;
             if (target->settings.isProxy || target->settings.isDatabase)
                 addTarget(*target);
         }
@@ -69,7 +70,8 @@ private:
     void addTarget(const TargetState &target)
     {
         const bool isProxy = target.settings.isProxy;
-        const bool isReplica = target.facts.databaseTrail.wasReplica.value_or(false);
+        const bool isReplica =
+            !isProxy && target.facts.databaseTrail.wasReplica.value_or(primaryOf(m_state) != nullptr);
         PartState &part = add(partNamed(isProxy     ? u"proxy"_s
                                         : isReplica ? u"replica"_s
                                                     : u"database"_s),
@@ -159,13 +161,14 @@ private:
             part.state = State::Ok;
         for (const Finding &finding : part.findings) {
             if (finding.targets != std::vector{part.target} &&
-                (part.working.empty() || part.type->isEach || isPartToBlame(*m_state.file, finding)))
+                (std::ssize(part.failing) >= m_live || part.type->isEach || isPartToBlame(*m_state.file, finding)))
                 part.state = std::max(part.state, stateOf(finding.severity));
         }
     }
 
     const ClusterState &m_state;
     std::vector<PartState> m_parts;
+    int m_live = 0; ///< nodes
 };
 
 } // namespace

@@ -61,6 +61,10 @@ PartSubject plainSubjectOf(Code code, const QJsonObject &evidence)
                                                                               : Sign::Report};
     switch (code) {
     case Code::ComponentFailed:
+        if (const PartKind *part = word(u"component").startsWith(u"port ")
+                                       ? partWith(&PartKind::components, word(u"message").section(u": "_s, -1))
+                                       : nullptr)
+            return {part, Sign::Report}; // ports can be shifted, so their use names them
         return {evidence.contains(u"part") ? partNamed(word(u"part"))
                                            : partWith(&PartKind::components, word(u"component")),
                 evidence.contains(u"symptom") ? Sign::Symptom : Sign::Report};
@@ -130,7 +134,7 @@ QJsonObject partReasonIn(const QJsonObject &evidence)
 QString partAddressIn(const QJsonObject &evidence)
 {
     static const QRegularExpression address(
-        uR"((?:dial tcp |->|Redis on |rediss?://)((?:\w[\w.-]{0,80}|\[[\w:.]{2,45}\]):\d{2,5})(?![^\s:)/]))"_s);
+        uR"((?:dial tcp |->| \(|Redis on |rediss?://)((?:\w[\w.-]{0,80}|\[[\w:.]{2,45}\]):\d{2,5})(?![^\s:)/]))"_s);
     return evidence.contains(u"partAddress") ? evidence[u"partAddress"].toString()
                                              : address.match(saidIn(evidence)).captured(1);
 }
@@ -174,6 +178,13 @@ std::optional<bool> partExplains(const ClusterFile &file, const Finding &cause, 
             (cause.severity < Severity::Critical && cause.code != Code::DatabaseBlocked && !isAwaited))
             return false;
     }
+    if (to.isFromLog && from.type->kind != to.type->kind && !from.type->probes.contains(u"*"))
+        return false;
+    // Until a node has dropped a replica, its errors differ from the primary's only by the address.
+    if (to.sign == Sign::Log && to.type && to.type != from.type && to.type->kind == from.type->kind &&
+        from.type->isOptional && from.sign == Sign::Log)
+        return !partAddressIn(cause.evidence).isEmpty() &&
+               partAddressIn(cause.evidence) == partAddressIn(effect.evidence);
     if (isFailedRequest(effect))
         return from.sign <= Sign::Report && (from.type->probes.contains(u"*") ||
                                              from.type->probes.contains(effect.evidence[u"probe"].toString(u"file"_s)));
@@ -186,8 +197,12 @@ std::optional<bool> partExplains(const ClusterFile &file, const Finding &cause, 
     }
     if (effect.code == Code::ComponentFailed) // a node cannot always tell which of two parts hangs
         return from.sign == Sign::Own && effect.evidence[u"component"].toString().startsWith(from.type->id);
-    if (from.type->isBackground && entry.breaks == Need::Parts)
-        return false;
+    if (from.type->isOptional && entry.breaks == Need::Parts) // few requests need it
+        return !from.type->isBackground &&
+               (to.isFromLog || effect.code == Code::ErrorsAbovePeers ||
+                (effect.code == Code::ErrorsHigh && effect.evidence[u"share"].toDouble() < 0.25));
+    if (cause.code == Code::SearchFallback)
+        return effect.evidence[u"setting"] == "searchBackend"_L1;
     if (familyOf(effect.code) == Family::Delivery && from.sign <= Sign::Report)
         return from.type->probes.contains(u"*");
     return std::nullopt;

@@ -4,6 +4,7 @@
 #include "health/catalogue/KnownCauses.h"
 #include "health/parts/PartSubject.h"
 #include "health/rules/Rules.h"
+#include "health/tracking/UserTraffic.h"
 
 #include <QJsonArray>
 
@@ -45,6 +46,10 @@ bool logExplains(const QJsonObject &logged, const Finding &finding)
         return false;
     if (const PartSubject part = PartSubject::of(finding); part.failing())
         return said.type ? part.isSamePart(said) : !part.type->isOptional && (code == Code::LogDiskFull || isNewError);
+    // Goroutines and slow answers have too many causes for a service's errors to be taken for theirs.
+    if (said.type && !said.type->settings.isEmpty() && hasTrait(finding.code, Trait::InDumps) &&
+        finding.code != Code::ErrorsHigh)
+        return said.isSamePart(PartSubject::of(finding));
     if (said.type && said.type->isBackground && !said.type->isEach)
         return false;
     if (said.type && code == Code::LogRepeatedError &&
@@ -70,6 +75,11 @@ QJsonObject withPortHolder(QJsonObject logged, const TargetFacts &facts)
     return logged;
 }
 
+PartSubject loggedPart(const QJsonValue &logged)
+{
+    return PartSubject::of(codeFromName(logged[u"code"].toString()).value_or(Code::LogClientsSlow), logged.toObject());
+}
+
 /// Drops what a part stopped logging before another failure. Among the entries of one part, the one with the most
 /// telling reason moves up to the first one's place.
 QJsonArray reasonsFirst(QJsonArray all)
@@ -78,10 +88,7 @@ QJsonArray reasonsFirst(QJsonArray all)
     const auto place = [&](qsizetype i) {
         return std::find(reasons.begin(), reasons.end(), QJsonValue(partReasonIn(all.at(i).toObject())));
     };
-    const auto subject = [&all](qsizetype i) {
-        return PartSubject::of(codeFromName(all.at(i)[u"code"].toString()).value_or(Code::LogClientsSlow),
-                               all.at(i).toObject());
-    };
+    const auto subject = [&all](qsizetype i) { return loggedPart(all.at(i)); };
     const auto last = [&all](qsizetype i) {
         return QDateTime::fromString(all.at(i)[u"last"].toString(), Qt::ISODateWithMs);
     };
@@ -107,10 +114,48 @@ QJsonArray reasonsFirst(QJsonArray all)
     return all;
 }
 
-void addLoggedCause(const RuleInput &input, Finding &finding)
+/// A part's errors explain failing requests only if most nodes log them, and the requests that fail most need it.
+bool accountsForRequests(const RuleInput &input, const PartSubject &part, const Finding &finding)
+{
+    int lead = 0;
+    for (const TargetId id : finding.targets) {
+        const TargetFacts &facts = *input.target(id).facts;
+        const bool isNeeded = !part.type->isOptional || part.type->handlers.isEmpty() || !facts.traffic ||
+                              facts.traffic->failing().empty() ||
+                              part.type->handlers.contains(facts.traffic->failing().front().endpoint);
+        const bool isLogged =
+            std::any_of(facts.log.findings.begin(), facts.log.findings.end(),
+                        [&part](const QJsonValue &each) { return part.isSamePart(loggedPart(each)); });
+        if (facts.log.status == LogFact::Status::Read)
+            lead += isNeeded && isLogged ? 1 : -1;
+    }
+    return lead > 0;
+}
+
+/// A part that nothing else reports comes first, or it would stay hidden behind one that is known to fail.
+QJsonArray candidatesFor(const RuleInput &input, const Findings &all, const Finding &finding, TargetId node)
+{
+    QJsonArray candidates;
+    for (const QJsonValue logged : reasonsFirst(input.target(node).facts->log.findings)) {
+        const PartSubject part = loggedPart(logged);
+        const bool isOfRequests = finding.code == Code::ErrorsHigh && part.type && !part.type->settings.isEmpty();
+        if (isOfRequests && !accountsForRequests(input, part, finding))
+            continue;
+        const auto reports = [&](bool isIt) {
+            return std::ranges::any_of(all.proposed, [&](const ProposedFinding &each) {
+                return each.finding.code == Code::ComponentFailed &&
+                       part.isSamePart(PartSubject::of(each.finding)) == isIt;
+            });
+        };
+        candidates.insert(isOfRequests && reports(false) && !reports(true) ? 0 : candidates.size(), logged);
+    }
+    return candidates;
+}
+
+void addLoggedCause(const RuleInput &input, const Findings &all, Finding &finding)
 {
     for (const TargetId id : finding.targets) {
-        for (const auto each : reasonsFirst(input.target(id).facts->log.findings)) {
+        for (const auto each : candidatesFor(input, all, finding, id)) {
             if (QJsonObject logged = withPortHolder(each.toObject(), *input.target(id).facts);
                 logExplains(logged, finding)) {
                 logged.remove("line"_L1);
@@ -151,7 +196,7 @@ void addLogFindings(const RuleInput &input, Findings &findings)
             (isOverloaded && entryOf(code).rank > Rank::Health) ||
             (!isExplainedByLogs(code) && entryOf(code).scope != Scope::Node))
             continue;
-        addLoggedCause(input, each.finding);
+        addLoggedCause(input, findings, each.finding);
     }
     // The nodes of one finding each have a copy of it.
     std::map<std::pair<QString, QString>, std::pair<QJsonObject, std::vector<TargetId>>> reported;

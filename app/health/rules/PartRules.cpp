@@ -27,7 +27,8 @@ bool isSwitchedOff(const PartKind &part, const ConfigFact &config)
     return config.values.contains(key) && !config.unreadable.contains(key) && part.settingsIn(&config).isEmpty();
 }
 
-void judgeUses(const PartKind &part, const std::vector<TargetId> &peers, LiveNodes all, Findings &findings)
+void judgeUses(const PartKind &part, const std::vector<TargetId> &peers, LiveNodes all, Milliseconds round,
+               Findings &findings)
 {
     std::vector<TargetId> failing;
     const Component *test = nullptr;
@@ -47,10 +48,12 @@ void judgeUses(const PartKind &part, const std::vector<TargetId> &peers, LiveNod
         return;
     if (const ConfigFact *config = newestSettings(all); config && isSwitchedOff(part, *config))
         return;
-    const bool isShared = all.size() > 1 && std::ranges::none_of(all, [&](const TargetFacts *node) {
-                              const PartUse use = node->parts[part.id];
-                              return use.workedAt > since && use.failedAt < *use.workedAt && !failedTestOf(part, *node);
-                          });
+    // The nodes are read in turn, so a success that was read a little earlier may have come later.
+    const bool isShared =
+        all.size() > 1 && std::ranges::none_of(all, [&](const TargetFacts *node) {
+            const PartUse use = node->parts[part.id];
+            return use.workedAt > since - round && use.failedAt < *use.workedAt && !failedTestOf(part, *node);
+        });
     QJsonObject evidence{{u"component"_s, part.id},
                          {u"part"_s, part.kind},
                          {u"driver"_s, part.id},
@@ -68,7 +71,7 @@ void rulePartUses(const RuleInput &input, Findings &findings)
         const std::vector<const TargetFacts *> all = factsOfNodes(input, peers);
         for (const PartKind &part : partKinds()) {
             if (!part.counters.empty())
-                judgeUses(part, peers, all, findings);
+                judgeUses(part, peers, all, input.file->interval, findings);
         }
     }
 }

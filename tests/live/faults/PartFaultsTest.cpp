@@ -61,6 +61,30 @@ TEST(PartFaults, BlameThePartAndEndWithIt)
     }
 }
 
+TEST(PartFaults, NeitherHideNorTakeOverOtherFaults)
+{
+    const std::pair<QString, QString> rows[] = {{u"redis-down ldap-down"_s, u"cache directory"_s},
+                                                {u"redis-down s3-down"_s, u"cache filestore"_s},
+                                                {u"sso-down slow:node2"_s, u"- sso"_s},
+                                                {u"redis-down:node2 requests-fail"_s, u"-"_s},
+                                                {u"search-down:node2"_s, u"search"_s}};
+    for (const auto &row : rows) {
+        WatchedDemo watched(3, false, u"mattermost"_s, true);
+        ASSERT_TRUE(watched.demo.injectAll(row.first.split(u' ')).ok());
+        QStringList kinds;
+        const auto isRight = [&] {
+            kinds.clear();
+            const DiagnosisPtr diagnosis = diagnosisOf(watched.state());
+            for (const Problem &problem : diagnosis->problems)
+                kinds.append(problem.part ? problem.part->kind : u"-"_s);
+            kinds.sort();
+            return kinds.join(u' ') == row.second;
+        };
+        EXPECT_TRUE(watched.runUntil(6min, isRight) && !watched.runUntil(1min, std::not_fn(isRight)))
+            << qPrintable(row.first) << ": " << qPrintable(kinds.join(u' '));
+    }
+}
+
 TEST(PartFaults, AHealthyWatchFindsThePartsAndCallsNoneGoodWithoutEvidence)
 {
     WatchedDemo watched(3, false);

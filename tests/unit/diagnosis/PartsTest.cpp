@@ -143,6 +143,29 @@ TEST_F(Parts, PushesFailUntilOneSucceedsAndTheNodesStayGreen)
     EXPECT_EQ(problems().at(0).blamed, std::vector{bench.id(2)});
 }
 
+TEST_F(Parts, OneNodesLinkIsToBlameWhicheverIsReadFirst)
+{
+    count(2, u"push"_s, 6, 0);
+    count(1, u"push"_s, 0, 6);
+    EXPECT_EQ(problems().at(0).blamed, std::vector{bench.id(1)});
+}
+
+TEST_F(Parts, ErrorsAtAReplicasAddressAreTheReplicas)
+{
+    const auto logged = [](Code code, const QString &known, const QString &host) {
+        return Finding{code,
+                       Severity::Warning,
+                       {TargetId{1}},
+                       {{u"known"_s, known}, {u"logged"_s, u"dial tcp %1:5432: connection refused"_s.arg(host)}},
+                       {}};
+    };
+    for (const QString &host : {u"db1"_s, u"db2"_s}) {
+        const Diagnosis diagnosis = diagnose(bench.file, {logged(Code::LogDatabaseUnreachable, {}, host),
+                                                          logged(Code::LogRepeatedError, u"replica"_s, u"db2"_s)});
+        EXPECT_EQ(diagnosis.problems.at(0).part->id, host == u"db2" ? u"replica"_s : u"database"_s);
+    }
+}
+
 TEST_F(Parts, FailedLoginsAskForOneTestAndProveNothing)
 {
     count(2, u"ldap"_s, 10, 0);

@@ -35,7 +35,6 @@ struct ProblemChecks : testing::Test
     /// The steps for the worst problem.
     std::string advice()
     {
-        problem.part = diagnose(bench.file, problem.roots).problems.at(0).part;
         const ClusterStatePtr state = bench.state();
         QString text;
         for (const Step &step : adviceFor(*state, diagnosisOf(*state)->problems.at(0), Wording()))
@@ -48,6 +47,7 @@ struct ProblemChecks : testing::Test
         Problem problem;
         problem.blamed = {TargetId{1}};
         problem.roots = {{code, Severity::Critical, problem.blamed, evidence, {}}};
+        problem.part = diagnose(bench.file, problem.roots).problems.at(0).part;
         const ClusterStatePtr state = bench.state();
         QString text;
         for (const ProblemCheck &check : checksOf(*state, problem, Wording()))
