@@ -13923,6 +13923,10 @@ Anderer Port oder nur 127.0.0.1: Korrigieren Sie seine Einstellungen oder die ur
         <source>{part} refuses the user or password</source>
         <translation>{part} lehnt Benutzer oder Passwort ab</translation>
     </message>
+    <message>
+        <source>Compare {addressSetting}, the firewall and the route on {node} with those on {peer}, which does not report this.</source>
+        <translation>Vergleichen Sie {addressSetting}, Firewall und Route auf {node} mit denen auf {peer}, wo das nicht gemeldet wird.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

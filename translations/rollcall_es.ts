@@ -13923,6 +13923,10 @@ Otro puerto, o solo 127.0.0.1: corrija sus ajustes o la url del nodo; en ninguna
         <source>{part} refuses the user or password</source>
         <translation>{part} rechaza el usuario o la contraseña</translation>
     </message>
+    <message>
+        <source>Compare {addressSetting}, the firewall and the route on {node} with those on {peer}, which does not report this.</source>
+        <translation>Compare {addressSetting}, el cortafuegos y la ruta de {node} con los de {peer}, que no notifica este problema.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -13139,7 +13139,7 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     </message>
     <message>
         <source>locks were not checked: that needs database.name in the cluster file</source>
-        <translation>les verrous n’ont pas été vérifiés : il faut database.name dans le fichier de cluster</translation>
+        <translation>les verrous n’ont pas été vérifiés&#xa0;: il faut database.name dans le fichier de cluster</translation>
     </message>
     <message>
         <source>{connections} of the {most} connections allowed for {limitedName} are in use on {nodes}</source>
@@ -13187,7 +13187,7 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     </message>
     <message>
         <source>it is WSO2&apos;s stock certificate; until it is replaced, set tls.pin to {pin}</source>
-        <translation>c’est le certificat par défaut de WSO2 ; en attendant de le remplacer, réglez tls.pin sur {pin}</translation>
+        <translation>c’est le certificat par défaut de WSO2&#xa0;; en attendant de le remplacer, réglez tls.pin sur {pin}</translation>
     </message>
     <message>
         <source>Replace WSO2&apos;s stock certificate, whose private key comes with every download. Put your own into a new keystore, name that in deployment.toml, and restart. Then update tls in the cluster file.</source>
@@ -13222,15 +13222,15 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     </message>
     <message>
         <source>the configuration hash differs on {nodes}{cut}, but all readable settings are equal: either a value differs that is masked or hidden from this token, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
-        <translation>le hachage de configuration diffère sur {nodes}{cut}, mais tous les paramètres lisibles sont identiques : soit une valeur masquée ou inaccessible à ce jeton diffère, soit le hachage date du démarrage d’un nœud, comme cela arrive avant Mattermost 12.1</translation>
+        <translation>le hachage de configuration diffère sur {nodes}{cut}, mais tous les paramètres lisibles sont identiques&#xa0;: soit une valeur masquée ou inaccessible à ce jeton diffère, soit le hachage date du démarrage d’un nœud, comme cela arrive avant Mattermost 12.1</translation>
     </message>
     <message>
         <source>the configuration hash differs on {nodes}{cut}, but the readable settings differ only in each node&apos;s own addresses and folders: a masked value may differ too, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
-        <translation>le hachage de configuration diffère sur {nodes}{cut}, mais les paramètres lisibles ne diffèrent que par les adresses et dossiers propres à chaque nœud : une valeur masquée peut aussi différer, ou le hachage date du démarrage d’un nœud, comme cela arrive avant Mattermost 12.1</translation>
+        <translation>le hachage de configuration diffère sur {nodes}{cut}, mais les paramètres lisibles ne diffèrent que par les adresses et dossiers propres à chaque nœud&#xa0;: une valeur masquée peut aussi différer, ou le hachage date du démarrage d’un nœud, comme cela arrive avant Mattermost 12.1</translation>
     </message>
     <message>
         <source>the configuration hash differs on {nodes}{cut}, but all readable settings are equal: either a masked value differs, or the hash only dates from a node&apos;s start, as it can before Mattermost 12.1</source>
-        <translation>le hachage de configuration diffère sur {nodes}{cut}, mais tous les paramètres lisibles sont identiques : soit une valeur masquée diffère, soit le hachage date du démarrage d’un nœud, comme cela arrive avant Mattermost 12.1</translation>
+        <translation>le hachage de configuration diffère sur {nodes}{cut}, mais tous les paramètres lisibles sont identiques&#xa0;: soit une valeur masquée diffère, soit le hachage date du démarrage d’un nœud, comme cela arrive avant Mattermost 12.1</translation>
     </message>
     <message>
         <source>{nodes} have different client configurations{cut}, so browsers reload again and again</source>
@@ -13263,11 +13263,11 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     </message>
     <message>
         <source>the database server {nodes} is down: {reason}; {primary} is the primary now</source>
-        <translation>le serveur de base {nodes} est en panne : {reason} ; {primary} est maintenant le primaire</translation>
+        <translation>le serveur de base {nodes} est en panne&#xa0;: {reason}&#xa0;; {primary} est maintenant le primaire</translation>
     </message>
     <message>
         <source>the database has no primary: {demoted} was the primary and is now a read-only replica</source>
-        <translation>la base n’a pas de primaire : {demoted} l’était et n’est plus qu’un réplica en lecture seule</translation>
+        <translation>la base n’a pas de primaire&#xa0;: {demoted} l’était et n’est plus qu’un réplica en lecture seule</translation>
     </message>
     <message>
         <source>the database replica {replica} has paused its replay{cut}, so reads from it are outdated</source>
@@ -13289,7 +13289,7 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
         <source>Check Patroni and its store, such as etcd. Adjust the file&apos;s path if yours differs.
 Errors and no table: repair the store, because without it Patroni demotes the primary and cannot fail over; Maintenance mode: Patroni is paused; a member is missing: start Patroni there.</source>
         <translation>Vérifiez Patroni et son magasin de configuration, etcd par exemple. Adaptez le chemin du fichier si besoin.
-Des erreurs et aucun tableau : réparez le magasin, car sans lui Patroni rétrograde le primaire et ne peut pas basculer ; Maintenance mode : Patroni est en pause ; un membre manque : démarrez-y Patroni.</translation>
+Des erreurs et aucun tableau&#xa0;: réparez le magasin, car sans lui Patroni rétrograde le primaire et ne peut pas basculer&#xa0;; Maintenance mode&#xa0;: Patroni est en pause&#xa0;; un membre manque&#xa0;: démarrez-y Patroni.</translation>
     </message>
     <message>
         <source>If the store works and no primary comes back, fail over with Patroni. Do not promote a replica by hand.</source>
@@ -13299,7 +13299,7 @@ Des erreurs et aucun tableau : réparez le magasin, car sans lui Patroni rétro
         <source>See whether Patroni has {primary} as its leader. Adjust the file&apos;s path if yours differs.
 {node} is missing: start Patroni there, not PostgreSQL, and it rejoins as a replica; stopped or start failed: read Patroni&apos;s log there.</source>
         <translation>Vérifiez que {primary} est le leader de Patroni. Adaptez le chemin du fichier si besoin.
-{node} manque : démarrez-y Patroni, et non PostgreSQL, et il reviendra comme réplica ; stopped ou start failed : lisez-y le journal de Patroni.</translation>
+{node} manque&#xa0;: démarrez-y Patroni, et non PostgreSQL, et il reviendra comme réplica&#xa0;; stopped ou start failed&#xa0;: lisez-y le journal de Patroni.</translation>
     </message>
     <message>
         <source>Point all nodes to {primary}. Do not start {node} before it is rebuilt as a replica, or there will be two primaries.</source>
@@ -13311,7 +13311,7 @@ Des erreurs et aucun tableau : réparez le magasin, car sans lui Patroni rétro
     </message>
     <message>
         <source>Lower the nodes&apos; pool sizes, or change the limit on the primary. That needs no restart; -1 removes it.</source>
-        <translation>Réduisez les pools des nœuds, ou modifiez la limite sur le primaire. Cela ne demande aucun redémarrage ; -1 la supprime.</translation>
+        <translation>Réduisez les pools des nœuds, ou modifiez la limite sur le primaire. Cela ne demande aucun redémarrage&#xa0;; -1 la supprime.</translation>
     </message>
     <message>
         <source>the search engine is not in use on {nodes}{cut}, so searches fall back to the database</source>
@@ -13343,11 +13343,11 @@ Des erreurs et aucun tableau : réparez le magasin, car sans lui Patroni rétro
     </message>
     <message>
         <source>the cluster is split: {one} on one side, {other} on the other{cut}, and each side elects its own leader and runs the scheduled jobs</source>
-        <translation>le cluster est scindé : {one} d’un côté, {other} de l’autre{cut}, et chaque côté élit son leader et exécute les tâches planifiées</translation>
+        <translation>le cluster est scindé&#xa0;: {one} d’un côté, {other} de l’autre{cut}, et chaque côté élit son leader et exécute les tâches planifiées</translation>
     </message>
     <message>
         <source>{node} is split off from {others}: it sees nobody, nobody sees it{cut}, and it elects itself leader and runs the scheduled jobs a second time</source>
-        <translation>{node} est coupé de {others} : il ne voit personne, personne ne le voit{cut}, il s’élit leader et exécute les tâches planifiées en double</translation>
+        <translation>{node} est coupé de {others}&#xa0;: il ne voit personne, personne ne le voit{cut}, il s’élit leader et exécute les tâches planifiées en double</translation>
     </message>
     <message>
         <source>the proxy answers HTTP {status}{cut}, and no node made that answer</source>
@@ -13371,7 +13371,7 @@ Des erreurs et aucun tableau : réparez le magasin, car sans lui Patroni rétro
     </message>
     <message>
         <source>Address: {address}</source>
-        <translation>Adresse : {address}</translation>
+        <translation>Adresse&#xa0;: {address}</translation>
     </message>
     <message>
         <source>It fails on {nodes}.</source>
@@ -13435,7 +13435,7 @@ Des erreurs et aucun tableau : réparez le magasin, car sans lui Patroni rétro
     </message>
     <message>
         <source>Check that Redis runs, and read its log. Restart no node until it works: a node cannot start without it.</source>
-        <translation>Vérifiez que Redis tourne et lisez son journal. Ne redémarrez aucun nœud d’ici là : il ne peut pas démarrer sans Redis.</translation>
+        <translation>Vérifiez que Redis tourne et lisez son journal. Ne redémarrez aucun nœud d’ici là&#xa0;: il ne peut pas démarrer sans Redis.</translation>
     </message>
     <message>
         <source>Check that the S3 service runs and that the nodes reach it. Then check the key and the bucket under System Console &gt; Environment &gt; File Storage.</source>
@@ -13922,6 +13922,10 @@ Un autre port, ou seulement 127.0.0.1 : corrigez ses paramètres ou l’url du n
     <message>
         <source>{part} refuses the user or password</source>
         <translation>{part} refuse l’utilisateur ou le mot de passe</translation>
+    </message>
+    <message>
+        <source>Compare {addressSetting}, the firewall and the route on {node} with those on {peer}, which does not report this.</source>
+        <translation>Comparez {addressSetting}, le pare-feu et la route de {node} à ceux de {peer}, qui ne signale pas ce problème.</translation>
     </message>
 </context>
 <context>

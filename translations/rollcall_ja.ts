@@ -13712,6 +13712,10 @@ Another port, or only 127.0.0.1: correct its settings or the node&apos;s url; no
         <source>{part} refuses the user or password</source>
         <translation>{part}がユーザーまたはパスワードを拒否しています</translation>
     </message>
+    <message>
+        <source>Compare {addressSetting}, the firewall and the route on {node} with those on {peer}, which does not report this.</source>
+        <translation>{node}の{addressSetting}、ファイアウォール、経路を、この問題を報告していない{peer}と比較してください。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
