@@ -381,7 +381,8 @@ TEST_F(WatchTest, ADifferingConfigurationIsComparedKeyByKey)
     m_environment.secrets[u"TOKEN"_s] = "abc";
     make(file).start();
     m_clock.advance(20s);
-    EXPECT_EQ(asked(0, u"/api/v4/config"_s), 0);
+    EXPECT_EQ(asked(0, u"/api/v4/config"_s), 1);
+    EXPECT_EQ(asked(1, u"/api/v4/config"_s), 0);
     m_recorded[Status] = u"cluster-status-config-mismatch"_s;
     m_clock.advance(40s);
     // Once, and once more where a list that came later had outdated what was read; not again within the minute.
