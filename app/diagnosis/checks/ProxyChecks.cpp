@@ -9,7 +9,7 @@ namespace rollcall {
 void checkProxy(Examination &exam)
 {
     const ClusterFile &file = *exam.state.file;
-    if (familyOf(exam.problem.cause().code) != Family::Proxy || !file.hasProxy() ||
+    if (familyOf(exam.problem.cause().code) != Family::Proxy || !file.hasProxy() || exam.state.targets.empty() ||
         Operations::ofProxy(proxyKindOf(exam.state)).collected.empty())
         return;
     const QJsonObject seen = exam.state.target(file.proxyId()).facts.inspected[u"proxy"].toObject();
