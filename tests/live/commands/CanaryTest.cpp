@@ -150,7 +150,8 @@ TEST(LiveCanary, SlowMessagesFilesAndWebSockets)
     const QJsonObject store = files.finding(u"component.failed"_s);
     EXPECT_EQ(store["nodes"_L1].toArray(), QJsonArray{u"node3"_s});
     EXPECT_EQ(store["evidence"_L1]["component"_L1], u"filestore"_s);
-    EXPECT_TRUE(store["evidence"_L1]["message"_L1].toString().endsWith(u": HTTP 404"_s));
+    EXPECT_TRUE(store["evidence"_L1]["message"_L1].toString().endsWith(
+        u": HTTP 404: api.file.read_file.reading_local.app_error"_s));
 
     demo.say("mend");
     demo.say("fault websocket-refused:node1");
