@@ -96,7 +96,8 @@ class Scenes:
         start_nginx(self.site)
         for _ in range(16):
             self.enterContext(socket.create_connection(('127.0.0.1', PORT))).send(b'GET / HTTP/1.1\r\n')
-        report = self.desktop.output(self.desktop.program, 'check', self.site.file, '--logs', '--no-retry', '--timeout', '5s')
+        report = self.desktop.output(self.desktop.program, 'check', self.site.file, '--logs', '--no-retry',
+                                     '--timeout', '5s')
         self.assertIn('has run out of file descriptors', report)
 
         proxy.run("sed -i 's/NOPASSWD://' /etc/sudoers; nginx -s stop")
