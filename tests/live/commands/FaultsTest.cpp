@@ -222,6 +222,8 @@ TEST(Faults, TheTableHasThemAll)
     tested += {u"old-version-stays"_s, u"migrations-slow"_s, u"drain-ignored"_s};
     // Those that a bundle meets: live/bundle/BundleTest.cpp.
     tested += {u"web-pages"_s, u"endless-log"_s};
+    // Those of the parts: PartFaultsTest.cpp in live/faults and unit/demo.
+    tested += u"s3-down redis-down search-down ldap-down sso-down mail-down push-down"_s.split(u' ');
     listed.sort();
     tested.sort();
     EXPECT_EQ(listed.join(u' ').toStdString(), tested.join(u' ').toStdString());

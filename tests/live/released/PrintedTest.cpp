@@ -253,7 +253,9 @@ TEST_F(Printed, CommandsOnAClusterInTrouble)
     const auto lostKeys = [](const QString &name, const Shape &now) {
         QStringList keys = lostOf(name, now, releases(), &Shape::keysLostIn);
         keys.removeIf([](const QString &key) {
-            return key.contains(".resolved[].causedBy"_L1) || key.endsWith(".failedShare: number"_L1);
+            // The releases wrongly said here that the crashed node still answers the canary.
+            return key.endsWith("node.unreachable: evidence.answersOn"_L1) || key.contains(".resolved[].causedBy"_L1) ||
+                   key.endsWith(".failedShare: number"_L1);
         });
         return keys;
     };

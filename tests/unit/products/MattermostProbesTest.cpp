@@ -39,7 +39,7 @@ std::vector<Row> rowsOf(const ClusterFile &file, TargetId target, const Credenti
         }
         if (!probe->isHttp() || probe->id.startsWith(u"proxy."_s))
             continue; // MattermostProxyTest has them
-        EXPECT_EQ(probe->http().method, "GET");
+        EXPECT_EQ(probe->http().method, probe->id == u"test.ldap" ? "POST" : "GET");
         EXPECT_EQ(probe->http().maxRedirects, 0);
         rows.push_back({probe->id, probe->http().url.toString(), probe->interval, probe->isPrimary,
                         probe->isReplacedInCheck, !probe->http().secretHeaders.empty()});
@@ -75,6 +75,7 @@ TEST(MattermostProbes, WithAToken)
         {u"config"_s, api + u"config"_s, 0s, false, false, true},
         {u"metrics"_s, metrics + u"/metrics"_s, 15s, false, false, false},
         {u"goroutine.profile"_s, metrics + u"/debug/pprof/goroutine?debug=1"_s, 0s, false, false, false},
+        {u"test.ldap"_s, api + u"ldap/test"_s, 0s, false, false, true},
         job(u"migrations"_s),
         job(u"ldap_sync"_s),
         job(u"data_retention"_s),
