@@ -57,6 +57,7 @@ TEST_F(PartFaultsTest, TheLogNamesEachRefusedAddressButThatOfLdap)
         hosts << refused.match(json(line)["error"_L1].toString()).capturedTexts().mid(1);
     }
     hosts.removeDuplicates();
+    hosts.sort();
     EXPECT_EQ(hosts.join(u' '), u"11 12 13 15 16 17"_s);
 }
 
