@@ -225,19 +225,33 @@ static TimePoint endOfSharedBurst(const RuleInput &input, std::span<const Target
     return isOver && last - first <= together ? last : TimePoint::min();
 }
 
+constexpr double FewestFailures = 5; ///< one or two failed requests mean nothing
+
+/// Leaves out a burst that is over: for a minute, the node has served so many requests that errors would have shown.
+static std::optional<RequestCount> presentCount(const RequestHistory &requests, TimePoint since,
+                                                const RequestHistory *proxied)
+{
+    const std::optional<RequestCount> all = requests.since(since, proxied);
+    const std::optional<TimePoint> burst = all && all->errors > 0 ? requests.lastBurst(proxied) : std::nullopt;
+    if (!all || !burst || *burst <= since || requests.end() - *burst < std::chrono::minutes(1))
+        return all;
+    const RequestCount after = requests.since(*burst, proxied).value_or(RequestCount());
+    const double rateBefore = (all->errors - after.errors) / std::max(1.0, all->requests - after.requests);
+    return rateBefore * after.requests >= FewestFailures * (after.errors + 1) ? after : *all;
+}
+
 static void ruleErrors(const RuleInput &input, Findings &findings)
 {
     // If the peers have no errors, any multiple of zero is exceeded, so a minimum rate applies.
     constexpr double leastRatio = 0.01;
-    constexpr double fewestErrors = 5;    // one or two failed requests mean nothing
-    constexpr double fewestRequests = 20; // nor does any rate of so few
+    constexpr double fewestRequests = 20; // no rate of so few means anything
     const RequestHistory *proxied = input.file->hasProxy() ? input.target(input.file->proxyId()).requests : nullptr;
     for (const auto &peers : input.peers) {
         const auto [counted, begin] = commonStretch(input, peers);
         const TimePoint since = std::max(begin, endOfSharedBurst(input, counted, proxied));
         std::map<TargetId, RequestCount> counts;
         const auto ratios = figuresOf(input, counted, [&](const TargetInput &target) {
-            const std::optional<RequestCount> count = target.requests->since(since, proxied);
+            const std::optional<RequestCount> count = presentCount(*target.requests, since, proxied);
             if (!count || count->requests < fewestRequests)
                 return std::optional<double>();
             counts.emplace(target.id, *count);
@@ -250,7 +264,7 @@ static void ruleErrors(const RuleInput &input, Findings &findings)
             const double others = median.without(figure.value).value_or(0);
             const bool isAbove =
                 others > 0 ? figure.value > input.rules().errorFactor * others : figure.value >= leastRatio;
-            if (!isAbove || counts.at(figure.node).errors < fewestErrors)
+            if (!isAbove || counts.at(figure.node).errors < FewestFailures)
                 continue;
             findings.add(Code::ErrorsAbovePeers, {figure.node},
                          QJsonObject{{u"ratio"_s, rounded(figure.value, 0.0001)},

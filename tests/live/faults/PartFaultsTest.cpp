@@ -61,6 +61,20 @@ TEST(PartFaults, BlameThePartAndEndWithIt)
     }
 }
 
+TEST(PartFaults, OneNodesLinkKeepsItsCauseUntilItIsOver)
+{
+    WatchedDemo watched(3, false, u"mattermost"_s, true);
+    ASSERT_TRUE(watched.demo.inject(u"redis-down"_s, u"node2"_s).ok());
+    const auto isNamed = [&] { return headlineOf(watched.state()).contains(u"Redis"); };
+    ASSERT_TRUE(watched.runUntil(6min, isNamed));
+    EXPECT_EQ(diagnosisOf(watched.state())->problems.at(0).blamed, std::vector{TargetId{1}});
+    EXPECT_EQ(sickParts(watched.state()), QStringList());
+    ASSERT_FALSE(watched.runUntil(1min, std::not_fn(isNamed)));
+    ASSERT_TRUE(watched.demo.mend().ok());
+    EXPECT_TRUE(watched.runUntil(3min, std::not_fn(isNamed)));
+    EXPECT_EQ(watched.state().state, State::Ok) << headlineOf(watched.state()).toStdString();
+}
+
 TEST(PartFaults, NeitherHideNorTakeOverOtherFaults)
 {
     const std::pair<QString, QString> rows[] = {{u"redis-down ldap-down"_s, u"cache directory"_s},

@@ -114,7 +114,7 @@ TEST(Errors, AnOldBurstIsNoNews)
     }
 }
 
-TEST(Errors, ABurstIsForgottenAfterFiveMinutes)
+TEST(Errors, ABurstIsOverAfterAMinuteOfSuccesses)
 {
     Bench bench(2);
     bench.pingAll();
@@ -126,8 +126,26 @@ TEST(Errors, ABurstIsForgottenAfterFiveMinutes)
     };
     read(0, 0);
     EXPECT_EQ(read(15, 100), lines("warning errors.above_peers app2"));
-    EXPECT_EQ(read(300, 100), lines("warning errors.above_peers app2"));
-    EXPECT_EQ(read(315, 100), lines());
+    EXPECT_EQ(read(60, 100), lines("warning errors.above_peers app2"));
+    EXPECT_EQ(read(75, 100), lines());
+    EXPECT_EQ(read(90, 101), lines()) << "one error does not bring it back";
+    EXPECT_EQ(read(105, 200), lines("warning errors.above_peers app2"));
+}
+
+TEST(Errors, WithFewRequestsABurstIsForgottenAfterFiveMinutes)
+{
+    Bench bench(2);
+    bench.pingAll();
+    const auto read = [&bench](int second, double requests, double errors) {
+        bench.at(second);
+        bench.requests(1, 1000 + 20 * second, 0);
+        bench.requests(2, requests, errors);
+        return bench.findings();
+    };
+    read(0, 1000, 0);
+    EXPECT_EQ(read(15, 1300, 30), lines("warning errors.above_peers app2"));
+    EXPECT_EQ(read(300, 1330, 30), lines("warning errors.above_peers app2"));
+    EXPECT_EQ(read(315, 1332, 30), lines());
 }
 
 TEST(Errors, AnOutageOfAllIsNoFaultOfTheNodeThatFailedMost)
