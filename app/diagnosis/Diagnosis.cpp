@@ -248,8 +248,10 @@ std::vector<PartState> diagnosedParts(const ClusterState &state)
         if (std::ranges::none_of(diagnosis->problems, [&part](const Problem &each) {
                 return (each.part && PartSubject{each.part}.isSamePart({part.type})) ||
                        std::ranges::binary_search(each.blamed, part.target);
-            }))
+            })) {
             part.state = std::min(part.state, State::Unknown);
+            part.failing.clear();
+        }
     }
     return parts;
 }

@@ -88,6 +88,13 @@ TEST_F(BoardPartsTest, APartThatAllNodesFailWithIsMarkedInsteadOfTheirLinks)
     EXPECT_EQ(chips(), u"files, critical"_s);
 }
 
+TEST_F(BoardPartsTest, ABrokenLinkNamesNoPartThatOnlyLacksTheDatabase)
+{
+    fixture.unhealthyDatabase(0);
+    fail(u"ldap"_s, {0});
+    EXPECT_EQ(BoardShape::of(show().model()).nodes.front().label, u"Database"_s);
+}
+
 TEST_F(BoardPartsTest, PartsStayInSightBelowManyNodes)
 {
     fixture = ClusterFixture(u"production"_s, 200, whole.maker.clock());

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/BoardShape.h"
 
+#include "diagnosis/Diagnosis.h"
 #include "health/parts/PartKind.h"
 #include "health/parts/PartStates.h"
 #include "health/state/Databases.h"
@@ -50,7 +51,7 @@ void linkNodes(BoardShape &shape, const BoardModel &model, const PartState &part
 void linkParts(BoardShape &shape, const BoardModel &model)
 {
     std::ranges::stable_sort(shape.stores, {}, &BoardShape::Part::isReplica);
-    for (const PartState &part : partsOf(stableOf(model.state(0)))) {
+    for (const PartState &part : diagnosedParts(model.state(0))) {
         linkNodes(shape, model, part);
         shape.hasOtherParts |= !part.target.isValid();
         if (!shape.stores.empty() && part.target == model.target(shape.stores.front().row) &&
