@@ -17,12 +17,12 @@ constexpr qsizetype LongestReason = 1000;
 /// Shorter ones, such as "permission denied", need what stands before them.
 constexpr qsizetype ShortestReason = 30;
 
-/// A recovered panic has its stack in the message.
+/// A recovered panic has its stack in the message, and a plugin that does not start has a page of guesses.
 QByteArrayView withoutStack(QByteArrayView text)
 {
     if (!text.contains('\n'))
         return text;
-    for (const QByteArrayView start : {"\ngoroutine ", "\n\tat ", "\nLINE "}) {
+    for (const QByteArrayView start : {"\ngoroutine ", "\n\tat ", "\nLINE ", "\nThis usually means"}) {
         if (const qsizetype stack = text.indexOf(start); stack > 0)
             text.truncate(stack);
     }

@@ -13,8 +13,9 @@ namespace {
 
 QString partNoun(const Phrases &phrases, const PartSubject &subject)
 {
-    return QString(phrases.text({subject.type->noun.constData()}) + u' ' + Wording::plain(subject.instance, 64))
-        .trimmed();
+    const QString noun = phrases.text({subject.type->noun.constData()});
+    const QString instance = Wording::plain(subject.instance, 64);
+    return instance.isEmpty() ? noun : (subject.type->isEach ? u"%1 %2"_s : u"%1 (%2)"_s).arg(noun, instance);
 }
 
 bool isOfProvider(const QString &address)

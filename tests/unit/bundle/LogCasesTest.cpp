@@ -254,6 +254,9 @@ TEST(LogFormats, GiveOneEntryWithItsTimeAndReason)
         {R"(2020-11-03T10:00:00.000+0100    error   a/b.go:2 Lost    {"error": "why"})", "Lost: why"},
         {R"(2020-11-03 09:00:01 app1 error {"ts":1604394000,"level":"error","msg":"Lost","cal)", "Lost"},
         {R"({"__REALTIME_TIMESTAMP":"1604394000000000","MESSAGE":"Error: lost"})", "lost"},
+        {R"({"level":"error","ts":1604394000,"msg":"Lost","error":"Unrecognized remote plugin message: \nFailed to )"
+         R"(read any lines from plugin's stdout\nThis usually means\n  Group: 1002 [chat] (current: 1002 [chat])\n"})",
+         "Lost: Failed to read any lines from plugin's stdout"},
         {R"({"log":"panic: lost\n","stream":"stderr","time":"2020-11-03T09:00:00Z"})", "panic: lost"},
         {R"({"severity":"ERROR","time":"2020-11-03T09:00:00Z","exception.class":"Gone","exception.message":"why"})",
          "Gone: why"},
