@@ -18045,6 +18045,10 @@ Anderer Port oder nur 127.0.0.1: Korrigieren Sie seine Einstellungen oder die ur
         <source>No log entries</source>
         <translation>Keine Logeinträge</translation>
     </message>
+    <message>
+        <source>%1: a log that needs sudo or the group systemd-journal</source>
+        <translation>%1: ein Log, das sudo oder die Gruppe systemd-journal erfordert</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::MainWindow</name>

@@ -18045,6 +18045,10 @@ Otro puerto, o solo 127.0.0.1: corrija sus ajustes o la url del nodo; en ninguna
         <source>No log entries</source>
         <translation>No hay entradas de registro</translation>
     </message>
+    <message>
+        <source>%1: a log that needs sudo or the group systemd-journal</source>
+        <translation>%1: un registro que requiere sudo o el grupo systemd-journal</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::MainWindow</name>

@@ -18045,6 +18045,10 @@ Un autre port, ou seulement 127.0.0.1 : corrigez ses paramètres ou l’url du n
         <source>No log entries</source>
         <translation>Aucune entrée de journal</translation>
     </message>
+    <message>
+        <source>%1: a log that needs sudo or the group systemd-journal</source>
+        <translation>%1 : un journal qui nécessite sudo ou le groupe systemd-journal</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::MainWindow</name>

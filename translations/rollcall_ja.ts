@@ -17820,6 +17820,10 @@ Another port, or only 127.0.0.1: correct its settings or the node&apos;s url; no
         <source>No log entries</source>
         <translation>ログエントリはありません</translation>
     </message>
+    <message>
+        <source>%1: a log that needs sudo or the group systemd-journal</source>
+        <translation>%1: sudoまたはsystemd-journalグループが必要なログ</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::MainWindow</name>

@@ -193,6 +193,8 @@ void LogsPage::showLive()
                                        status == LogFact::Status::Forbidden ? tr("access denied")
                                        : status == LogFact::Status::Failed  ? tr("no usable answer")
                                                                             : tr("needs an ssh login"));
+        else if (m_tails->refused().contains(node))
+            unread << tr("%1: a log that needs sudo or the group systemd-journal").arg(Wording::plain(node, 64));
     }
     m_browser->emptyState().setTexts(m_tails->index() ? tr("No log entries") : tr("Waiting for the nodes…"), {});
     const QString when =
