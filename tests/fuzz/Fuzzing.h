@@ -77,7 +77,10 @@ inline Observation readAs(const ProbeSpecPtr &spec, const HttpResult &result)
         for (const Fact &fact : observation.facts) {
             // A failed exchange through the proxy is counted too: as a node's if it names one, else as the proxy's.
             const auto *exchange = std::get_if<ProxyConnectionFact>(&fact);
-            if (!exchange)
+            if (const auto *limiter = std::get_if<SettingsFact>(&fact)) // a refusal shows who limits the rate
+                require(!result.header("X-Ratelimit-Limit").isEmpty() &&
+                        limiter->values.keys() == QStringList{QStringLiteral("RateLimitSettings.Enable")});
+            else if (!exchange)
                 require(std::holds_alternative<IdentityFact>(fact));
             else if (exchange->end == ProxyConnectionFact::End::Node)
                 require(exchange->identity.has_value());
