@@ -202,6 +202,17 @@ TEST(Faults, ANodesLineStatesItsGoroutinesOnce)
     EXPECT_EQ(lines.front().count(u"goroutines"_s), 1);
 }
 
+TEST(Faults, TheLogsShowADeadMailServer)
+{
+    DemoProgram demo({u"--fault"_s, u"mail-down"_s});
+    Program check({u"check"_s, demo.file(), u"--logs"_s, u"--json"_s});
+    ASSERT_EQ(check.status(), 1);
+    const QJsonArray problems = check.json().value(u"problems").toArray();
+    ASSERT_EQ(problems.size(), 1);
+    EXPECT_EQ(problems[0][u"parts"].toArray(), QJsonArray{u"mail"_s});
+    EXPECT_EQ(problems[0][u"nodes"].toArray(), QJsonArray());
+}
+
 TEST(Faults, TheTableHasThemAll)
 {
     Program help({u"demo"_s, u"--help"_s});
