@@ -23,7 +23,7 @@ enum class RunEvent : quint8 {
     AllStopping, ///< every container of the file
 };
 
-/// A row of `resources/causes/services.json`. CONTRIBUTING.md describes the keys.
+/// A row of `resources/causes/services.json`. resources/README.md has the keys.
 struct LogService
 {
     QString name; ///< empty: the product's own server

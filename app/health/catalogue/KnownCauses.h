@@ -12,7 +12,7 @@
 
 namespace rollcall {
 
-/// A row of `resources/causes/`: phrases in a log, and what they mean. CONTRIBUTING.md describes the keys.
+/// A row of `resources/causes/`: phrases in a log, and what they mean. resources/README.md has the keys.
 struct KnownCause
 {
     struct Step

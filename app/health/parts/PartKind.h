@@ -25,7 +25,7 @@ struct PartSteps
     static std::vector<PartSteps> from(const QJsonValue &rows);
 };
 
-/// A file of `resources/parts/`. CONTRIBUTING.md describes the keys.
+/// A file of `resources/parts/`. resources/README.md has the keys.
 struct PartKind
 {
     struct Counter

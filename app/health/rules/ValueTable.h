@@ -11,7 +11,7 @@
 
 namespace rollcall {
 
-/// One of the `rules` in `resources/checks/` or `resources/proxies/`. CONTRIBUTING.md describes the keys.
+/// One of the `rules` in `resources/checks/` or `resources/proxies/`. resources/README.md has the keys.
 struct ValueRule
 {
     using Values = std::function<std::optional<QString>(const QString &key)>;
