@@ -148,7 +148,7 @@ public:
            QT_TR_NOOP("Unit of QueryTimeLag"), QT_TR_NOOP("From the query")},
           {"certificateName", of<&DatabaseSettings::certificateName>,
            text(isHost, QT_TR_NOOP("one host name or address, without a port")), QT_TR_NOOP("Name in the certificate")},
-          {"delayedReplicas", ByCode, {Kind::List}, QT_TR_NOOP("Delayed replicas")},
+          {"delayedReplicas", ByCode, {Kind::List}, QT_TR_NOOP("Delayed replicas"), "10.10.10.9 reporting"},
           {"login"},
           {"tls"},
           {"servers"}}},

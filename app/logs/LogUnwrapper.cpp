@@ -24,7 +24,7 @@ std::optional<qint64> timeOfJournalCursor(QByteArrayView text)
 {
     constexpr qint64 Latest = 9'000'000'000'000;
     if (!startsWithAny(text, "__CURSOR=s=") &&
-        !(text.endsWith(']') && headOf(text, 60).contains(" [s=") && text.contains(";t=")))
+        !(text.trimmed().endsWith(']') && headOf(text, 60).contains(" [s=") && text.contains(";t=")))
         return std::nullopt;
     return std::clamp<qint64>(between(text, ";t=", ";").toByteArray().toLongLong(nullptr, 16) / 1000, 0, Latest);
 }
@@ -135,7 +135,7 @@ bool LogUnwrapper::takeJournalField(QByteArrayView text)
     if (m_isInMessage)
         entry.text = value.toByteArray();
     else if (key == "_HOSTNAME" || key == "SYSLOG_IDENTIFIER")
-        (key == "_HOSTNAME" ? entry.origin.host : entry.origin.program) = headOf(value, 300).toByteArray();
+        (key == "_HOSTNAME" ? entry.origin.host : entry.origin.program) = headOf(value.trimmed(), 300).toByteArray();
     if (text.isEmpty() || text.startsWith("    ") || (!key.isEmpty() && !key.contains(' ') && key != "__CURSOR"))
         return true;
     takeRecord(std::move(entry), 0);

@@ -115,6 +115,13 @@ TEST_F(ServiceStates, AVerboseJournalNamesTheSetting)
     EXPECT_THAT(story(), ContainsRegex("^app1 cannot start: a setting is invalid"));
 }
 
+TEST_F(ServiceStates, AVerboseJournalMayBePaddedByATerminal)
+{
+    outputs["journal"] = recorded(u"verbose.txt"_s);
+    outputs["journal"].replace(u'\n', u"  \n"_s);
+    EXPECT_THAT(story(), ContainsRegex("^app1 cannot start: a setting is invalid"));
+}
+
 TEST_F(ServiceStates, OnlyWaitingConnectionsProveAHang)
 {
     useUnit(u"frozen"_s);
