@@ -106,6 +106,7 @@ void PartStrip::placeButtons(int width, bool isGrey)
         button->setAccessibleName(group.label + u", "_s + words::stateWord(group.state));
         button->setGeometry(x, m_theme.unit(), widthOf(group) + extra,
                             TileLayout::height(Density::Chip, m_painter->metrics()));
+        button->raise(); // screen readers list them in stacking order
         button->show();
         x += button->width() + gap;
     }
@@ -120,7 +121,7 @@ void PartStrip::makeTabStop(Button *stop)
 {
     setFocusProxy(stop);
     for (Button *button : std::as_const(m_buttons))
-        button->setFocusPolicy(button == stop ? Qt::StrongFocus : Qt::NoFocus);
+        button->setFocusPolicy(button == stop ? Qt::StrongFocus : Qt::ClickFocus);
 }
 
 const PartGroup *PartStrip::selected() const
