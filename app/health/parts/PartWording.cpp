@@ -13,9 +13,8 @@ namespace {
 
 QString partNoun(const Phrases &phrases, const PartSubject &subject)
 {
-    const QString noun = phrases.text({subject.type->noun.constData()});
-    const QString instance = Wording::plain(subject.instance, 64);
-    return instance.isEmpty() ? noun : (subject.type->isEach ? u"%1 %2"_s : u"%1 (%2)"_s).arg(noun, instance);
+    return QString(phrases.text({subject.type->noun.constData()}) + u' ' + Wording::plain(subject.instance, 64))
+        .trimmed();
 }
 
 bool isOfProvider(const QString &address)
