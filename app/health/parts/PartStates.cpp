@@ -228,7 +228,7 @@ QStringList partFacts(const ClusterState &state, const PartState &part, const Wo
         return lines;
     lines << phrases.text({QT_TRANSLATE_NOOP(
         "Wording", "No node has recently shown whether it works, and Rollcall does not connect to it itself.")});
-    if (!part.type->logs.isEmpty())
+    if (!part.type->logs.isEmpty() && part.type->test.isEmpty()) // one that needs a test can fail without a line
         lines << phrases.text({QT_TRANSLATE_NOOP("Wording", "Its failures show in the nodes' logs.")});
     return lines;
 }

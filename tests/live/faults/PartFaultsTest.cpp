@@ -110,6 +110,11 @@ TEST(PartFaults, AHealthyWatchFindsThePartsAndCallsNoneGoodWithoutEvidence)
     ASSERT_TRUE(watched.runUntil(2min, [&] { return stateOf(u"push"_s) == u"ok" && !stateOf(u"mail"_s).isEmpty(); }));
     EXPECT_EQ(stateOf(u"mail"_s), u"unknown"_s);
     EXPECT_EQ(stateOf(u"cache"_s), u"unknown"_s);
+    QMap<QString, std::string> facts;
+    for (const PartState &part : partsOf(watched.state()))
+        facts[part.kind] = partFacts(watched.state(), part).join(u' ').toStdString();
+    EXPECT_THAT(facts[u"mail"_s], testing::EndsWith("in the nodes' logs."));
+    EXPECT_THAT(facts[u"directory"_s], testing::EndsWith("does not connect to it itself."));
     EXPECT_EQ(std::ranges::count_if(watched.snapshot()->targets,
                                     [](const TargetStatePtr &each) { return bool(each->facts.config); }),
               1);
