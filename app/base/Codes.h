@@ -90,6 +90,8 @@ enum class Family {
     CODE(Load, GoroutinesWaiting, "goroutines.waiting")                                                                \
     CODE(Load, ErrorsHigh, "errors.high")                                                                              \
     CODE(Load, ClusterOverloaded, "cluster.overloaded")                                                                \
+    CODE(Load, ActivityFailing, "activity.failing")                                                                    \
+    CODE(Load, ActivitySlow, "activity.slow")                                                                          \
     CODE(Delivery, DeliveryFailed, "delivery.failed")                                                                  \
     CODE(Delivery, DeliverySlow, "delivery.slow")                                                                      \
     CODE(Database, DatabaseUnreachable, "database.unreachable")                                                        \

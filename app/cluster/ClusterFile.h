@@ -197,8 +197,9 @@ struct Rules
     std::chrono::milliseconds deliverySlow{2000};
     std::chrono::milliseconds upgradeLimit{std::chrono::hours(2)};
     std::chrono::milliseconds replicaLag{30000};
-    bool investigate = true;         ///< whether a problem may cause extra requests
-    QMap<QString, QString> severity; ///< finding code to `info`, `warning` or `critical`
+    std::chrono::milliseconds logInterval{120000}; ///< between readings of the logs while nothing is wrong; 0: none
+    bool investigate = true;                       ///< whether a problem may cause extra requests
+    QMap<QString, QString> severity;               ///< finding code to `info`, `warning` or `critical`
     bool operator==(const Rules &) const = default;
 };
 

@@ -1,6 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/Blame.h"
+
+#include "health/activities/ActivityCauses.h"
+#include "health/parts/PartSubject.h"
 #include <QSet>
 #include <algorithm>
 #include <map>
@@ -86,7 +89,8 @@ std::vector<TargetId> targetsNamed(const ClusterFile &file, const QJsonArray &na
 std::vector<TargetId> blamedFor(const ClusterFile &file, const Finding &cause)
 {
     if (familyOf(cause.code) == Family::Computer || cause.code == Code::ClusterOverloaded ||
-        cause.evidence.contains("fromNodes"_L1))
+        cause.evidence.contains("fromNodes"_L1) ||
+        (isOfActivity(cause.code) && cause.evidence[u"shared"].toBool() && !PartSubject::of(cause).type))
         return {};
     if (cause.code != Code::ClusterSplit)
         return cause.targets;

@@ -4,6 +4,7 @@
 #include "diagnosis/Blame.h"
 #include "diagnosis/Causes.h"
 #include "health/Evaluator.h"
+#include "health/activities/ActivityCauses.h"
 #include "health/catalogue/Entry.h"
 #include "health/parts/PartStates.h"
 #include "health/parts/PartSubject.h"
@@ -45,6 +46,11 @@ QString faultOf(const Finding &finding)
     if (familyOf(finding.code) == Family::Delivery ||
         (finding.code == Code::DatabaseConnections && finding.evidence.contains(u"name")))
         return fault;
+    // Activities that suffer at once have one cause, unless they point to different parts or share none.
+    if (isOfActivity(finding.code)) {
+        const PartKind *part = PartSubject::of(finding).type;
+        return fault + (part ? part->kind : finding.evidence[u"needs"][0].toString());
+    }
     // One listener may have several ports, and the message names it.
     if (finding.evidence.value("component"_L1).toString().startsWith("port"_L1))
         return fault + finding.evidence.value("message"_L1).toString();
@@ -133,9 +139,9 @@ Diagnosis worstFirst(Diagnosis unsorted)
     std::iota(order.begin(), order.end(), 0);
     std::ranges::stable_sort(order, {}, [&unsorted](std::size_t index) {
         const Problem &problem = unsorted.problems[index];
-        const bool isFelt =
-            problem.find(Code::ErrorsHigh) || (!problem.witnesses.empty() && !problem.part->isBackground &&
-                                               familyOf(problem.cause().code) != Family::Logs);
+        const bool isFelt = problem.find(Code::ErrorsHigh) || problem.find(Code::ActivityFailing) ||
+                            (!problem.witnesses.empty() && !problem.part->isBackground &&
+                             familyOf(problem.cause().code) != Family::Logs);
         return std::tuple(-int(problem.severity), isOver(problem.cause()), !isFelt,
                           !problem.cause().evidence.contains("dependency"_L1), entryOf(problem.cause().code).rank);
     });
@@ -174,11 +180,24 @@ QStringList Problem::codes() const
     return names;
 }
 
+QStringList Problem::activities() const
+{
+    std::set<const Activity *> suffering;
+    for (const auto *findings : {&roots, &effects})
+        std::ranges::transform(*findings, std::inserter(suffering, suffering.end()), activityOf);
+    suffering.erase(nullptr);
+    QStringList ids;
+    std::ranges::transform(suffering, std::back_inserter(ids), &Activity::id);
+    return ids;
+}
+
 bool Diagnosis::isWitness(const Finding &finding, std::size_t index, TargetId target) const
 {
     if (problemOf[index] < 0)
         return false;
     const Problem &problem = problems[std::size_t(problemOf[index])];
+    if (isOfActivity(finding.code))
+        return !std::ranges::binary_search(problem.blamed, target);
     if (!problem.witnesses.empty())
         return problem.part->isOptional && finding.code != Code::ErrorsHigh;
     // A node that cannot deliver because of its database is unwell itself.
@@ -260,7 +279,8 @@ void spareWitnesses(const ClusterFile &file, Evaluation &evaluation)
 {
     const std::vector<Finding> &findings = evaluation.findings;
     if (std::ranges::none_of(findings, [&file](const Finding &each) {
-            return each.severity != Severity::Info && (isOfLinks(each.code) || isPartToBlame(file, each));
+            return each.severity != Severity::Info &&
+                   (isOfLinks(each.code) || isOfActivity(each.code) || isPartToBlame(file, each));
         }))
         return;
     const Diagnosis diagnosis = diagnose(file, findings);

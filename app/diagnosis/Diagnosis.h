@@ -31,6 +31,8 @@ struct Problem
     const Finding *find(Code code) const;
     /// The names of its findings' codes, each once, that of the cause first.
     QStringList codes() const;
+    /// The ids of those that suffer from it.
+    QStringList activities() const;
 };
 
 /// What is wrong with a cluster. Notes and planned work are no problems.

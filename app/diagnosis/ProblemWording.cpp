@@ -3,7 +3,10 @@
 #include "diagnosis/ProblemWording.h"
 #include "diagnosis/Blame.h"
 #include "diagnosis/GroupWording.h"
+#include "diagnosis/UserImpact.h"
 #include "diagnosis/VerdictWording.h"
+#include "health/activities/ActivityCauses.h"
+#include "health/activities/ActivityWording.h"
 #include "health/catalogue/Entry.h"
 #include "health/parts/PartWording.h"
 #include "health/wording/CauseWording.h"
@@ -79,7 +82,8 @@ QStringList effectClauses(const Phrases &phrases, const Problem &problem)
     QStringList clauses;
     std::optional<Code> last;
     for (const FindingGroup &group : groupsAmong(phrases, problem.effects, isNews)) {
-        if (clauses.size() < MostDetails && std::exchange(last, group.finding.code) != group.finding.code)
+        if (clauses.size() < MostDetails &&
+            (std::exchange(last, group.finding.code) != group.finding.code || isOfActivity(group.finding.code)))
             clauses += ownClauses(phrases, group).constFirst();
     }
     return clauses;
@@ -88,6 +92,43 @@ QStringList effectClauses(const Phrases &phrases, const Problem &problem)
 qsizetype longestHeadline(const Wording &wording)
 {
     return wording.stateWord(State::Unknown) == "unknown"_L1 ? 90 : 120; // translations run longer
+}
+
+/// What users cannot do, and why. Empty if no activity suffers, or the two halves do not fit.
+QString headlineWithLoss(const Phrases &phrases, const Problem &problem, qsizetype longest)
+{
+    const Finding *loss = leadingLoss({&problem.roots, &problem.effects});
+    if (!loss)
+        return {};
+    const Finding &cause = problem.cause();
+    const bool isOnlySymptom = isOfActivity(cause.code) || cause.code == Code::ErrorsHigh;
+    QStringList whys{rootClauses(phrases, problem).value(0), rootClauses(phrases, problem, true).value(0)};
+    if (isOnlySymptom && whys.front() == ownClauses(phrases, {cause, cause.targets}).front()) {
+        if (!problem.part || cause.evidence.contains(u"part")) {
+            const QString whole = ownClauses(phrases, {*loss, loss->targets}).front();
+            return asHeadline(
+                phrases.sentence(
+                    {whole.size() > longest ? ownClauses(phrases, {*loss, loss->targets}, true).front() : whole}),
+                longest);
+        }
+        whys = {partFails(FindingText(phrases, cause, cause.targets, 3))};
+    }
+    if (problem.part && problem.blamed.empty()) {
+        Finding nameless = cause;
+        nameless.evidence.insert(u"partAddress", QString());
+        whys << partCause(phrases, nameless);
+    }
+    const QString lost = problem.part && !problem.part->lost.isEmpty() ? phrases.text({problem.part->lost.constData()})
+                                                                       : activityLoss(phrases, *loss);
+    whys << asHeadline(whys.front(), longest - lost.size() - 2);
+    for (const QString &why : std::as_const(whys)) {
+        QString both = asHeadline(phrases.sentence({phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")},
+                                                                {{"clause", lost}, {"why", why}})}),
+                                  1000);
+        if (!why.isEmpty() && !why.endsWith(u'…') && both.size() <= longest)
+            return both;
+    }
+    return {};
 }
 
 } // namespace
@@ -113,6 +154,8 @@ QString asHeadline(const QString &sentence, qsizetype longest)
 QString headlineOf(const ClusterFile &file, const Problem &problem, const Wording &wording)
 {
     const Phrases phrases(wording.language(), &file);
+    if (QString both = headlineWithLoss(phrases, problem, longestHeadline(wording)); !both.isEmpty())
+        return both;
     QString headline = rootClauses(phrases, problem).value(0);
     if (headline.size() > longestHeadline(wording))
         headline = rootClauses(phrases, problem, true).value(0);

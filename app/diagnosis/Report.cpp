@@ -248,6 +248,7 @@ QJsonObject toJson(const ClusterFile &file, const Problem &problem, const Proble
             {u"nodes"_s, names(file, problem.blamed)},
             {u"databases"_s, databaseNames(file, problem.blamed)},
             {u"parts"_s, problem.part ? QJsonArray{problem.part->kind} : QJsonArray()},
+            {u"activities"_s, QJsonArray::fromStringList(problem.activities())},
             {u"since"_s, time(problem.since)},
             {u"findings"_s, QJsonArray::fromStringList(problem.codes())},
             {u"checks"_s, checks},

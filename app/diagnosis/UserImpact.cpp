@@ -1,6 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/UserImpact.h"
+#include "health/activities/ActivityCauses.h"
+#include "health/activities/ActivityStates.h"
+#include "health/activities/ActivityWording.h"
 #include "health/catalogue/Entry.h"
 #include "health/tracking/UserTraffic.h"
 #include <algorithm>
@@ -25,11 +28,18 @@ bool escapesCounters(const Finding &finding)
              finding.code != Code::NodeUnreachable));
 }
 
+bool isOutageOfUsers(const Finding &loss)
+{
+    return loss.evidence[u"most"].toBool() && activityOf(loss)->isOutage;
+}
+
 class ImpactJudge
 {
 public:
+    const std::vector<ActivityState> activities;
+
     ImpactJudge(const ClusterState &state, const Wording &wording)
-        : m_state(state), m_phrases(wording.language(), state.file.get())
+        : activities(activitiesOf(state)), m_state(state), m_phrases(wording.language(), state.file.get())
     {
         for (const TargetStatePtr &target : state.targets) {
             if (target->settings.isNode())
@@ -45,8 +55,12 @@ public:
         if (m_refusing > 0 && m_refusing == m_state.file->nodes.size() && !isProxyServing())
             return say(ImpactLevel::Outage, QT_TRANSLATE_NOOP("Wording", "Nobody is served: no node is running."), 1);
         const std::optional<UserImpact> atProxy = ofProxy();
-        const std::optional<UserImpact> atNodes = ofCounters();
-        if (atProxy && (!atNodes || atProxy->failedShare.value_or(1) > atNodes->failedShare))
+        std::optional<UserImpact> atNodes = ofCounters();
+        if (const Finding *loss = leadingLoss({&m_state.findings});
+            loss && (!atNodes || (isOfActivity(loss->code) && atNodes->level < ImpactLevel::Outage)))
+            atNodes = ofActivity(*loss);
+        if (atProxy && (!atNodes || std::pair(atProxy->level, atProxy->failedShare.value_or(1)) >
+                                        std::pair(atNodes->level, atNodes->failedShare.value_or(0))))
             return *atProxy;
         if (atNodes)
             return *atNodes;
@@ -65,6 +79,8 @@ private:
     void count(const TargetFacts &facts)
     {
         const Reachability &reachability = facts.reachability;
+        // A proxy passes a refused connection on to the next node, but waits for one that hangs, and trusts a stranger.
+        m_mayLoseRequests |= reachability.isLive() ? !isUrlWell(facts) : reachability.failure == NetFailure::Timeout;
         if (!reachability.isLive()) {
             ++m_away;
             m_refusing +=
@@ -140,6 +156,44 @@ private:
                    failed);
     }
 
+    UserImpact ofActivity(const Finding &loss) const
+    {
+        QString clause = activityLoss(m_phrases, loss);
+        if (isOfActivity(loss.code)) {
+            const FindingText text(m_phrases, loss, loss.targets, 3);
+            if (!text.has(u"shared"))
+                clause = text.say({QT_TRANSLATE_NOOP("Wording", "{loss} on {nodes}")}, {{"loss", clause}});
+            clause = text.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")},
+                              {{"clause", clause}, {"why", activityFigures(text)}});
+        }
+        return {isOutageOfUsers(loss) ? ImpactLevel::Outage : ImpactLevel::Degraded, share(),
+                m_phrases.sentence({clause})};
+    }
+
+    /// What the sum of all requests does not show.
+    std::optional<UserImpact> doubtOfActivities() const
+    {
+        for (const ActivityState &each : activities) {
+            if (each.level > ActivityState::Level::Ok ||
+                (each.lack == ActivityState::Lack::Successes &&
+                 (each.type->isOutage || (each.perMinute > 0 && (each.failedShare > 0.5 || each.meanMs > 1000)))))
+                return UserImpact{
+                    ImpactLevel::Unknown, share(),
+                    m_phrases.say(
+                        {QT_TRANSLATE_NOOP(
+                            "Wording", "The impact on users is unknown: “{activity}” has not worked as usual lately.")},
+                        {{"activity", m_phrases.text({each.type->title.constData()})}})};
+        }
+        if (activities.size() == 1 && activities.front().lack == ActivityState::Lack::Proof)
+            return say(ImpactLevel::Unknown,
+                       m_requests.failed > 0
+                           ? QT_TRANSLATE_NOOP("Wording",
+                                               "No rise in failed requests was seen, but users may still be affected.")
+                           : QT_TRANSLATE_NOOP("Wording", "The impact on users is unknown: there are no mediation "
+                                                          "errors, but a backend's errors are not counted."));
+        return std::nullopt;
+    }
+
     UserImpact withoutFailures() const
     {
         const std::size_t live = m_state.file->nodes.size() - m_away;
@@ -162,7 +216,10 @@ private:
                 QT_TRANSLATE_NOOP("Wording",
                                   "{failed} of the last {count} requests failed, too few to tell the impact on users."),
                 share());
-        if ((m_away > 0 && !isProxyServing()) || std::ranges::any_of(m_state.findings, [this](const Finding &each) {
+        if (const std::optional<UserImpact> doubt = doubtOfActivities())
+            return *doubt;
+        if (m_mayLoseRequests || (m_away > 0 && !isProxyServing()) ||
+            std::ranges::any_of(m_state.findings, [this](const Finding &each) {
                 return escapesCounters(each) && !isOfNodeThatIsAway(each);
             }))
             return say(
@@ -187,6 +244,7 @@ private:
     const Phrases m_phrases;
     UserRequests m_requests;
     bool m_isAnyHigh = false;
+    bool m_mayLoseRequests = false;
     // Numbers of nodes.
     std::size_t m_away = 0;
     std::size_t m_refusing = 0;
@@ -196,9 +254,31 @@ private:
 
 } // namespace
 
+const Finding *leadingLoss(std::initializer_list<const std::vector<Finding> *> lists)
+{
+    const auto place = [](const Finding &each) {
+        const Activity *activity = activityOf(each);
+        const bool isMost = each.evidence[u"most"].toBool();
+        return std::tuple(!isOutageOfUsers(each), !(isMost && activity->isEssential), each.code == Code::ActivitySlow,
+                          !isOfActivity(each.code), each.since, activity);
+    };
+    const Finding *leading = nullptr;
+    for (const std::vector<Finding> *findings : lists) {
+        for (const Finding &each : *findings) {
+            if (const Activity *activity = activityOf(each);
+                activity && !activity->failing.isEmpty() && (!leading || place(each) < place(*leading)))
+                leading = &each;
+        }
+    }
+    return leading;
+}
+
 UserImpact userImpactOf(const ClusterState &state, const Wording &wording)
 {
-    return ImpactJudge(stableOf(state), wording).judge();
+    const ImpactJudge judge(stableOf(state), wording);
+    UserImpact impact = judge.judge();
+    impact.activities = toJson(judge.activities);
+    return impact;
 }
 
 QJsonObject toJson(const UserImpact &impact)
@@ -206,7 +286,8 @@ QJsonObject toJson(const UserImpact &impact)
     return {{u"level"_s, ImpactNames[std::size_t(impact.level)]},
             {u"failedShare"_s,
              impact.failedShare ? QJsonValue(std::round(*impact.failedShare * 1000) / 1000) : QJsonValue()},
-            {u"text"_s, impact.text}};
+            {u"text"_s, impact.text},
+            {u"activities"_s, impact.activities}};
 }
 
 UserImpact userImpactFrom(const QJsonObject &json)
@@ -215,7 +296,7 @@ UserImpact userImpactFrom(const QJsonObject &json)
     const QJsonValue share = json.value("failedShare"_L1);
     return {name == ImpactNames.end() ? ImpactLevel::Unknown : ImpactLevel(name - ImpactNames.begin()),
             share.isDouble() ? std::optional(share.toDouble()) : std::nullopt,
-            Wording::plain(json.value("text"_L1).toString(), 400)};
+            Wording::plain(json.value("text"_L1).toString(), 400), json.value("activities"_L1).toArray()};
 }
 
 } // namespace rollcall

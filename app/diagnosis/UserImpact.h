@@ -4,6 +4,8 @@
 
 #include "health/wording/Wording.h"
 
+#include <QJsonArray>
+
 namespace rollcall {
 
 /// What users experience.
@@ -14,9 +16,13 @@ struct UserImpact
     Level level = Level::Unknown;
     std::optional<double> failedShare; ///< of their requests; absent: there is no rate
     QString text;                      ///< a whole sentence
+    QJsonArray activities = {};        ///< as in the report
 
     bool isFelt() const { return level >= Level::Degraded; }
 };
+
+/// Of these findings, the one that tells best what users cannot do: the gravest, and of those the oldest. May be null.
+const Finding *leadingLoss(std::initializer_list<const std::vector<Finding> *> lists);
 
 /// From the nodes' counters, the canary and our requests through the proxy. None needs evidence.
 UserImpact userImpactOf(const ClusterState &state, const Wording &wording = {});

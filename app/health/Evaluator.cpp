@@ -57,6 +57,7 @@ Evaluator::Evaluator(const Evaluator &other) : Evaluator(other.m->file, other.m-
     m->drained = other.m->drained;
     m->targets = other.m->targets;
     m->match = other.m->match;
+    m->activities = other.m->activities;
     m->proxyDistribution.adopt(other.m->proxyDistribution, same, same);
     m->views = other.m->views;
     m->gossipViews = other.m->gossipViews;
@@ -102,11 +103,13 @@ void Evaluator::observe(const Observation &observation)
     const bool isAwaited = result.isListRead && !m->pending.empty();
     const bool isReviewDue = observation.outcome.at >= m->reviewAt;
     m->isDirty = m->isDirty || result.isRelevant || isAwaited || isReviewDue;
-    if (!m->file.isProxy(id))
-        return;
     for (const Fact &fact : observation.facts) {
+        if (const auto *metrics = std::get_if<MetricsFact>(&fact);
+            metrics && m->activities.add(id, *metrics, observation.outcome.at, m->file, m->options.isOneRound))
+            m->isDirty = true;
         if (const auto *connection = std::get_if<ProxyConnectionFact>(&fact);
-            connection && m->proxyDistribution.add(*connection, observation.spec->id, observation.outcome.at))
+            connection && m->file.isProxy(id) &&
+            m->proxyDistribution.add(*connection, observation.spec->id, observation.outcome.at))
             m->isDirty = true;
     }
 }
@@ -146,6 +149,7 @@ Evaluation Evaluator::conclude()
 {
     Evaluation evaluation;
     evaluation.isOffline = m->wasOffline;
+    evaluation.activities = m->activities.readings();
     for (auto &[key, entry] : m->lasting)
         entry.isSeen = false;
     evaluation.findings.reserve(m->proposals.size());
@@ -236,6 +240,8 @@ void Evaluator::adopt(const Evaluator &old, const std::vector<TargetId> &origins
             m->match.setHostname(TargetId{static_cast<int>(i)}, m->targets[i].facts.hostname->value.name);
     }
     m->proxyDistribution.adopt(old.m->proxyDistribution, origins, successors);
+    m->activities = old.m->activities;
+    m->activities.renumber(successors);
     // Findings keep their start time, unless they name a target that no longer exists.
     const auto carryOver = [&successors](const auto &from, auto &to) {
         for (const auto &[key, entry] : from) {

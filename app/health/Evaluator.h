@@ -18,6 +18,8 @@
 
 namespace rollcall {
 
+struct ActivityReadings;
+
 /// The result of running the rules once.
 struct Evaluation
 {
@@ -32,6 +34,7 @@ struct Evaluation
     bool areListsOpen = false;
     /// Whether anything other than times and latencies changed since the previous evaluation.
     bool hasChanged = true;
+    std::shared_ptr<const ActivityReadings> activities = {};
 };
 
 /// A probe to repeat before a finding can be confirmed.

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "health/Evaluator.h"
+#include "health/activities/ActivityLedger.h"
 #include "health/rules/Rules.h"
 #include "health/tracking/TargetTracker.h"
 
@@ -74,6 +75,7 @@ struct Evaluator::Private
     std::vector<TargetTracker> targets;
     MemberMatcher match;
     ProxyDistribution proxyDistribution;
+    ActivityLedger activities;
     std::vector<MemberView> views;
     std::vector<MemberView> gossipViews;
     std::vector<std::optional<Member>> rows; ///< copies: lists may be replaced before the next evaluate()
@@ -84,7 +86,7 @@ struct Evaluator::Private
     std::unordered_map<FindingKey, Lasting, FindingKeyHash> lasting;
     std::unordered_map<FindingKey, Pending, FindingKeyHash> pending;
     std::vector<Recheck> rechecks;
-    bool hasReadCountersAgain = false;
+    std::set<TargetId> readAgainForRates;
     std::set<TargetId> readAgainForDatabase;
     bool hasAskedIdentitiesAgain = false;
     TimePoint proxyFailureAskedAt = TimePoint::min(); ///< the last single failure that was followed up

@@ -6,6 +6,7 @@
 #include "health/tracking/DatabaseRechecks.h"
 #include "health/tracking/WorkInProgress.h"
 
+#include "health/rules/ActivityRules.h"
 #include "health/rules/PartRules.h"
 
 #include <algorithm>
@@ -198,7 +199,7 @@ void Evaluator::Private::fillInput(TimePoint now, const QDateTime &utc)
     }
 }
 
-/// Requests a second reading of the counters once at least two nodes can be compared.
+/// Requests a second reading of the counters that give users' rates, or with which two nodes can be compared.
 void Evaluator::Private::readCountersAgain()
 {
     constexpr std::chrono::seconds Apart{1};
@@ -206,14 +207,12 @@ void Evaluator::Private::readCountersAgain()
         std::vector<TargetId> counted;
         std::copy_if(peers.begin(), peers.end(), std::back_inserter(counted), [this](TargetId id) {
             const MetricsFact *metrics = current(targets[id.index()].facts.metrics);
-            return metrics && metrics->httpRequests && metrics->httpErrors;
+            return metrics && (!metrics->users.isEmpty() || (metrics->httpRequests && metrics->httpErrors));
         });
-        if (counted.size() < 2)
-            continue;
-        hasReadCountersAgain = true;
         for (const TargetId id : counted) {
             const Known<MetricsFact> &metrics = *targets[id.index()].facts.metrics;
-            rechecks.push_back(Recheck{id, metrics.probe, metrics.at + Apart, true});
+            if ((counted.size() > 1 || !metrics.value.users.isEmpty()) && readAgainForRates.insert(id).second)
+                rechecks.push_back(Recheck{id, metrics.probe, metrics.at + Apart, true});
         }
     }
 }
@@ -250,8 +249,7 @@ void Evaluator::Private::readAgain(TimePoint now)
         if (readAgainForDatabase.insert(reading.target).second)
             rechecks.push_back(reading);
     }
-    if (!hasReadCountersAgain)
-        readCountersAgain();
+    readCountersAgain();
     if (hasAskedIdentitiesAgain || !proxyDistribution.isStrangerSuspected())
         return;
     hasAskedIdentitiesAgain = true;
@@ -287,6 +285,7 @@ std::vector<ProposedFinding> Evaluator::Private::runRules(bool &offline)
     for (const Rule rule : allRules())
         rule(input, findings);
     judgeWorkload(input, findings);
+    addActivityFindings(input, activities, findings);
     addLogFindings(input, findings);
     addHostCauses(input, findings);
     addPartFacts(input, findings);

@@ -259,6 +259,7 @@ std::shared_ptr<ClusterState> buildClusterState(ClusterMoment moment, const Eval
     state->isFirstSweep = moment.isFirstSweep;
     state->targets = std::move(targets);
     state->findings = evaluation.findings;
+    state->activities = evaluation.activities;
     state->plannedWork = std::move(moment.plannedWork);
     state->at = moment.at;
     state->startedAt = moment.startedAt;

@@ -326,7 +326,7 @@ void readVersion(const HttpResult &http, Observation &observation)
 }
 
 /// GitLab counts health checks and scrapes elsewhere. Our request for the version is in the category `not_owned`.
-void countRailsRequests(const prometheus::Sample &sample, RequestCounters &counters)
+void countRailsRequests(const prometheus::Sample &sample, RequestCounters &counters, AttemptsByWay &attempts)
 {
     if (sample.name != QByteArrayView("http_requests_total"))
         return;
@@ -334,6 +334,7 @@ void countRailsRequests(const prometheus::Sample &sample, RequestCounters &count
     const QByteArrayView category = sample.labelValue("feature_category").value_or(QByteArrayView());
     if (!status || category == QByteArrayView("not_owned"))
         return;
+    countAttempts(attempts, category, *status, RequestFigure::Count, sample.value);
     UserRequests &requests = counters.of(category);
     requests.count += sample.value;
     // An uncaught exception leaves the status undefined.
@@ -353,7 +354,7 @@ void readMetrics(const HttpResult &http, Observation &observation)
     MetricsFact fact;
     static const prometheus::FigureTable table(Families);
     RequestCounters users;
-    const auto count = [&users](const prometheus::Sample &sample) { countRailsRequests(sample, users); };
+    const auto count = [&](const prometheus::Sample &sample) { countRailsRequests(sample, users, fact.attempts); };
     const prometheus::Tally tally =
         http.status == 200 ? table.read(http.body, fact.series, count) : prometheus::Tally{};
     if (http.status != 200 || tally.samples == 0) {

@@ -47,9 +47,11 @@ Tally FigureTable::read(QByteArrayView text, QMap<QString, double> &series,
 {
     QStringList impossible;
     const auto fold = [this, &series, &impossible, &alsoVisit](const Sample &sample) {
-        if (sample.hasLabel("plugin_id"))
-            return;
         const Family &family = *familyOf(sample.name);
+        if (family.fold == Fold::None)
+            return isPossible(sample.value, family.unit) ? alsoVisit(sample) : void();
+        if (sample.labels.contains("plugin_id") && sample.hasLabel("plugin_id"))
+            return;
         const QString shown = QLatin1StringView(family.series);
         if (!isPossible(sample.value, family.unit)) {
             if (!impossible.contains(shown))
@@ -76,6 +78,7 @@ Tally FigureTable::read(QByteArrayView text, QMap<QString, double> &series,
             if (*known == 0 || (sample.value > 0 && sample.value < *known))
                 *known = sample.value;
             break;
+        case Fold::None:
         case Fold::Last:
             *known = sample.value;
             break;

@@ -20,6 +20,7 @@ enum class Fold {
     Largest,  ///< for lags and scores
     Earliest, ///< for times; 0 is none
     Last,     ///< for a single sample without labels
+    None,     ///< they are only visited, also those about plugins
 };
 
 /// What a figure measures, and thereby which values are impossible. None can be negative, infinite or no number.

@@ -224,6 +224,8 @@ void readMetrics(const HttpResult &http, Observation &observation)
         return;
     }
     fact.users = users.sorted();
+    for (const UserRequests &service : std::as_const(fact.users))
+        countAttempts(fact.attempts, u"services"_s, service.count, service.failed);
     fact.threads = prometheus::figure(fact.series, u"jvm_threads"_s);
     fact.startTime = prometheus::figure(fact.series, u"start_time_seconds"_s);
     if (const auto up = prometheus::figure(fact.series, u"integration_server_up"_s); !fact.startTime && up && *up > 0)

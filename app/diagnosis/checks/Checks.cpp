@@ -13,8 +13,8 @@ namespace {
 Examination examine(const ClusterState &state, const Problem &problem, const Wording &wording)
 {
     Examination exam{state, problem, wording, Phrases(wording.language(), state.file.get()), leadsOf(state, problem)};
-    for (const auto check : {checkLog, checkSettings, checkHosts, checkDatabase, checkRequests, checkWebSockets,
-                             checkMembership, checkProxy})
+    for (const auto check : {checkLog, checkSettings, checkHosts, checkDatabase, checkActivities, checkRequests,
+                             checkWebSockets, checkMembership, checkProxy})
         check(exam);
     return exam;
 }

@@ -40,6 +40,7 @@ void checkSettings(Examination &exam);
 void checkHosts(Examination &exam);
 void checkDatabase(Examination &exam);
 void checkRequests(Examination &exam);
+void checkActivities(Examination &exam);
 void checkWebSockets(Examination &exam);
 void checkMembership(Examination &exam);
 void checkProxy(Examination &exam);

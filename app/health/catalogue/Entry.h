@@ -44,6 +44,7 @@ enum class Rank {
     Missing,
     Membership,
     Requests, ///< users' requests fail
+    Activity,
     Proxy,
     Effect ///< everything else, such as what users notice
 };

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/activities/ActivityWording.h"
 #include "health/catalogue/Entry.h"
 #include "health/wording/PlaceWording.h"
 #include "stacks/PlaceKinds.h"
@@ -264,6 +265,32 @@ public:
          .brief = QT_TR_NOOP("overloaded"),
          .advice = flood,
          .more = QT_TR_NOOP("there are {ratio} times as many as before, and each takes {ms}")},
+        {.code = Code::ActivityFailing,
+         .severity = Severity::Warning,
+         .scope = Scope::Cluster,
+         .rank = Rank::Activity,
+         .hold = Hold::None,
+         .needs = {Need::Parts, Need::Capacity, Need::OneVersion},
+         .breaks = Need::Requests,
+         .charts = Shown::Requests,
+         .traits = {Trait::OfRequests},
+         .sentence = activitySentence,
+         .brief = activityBrief,
+         .advice = activityAdvice,
+         .more = activityFigures},
+        {.code = Code::ActivitySlow,
+         .severity = Severity::Warning,
+         .scope = Scope::Cluster,
+         .rank = Rank::Activity,
+         .hold = Hold::None,
+         .needs = {Need::Parts, Need::Capacity, Need::OneVersion},
+         .breaks = Need::Requests,
+         .charts = Shown::Requests,
+         .traits = {Trait::OfRequests},
+         .sentence = activitySentence,
+         .brief = activityBrief,
+         .advice = activityAdvice,
+         .more = activityFigures},
     };
     static_assert(isComplete(entries, Family::Load));
 };

@@ -60,6 +60,7 @@ PartKind partKindFrom(const QString &id, QJsonObject json)
                   .title = text(u"title").toUtf8(),
                   .noun = text(u"text").toUtf8(),
                   .brief = text(u"brief").toUtf8(),
+                  .lost = text(u"lost").toUtf8(),
                   .isOptional = json.take(u"optional").toBool(),
                   .isBackground = json.take(u"background").toBool(),
                   .isEach = json.take(u"each").toBool(),

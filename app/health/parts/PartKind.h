@@ -40,6 +40,7 @@ struct PartKind
     QByteArray title;
     QByteArray noun;
     QByteArray brief;
+    QByteArray lost;
     bool isOptional = false;
     bool isBackground = false;
     bool isEach = false;

@@ -3,6 +3,7 @@
 #include "health/parts/PartSubject.h"
 
 #include "cluster/NodeAddress.h"
+#include "health/activities/ActivityCauses.h"
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/KnownCauses.h"
 
@@ -68,6 +69,8 @@ PartSubject plainSubjectOf(Code code, const QJsonObject &evidence)
         return {evidence.contains(u"part") ? partNamed(word(u"part"))
                                            : partWith(&PartKind::components, word(u"component")),
                 evidence.contains(u"symptom") ? Sign::Symptom : Sign::Report};
+    case Code::ActivitySlow:
+        return {partNamed(word(u"part")), Sign::Test, word(u"timerOf")};
     case Code::ProbeFailed:
         return {partNamed(word(u"part")), Sign::Test};
     case Code::JobFailed:
@@ -86,7 +89,7 @@ PartSubject plainSubjectOf(Code code, const QJsonObject &evidence)
 PartSubject PartSubject::of(Code code, const QJsonObject &evidence)
 {
     PartSubject subject = plainSubjectOf(code, evidence);
-    if (!subject.type && (code == Code::ErrorsHigh || code == Code::ErrorsAbovePeers ||
+    if (!subject.type && (isOfActivity(code) || code == Code::ErrorsHigh || code == Code::ErrorsAbovePeers ||
                           (code == Code::ProbeFailed && evidence.contains(u"symptom")))) {
         const QJsonObject log = evidence[u"log"].toObject();
         if (const std::optional<Code> logged = log.isEmpty() ? std::nullopt : codeFromName(log[u"code"].toString()))
@@ -154,6 +157,8 @@ bool isPartToBlame(const ClusterFile &file, const Finding &finding)
 
 std::optional<bool> partExplains(const ClusterFile &file, const Finding &cause, const Finding &effect)
 {
+    if (isOfActivity(cause.code) || isOfActivity(effect.code))
+        return activityExplains(cause, effect);
     const PartSubject from = PartSubject::of(cause);
     if (!from.failing() || familyOf(cause.code) == Family::Proxy)
         return std::nullopt;

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/activities/ActivityCauses.h"
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/KnownCauses.h"
 #include "health/parts/PartSubject.h"
@@ -44,6 +45,11 @@ bool logExplains(const QJsonObject &logged, const Finding &finding)
     const PartSubject said = PartSubject::of(code, logged);
     if (said.type && !said.type->isOptional && logged.value("over"_L1).toBool())
         return false;
+    if (isOfActivity(finding.code))
+        return said.type
+                   ? !said.type->isBackground && isSuspectOf(finding, *said.type) && !logged.value("over"_L1).toBool()
+                   : finding.evidence[u"refused"] == false &&
+                         (code == Code::LogDiskFull || (isNewError && logged.contains("status"_L1)));
     if (const PartSubject part = PartSubject::of(finding); part.failing())
         return said.type ? part.isSamePart(said) : !part.type->isOptional && (code == Code::LogDiskFull || isNewError);
     // Goroutines and slow answers have too many causes for a service's errors to be taken for theirs.

@@ -16,6 +16,7 @@
 
 namespace rollcall {
 
+struct ActivityReadings;
 struct Diagnosis;
 
 /// The state of one target at one moment. Immutable and shared: consecutive snapshots hold the same pointer while
@@ -70,6 +71,8 @@ struct ClusterState
     std::vector<TargetStatePtr> targets; ///< by TargetId
     std::vector<Finding> findings;       ///< all findings, each once, worst first
     PlannedWork plannedWork;             ///< work in progress on the cluster
+    /// See activitiesOf(). Null: no rates are known.
+    std::shared_ptr<const ActivityReadings> activities;
     /// See diagnosisOf(). Whoever changes the findings of a copy resets it.
     std::shared_ptr<const Diagnosis> diagnosis;
     /// What people are told; see stableOf(). Null: this state itself.

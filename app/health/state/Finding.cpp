@@ -80,6 +80,8 @@ const QSet<QString> &movingFigures()
                                     u"failed"_s,
                                     u"requests"_s,
                                     u"usualShare"_s,
+                                    u"usualMs"_s,
+                                    u"timerMs"_s,
                                     u"strange"_s,
                                     u"earliestSeconds"_s,
                                     u"latestSeconds"_s,
@@ -221,7 +223,7 @@ QString subjectOf(const QJsonObject &evidence)
 {
     QStringList parts;
     for (const QLatin1StringView key : {"component"_L1, "instance"_L1, "probe"_L1, "member"_L1, "plugin"_L1,
-                                        "setting"_L1, "from"_L1, "to"_L1, "port"_L1, "name"_L1}) {
+                                        "setting"_L1, "from"_L1, "to"_L1, "port"_L1, "name"_L1, "activity"_L1}) {
         const QJsonValue value = evidence.value(key);
         if (value.isString() || value.isDouble())
             parts.append(key + u'=' + value.toVariant().toString());

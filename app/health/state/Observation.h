@@ -5,6 +5,7 @@
 #include "base/Clock.h"
 #include "base/Ids.h"
 #include "gossip/Member.h"
+#include "health/activities/Activity.h"
 #include "health/state/DatabaseFact.h"
 #include "health/state/WorkloadFact.h"
 #include "net/NetResult.h"
@@ -182,6 +183,9 @@ struct MetricsFact
     QMap<QString, LagFigures> lags = {};
     QList<UserRequests> users = {};         ///< counters since start, by endpoint; empty: not counted
     QMap<QString, UserRequests> parts = {}; ///< counters of their uses, by the name of the part's file
+    AttemptsByWay attempts = {};            ///< counters since start
+    /// The server's own, sorted by name: `query METHOD`, `hook NAME PLUGIN` and `cache`.
+    QList<UserRequests> timers = {};
     bool operator==(const MetricsFact &) const = default;
 };
 

@@ -59,6 +59,11 @@ std::shared_ptr<const UserTraffic> UserTraffic::after(const UserTraffic *before,
         traffic->m_quietAt = at;
     traffic->m_flood.add(metrics.users, traffic->m_usedAt == at ? traffic->m_slowest : std::vector<UserRequests>(), at);
     keepLargest(traffic->m_slowest, [](const UserRequests &each) { return each.seconds / each.count; });
+    traffic->m_cpuSeconds = metrics.series.value(QStringLiteral("cpu_seconds_total"));
+    traffic->m_cores.reset();
+    if (before && before->m_cpuSeconds > 0 && traffic->m_cpuSeconds >= before->m_cpuSeconds && at > before->m_at)
+        traffic->m_cores =
+            (traffic->m_cpuSeconds - before->m_cpuSeconds) / std::chrono::duration<double>(at - before->m_at).count();
     traffic->m_counters = metrics.users;
     traffic->m_startTime = metrics.startTime;
     traffic->m_at = at;

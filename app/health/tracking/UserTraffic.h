@@ -37,6 +37,8 @@ public:
     const std::vector<UserRequests> &failing() const { return m_failing; }
     const std::vector<UserRequests> &slowest() const { return m_slowest; }
     const RequestFlood &flood() const { return m_flood; }
+    /// How many CPU cores the process kept busy between the last two readings.
+    std::optional<double> cores() const { return m_cores; }
 
 private:
     struct Stretch
@@ -53,6 +55,8 @@ private:
 
     QList<UserRequests> m_counters;
     std::optional<double> m_startTime;
+    std::optional<double> m_cores;
+    double m_cpuSeconds = 0;
     TimePoint m_at;
     TimePoint m_quietAt;
     TimePoint m_usedAt;

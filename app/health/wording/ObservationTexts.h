@@ -95,7 +95,9 @@ template <class Change>
 void each(MetricsFact &fact, Change &change)
 {
     auto &[goroutines, threads, httpRequests, httpErrors, startTime, clusterHealthScore, websockets, series, isProfile,
-           monitorRequests, pools, lags, users, parts] = fact;
+           monitorRequests, pools, lags, users, parts, attempts, timers] = fact;
+    for (UserRequests &timer : timers)
+        change(timer.endpoint);
     for (UserRequests &each : users)
         change(each.endpoint);
     eachKey(pools, change);

@@ -209,6 +209,8 @@ Milliseconds Recovery::warmUpOf(Code code, const ClusterFile &file)
         return std::chrono::minutes(10);
     case Code::ProxyNodeNotReached:
     case Code::ProxyStranger:
+    case Code::ActivityFailing:
+    case Code::ActivitySlow:
     case Code::ErrorsHigh:
     case Code::ErrorsAbovePeers:
     case Code::GoroutinesWaiting:

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/parts/PartKind.h"
 #include "products/MetricFamilies.h"
+#include "products/RequestCounters.h"
 #include "products/mattermost/Mattermost.h"
 
 #include <array>
@@ -80,6 +81,11 @@ constexpr std::array Families = {
     Family{"mattermost_logging_logger_dropped_total", "logging_logger_dropped_total", Fold::Sum},
     Family{"mattermost_logging_logger_blocked_total", "logging_logger_blocked_total", Fold::Sum},
     Family{"mattermost_search_engine_status", "search_engine_status", Fold::Last},
+    Family{"mattermost_api_time_bucket", "", Fold::None},
+    Family{"mattermost_plugin_hook_time_sum", "", Fold::None},
+    Family{"mattermost_plugin_hook_time_count", "", Fold::None},
+    Family{"mattermost_db_cache_time_sum", "", Fold::None},
+    Family{"mattermost_db_cache_time_count", "", Fold::None},
 };
 
 /// `start` is the label's name with `="`.
@@ -143,17 +149,45 @@ void readRequestSample(const prometheus::Sample &sample, MetricsFact &fact)
         fact.users.append(UserRequests()); // they are counted, even if there were none yet
     if (isMonitor)
         return;
+    countAttempts(fact.attempts, handler, status, isCount ? RequestFigure::Count : RequestFigure::Seconds,
+                  sample.value);
     const QLatin1StringView name(fact.users.size() < MostEndpoints ? handler : QByteArrayView());
     if (fact.users.last().endpoint != name)
         fact.users.append({name});
     UserRequests &endpoint = fact.users.last();
     if (isCount) {
         endpoint.count += sample.value;
-        // 501 is how the server says that a feature is off or not licensed.
-        endpoint.failed += status.startsWith('5') && status != QByteArrayView("501") ? sample.value : 0;
+        // 501 is how the server says that a feature is off or not licensed. A slash command fails with its other end.
+        endpoint.failed +=
+            status.startsWith('5') && status != QByteArrayView("501") && name != "executeCommand"_L1 ? sample.value : 0;
     } else if (name != "connectWebSocket"_L1) { // that one lasts as long as its connection
         endpoint.seconds += sample.value;
     }
+}
+
+void readBucketSample(const prometheus::Sample &sample, MetricsFact &fact)
+{
+    if (sample.labels.endsWith(",le=\"1\"") || sample.labels.endsWith(",le=\"1.0\""))
+        countAttempts(fact.attempts, labelAfter("handler=\"", sample.labels),
+                      labelAfter("status_code=\"", sample.labels), RequestFigure::Quick, sample.value);
+}
+
+void readTimerSample(const prometheus::Sample &sample, RequestCounters &timers)
+{
+    QByteArray name;
+    if (sample.name.startsWith("mattermost_db_store_time_") && !sample.labels.isEmpty())
+        name.append("query ").append(labelAfter("method=\"", sample.labels));
+    else if (sample.name.startsWith("mattermost_plugin_hook_time_"))
+        name.append("hook ")
+            .append(labelAfter("hook_name=\"", sample.labels))
+            .append(' ')
+            .append(labelAfter("plugin_id=\"", sample.labels));
+    else if (sample.name.startsWith("mattermost_db_cache_time_"))
+        name = "cache";
+    else
+        return;
+    UserRequests &timer = timers.of(name);
+    (sample.name.endsWith('t') ? timer.count : timer.seconds) += sample.value;
 }
 
 void readPartSample(const prometheus::Sample &sample, MetricsFact &fact)
@@ -191,7 +225,11 @@ Reading readMetrics(const QByteArray &body)
     // With the flag AggregatePluginMetrics (11.8), this also includes the plugins' own process metrics.
     static const std::vector<Family> families = withFamiliesOfParts();
     static const prometheus::FigureTable table(families);
-    const prometheus::Tally tally = table.read(body, fact.series, [&fact](const prometheus::Sample &sample) {
+    RequestCounters timers;
+    const prometheus::Tally tally = table.read(body, fact.series, [&](const prometheus::Sample &sample) {
+        if (sample.name.endsWith("_bucket"))
+            return readBucketSample(sample, fact);
+        readTimerSample(sample, timers);
         readPartSample(sample, fact);
         if (sample.name == QByteArrayView("mattermost_api_time_count") ||
             sample.name == QByteArrayView("mattermost_api_time_sum"))
@@ -202,6 +240,9 @@ Reading readMetrics(const QByteArray &body)
     if (tally.samples == 0)
         return Reading::malformed(body.trimmed().isEmpty() ? u"empty"_s : u"no line of it is a Prometheus sample"_s);
 
+    fact.timers = timers.sorted();
+    for (const auto &[part, uses] : fact.parts.asKeyValueRange())
+        countAttempts(fact.attempts, part, uses.count, uses.failed);
     fact.goroutines = figure(fact.series, u"go_goroutines"_s);
     fact.httpRequests = figure(fact.series, u"http_requests_total"_s);
     fact.httpErrors = figure(fact.series, u"http_errors_total"_s);

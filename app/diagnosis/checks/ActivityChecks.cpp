@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "diagnosis/checks/Examination.h"
+#include "health/activities/ActivityCauses.h"
+#include "health/activities/ActivityStates.h"
+#include "health/tracking/UserTraffic.h"
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+static void checkProcessors(Examination &exam)
+{
+    const TargetState *busiest = nullptr;
+    for (const TargetState *node : exam.leads.nodes) {
+        if (node->facts.traffic &&
+            node->facts.traffic->cores() > (busiest ? busiest->facts.traffic->cores() : std::nullopt))
+            busiest = node;
+    }
+    if (!busiest)
+        return;
+    const double cores = busiest->facts.traffic->cores().value_or(0);
+    exam.foundIf(cores >= 0.9 || exam.problem.find(Code::ClusterOverloaded),
+                 QT_TRANSLATE_NOOP("Wording", "the server on {node} uses {share} of one CPU core"),
+                 {{"node", busiest->settings.name}, {"share", exam.phrases.percent(cores)}});
+}
+
+void checkActivities(Examination &exam)
+{
+    const Finding &cause = exam.problem.cause();
+    if (cause.code == Code::ClusterOverloaded || (cause.code == Code::ActivitySlow && !exam.problem.part))
+        checkProcessors(exam);
+    if (!isOfActivity(cause.code))
+        return;
+    if (cause.evidence[u"timeIn"] == "elsewhere"_L1)
+        exam.ruledOut(QT_TRANSLATE_NOOP("Wording", "database queries do not account for the extra time"), {});
+    if (cause.evidence[u"refused"].toBool())
+        exam.found(
+            QT_TRANSLATE_NOOP(
+                "Wording", "the usual successes are missing, although the nodes count few or no server errors for it"),
+            {});
+    QStringList working;
+    for (const ActivityState &each : activitiesOf(exam.state)) {
+        if (each.level == ActivityState::Level::Ok && each.perMinute > 0)
+            working << activityTitle(*each.type, exam.wording);
+    }
+    if (!working.isEmpty())
+        exam.ruledOut(QT_TRANSLATE_NOOP("Wording", "still working: {activities}"),
+                      {{"activities", exam.phrases.list(working, 8)}});
+}
+
+} // namespace rollcall

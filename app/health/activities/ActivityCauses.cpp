@@ -1,0 +1,111 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/activities/ActivityCauses.h"
+
+#include "health/catalogue/Entry.h"
+#include "health/parts/PartSubject.h"
+
+#include <QJsonArray>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+namespace {
+
+bool shareNode(const Finding &a, const Finding &b)
+{
+    return a.targets.empty() || std::ranges::find_first_of(a.targets, b.targets) != a.targets.end();
+}
+
+/// Whether it happens outside users' requests.
+bool isInBackground(const Activity &activity)
+{
+    return activity.parts.contains(activity.id);
+}
+
+bool partHarms(const Finding &cause, const PartSubject &part, const Finding &symptom)
+{
+    if (!isSuspectOf(symptom, *part.type) || isOver(cause))
+        return false;
+    // A replica that lags hides new rows. One that is down is not used.
+    if (part.type->isOptional && part.type->kind == u"database")
+        return part.sign == PartSubject::Sign::Own && symptom.evidence[u"refused"].toBool();
+    if (part.sign != PartSubject::Sign::Own)
+        return shareNode(cause, symptom) && (!part.type->isEach || part.isSamePart(PartSubject::of(symptom)));
+    return entryOf(cause.code).scope == Scope::Database &&
+           (cause.severity == Severity::Critical || cause.code == Code::DatabaseBlocked ||
+            (cause.code == Code::DatabaseConnections && shareNode(cause, symptom)));
+}
+
+std::optional<bool> symptomExplains(const Finding &symptom, const Finding &effect)
+{
+    const Activity *activity = activityOf(symptom);
+    const bool isFailing = symptom.code == Code::ActivityFailing;
+    if (!activity || !shareNode(effect, symptom))
+        return false;
+    if (familyOf(effect.code) == Family::Logs)
+        return PartSubject::of(symptom).isSamePart(PartSubject::of(effect));
+    if (isOfActivity(effect.code))
+        return isFailing && effect.code == Code::ActivitySlow &&
+               (activityOf(effect) == activity || PartSubject::of(symptom).isSamePart(PartSubject::of(effect)));
+    if (isFailedRequest(effect))
+        return activity->row[u"probes"].toArray().contains(effect.evidence[u"probe"].toString(u"file"_s));
+    if (effect.code == Code::ErrorsAbovePeers)
+        return isFailing && !isInBackground(*activity);
+    return activity->isOutage || symptom.evidence[u"timeIn"] == "database"_L1 || (activity->isTransfer && !isFailing)
+               ? std::nullopt
+               : std::optional(false);
+}
+
+} // namespace
+
+const Activity *activityOf(const Finding &finding)
+{
+    if (isOfActivity(finding.code))
+        return activityNamed(finding.evidence[u"activity"].toString());
+    if (isOver(finding) || finding.severity < Severity::Warning)
+        return nullptr;
+    const PartKind *part = PartSubject::of(finding).failing();
+    const QLatin1StringView code(codeNames[std::size_t(finding.code)]);
+    const auto found = std::ranges::find_if(allActivities(), [&](const Activity &each) {
+        return each.codes.contains(code) || (part && each.parts.contains(part->id));
+    });
+    return found == allActivities().end() ? nullptr : &*found;
+}
+
+bool isSuspectOf(const Finding &symptom, const PartKind &part)
+{
+    // The timers have shown where it waits.
+    if (symptom.evidence.contains(u"part"))
+        return symptom.evidence[u"part"] == part.kind ||
+               (part.kind == u"search" && symptom.evidence[u"needs"].toArray().contains(part.id));
+    const QJsonArray needs = symptom.evidence[u"needs"].toArray();
+    return needs.contains(part.id) || needs.contains(part.replaces);
+}
+
+std::optional<bool> activityExplains(const Finding &cause, const Finding &effect)
+{
+    if (isOfActivity(cause.code))
+        return symptomExplains(cause, effect);
+    if (!isOfActivity(effect.code))
+        return std::nullopt;
+    if (cause.code == Code::ClusterOverloaded)
+        return !effect.evidence[u"refused"].toBool();
+    const PartSubject part = PartSubject::of(cause);
+    if (part.failing() && partHarms(cause, part, effect))
+        return true;
+    const Activity *activity = activityOf(effect);
+    if (cause.code == Code::ErrorsHigh) // the same requests, counted twice
+        return shareNode(cause, effect) && activity && !isInBackground(*activity) &&
+               (cause.evidence[u"share"].toDouble() >= 0.25 ||
+                (effect.code == Code::ActivityFailing && !effect.evidence[u"refused"].toBool()));
+    if (part.failing() || isFailedRequest(cause) ||
+        (cause.code == Code::VersionMismatch && effect.evidence[u"shared"].toBool()))
+        return false;
+    if (cause.evidence.contains(u"place") && cause.code == Code::GoroutinesWaiting)
+        return shareNode(cause, effect) && !effect.evidence[u"refused"].toBool() &&
+               (!part.type || isSuspectOf(effect, *part.type));
+    return std::nullopt;
+}
+
+} // namespace rollcall

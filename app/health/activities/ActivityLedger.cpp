@@ -1,0 +1,128 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/activities/ActivityLedger.h"
+
+using namespace std::chrono_literals;
+
+namespace rollcall {
+
+static double successesOfUsers(const AttemptsByWay &attempts)
+{
+    double worked = 0;
+    for (const auto &[index, each] : attempts.asKeyValueRange())
+        worked += activityWays()[std::size_t(index)].handlers.isEmpty() ? 0 : each.worked;
+    return worked;
+}
+
+bool ActivityLedger::add(TargetId id, const MetricsFact &metrics, TimePoint at, const ClusterFile &file, bool isLast)
+{
+    if (metrics.users.isEmpty() && metrics.attempts.isEmpty())
+        return false;
+    const auto [place, isFirst] = m_nodes.try_emplace(id);
+    Counters &node = place->second;
+    // An extra reading is left to the next regular one, or a few seconds would count as several rounds.
+    if (!isFirst && at - node.at <= (isLast ? 0ms : std::min<Milliseconds>(file.interval / 3, 5s)))
+        return false;
+    const std::optional<TimePoint> before = m_endedAt;
+    if (m_round.nodes.contains(id))
+        endRound();
+    m_round.noticed = double(file.rules.slow / 1.0s);
+    m_round.isLast = isLast;
+    if (isFirst) {
+        for (const auto &[index, totals] : metrics.attempts.asKeyValueRange())
+            m_totals[index] += totals;
+        m_timers.begin(metrics.timers);
+    } else if (at - node.at < 15min + file.interval) {
+        addToRound(id, node, metrics, at);
+    }
+    m_awaited = m_awaited + (isFirst ? 1 : 0) - (node.isAwaited ? 1 : 0);
+    node = {metrics.attempts, {}, node.own, metrics.timers, metrics.startTime, at, isFirst};
+    if (m_awaited == 0 && !m_round.nodes.empty())
+        endRound();
+    return m_endedAt != before;
+}
+
+void ActivityLedger::addToRound(TargetId id, Counters &node, const MetricsFact &metrics, TimePoint at)
+{
+    ActivityRound::OfNode &read = m_round.nodes[id];
+    read.seconds = double((at - node.at) / 1.0s);
+    m_round.seconds = std::max(m_round.seconds, read.seconds);
+    m_round.at = at;
+    // What a process counted while it started is left out, like what the old one counted last.
+    if (node.startTime != metrics.startTime)
+        return;
+    for (const auto &[index, now] : metrics.attempts.asKeyValueRange()) {
+        const Attempts last = node.attempts.value(index);
+        if (now == last || now.count() < last.count())
+            continue;
+        // An answer can overtake a reading that was taken before it.
+        const Attempts added = now - last - node.ownBefore.value(index);
+        read.added[index] = added - node.own.value(index);
+        if (node.own.contains(index)) {
+            const Attempts rest = node.own[index] - added;
+            node.own[index] = rest.count() > 0 ? rest : Attempts();
+        }
+        m_ways.try_emplace(index, index);
+    }
+    read.worked = successesOfUsers(read.added);
+    m_round.worked += read.worked;
+    m_timers.add(node.timers, metrics.timers);
+}
+
+void ActivityLedger::endRound()
+{
+    if (!m_endedAt) {
+        for (const auto &[index, totals] : m_totals.asKeyValueRange())
+            m_ways.try_emplace(index, index).first->second.begin(totals, successesOfUsers(m_totals));
+    } else if (!m_round.isLast && m_round.at > *m_endedAt) {
+        m_round.seconds = std::min(m_round.seconds, double((m_round.at - *m_endedAt) / 1.0s));
+    }
+    for (auto &[index, way] : m_ways)
+        way.add(m_round, m_timers);
+    m_timers.endRound();
+    m_awaited = m_round.isLast ? 0 : m_round.nodes.size();
+    for (auto &[id, node] : m_nodes)
+        node.isAwaited = !m_round.isLast && m_round.nodes.contains(id);
+    m_endedAt = std::exchange(m_round, {}).at;
+}
+
+void ActivityLedger::subtract(TargetId id, const QString &handler, const Outcome &outcome)
+{
+    const auto node = m_nodes.find(id);
+    if (node == m_nodes.end() || outcome.status == 0)
+        return;
+    const auto count = [&](RequestFigure figure, double value) {
+        countAttempts(node->second.own, handler.toLatin1(), QByteArray::number(outcome.status), figure, value);
+    };
+    count(RequestFigure::Count, 1);
+    count(RequestFigure::Quick, outcome.latency <= 1s ? 1 : 0);
+    count(RequestFigure::Seconds, double(outcome.latency / 1.0s));
+}
+
+void ActivityLedger::renumber(const std::vector<TargetId> &successors)
+{
+    m_round = {};
+    m_awaited = 0;
+    for (auto &[id, node] : std::exchange(m_nodes, {})) {
+        node.isAwaited = true;
+        if (successors[id.index()].isValid())
+            m_awaited += m_nodes.emplace(successors[id.index()], std::move(node)).second ? 1 : 0;
+    }
+    if (m_nodes.empty())
+        *this = {};
+    for (auto &[index, way] : m_ways)
+        way.renumber(successors);
+}
+
+std::shared_ptr<const ActivityReadings> ActivityLedger::readings() const
+{
+    if (!m_endedAt)
+        return nullptr;
+    const auto readings = std::make_shared<ActivityReadings>();
+    readings->at = *m_endedAt;
+    for (const auto &[index, way] : m_ways)
+        readings->ways.push_back(way.reading());
+    return readings;
+}
+
+} // namespace rollcall

@@ -1,0 +1,56 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cluster/ClusterFile.h"
+#include "health/activities/WayTracker.h"
+
+namespace rollcall {
+
+/// What the counters say of each way that users have taken, as of one round.
+struct ActivityReadings
+{
+    std::vector<WayReading> ways;
+    TimePoint at;
+};
+
+/// Turns the nodes' counters into rounds, without Rollcall's own requests. The nodes are read in turn, and a fault of
+/// all must not seem to spread from one to the next.
+class ActivityLedger
+{
+public:
+    /// True if it ended a round. With `isLast`, each node is read only twice.
+    bool add(TargetId id, const MetricsFact &metrics, TimePoint at, const ClusterFile &file, bool isLast);
+    /// Notes an answer to a request of our own, which the node has counted like a user's.
+    void subtract(TargetId id, const QString &handler, const Outcome &outcome);
+    /// `successors` has the new id of each target.
+    void renumber(const std::vector<TargetId> &successors);
+
+    std::map<int, WayTracker> &ways() { return m_ways; }
+    /// Null before the first round has ended.
+    std::shared_ptr<const ActivityReadings> readings() const;
+
+private:
+    struct Counters
+    {
+        AttemptsByWay attempts;
+        AttemptsByWay own, ownBefore; ///< not yet found in them
+        QList<UserRequests> timers;
+        std::optional<double> startTime;
+        TimePoint at;
+        bool isAwaited = false;
+    };
+
+    void addToRound(TargetId id, Counters &node, const MetricsFact &metrics, TimePoint at);
+    void endRound();
+
+    std::map<TargetId, Counters> m_nodes;
+    std::map<int, WayTracker> m_ways;
+    AttemptsByWay m_totals; ///< of the first readings
+    NodeTimers m_timers;
+    ActivityRound m_round;
+    std::size_t m_awaited = 0;
+    std::optional<TimePoint> m_endedAt;
+};
+
+} // namespace rollcall

@@ -1,0 +1,161 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/activities/ActivityStates.h"
+
+#include "health/activities/ActivityCauses.h"
+#include "health/activities/ActivityLedger.h"
+#include "health/parts/PartSubject.h"
+#include "health/wording/Phrases.h"
+
+#include <QJsonArray>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace rollcall {
+namespace {
+
+using ActivityLevel = ActivityState::Level;
+using ActivityLack = ActivityState::Lack;
+
+/// What the live nodes of one product tell.
+struct ProductSight
+{
+    bool isCounted = false;
+    bool isDelivering = false;
+    std::optional<double> connections;
+
+    void add(const TargetFacts &facts)
+    {
+        if (const MetricsFact *metrics = current(facts.metrics)) {
+            isCounted |= !metrics->users.isEmpty() || !metrics->attempts.isEmpty();
+            connections = metrics->websockets ? connections.value_or(0) + *metrics->websockets : connections;
+        }
+        if (const DeliveryFact *fact = current(facts.delivery))
+            isDelivering |= std::ranges::any_of(
+                fact->deliveries, [](const Delivery &each) { return each.sent > 0 && each.lostInARow == 0; });
+    }
+};
+
+/// A success speaks for an hour, unless something that it needs has failed since.
+bool hasWorkedLately(const ClusterState &state, const WayReading &reading)
+{
+    if (!reading.workedAt || state.at - *reading.workedAt > 1h)
+        return false;
+    const QDateTime worked = state.utc.addMSecs(-((state.at - *reading.workedAt + state.file->interval) / 1ms));
+    return std::ranges::none_of(state.findings, [&](const Finding &each) {
+        const PartKind *part =
+            each.severity == Severity::Critical && each.since > worked ? PartSubject::of(each).failing() : nullptr;
+        return part && (part->kind == u"proxy" || reading.way->needs.contains(part->id) ||
+                        reading.way->needs.contains(part->replaces));
+    });
+}
+
+void addCounted(const ClusterState &state, ActivityState &activity)
+{
+    Attempts rates;
+    bool isInDoubt = false;
+    activity.perMinute = 0;
+    for (const WayReading &each : state.activities->ways) {
+        if (each.way->activity != activity.type)
+            continue;
+        *activity.perMinute += each.perMinute;
+        isInDoubt |= each.isInDoubt &&
+                     (each.perMinute > 0 || each.failing.attempts.failed() == 0 || !activity.type->isEssential);
+        if (each.way->isUnproven && !each.failing.isProven) {
+            activity.lack = ActivityLack::Proof;
+            continue;
+        }
+        const double seconds = each.seconds > 0 ? each.seconds : 1e9;
+        rates += {.worked = each.recent.worked / seconds,
+                  .broken = each.recent.failed() / seconds,
+                  .seconds = (each.recent.seconds + each.recent.failedSeconds) / seconds};
+        if (!each.isInDoubt && hasWorkedLately(state, each))
+            activity.level = ActivityLevel::Ok;
+    }
+    if (rates.count() > 0) {
+        activity.failedShare = rates.broken / rates.count();
+        activity.meanMs = rates.seconds > 0 ? std::optional(1000 * rates.seconds / rates.count()) : std::nullopt;
+        activity.lack = isInDoubt                             ? ActivityLack::Successes
+                        : activity.level == ActivityLevel::Ok ? ActivityLack::Nothing
+                                                              : ActivityLack::Attempts;
+    }
+    if (isInDoubt)
+        activity.level = ActivityLevel::Unknown;
+}
+
+ActivityState unjudged(const ClusterState &state, const Activity &type, const ProductSight &sight)
+{
+    ActivityState activity;
+    activity.type = &type;
+    activity.lack = type.row[u"ways"][0][u"unproven"].toBool() ? ActivityLack::Proof
+                    : sight.isCounted                          ? ActivityLack::Attempts
+                                                               : ActivityLack::Metrics;
+    if (type.hasConnections) {
+        activity.connections = sight.connections;
+        if (sight.isDelivering || sight.connections > 0) {
+            activity.level = ActivityLevel::Ok;
+            activity.lack = ActivityLack::Nothing;
+        }
+    } else if (sight.isCounted && state.activities) {
+        addCounted(state, activity);
+    }
+    activity.state = activity.level == ActivityLevel::Ok ? State::Ok : State::Unknown;
+    return activity;
+}
+
+} // namespace
+
+std::vector<ActivityState> activitiesOf(const ClusterState &state)
+{
+    const ClusterState &stable = stableOf(state);
+    std::map<QString, ProductSight> products;
+    for (const TargetStatePtr &target : stable.targets) {
+        if (!target->settings.isNode())
+            continue;
+        if (ProductSight &sight = products[target->settings.product];
+            target->facts.reachability.isLive() && !state.isOffline && !state.isPaused)
+            sight.add(target->facts);
+    }
+    std::vector<ActivityState> activities;
+    for (const Activity &type : allActivities()) {
+        if (products.contains(type.product))
+            activities.push_back(unjudged(stable, type, products.at(type.product)));
+    }
+    for (const Finding &finding : stable.findings) {
+        const auto activity = std::ranges::find(activities, activityOf(finding), &ActivityState::type);
+        if (activity == activities.end())
+            continue;
+        const bool isSlow = finding.code == Code::ActivitySlow || finding.code == Code::DeliverySlow;
+        activity->level = std::max(activity->level, isSlow ? ActivityLevel::Slow : ActivityLevel::Failing);
+        activity->state = std::max({activity->state, State::Warning, stateOf(finding.severity)});
+    }
+    return activities;
+}
+
+QString levelName(ActivityState::Level level)
+{
+    return std::array{u"unknown"_s, u"ok"_s, u"slow"_s, u"failing"_s}[std::size_t(level)];
+}
+
+QJsonArray toJson(const std::vector<ActivityState> &activities)
+{
+    const auto figure = [](std::optional<double> value, double scale) {
+        return value ? QJsonValue(std::round(*value * scale) / scale) : QJsonValue();
+    };
+    QJsonArray rows;
+    for (const ActivityState &each : activities)
+        rows.append(QJsonObject{{u"id"_s, each.type->id},
+                                {u"state"_s, levelName(each.level)},
+                                {u"perMinute"_s, figure(each.perMinute, 10)},
+                                {u"failedShare"_s, figure(each.failedShare, 1000)},
+                                {u"meanMs"_s, figure(each.meanMs, 10)}});
+    return rows;
+}
+
+QString activityTitle(const Activity &activity, const Wording &wording)
+{
+    return Phrases(wording.language(), nullptr).text({activity.title.constData()});
+}
+
+} // namespace rollcall

@@ -1,0 +1,115 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/activities/ActivityWording.h"
+
+#include "health/activities/ActivityCauses.h"
+#include "health/parts/PartKind.h"
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+namespace {
+
+/// A value of `timeIn`.
+struct TimeSink
+{
+    const char *name;
+    const char *clause;
+    std::array<StepText, 1> steps;
+};
+
+constexpr TimeSink TimeSinks[] = {
+    {"query",
+     QT_TRANSLATE_NOOP("Wording", "{timer} takes {timerMs} in the database"),
+     {{{QT_TRANSLATE_NOOP("Wording", "Look at that query in the database. The usual causes are a lock, a missing index "
+                                     "and outdated statistics.")}}}},
+    {"database",
+     QT_TRANSLATE_NOOP("Wording", "database queries of all kinds take longer"),
+     {{{QT_TRANSLATE_NOOP("Wording", "Check the processors and disks of the database server, the network to it, and "
+                                     "the load of the nodes' own machines.")}}}},
+    {"hook",
+     QT_TRANSLATE_NOOP("Wording", "plugin {timerOf} takes {timerMs}{cut} in {timer}"),
+     {{{QT_TRANSLATE_NOOP("Wording",
+                          "Check the service that this plugin calls, or disable the plugin until it is fixed.")}}}},
+    {"cache",
+     QT_TRANSLATE_NOOP("Wording", "Redis answers slowly"),
+     {{{QT_TRANSLATE_NOOP("Wording", "Check the load of Redis, and the network to it.")}}}},
+    {"files",
+     QT_TRANSLATE_NOOP("Wording", "the file store answers slowly"),
+     {{{QT_TRANSLATE_NOOP("Wording", "Check the load of the file store, and the network to it.")}}}},
+};
+
+const TimeSink *timeSinkOf(const QJsonObject &evidence)
+{
+    const auto *found = std::ranges::find_if(
+        TimeSinks, [&evidence](const TimeSink &each) { return evidence[u"timeIn"] == QLatin1StringView(each.name); });
+    return found == std::end(TimeSinks) ? nullptr : found;
+}
+
+} // namespace
+
+QString activityLoss(const Phrases &phrases, const Finding &finding)
+{
+    const Activity *activity = activityOf(finding);
+    if (!activity)
+        return {};
+    const bool isMost = finding.evidence[u"most"].toBool(!activity->isEssential);
+    const QByteArray &text = finding.code == Code::ActivitySlow ? activity->slow
+                             : isMost                           ? activity->failing
+                                                                : activity->partly;
+    return text.isEmpty() ? QString() : phrases.text({text.constData()});
+}
+
+QString activityBrief(const FindingText &finding)
+{
+    const QString loss =
+        activityLoss(finding.phrases(), {finding.code(), Severity::Warning, {}, finding.evidence(), {}});
+    return !loss.isEmpty()
+               ? loss
+               : finding.say({finding.code() == Code::ActivitySlow ? QT_TRANSLATE_NOOP("Wording", "requests are slow")
+                                                                   : QT_TRANSLATE_NOOP("Wording", "requests fail")});
+}
+
+QString activitySentence(const FindingText &finding)
+{
+    QString clause = activityBrief(finding);
+    if (!finding.has(u"shared"))
+        clause = finding.say({QT_TRANSLATE_NOOP("Wording", "{loss} on {nodes}")}, {{"loss", clause}});
+    const TimeSink *sink = timeSinkOf(finding.evidence());
+    return sink ? finding.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")},
+                              {{"clause", clause}, {"why", finding.say({sink->clause})}})
+                : clause;
+}
+
+QString activityFigures(const FindingText &finding)
+{
+    if (finding.code() == Code::ActivityFailing)
+        return finding.say({QT_TRANSLATE_NOOP("Wording", "{failed} of the last {attempts} attempts failed")});
+    return finding.say({finding.has(u"usualMs")
+                            ? QT_TRANSLATE_NOOP("Wording", "it takes {ms} on average, instead of {usualMs}")
+                            : QT_TRANSLATE_NOOP("Wording", "it takes {ms} on average")});
+}
+
+Steps activityAdvice(const AdviceContext &situation)
+{
+    static constexpr StepText ofNode[] = {
+        {QT_TRANSLATE_NOOP("Wording", "It works on other nodes. Take {node} out of the proxy, then compare its "
+                                      "settings, mounts and network with theirs.")}};
+    static constexpr StepText general[] = {
+        {QT_TRANSLATE_NOOP("Wording", "Try it as a user would, and read the message and the node's log. If it began "
+                                      "with a change, undo that change.")}};
+    static const auto byActivity = [] {
+        std::map<QString, std::vector<PartSteps>> steps;
+        for (const Activity &each : allActivities())
+            steps[each.id] = PartSteps::from(each.row[u"steps"]);
+        return steps;
+    }();
+    if (!situation.has(u"shared") && situation.hasPeer())
+        return ofNode;
+    if (const TimeSink *sink = timeSinkOf(situation.evidence()))
+        return sink->steps;
+    const auto own = byActivity.find(situation.word(u"activity"));
+    return own == byActivity.end() || own->second.empty() ? Steps(general) : Steps(own->second.front().steps);
+}
+
+} // namespace rollcall

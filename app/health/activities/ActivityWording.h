@@ -1,0 +1,18 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "health/catalogue/Entry.h"
+
+namespace rollcall {
+
+/// What users cannot do: `uploads fail`. Empty if the finding has no activity.
+QString activityLoss(const Phrases &phrases, const Finding &finding);
+
+// For the catalogue.
+QString activitySentence(const FindingText &finding);
+QString activityBrief(const FindingText &finding);
+QString activityFigures(const FindingText &finding);
+Steps activityAdvice(const AdviceContext &situation);
+
+} // namespace rollcall

@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/activities/FailureTrack.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace rollcall {
+
+/// The pace of so many seconds predicts that of as many more. Evenings make it worthless for longer.
+constexpr double PaceHorizon = 600;
+/// Once in 22,000 times.
+constexpr double BeyondChance = 10;
+constexpr double FewestBroken = 10;
+constexpr double FewestRefused = 15;
+/// So many successes in a row end any doubt.
+constexpr double CleanAgain = 10;
+
+void FailureTrack::Pace::add(const Attempts &round, double length)
+{
+    const double kept = std::exp(-length / PaceHorizon);
+    rounds = rounds * kept + 1;
+    seconds = seconds * kept + length;
+    worked = worked * kept + round.worked;
+    squares = squares * kept + round.worked * round.worked;
+    failed = failed * kept + round.failed();
+}
+
+double FailureTrack::Pace::surpriseAt(double successes, double length) const
+{
+    const double expected = successesIn(PaceHorizon * -std::expm1(-length / PaceHorizon));
+    if (rounds < 3 || worked < 5 || successes >= expected)
+        return 0;
+    // Poisson's deviance, over the variance per mean: one user who opens fifty thumbnails is not fifty users.
+    const double burstiness = std::max(squares / worked - worked / rounds, rounds < 8 ? 1 : 0.25);
+    return (expected - successes + (successes > 0 ? successes * std::log(successes / expected) : 0)) / burstiness;
+}
+
+void FailureTrack::begin(const Attempts &totals)
+{
+    if (totals.worked > 0) {
+        m_brokenLimit = std::clamp(2 * totals.broken / totals.count(), m_brokenLimit, 0.5);
+        return;
+    }
+    m_inARow = totals.failed();
+    m_isFailing = totals.broken >= 2 * FewestBroken;
+    if (m_isFailing)
+        m_run.attempts = totals;
+}
+
+void FailureTrack::reset()
+{
+    if (m_run.rounds > 0)
+        m_pace = m_run.before;
+    m_run = {};
+    m_inARow = 0;
+    m_isFailing = false;
+}
+
+bool FailureTrack::hasFallenSilent() const
+{
+    return m_pace.surpriseAt(0, m_silentSeconds) >= BeyondChance;
+}
+
+/// The server errors beyond those that may be put up with.
+double FailureTrack::excessOf(const Attempts &attempts) const
+{
+    return attempts.broken - m_brokenLimit * (attempts.broken + attempts.worked);
+}
+
+bool FailureTrack::haveSuccessesCollapsed() const
+{
+    const Attempts &run = m_run.attempts;
+    const Pace &usual = m_run.before;
+    if (m_run.rounds < 2 || run.failed() < std::max(FewestRefused, run.worked))
+        return false;
+    if (run.worked == 0 && m_run.due >= FewestRefused && run.failed() >= m_run.due / 3 && run.failed() <= 3 * m_run.due)
+        return true;
+    const double expected = usual.successesIn(m_run.seconds);
+    if (expected <= 0 || m_run.seconds > 2 * PaceHorizon ||
+        run.failed() - usual.failed / usual.seconds * m_run.seconds < (expected - run.worked) / 3)
+        return false;
+    const double surprise = usual.surpriseAt(run.worked, m_run.seconds);
+    // While somebody guesses passwords, every lull looks like an outage.
+    if (usual.failed > usual.worked / 2)
+        return m_inARow >= run.failed() / 2 && surprise >= 3 * BeyondChance;
+    const bool isFlood = run.failed() > 3 * expected;
+    return surprise >= BeyondChance &&
+           (m_inARow >= run.failed() / 2 || (m_run.rounds > 2 && run.worked <= (isFlood ? 0.1 : 0.4) * expected));
+}
+
+void FailureTrack::awaitRecovery(const Attempts &round, double seconds)
+{
+    Attempts &run = m_run.attempts;
+    ++m_run.rounds;
+    const bool areRefusalsUsual = run.broken > run.refused || round.refused <= round.worked / 2 ||
+                                  round.worked >= 0.7 * m_run.before.successesIn(seconds);
+    if (round.worked > 0 && areRefusalsUsual && excessOf(round) + round.broken <= 0) {
+        m_run.clean += round.worked;
+        // If nothing worked, one success is news. If half did, it is not.
+        if (m_run.clean >= std::floor(CleanAgain * std::min(1.0, run.worked / run.failed())))
+            reset();
+    } else if (round.failed() > 0) {
+        m_run.clean = 0;
+        run += round;
+    }
+}
+
+void FailureTrack::add(const Attempts &round, double seconds, double due, bool isLast)
+{
+    m_inARow = round.worked > 0 ? 0 : m_inARow + round.failed();
+    m_silentSeconds = round.worked > 0 ? 0 : m_silentSeconds + seconds;
+    if (m_isFailing)
+        return awaitRecovery(round, seconds);
+    if (m_run.rounds == 0)
+        m_run.before = m_pace;
+    m_pace.add(round, seconds);
+    const bool isBroken = excessOf(round) > 0;
+    const bool isBad =
+        isBroken || (round.failed() > round.worked && round.worked <= m_run.before.successesIn(seconds) / 2);
+    if (m_run.rounds == 0 && !isBad)
+        return;
+    const Attempts &run = m_run.attempts += round;
+    ++m_run.rounds;
+    m_run.brokenRounds += isBroken ? 1 : 0;
+    m_run.seconds += seconds;
+    m_run.due += due;
+    m_run.clean = isBad ? 0 : m_run.clean + round.worked;
+    // The errors of a restart fall into one round, or two.
+    const bool hasLasted = isLast || m_run.brokenRounds > 2 || (m_run.rounds > 1 && m_inARow >= FewestBroken);
+    m_isFailing = m_run.clean == 0 && ((hasLasted && run.broken >= FewestBroken && excessOf(run) >= FewestBroken / 2) ||
+                                       haveSuccessesCollapsed());
+    const bool isAsUsual = run.worked > 0 && excessOf(run) <= 0 &&
+                           (run.worked >= std::min(run.failed(), m_run.before.successesIn(m_run.seconds) / 2) ||
+                            m_run.seconds > PaceHorizon / 2);
+    if (!m_isFailing && (isAsUsual || m_run.clean >= CleanAgain))
+        m_run = {};
+}
+
+} // namespace rollcall

@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "health/activities/Attempts.h"
+
+namespace rollcall {
+
+/// Decides from one round of readings after another whether something that users do is failing. Server errors prove
+/// that by their share. Refusals prove it only if they take the place of successes that were to be expected.
+class FailureTrack
+{
+public:
+    /// Takes the totals since the nodes started.
+    void begin(const Attempts &totals);
+    /// `due` is how many successes the other traffic of these `seconds` suggests. With `isLast`, no round will follow.
+    void add(const Attempts &round, double seconds, double due, bool isLast);
+    /// Forgets the failures, but not what was usual before them.
+    void reset();
+
+    bool isFailing() const { return m_isFailing; }
+    /// For how many rounds it has been in doubt or failing.
+    int rounds() const { return m_run.rounds; }
+    /// Failures since the last round with a success.
+    double inARow() const { return m_inARow; }
+    /// Whether no success has come for far longer than its recent pace allows.
+    bool hasFallenSilent() const;
+
+private:
+    /// Sums in which older rounds weigh less.
+    struct Pace
+    {
+        double rounds = 0, seconds = 0, worked = 0, squares = 0, failed = 0;
+
+        void add(const Attempts &round, double length);
+        double successesIn(double length) const { return seconds > 0 ? worked / seconds * length : 0; }
+        /// The negative logarithm of the chance to see so few successes in that time.
+        double surpriseAt(double successes, double length) const;
+    };
+
+    struct Run
+    {
+        Attempts attempts;
+        Pace before;
+        double seconds = 0, due = 0;
+        double clean = 0; ///< successes since the last bad round
+        int rounds = 0, brokenRounds = 0;
+    };
+
+    double excessOf(const Attempts &attempts) const;
+    bool haveSuccessesCollapsed() const;
+    void awaitRecovery(const Attempts &round, double seconds);
+
+    Pace m_pace;
+    Run m_run;
+    double m_brokenLimit = 0.2;
+    double m_inARow = 0;
+    double m_silentSeconds = 0;
+    bool m_isFailing = false;
+};
+
+} // namespace rollcall

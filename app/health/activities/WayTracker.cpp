@@ -1,0 +1,208 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/activities/WayTracker.h"
+
+#include <cmath>
+
+using namespace std::chrono_literals;
+
+namespace rollcall {
+
+WayTracker::WayTracker(int index) : m_index(index)
+{
+    m_reading.way = &activityWays()[std::size_t(index)];
+}
+
+void WayTracker::Tracks::reset()
+{
+    failures.reset();
+    slowness.reset();
+    episode = {};
+}
+
+void WayTracker::begin(const Attempts &totals, double allWorked)
+{
+    m_all.failures.begin(totals);
+    m_all.slowness.begin(totals);
+    m_worked = totals.worked;
+    m_allWorked = allWorked;
+    m_reading.recent = totals;
+    m_reading.hasEverWorked = totals.worked > 0;
+}
+
+void WayTracker::forget()
+{
+    m_all.reset();
+    for (auto &[id, node] : m_nodes)
+        node.reset();
+    m_window.clear();
+    m_reading.recent = {};
+    m_reading.workedAt.reset();
+    m_reading.failing = m_reading.slow = {};
+}
+
+void WayTracker::noteCause(bool hasCause, TimePoint from)
+{
+    if (std::exchange(m_hasCause, hasCause) && !hasCause && (m_reading.failing.isLikely || m_reading.slow.isLikely)) {
+        forget();
+        m_countsFrom = from;
+    }
+}
+
+void WayTracker::renumber(const std::vector<TargetId> &successors)
+{
+    for (const auto &[id, node] : std::exchange(m_nodes, {})) {
+        if (successors[id.index()].isValid())
+            m_nodes[successors[id.index()]] = node;
+    }
+    for (std::vector<TargetId> *nodes : {&m_reading.failing.nodes, &m_reading.slow.nodes}) {
+        std::ranges::transform(*nodes, nodes->begin(), [&successors](TargetId id) { return successors[id.index()]; });
+    }
+}
+
+/// Returns the attempts on the nodes that were slow.
+Attempts WayTracker::addToNodes(const ActivityRound &round, const Attempts &sum, double limit)
+{
+    // The first round of a trouble also has attempts from before it.
+    const bool isEpisode = m_reading.failing.isProven || m_reading.slow.isProven ||
+                           std::max(m_all.failures.rounds(), m_all.slowness.rounds()) > 1;
+    Attempts slow;
+    for (const auto &[id, read] : round.nodes) {
+        const Attempts added = read.added.value(m_index);
+        if (added.count() == 0 && !m_nodes.contains(id))
+            continue;
+        Tracks &node = m_nodes[id];
+        const double peers = round.worked - read.worked - (sum.worked - added.worked);
+        const double peersSuggest =
+            std::min(sum.worked - added.worked, (sum.worked - added.worked) * (read.worked + 1) / (peers + 1));
+        node.failures.add(added, read.seconds,
+                          m_reading.way->isPublic && peers > 0 && read.worked == 0 ? 0 : peersSuggest, round.isLast);
+        if (node.slowness.add(*m_reading.way->activity, added, limit, round.isLast))
+            slow += added;
+        if (!isEpisode && !node.isTroubled())
+            node.episode = {};
+        if (isEpisode || node.isTroubled() || round.isLast)
+            node.episode += added;
+        if (added.count() + read.worked > 0)
+            node.usedAt = round.at;
+    }
+    // A node that users no longer reach cannot succeed again.
+    for (auto &[id, node] : m_nodes) {
+        if (sum.worked > 0 && round.at - node.usedAt > 1min && node.isTroubled())
+            node.reset();
+    }
+    return slow;
+}
+
+void WayTracker::addToWindow(const Attempts &sum, double seconds, bool wasTroubled)
+{
+    constexpr double Minute = 60;
+    constexpr double Enough = 20;
+    if (sum.count() > 0)
+        m_window.push_back({sum, m_watched});
+    m_watched += seconds;
+    if (!wasTroubled && std::max(m_all.failures.rounds(), m_all.slowness.rounds()) <= 1)
+        m_doubtedFrom = m_watched - (sum.worked > 0 ? 0 : seconds);
+    // The figures of a trouble and those of the time around it are kept apart.
+    const double from = m_all.isTroubled() || m_reading.failing.isLikely ? m_doubtedFrom : wasTroubled ? m_watched : 0;
+    Attempts recent;
+    double lastMinute = 0;
+    auto first = m_window.end();
+    for (; first != m_window.begin(); --first) {
+        const Stretch &older = *std::prev(first);
+        const bool isOfMinute = m_watched - older.start <= std::max(Minute, seconds);
+        if (first != m_window.end() && (older.start < from || (!isOfMinute && recent.count() >= Enough)))
+            break;
+        recent += older.attempts;
+        lastMinute += isOfMinute ? older.attempts.count() : 0;
+    }
+    m_window.erase(m_window.begin(), first);
+    if (!m_window.empty()) {
+        m_reading.recent = recent;
+        m_reading.seconds = m_watched - m_window.front().start;
+    }
+    const double span = from > 0 || lastMinute >= Enough ? m_reading.seconds : m_watched;
+    m_reading.perMinute = Minute * lastMinute / std::max(seconds, std::min(span, Minute));
+}
+
+void WayTracker::findTroubles(double limit)
+{
+    const auto troubleOf = [this](bool isLikely, auto isProven, auto isBad) {
+        WayReading::Trouble trouble{isProven(m_all), isLikely || isProven(m_all), {}, {}};
+        double spared = 0;
+        for (const auto &[id, node] : m_nodes) {
+            trouble.isProven |= isProven(node);
+            if (isProven(node) || (trouble.isLikely && isBad(node.episode))) {
+                trouble.nodes.push_back(id);
+                trouble.attempts += node.episode;
+            } else {
+                spared += node.episode.worked;
+            }
+        }
+        if (trouble.isLikely && (spared < 3 || trouble.nodes.empty()))
+            trouble = {trouble.isProven, true, {}, m_reading.recent};
+        trouble.isLikely |= trouble.isProven;
+        return trouble;
+    };
+    m_reading.failing = troubleOf(
+        m_all.failures.inARow() >= (m_reading.way->isPublic ? 5 : 3),
+        [](const Tracks &each) { return each.failures.isFailing(); },
+        [](const Attempts &each) { return each.broken > each.count() / 10 || each.refused > each.count() / 3; });
+    m_reading.slow = troubleOf(
+        m_all.slowness.attempts().worked >= 3 && m_all.slowness.rounds() > 1,
+        [](const Tracks &each) { return each.slowness.isSlow(); },
+        [limit](const Attempts &each) { return each.meanSeconds() > limit / 2; });
+    if (m_reading.slow.nodes.empty())
+        m_reading.slow.attempts = m_all.slowness.attempts();
+    m_reading.isInDoubt = m_reading.failing.isLikely || m_all.failures.hasFallenSilent() ||
+                          (m_reading.slow.isLikely && !m_reading.way->activity->isTransfer);
+}
+
+void WayTracker::add(const ActivityRound &round, const NodeTimers &timers)
+{
+    const ActivityWay &way = *m_reading.way;
+    if (round.at < m_countsFrom)
+        return;
+    Attempts sum;
+    for (const auto &[id, node] : round.nodes)
+        sum += node.added.value(m_index);
+    sum.refused += std::max(0.0, sum.begun - sum.count());
+    if (sum.count() > 0 || m_watched == 0)
+        m_all.usedAt = round.at;
+    else if (round.at - m_all.usedAt > 24h)
+        forget();
+
+    const bool wasTroubled = m_all.isTroubled();
+    const double limit = m_all.slowness.limitFor(*way.activity, round.noticed);
+    // Anybody can knock at a public way, and at any hour, so the usual mix of activities tells nothing of it.
+    m_all.failures.add(sum, round.seconds,
+                       way.isPublic ? 0 : round.worked * m_worked / std::max(m_allWorked - m_worked, 20.0),
+                       round.isLast);
+    m_all.slowness.add(*way.activity, sum, limit, round.isLast);
+    const Attempts slow = addToNodes(round, sum, limit);
+    if (wasTroubled && !m_all.isTroubled() && m_reading.failing.nodes.empty() && m_reading.slow.nodes.empty()) {
+        for (auto &[id, node] : m_nodes)
+            node.reset();
+    }
+    if (m_all.failures.rounds() == 0) {
+        const double kept = std::exp(-round.seconds / 86'400);
+        m_worked = m_worked * kept + sum.worked;
+        m_allWorked = m_allWorked * kept + round.worked;
+    }
+    if (sum.worked > 0) {
+        m_reading.workedAt = round.at;
+        m_reading.hasEverWorked = true;
+    }
+    m_reading.failing.isLikely = m_all.failures.inARow() >= 3;
+    addToWindow(sum, round.seconds, wasTroubled);
+    findTroubles(limit);
+
+    m_reading.usualSeconds = m_all.slowness.usualSeconds() < limit / 2 ? m_all.slowness.usualSeconds() : 0;
+    if (slow.worked > 0)
+        m_extraTime.add(*way.activity, slow.worked, slow.seconds - slow.worked * m_reading.usualSeconds, timers);
+    else if (sum.worked > 0 && !m_reading.slow.isProven)
+        m_extraTime = {};
+    m_reading.extraTime = m_extraTime.evidence();
+}
+
+} // namespace rollcall

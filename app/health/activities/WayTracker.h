@@ -1,0 +1,105 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "health/activities/ExtraTime.h"
+#include "health/activities/FailureTrack.h"
+#include "health/activities/SlownessTrack.h"
+
+#include <map>
+
+namespace rollcall {
+
+/// What the counters of all nodes say of one way of an activity.
+struct WayReading
+{
+    struct Trouble
+    {
+        bool isProven = false;
+        bool isLikely = false;       ///< enough if a part that it needs fails too
+        std::vector<TargetId> nodes; ///< empty: no node is known to be spared
+        Attempts attempts;           ///< on those nodes, lately
+    };
+
+    const ActivityWay *way = nullptr;
+    Attempts recent;    ///< the last minute, or else the last twenty attempts; without any, the totals since the start
+    double seconds = 0; ///< that they span; 0: they are the totals
+    double perMinute = 0;
+    double usualSeconds = 0;
+    std::optional<TimePoint> workedAt;
+    bool hasEverWorked = false;
+    bool isInDoubt = false;
+    Trouble failing, slow;
+    QJsonObject extraTime;
+};
+
+/// One reading of each node that gave one.
+struct ActivityRound
+{
+    struct OfNode
+    {
+        AttemptsByWay added;
+        double seconds = 0;
+        double worked = 0; ///< in all activities
+    };
+
+    std::map<TargetId, OfNode> nodes;
+    double worked = 0;
+    double seconds = 0;
+    TimePoint at;
+    double noticed = 0; ///< `rules.slow` in seconds
+    bool isLast = false;
+};
+
+/// Follows one way of an activity, on the whole cluster and on each node.
+class WayTracker
+{
+public:
+    explicit WayTracker(int index);
+
+    /// `allWorked` counts the successes of all activities in the same time.
+    void begin(const Attempts &totals, double allWorked);
+    void add(const ActivityRound &round, const NodeTimers &timers);
+    /// Once the cause of its trouble is gone, only attempts after `from` can show that the trouble is not.
+    void noteCause(bool hasCause, TimePoint from);
+    /// `successors` has the new id of each target.
+    void renumber(const std::vector<TargetId> &successors);
+
+    const WayReading &reading() const { return m_reading; }
+
+private:
+    struct Tracks
+    {
+        FailureTrack failures;
+        SlownessTrack slowness;
+        Attempts episode; ///< of a node, since the trouble began
+        TimePoint usedAt;
+
+        void reset();
+        bool isTroubled() const { return failures.isFailing() || slowness.isSlow(); }
+    };
+
+    struct Stretch
+    {
+        Attempts attempts;
+        double start = 0; ///< in watched seconds
+    };
+
+    Attempts addToNodes(const ActivityRound &round, const Attempts &sum, double limit);
+    void addToWindow(const Attempts &sum, double seconds, bool wasTroubled);
+    void findTroubles(double limit);
+    void forget();
+
+    int m_index;
+    Tracks m_all;
+    std::map<TargetId, Tracks> m_nodes;
+    std::vector<Stretch> m_window;
+    ExtraTime m_extraTime;
+    WayReading m_reading;
+    double m_watched = 0, m_doubtedFrom = 0; ///< seconds
+    double m_worked = 0, m_allWorked = 0;    ///< over about a day
+    TimePoint m_countsFrom = TimePoint::min();
+    bool m_hasCause = false;
+};
+
+} // namespace rollcall

@@ -1,0 +1,136 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/rules/ActivityRules.h"
+
+#include "health/activities/ActivityCauses.h"
+#include "health/activities/ActivityLedger.h"
+#include "health/parts/PartSubject.h"
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace rollcall {
+namespace {
+
+/// A node in trouble may fail to give its metrics. That is no sign of recovery, so the last ones count for a while.
+std::vector<TargetId> countingNodes(const RuleInput &input, const Activity &activity)
+{
+    std::vector<TargetId> nodes;
+    for (const TargetInput &each : input.targets) {
+        const auto &metrics = each.facts->metrics;
+        if (each.settings->isNode() && each.settings->product == activity.product && metrics &&
+            !metrics->value.isProfile &&
+            (each.isLive() || each.facts->reachability.kind == Reachability::Kind::Doubtful) &&
+            (metrics->isCurrent || input.now - metrics->at <= RequestHistory::Longest))
+            nodes.push_back(each.id);
+    }
+    return nodes;
+}
+
+/// The part of all attempts at the activity that fail in its troubled ways.
+double lostShare(ActivityLedger &ledger, const Activity &activity)
+{
+    double lost = 0;
+    double all = 0;
+    for (const auto &[index, tracker] : ledger.ways()) {
+        const WayReading &each = tracker.reading();
+        if (each.way->activity != &activity)
+            continue;
+        const double seconds = each.seconds > 0 ? each.seconds : 1e9;
+        lost += each.failing.isLikely ? each.recent.failed() / seconds : 0;
+        all += (each.failing.isLikely ? each.recent.count() : each.recent.worked) / seconds;
+    }
+    return all > 0 ? lost / all : 0;
+}
+
+/// The thorough check waits for the database and the file store, and for no user's line.
+bool isThoroughCheckSlow(const TargetInput &node)
+{
+    return std::ranges::any_of(node.facts->outcomes, [&node](const auto &each) {
+        return node.facts->specs.contains(each.first) && node.facts->specs.at(each.first)->isThorough &&
+               each.second.answered() && each.second.latency > 1s;
+    });
+}
+
+Finding symptomOf(const RuleInput &input, const WayReading &reading, Code code)
+{
+    const Activity &activity = *reading.way->activity;
+    const bool isSlow = code == Code::ActivitySlow;
+    const WayReading::Trouble &trouble = isSlow ? reading.slow : reading.failing;
+    Finding symptom{
+        code, Severity::Warning, countingNodes(input, activity), isSlow ? reading.extraTime : QJsonObject(), {}};
+    const bool isShared = trouble.nodes.empty() || std::erase_if(symptom.targets, [&trouble](TargetId id) {
+                                                       return std::ranges::count(trouble.nodes, id) == 0;
+                                                   }) == 0;
+    QJsonObject &evidence = symptom.evidence;
+    evidence.insert(u"activity", activity.id);
+    evidence.insert(u"shared", isShared);
+    evidence.insert(u"needs",
+                    QJsonArray::fromStringList(reading.way->needs + (isSlow ? activity.waits : QStringList())));
+    evidence.insert(u"attempts", std::round(isSlow ? trouble.attempts.worked : trouble.attempts.count()));
+    if (!isSlow) {
+        evidence.insert(u"failed", std::round(trouble.attempts.failed()));
+        evidence.insert(u"refused", trouble.attempts.refused > trouble.attempts.broken);
+        return symptom;
+    }
+    evidence.insert(u"ms", std::round(1000 * std::min(trouble.attempts.meanSeconds(), 1e6)));
+    if (reading.usualSeconds > 0)
+        evidence.insert(u"usualMs", std::ceil(1000 * reading.usualSeconds));
+    if (activity.isTransfer && evidence.value(u"timeIn") == "elsewhere"_L1 &&
+        std::ranges::all_of(symptom.targets, [&input](TargetId id) { return isThoroughCheckSlow(input.target(id)); })) {
+        evidence.insert(u"timeIn", u"files"_s);
+        evidence.insert(u"part", u"filestore"_s);
+    }
+    return symptom;
+}
+
+/// In hardened mode, a feature that is switched off answers like one that is broken.
+bool mayBeSwitchedOff(const RuleInput &input, const WayReading &reading)
+{
+    return !reading.hasEverWorked && !reading.way->activity->isOutage &&
+           std::ranges::any_of(input.targets, [](const TargetInput &each) {
+               return each.facts->config && each.facts->config->value.values.value(
+                                                u"ServiceSettings.ExperimentalEnableHardenedMode"_s) == u"true";
+           });
+}
+
+bool hasCause(const Finding &symptom, const Findings &findings)
+{
+    return std::ranges::any_of(findings.proposed, [&symptom](const ProposedFinding &each) {
+        const Finding &cause = each.finding;
+        return cause.severity >= Severity::Warning && cause.code != Code::ErrorsHigh &&
+               cause.certainty != Finding::Certainty::Tentative && activityExplains(cause, symptom).value_or(false);
+    });
+}
+
+} // namespace
+
+void addActivityFindings(const RuleInput &input, ActivityLedger &ledger, Findings &findings)
+{
+    std::map<std::pair<const Activity *, Code>, Finding> symptoms; // the first way speaks for its activity
+    for (auto &[index, tracker] : ledger.ways()) {
+        const WayReading &reading = tracker.reading();
+        const Code code = reading.failing.isProven || (reading.failing.isLikely && !reading.slow.isProven)
+                              ? Code::ActivityFailing
+                              : Code::ActivitySlow;
+        const WayReading::Trouble &trouble = code == Code::ActivitySlow ? reading.slow : reading.failing;
+        const Finding symptom = trouble.isLikely ? symptomOf(input, reading, code) : Finding();
+        const bool isExplained = !symptom.targets.empty() && hasCause(symptom, findings);
+        tracker.noteCause(isExplained, input.now + input.file->interval * 3 / 2);
+        if (!symptom.targets.empty() && (isExplained || (trouble.isProven && !mayBeSwitchedOff(input, reading))))
+            symptoms.try_emplace({reading.way->activity, code}, symptom);
+    }
+    for (auto &[key, symptom] : symptoms) {
+        const Activity &activity = *key.first;
+        const double share = symptom.code == Code::ActivityFailing ? lostShare(ledger, activity) : 0;
+        const bool isMost = share > 0.55;
+        if (symptom.code == Code::ActivityFailing) {
+            symptom.evidence.insert(u"share", rounded(share, 0.01));
+            symptom.evidence.insert(u"most", isMost);
+        }
+        findings.add(isMost && activity.isEssential ? Severity::Critical : Severity::Warning, symptom.code,
+                     symptom.targets, symptom.evidence, activity.id);
+    }
+}
+
+} // namespace rollcall
