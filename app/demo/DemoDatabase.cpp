@@ -72,6 +72,7 @@ void DemoDatabase::set(const QString &fault, bool isOn)
     static const std::map<QString, Trouble> effects{{u"database-primary-down"_s, Trouble::PrimaryDown},
                                                     {u"database-posts-locked"_s, Trouble::PostsLocked},
                                                     {u"database-full"_s, Trouble::ConnectionsUsedUp},
+                                                    {u"database-replica-paused"_s, Trouble::ReplicaPaused},
                                                     {u"database-replica-down"_s, Trouble::ReplicaDown}};
     if (const auto effect = effects.find(fault); effect != effects.end()) {
         for (const auto &node : m_world.nodes) {

@@ -136,10 +136,15 @@ void DemoNode::ask(const HttpQuestion &question, const Done &done)
             reply.setBody(reply.body.left(reply.body.size() * 2 / 3));
     }
     stampNow(reply);
-    if (const Milliseconds time = m_diagnostics.workTime(question); time > 0ms)
-        m_later.after(time, [done, reply] { done(reply); });
-    else
+    const Milliseconds time = m_diagnostics.workTime(question);
+    const auto finish = [this, question, done, reply, time] {
+        m_traffic.countAnswer(question, reply, time);
         done(reply);
+    };
+    if (time > 0ms)
+        m_later.after(time, finish);
+    else
+        finish();
 }
 
 void DemoNode::upgrade(const std::shared_ptr<HttpServer::Exchange> &exchange, bool isThroughProxy)
@@ -430,8 +435,10 @@ void DemoNode::remove(Trouble trouble)
     m_traffic.catchUp();
     if (trouble == Trouble::GossipSuspect)
         m_layer.setIncarnation(m_layer.incarnation());
-    if (m_troubles.erase(trouble) == 0)
+    const auto ended = m_troubles.extract(trouble);
+    if (!ended)
         return;
+    m_mended[trouble] = {ended.mapped(), m_world.clock.now()};
     if (trouble == Trouble::Crash || trouble == Trouble::CannotStart || trouble == Trouble::StartFails) {
         m_life.recover();
     } else if (trouble == Trouble::GoroutineLeak) {

@@ -108,6 +108,7 @@ public:
     int index() const { return m_index; }
     const QByteArray &machineName() const { return m_hostname; }
     const std::map<Trouble, TimePoint> &troubles() const { return m_troubles; }
+    const auto &mended() const { return m_mended; }
     /// Calls that end with the process.
     DelayedCalls &later() { return m_later; }
     std::optional<TimePoint> since(Trouble trouble) const;
@@ -136,7 +137,8 @@ private:
     QString m_name;
     QByteArray m_hostname;
     QByteArray m_clusterId;
-    std::map<Trouble, TimePoint> m_troubles; ///< and since when
+    std::map<Trouble, TimePoint> m_troubles;                     ///< and since when
+    std::map<Trouble, std::pair<TimePoint, TimePoint>> m_mended; ///< and when each last began and ended
     NodeLife m_life{*this, m_world};
     NodeConfig m_config{*this, m_world};
     NodeGossip m_layer{*this, m_world};

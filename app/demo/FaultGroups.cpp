@@ -19,11 +19,11 @@ constexpr std::array Groups{
     Group{QT_TRANSLATE_NOOP("Faults", "Node"), "^node-"},
     Group{QT_TRANSLATE_NOOP("Faults", "Database and Disks"), "database|file(?!-not-shared)"},
     Group{QT_TRANSLATE_NOOP("Faults", "Services"),
-          "^(s3|search|sso|mail|push)-|redis|gitaly|registry|clair|ldap|component|capp"},
+          "^(s3|storage|search|sso|mail|push)-|redis|gitaly|registry|clair|ldap|component|capp"},
     Group{QT_TRANSLATE_NOOP("Faults", "Gossip and Delivery"), "gossip|delivery|not-shared|addresses"},
     Group{QT_TRANSLATE_NOOP("Faults", "Proxy and Ports"), "proxy|websocket|port-"},
     Group{QT_TRANSLATE_NOOP("Faults", "Versions and Settings"), "mismatch|clock|licence|metrics-off|plugin|site-url"},
-    Group{QT_TRANSLATE_NOOP("Faults", "Access"), "token|login|allowed|certificate|rate-|factor"},
+    Group{QT_TRANSLATE_NOOP("Faults", "Access"), "token|guessing|login|allowed|certificate|rate-|factor"},
     Group{QT_TRANSLATE_NOOP("Faults", "Answers"), "malformed|pages|html|json|endless|requests|^slow"},
     Group{QT_TRANSLATE_NOOP("Faults", "Upgrade"), "migration|start-fails|version-stays|not-copied|drain-ignored"}};
 

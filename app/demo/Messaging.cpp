@@ -198,6 +198,8 @@ HttpAnswer Messaging::storeFile(const HttpQuestion &question)
                         "api.file.attachments.disabled.app_error", "File attachments are disabled on this server.");
     if (const auto *refusal = refusalOf(m_node, "uploadFileStream"))
         return apiError(*refusal);
+    if (m_node.has(Trouble::FilestoreUnhealthy))
+        return apiError("500 Internal Server Error", "api.file.write_file.app_error", "Unable to write the file.");
     const QByteArray type = question.header("Content-Type");
     const qsizetype mark = type.indexOf("boundary=");
     const QByteArray boundary = "--" + type.mid(mark + 9).replace('"', "");
@@ -224,14 +226,14 @@ HttpAnswer Messaging::storeFile(const HttpQuestion &question)
 HttpAnswer Messaging::readFile(const QByteArray &id) const
 {
     const auto file = m_world.files.find(id);
-    if (file == m_world.files.end())
+    if (file == m_world.files.end() || m_node.has(Trouble::ReplicaPaused))
         return missing("app.file_info.get.app_error");
     if (const auto *refusal = refusalOf(m_node, "getFile"))
         return apiError(*refusal);
     const int origin = file->second.node;
     const bool isApart = m_node.has(Trouble::FileNotShared) ||
                          m_world.nodes[static_cast<std::size_t>(origin)]->has(Trouble::FileNotShared);
-    if (origin != m_index && isApart)
+    if ((origin != m_index && isApart) || m_node.has(Trouble::FilestoreUnhealthy))
         return missing("api.file.read_file.reading_local.app_error");
     HttpAnswer reply = recorded("post-created");
     reply.statusLine = "HTTP/1.1 200 OK";

@@ -62,7 +62,9 @@ QByteArray NodeDiagnostics::ownLog() const
                     .leastBytes = m_world.logBytes,
                     .seed = unsigned(m_node.index())};
     for (const auto &[trouble, since] : m_node.troubles())
-        story.troubles.push_back({trouble, utcOf(since)});
+        story.troubles.push_back({trouble, utcOf(since), now});
+    for (const auto &[trouble, span] : m_node.mended())
+        story.troubles.push_back({trouble, utcOf(span.first), utcOf(span.second)});
     for (const auto &node : m_world.nodes) {
         if (node.get() != &m_node && node->life().crashedAt())
             story.lostPeers.emplace_back(node->machineName(), utcOf(*node->life().crashedAt()));
@@ -162,7 +164,11 @@ Milliseconds NodeDiagnostics::workTime(const HttpQuestion &question) const
     const QByteArray path = question.path();
     if (path == "/debug/pprof/profile")
         return std::chrono::seconds(question.query("seconds").isEmpty() ? 30 : question.query("seconds").toInt());
-    const Milliseconds slowness = m_node.has(Trouble::Slow) ? DemoNode::Slowness : 0ms;
+    Milliseconds slowness = m_node.has(Trouble::Slow) ? DemoNode::Slowness : 0ms;
+    if (m_node.has(Trouble::FilestoreSlow) && !question.query("get_server_status").isEmpty())
+        slowness += 3s;
+    if (const QByteArray handler = userHandlerOf(question); !handler.isEmpty())
+        slowness += std::chrono::seconds(int(effectOn(m_node, handler).seconds));
     return path == "/api/v4/system/support_packet" && !m_node.life().release().isRecorded()
                ? slowness + DemoNode::PacketTime
                : slowness;

@@ -13,8 +13,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Something that lasts is written again each minute, but not for days.
-constexpr int MostRepeats = 90;
+/// Seconds between the lines of a fault that users' requests run into.
+constexpr qint64 WithRequests = 1;
 
 struct Line
 {
@@ -47,13 +47,25 @@ public:
         m_lines.push_back({time, text + "}\n"});
     }
 
-    void repeat(const QDateTime &since, const char *level, const char *caller, const QByteArray &message,
-                const QByteArray &fields = {})
+    /// To keep the log short, it has one line a minute before the last minute, and not those of days.
+    void repeat(const NodeStory::Chapter &chapter, const char *level, const char *caller, const QByteArray &message,
+                const QByteArray &fields = {}, qint64 every = 60)
     {
         constexpr qint64 Minute = 60;
-        const qint64 passed = std::clamp<qint64>(since.secsTo(m_story.now) / Minute, 0, MostRepeats);
-        for (qint64 i = 0; i <= passed; ++i)
-            write(since.addSecs(i * Minute), level, caller, message, fields);
+        const qint64 length = chapter.since.secsTo(chapter.until);
+        for (qint64 at = std::max<qint64>(0, length / Minute - 90) * Minute; at <= length; at += every) {
+            if (at % Minute == 0 || length - at < Minute)
+                write(chapter.since.addSecs(at), level, caller, message, fields);
+        }
+    }
+
+    void failRequests(const NodeStory::Chapter &chapter, const QByteArray &where, const QByteArray &message,
+                      const QByteArray &error)
+    {
+        repeat(chapter, "error", "web/context.go:120", message,
+               R"("err_where":")" + where + R"(","http_code":500,"error":")" + where + ": " + message + ", " + error +
+                   '"',
+               WithRequests);
     }
 
     QByteArray text()
@@ -94,57 +106,62 @@ QByteArray refusedBy(const QByteArray &address)
 
 void writeTrouble(Writer &log, const NodeStory &story, const NodeStory::Chapter &chapter)
 {
-    const QDateTime &since = chapter.since;
+    constexpr auto NotSaved = "Unable to save the Post.";
+    constexpr auto NotRead = "Unable to get the posts for the channel.";
     if (const auto fault = std::ranges::find(partFaults(), chapter.trouble, &PartFault::trouble);
         fault != partFaults().end()) {
         const QByteArray refused = "dial tcp " + QByteArray(fault->address) + ": connect: connection refused";
         for (const PartFault::LogLine &line : fault->lines)
-            log.repeat(since, line.level, line.caller, line.message, QByteArray(line.fields).replace("%1", refused));
+            log.repeat(chapter, line.level, line.caller, line.message, QByteArray(line.fields).replace("%1", refused),
+                       WithRequests);
     }
     switch (chapter.trouble) { // NOLINT: most faults leave no trace in a log
     case Trouble::DatabaseUnhealthy:
     case Trouble::PrimaryDown:
-        log.repeat(since, "error", "app/health.go:31", "Unable to write to database.",
+        log.failRequests(chapter, "CreatePost", NotSaved,
+                         "begin_transaction: dial tcp " + story.databases.value(0) + ": connect: connection refused");
+        log.repeat(chapter, "error", "app/health.go:31", "Unable to write to database.",
                    refusedBy(story.databases.value(0)));
         return;
     case Trouble::ReplicaDown:
-        log.repeat(since, "warn", "sqlstore/store.go:512", "Failed to setup connection. Skipping..",
-                   R"("db":"replica-0",)" + refusedBy(story.databases.value(1)));
+        log.repeat(chapter, "warn", "sqlstore/store.go:512", "Failed to setup connection. Skipping..",
+                   R"("db":"replica-0",)" + refusedBy(story.databases.value(1)), 5);
         return;
     case Trouble::PostsLocked:
-        log.repeat(since, "error", "web/context.go:120", "Unable to save the Post.",
-                   R"("http_code":500,"error":"failed to save Post: pq: canceling statement due to user request")");
+        log.failRequests(chapter, "CreatePost", NotSaved,
+                         "failed to save Post: pq: canceling statement due to user request");
+        log.failRequests(chapter, "GetPostsPage", NotRead,
+                         "failed to find Posts: pq: canceling statement due to user request");
         return;
     case Trouble::DatabaseHangs:
-        log.repeat(since, "error", "web/context.go:120", "Unable to get the posts for the channel.",
-                   R"("http_code":500,"error":"failed to find Posts: context deadline exceeded")");
-        return;
+        return log.failRequests(chapter, "GetPostsPage", NotRead, "failed to find Posts: context deadline exceeded");
     case Trouble::ConnectionsUsedUp:
-        log.repeat(since, "error", "web/context.go:120", "Unable to save the Post.",
-                   R"("http_code":500,"error":"begin_transaction: pq: sorry, too many clients already")");
-        return;
+        return log.failRequests(chapter, "CreatePost", NotSaved,
+                                "begin_transaction: pq: sorry, too many clients already");
     case Trouble::PluginFails:
-        log.write(since, "error", "app/plugin.go:159", "Unable to activate plugin",
+        log.write(chapter.since, "error", "app/plugin.go:159", "Unable to activate plugin",
                   R"("plugin_id":"github","error":"unable to start plugin: permission denied")");
         return;
     case Trouble::FilestoreUnhealthy:
-        log.repeat(since, "error", "app/health.go:52", "Unable to test filestore connection.",
+        log.failRequests(chapter, "WriteFile", "Unable to write the file.",
+                         "mkdir /opt/mattermost/data: stale NFS file handle");
+        log.repeat(chapter, "error", "app/health.go:52", "Unable to test filestore connection.",
                    R"("error":"open /opt/mattermost/data/testfile: stale NFS file handle")");
         return;
     case Trouble::GoroutinesOverThreshold:
-        log.repeat(since, "warn", "app/health.go:19", "The number of running goroutines is over the health threshold",
+        log.repeat(chapter, "warn", "app/health.go:19", "The number of running goroutines is over the health threshold",
                    R"("goroutines":731,"health_threshold":500)");
         return;
     case Trouble::GossipSplit:
     case Trouble::GossipAlone:
     case Trouble::GossipOneWay:
-        log.repeat(since, "error", "mlog/log.go:233", "memberlist: Push/Pull with a member failed: i/o timeout");
+        log.repeat(chapter, "error", "mlog/log.go:233", "memberlist: Push/Pull with a member failed: i/o timeout");
         return;
     case Trouble::GossipSuspect:
-        log.repeat(since, "warn", "mlog/log.go:233", "memberlist: Refuting a suspect message (from: mm-node-1)");
+        log.repeat(chapter, "warn", "mlog/log.go:233", "memberlist: Refuting a suspect message (from: mm-node-1)");
         return;
     case Trouble::Slow:
-        log.repeat(since, "warn", "app/web_conn.go:385", "websocket.slow: dropping message",
+        log.repeat(chapter, "warn", "app/web_conn.go:385", "websocket.slow: dropping message",
                    R"("user_id":"","conn_id":"")");
         return;
     default:

@@ -13,11 +13,10 @@ namespace rollcall::demo {
 /// What happened to a node, as its log tells it.
 struct NodeStory
 {
-    /// Something that goes on since then.
     struct Chapter
     {
         Trouble trouble;
-        QDateTime since;
+        QDateTime since, until;
     };
 
     Release release;

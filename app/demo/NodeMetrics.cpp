@@ -50,7 +50,7 @@ void NodeMetrics::fillMetrics(HttpAnswer &answer) const
     const double memory = std::round(1.21e8 + 21000.0 * running);
     const double started =
         std::round(static_cast<double>(m_world.clock.utc().toMSecsSinceEpoch()) / 10 - up * 100) / 100;
-    const double processor = std::round(up * 3.1) / 100;
+    const double processor = std::round(up * 3.1 + traffic.requests() * 0.25) / 100;
     const double sockets = websockets();
 
     QByteArray text = answer.body;

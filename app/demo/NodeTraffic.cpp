@@ -2,67 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "demo/NodeTraffic.h"
 #include "demo/DemoNode.h"
-#include "demo/PartFaults.h"
-#include <array>
 #include <cmath>
 #include <numbers>
 
 namespace rollcall::demo {
 
-namespace {
-
-enum class Resource { Anything, Posts, Files };
-
-struct UserEndpoint
-{
-    const char *handler;
-    const char *method;
-    int status;
-    double share;
-    double seconds;
-    Resource resource = Resource::Anything;
-};
-
-constexpr std::array UserEndpoints{
-    UserEndpoint{"completeOAuth", "GET", 307, 0.008, 0.04},
-    UserEndpoint{"createPost", "POST", 201, 0.25, 0.011, Resource::Posts},
-    UserEndpoint{"getChannel", "GET", 200, 0.11, 0.002},
-    UserEndpoint{"getFile", "GET", 200, 0.08, 0.006, Resource::Files},
-    UserEndpoint{"getPostsForChannel", "GET", 200, 0.39, 0.008, Resource::Posts},
-    UserEndpoint{"getUser", "GET", 200, 0.095, 0.002},
-    UserEndpoint{"getUserByUsername", "GET", 404, 0.002, 0.003},
-    UserEndpoint{"login", "POST", 200, 0.025, 0.09},
-    UserEndpoint{"uploadFileStream", "POST", 201, 0.04, 0.02, Resource::Files},
-};
-
-/// The share of the requests for a resource that a fault makes fail, and how long each takes to fail.
-struct RequestFailure
-{
-    Trouble trouble;
-    Resource resource;
-    double share;
-    double seconds = 0.004;
-};
-
-constexpr double QueryTimeout = 30;
-
-/// The first that fits counts. Caches answer a few requests without the database.
-constexpr std::array RequestFailures{
-    RequestFailure{Trouble::FilestoreUnhealthy, Resource::Files, 1},
-    RequestFailure{Trouble::PrimaryDown, Resource::Anything, 0.9},
-    RequestFailure{Trouble::DatabaseUnhealthy, Resource::Anything, 0.9},
-    RequestFailure{Trouble::DatabaseHangs, Resource::Anything, 0.9, QueryTimeout},
-    RequestFailure{Trouble::PostsLocked, Resource::Posts, 1, QueryTimeout},
-    RequestFailure{Trouble::RequestsFail, Resource::Anything, 0.7},
-    RequestFailure{Trouble::ConnectionsUsedUp, Resource::Anything, 0.2},
-    RequestFailure{Trouble::VersionMismatch, Resource::Posts, 0.14},
-};
-
-} // namespace
-
 void NodeTraffic::restart()
 {
     m_series.clear();
+    m_timers.clear();
     m_counters = {{"login_logins_total", 0}, {"login_logins_fail_total", 0}};
     m_unnamed = m_arrived = 0;
     serve(takeArrivals(), true);
@@ -97,42 +45,52 @@ double NodeTraffic::takeArrivals()
 /// `isPast`: the time before the process was first seen, when only its version can have been wrong.
 void NodeTraffic::serve(double arrivals, bool isPast)
 {
-    const auto has = [&](Trouble trouble) {
-        return m_node.has(trouble) && (!isPast || trouble == Trouble::VersionMismatch);
-    };
-    const double delay = has(Trouble::Slow) ? std::chrono::duration<double>(DemoNode::Slowness).count() : 0;
-    for (const UserEndpoint &endpoint : UserEndpoints) {
-        if (endpoint.resource == Resource::Files && has(Trouble::FilestoreHangs))
-            continue; // requests count when they end
-        const auto add = [&](int status, double share, double seconds) {
-            Tally &tally = m_series[{endpoint.handler, endpoint.method, status}];
-            const double before = std::floor(tally.count);
-            tally.count += arrivals * endpoint.share * share;
-            tally.seconds += (std::floor(tally.count) - before) * (seconds + delay);
-            countEffects(endpoint.handler, status, std::floor(tally.count) - before, isPast);
+    const double delay =
+        !isPast && m_node.has(Trouble::Slow) ? std::chrono::duration<double>(DemoNode::Slowness).count() : 0;
+    for (const UserEndpoint &endpoint : userEndpoints()) {
+        const RequestEffect effect = effectOn(m_node, endpoint.handler, isPast);
+        const double usual =
+            endpoint.seconds * (1 + 0.1 * std::sin(m_node.life().uptime() / 23 + 100 * endpoint.share));
+        const auto add = [&](int status, double share, double extra) {
+            const double requests = m_series[{endpoint.handler, endpoint.method, status}].add(
+                arrivals * endpoint.share * effect.load * share, usual + extra + delay);
+            countEffects(endpoint.handler, status, requests, isPast);
+            if (requests > 0 && !endpoint.storeMethod.isEmpty())
+                countTimers(endpoint, status, requests, effect.timer, extra);
         };
-        if (const auto *refusal = isPast ? nullptr : refusalOf(m_node, endpoint.handler)) {
-            add(refusal->status.left(3).toInt(), 1, endpoint.seconds);
-            continue;
-        }
-        const auto failure = std::ranges::find_if(RequestFailures, [&](const RequestFailure &each) {
-            return has(each.trouble) && (each.resource == Resource::Anything || each.resource == endpoint.resource);
-        });
-        const bool fails = failure != RequestFailures.end();
-        add(endpoint.status, fails ? 1 - failure->share : 1, endpoint.seconds);
-        if (fails) // a login masks its errors
-            add(QByteArrayView(endpoint.handler) == "login" ? 401 : 500, failure->share, failure->seconds);
+        add(endpoint.status, 1 - effect.share, effect.status == 0 ? effect.seconds : 0);
+        if (effect.status != 0)
+            add(effect.status, effect.share, effect.seconds);
     }
+}
+
+double NodeTraffic::Tally::add(double requests, double secondsEach)
+{
+    const double ended = std::floor(count + requests) - std::floor(count);
+    count += requests;
+    seconds += ended * secondsEach;
+    return ended;
+}
+
+void NodeTraffic::countTimers(const UserEndpoint &endpoint, int status, double requests, RequestEffect::Timer slowed,
+                              double extra)
+{
+    using enum RequestEffect::Timer;
+    m_timers[{"db_store_time",
+              "method=\"" + endpoint.storeMethod + (status < 400 ? R"(",success="true")" : R"(",success="false")")}]
+        .add(requests, endpoint.seconds / 2 + (slowed == Store ? extra : 0));
+    if (endpoint.storeMethod != "PostStore.Save" || m_node.life().release().isRecorded())
+        return;
+    m_timers[{"db_cache_time", R"(cache_name="channelById",operation="Get")"}].add(requests, 0.0004);
+    m_timers[{"plugin_hook_time", R"(hook_name="MessageWillBePosted",plugin_id="github",success="true")"}].add(
+        requests, 0.002 + (slowed == Hook ? extra : 0));
 }
 
 void NodeTraffic::countEffects(QByteArrayView handler, int status, double requests, bool isPast)
 {
     if (handler == "login")
         m_counters[status == 200 ? "login_logins_total" : "login_logins_fail_total"] += requests;
-    if (handler != "createPost" || m_node.life().release().isRecorded())
-        return;
-    m_counters[R"(db_cache_time_count{cache_name="channelById",operation="Get"})"] += requests;
-    if (status != 201)
+    if (handler != "createPost" || status != 201 || m_node.life().release().isRecorded())
         return;
     m_counters["post_emails_sent_total"] += requests / 20; // counts attempts
     if (!isPast && m_node.has(Trouble::PushDown)) {
@@ -146,23 +104,17 @@ void NodeTraffic::countEffects(QByteArrayView handler, int status, double reques
 
 void NodeTraffic::countRequest(const HttpQuestion &question)
 {
-    static const std::map<QByteArray, QByteArray> handlers{
-        {"/api/v4/system/ping", "getSystemPing"},
-        {"/api/v4/cluster/status", "getClusterStatus"},
-        {"/api/v4/config", "getConfig"},
-        {"/api/v4/config/client", "getClientConfig"},
-        {"/api/v4/license/client", "getClientLicense"},
-        {"/api/v4/plugins/statuses", "getPluginStatuses"},
-        {"/api/v4/system/schema/version", "getAppliedSchemaMigrations"},
-        {"/api/v4/logs", "getLogs"}};
-    const auto handler = handlers.find(question.path());
-    if (handler == handlers.end() && !question.path().startsWith("/api/v4/jobs/type/")) {
+    if (const QByteArray handler = monitorHandlerOf(question); !handler.isEmpty())
+        m_series[{handler, "GET", 200}].add(1, 0.001);
+    else if (userHandlerOf(question).isEmpty())
         ++m_unnamed;
-        return;
-    }
-    Tally &tally = m_series[{handler == handlers.end() ? QByteArray("getJobsByType") : handler->second, "GET", 200}];
-    ++tally.count;
-    tally.seconds += 0.001;
+}
+
+void NodeTraffic::countAnswer(const HttpQuestion &question, const HttpAnswer &answer, Milliseconds time)
+{
+    if (const QByteArray handler = userHandlerOf(question); !handler.isEmpty() && !m_node.isLimiting())
+        m_series[{handler, question.method, answer.statusLine.mid(9, 3).toInt()}].add(1,
+                                                                                      double(time.count() + 1) / 1000);
 }
 
 double NodeTraffic::total(int leastStatus) const
@@ -188,15 +140,21 @@ QByteArray NodeTraffic::samples() const
     const QByteArray client =
         m_node.life().release().isRecorded() ? "" : R"(origin_client="web",page_load_context="",)";
     QByteArray text;
-    for (const auto &[key, tally] : m_series) {
+    const auto write = [&text](const QByteArray &name, const QByteArray &labels, const Tally &tally) {
         if (tally.count < 1)
-            continue; // a series appears with its first request
+            return; // a series appears with its first request
+        text += "mattermost_" + name + "_sum{" + labels + "} " + goNumber(tally.seconds) + '\n';
+        text += "mattermost_" + name + "_count{" + labels + "} " + goNumber(std::floor(tally.count)) + '\n';
+    };
+    for (const auto &[key, tally] : m_series) {
         const auto &[handler, method, status] = key;
-        const QByteArray labels = "{handler=\"" + handler + "\",method=\"" + method + "\"," + client +
-                                  "status_code=\"" + QByteArray::number(status) + "\"} ";
-        text += "mattermost_api_time_sum" + labels + goNumber(tally.seconds) + '\n';
-        text += "mattermost_api_time_count" + labels + goNumber(std::floor(tally.count)) + '\n';
+        write("api_time",
+              "handler=\"" + handler + "\",method=\"" + method + "\"," + client + "status_code=\"" +
+                  QByteArray::number(status) + '"',
+              tally);
     }
+    for (const auto &[key, tally] : m_timers)
+        write(key.first, key.second, tally);
     for (const auto &[name, count] : m_counters)
         text += "mattermost_" + name + ' ' + goNumber(std::floor(count)) + '\n';
     return text;

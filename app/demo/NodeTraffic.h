@@ -2,13 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "demo/HttpServer.h"
+#include "demo/UserLoad.h"
 #include <map>
 #include <tuple>
 
 namespace rollcall::demo {
-
-class DemoNode;
 
 /// The requests that a node has served since its start: those of simulated users, and those that really came.
 class NodeTraffic
@@ -22,6 +20,8 @@ public:
     void catchUp();
     void setProxyForwarding(bool isForwarding);
     void countRequest(const HttpQuestion &question);
+    /// Requests that users make too count when they end, with their status.
+    void countAnswer(const HttpQuestion &question, const HttpAnswer &answer, Milliseconds time);
 
     double requests() const;
     /// Those with a status of 400 or more.
@@ -34,17 +34,22 @@ private:
     {
         double count = 0;
         double seconds = 0;
+        /// Returns how many whole requests that completes.
+        double add(double requests, double secondsEach);
     };
 
     double takeArrivals();
     void serve(double arrivals, bool isPast);
     void countEffects(QByteArrayView handler, int status, double requests, bool isPast);
+    void countTimers(const UserEndpoint &endpoint, int status, double requests, RequestEffect::Timer slowed,
+                     double extra);
     double total(int leastStatus) const;
 
     const DemoNode &m_node;
     std::map<std::tuple<QByteArray, QByteArray, int>, Tally> m_series; ///< by handler, method and status
+    std::map<std::pair<QByteArray, QByteArray>, Tally> m_timers;       ///< by name and labels
     std::map<QByteArray, double> m_counters;                           ///< by name, with labels
-    double m_unnamed = 0; ///< real requests to other handlers than those of monitors
+    double m_unnamed = 0;                                              ///< real requests whose handler is not known
     double m_arrived = 0;
     bool m_isProxyForwarding = true;
 };

@@ -30,7 +30,8 @@ const std::vector<PartFault> &partFaults()
           QT_TRANSLATE_NOOP("Faults", "Posting fails, while reading and the health check still work.")},
          "192.0.2.12:6379",
          {{"createPost", Failed, "api.post.deduplicate_create_post.cache_error",
-           "Failed to cache post after deduplicating a client repeating the same request."}},
+           "Failed to cache post after deduplicating a client repeating the same request."},
+          {"incomingWebhook", Failed, "", ""}},
          {{"warn", "localcachelayer/layer.go:516", "Error while reading from cache",
            R"("error":"%1","cache_name":"channelById")"},
           {"error", "web/context.go:120",
@@ -77,6 +78,21 @@ const std::vector<PartFault> &partFaults()
          {{"error", "app/notification_push.go:169", "Failed to send to push proxy",
            R"("type":"push","status":"not_sent","reason":"push_proxy_send_error",)"
            R"("error":"Post \"https://push.example.com/api/v1/send_push\": %1")"}}},
+        {Trouble::SearchSlow,
+         {"search-slow", QT_TRANSLATE_NOOP("Faults", "Search is slow"),
+          QT_TRANSLATE_NOOP("Faults", "The search query takes 8 seconds.")}},
+        {Trouble::FilestoreSlow,
+         {"storage-slow", QT_TRANSLATE_NOOP("Faults", "File store is slow"),
+          QT_TRANSLATE_NOOP("Faults", "Uploads take 9 seconds, and downloads 6.")}},
+        {Trouble::PluginSlow,
+         {"plugin-slow", QT_TRANSLATE_NOOP("Faults", "Plugin is slow"),
+          QT_TRANSLATE_NOOP("Faults", "A plugin holds up every post for 3 seconds.")}},
+        {Trouble::Flood,
+         {"requests-flood", QT_TRANSLATE_NOOP("Faults", "A bot floods the nodes"),
+          QT_TRANSLATE_NOOP("Faults", "Channels are read eleven times as often, and all users wait.")}},
+        {Trouble::PasswordGuessing,
+         {"password-guessing", QT_TRANSLATE_NOOP("Faults", "Somebody guesses passwords"),
+          QT_TRANSLATE_NOOP("Faults", "Most logins fail, but users log in as usual. Nothing is broken.")}},
     };
     return faults;
 }

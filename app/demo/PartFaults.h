@@ -7,7 +7,8 @@
 
 namespace rollcall::demo {
 
-/// How a Mattermost node behaves when one of the services behind it refuses connections.
+/// How a Mattermost node behaves when one of the services behind it refuses connections. The faults of time and
+/// load have their effects in UserLoad.cpp.
 struct PartFault
 {
     /// What the node answers to the requests of one handler.
@@ -23,9 +24,9 @@ struct PartFault
 
     Trouble trouble;
     FaultRow row;
-    const char *address; ///< reserved for examples; nothing connects to it
-    std::vector<Refusal> refusals;
-    std::vector<LogLine> lines;
+    const char *address = ""; ///< reserved for examples; nothing connects to it
+    std::vector<Refusal> refusals = {};
+    std::vector<LogLine> lines = {};
 };
 
 const std::vector<PartFault> &partFaults();

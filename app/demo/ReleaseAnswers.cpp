@@ -99,8 +99,10 @@ QByteArray asMetricsOf(const Release &release, const QByteArray &text)
     QByteArray kept;
     const QList<QByteArray> lines = text.split('\n');
     for (const QByteArray &line : lines) {
-        const bool isPlain =
-            line.startsWith("process_") || line.startsWith("# HELP process_") || line.startsWith("# TYPE process_");
+        // Current servers have a registry of their own, without what the libraries put into the default one.
+        const QByteArray name = line.mid(line.startsWith('#') ? 7 : 0);
+        const bool isPlain = name.startsWith("process_") || name.startsWith("imageproxy_") ||
+                             name.startsWith("http_") || name.startsWith("promhttp_");
         if (!isPlain && !line.isEmpty())
             kept += line + '\n';
     }

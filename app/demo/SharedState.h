@@ -71,10 +71,16 @@ enum class Trouble {
     PostsLocked,
     ConnectionsUsedUp,
     ReplicaDown,
+    ReplicaPaused,
     // These have their rows in PartFaults.cpp.
     S3Down,
     SearchDown,
     PushDown,
+    SearchSlow,
+    FilestoreSlow,
+    PluginSlow,
+    Flood,
+    PasswordGuessing,
     OtherPart, ///< and those after it: their rows say all about them
 };
 
