@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/EvaluatorPrivate.h"
 
+#include "health/OwnRequests.h"
 #include "health/catalogue/Entry.h"
 #include "health/tracking/DatabaseRechecks.h"
 
@@ -80,6 +81,8 @@ void Evaluator::observe(const Observation &observation)
     const TargetId id = observation.spec->target;
     if (!id.isValid() || id.index() >= m->targets.size())
         return;
+    if (const QString &probe = observation.spec->id; probe.startsWith(OwnRequestPrefix))
+        return m->activities.subtract(id, probe.mid(OwnRequestPrefix.size()), observation.outcome);
     TargetTracker &target = m->targets[id.index()];
     const std::optional<int> condition =
         target.facts.database ? std::optional(databaseCondition(target.facts)) : std::nullopt;

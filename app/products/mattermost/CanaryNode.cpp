@@ -161,6 +161,7 @@ void NodeSession::sendPassword()
                            {u"password"_s, QString::fromUtf8(m_credentials.password->reveal())}};
     login.body = QJsonDocument(body).toJson(QJsonDocument::Compact);
     m_calls.ask(std::move(login), [this](HttpResult &&http) {
+        m_reporter.tellOwnRequest(u"login"_s, http);
         if (http.status == 401)
             loginRefused(http);
         else

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "products/mattermost/CanaryReporter.h"
 
+#include "health/OwnRequests.h"
 #include "products/Common.h"
 #include "products/ProbeBuilder.h"
+#include "products/mattermost/CanaryAnswers.h"
 
 #include <algorithm>
 
@@ -102,6 +104,16 @@ void Reporter::tellExpectation(const QString &probe, const Outcome &outcome, con
         fact.got = got;
     }
     tell(probe, outcome, {fact});
+}
+
+void Reporter::tellOwnRequest(const QString &handler, const HttpResult &http)
+{
+    if (http.status == 0 || http.status == 429) // the rate limiter answers before a request is counted
+        return;
+    Observation observation;
+    observation.spec = spec(OwnRequestPrefix + handler);
+    observation.outcome = judge(http, m_context.clock, {});
+    m_context.observed(observation);
 }
 
 void Reporter::withdraw(const QString &probe)

@@ -23,6 +23,8 @@ public:
     /// exchange is reported as such instead.
     void tellExpectation(const QString &probe, const Outcome &outcome, const QString &name, const QString &expected,
                          const QString &got);
+    /// Reports a request that the node counts under this handler like a user's, so that it can be subtracted.
+    void tellOwnRequest(const QString &handler, const HttpResult &http);
     /// Whether a probe's last report was a failure that may pass.
     bool isComplaining() const { return !m_failing.empty(); }
     /// Withdraws all earlier reports, because the target no longer takes part.

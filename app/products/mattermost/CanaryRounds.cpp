@@ -189,6 +189,7 @@ void Rounds::clearLeftovers()
     NodeSession *node = able->get();
     m_calls.ask(node->request("GET", u"/api/v4/channels/%1/posts"_s.arg(node->channelId())), [this,
                                                                                               node](HttpResult &&http) {
+        node->voice().tellOwnRequest(u"getPostsForChannel"_s, http);
         std::vector<QString> ids;
         if (http.status == 200)
             ids = readLeftovers(http.body, node->account().id, m_context.clock.utc(), LeftoverAge);

@@ -63,6 +63,7 @@ void Turn::upload()
                    "Content-Type: application/octet-stream\r\n\r\n" +
                    m_bytes + "\r\n--" + boundary + "--\r\n";
     m_calls.ask(std::move(request), [this](HttpResult &&http) {
+        m_plan.sender->voice().tellOwnRequest(u"uploadFileStream"_s, http);
         const Outcome outcome = judge(http, m_context.clock, u"upload_file"_s);
         if (http.status == 201 || http.status == 200)
             m_fileId = readFileId(http.body).value_or(QString());
@@ -100,6 +101,7 @@ void Turn::posted(const HttpResult &http)
 {
     m_isPosting = false;
     NodeSession &sender = *m_plan.sender;
+    sender.voice().tellOwnRequest(u"createPost"_s, http);
     const bool isGood = http.status == 201 || http.status == 200;
     if (isGood)
         m_postId = readId(http.body).value_or(m_postId);
@@ -151,6 +153,7 @@ void Turn::readFiles()
             continue;
         ++m_open;
         m_calls.ask(reader->request("GET", u"/api/v4/files/%1"_s.arg(m_fileId)), [this, reader](HttpResult &&http) {
+            reader->voice().tellOwnRequest(u"getFile"_s, http);
             --m_open;
             const Outcome outcome = judge(http, m_context.clock, u"read_channel"_s);
             if (!outcome.answered())
@@ -263,6 +266,7 @@ void Turn::explainRefusal()
 {
     NodeSession &sender = *m_plan.sender;
     m_calls.ask(sender.request("GET", u"/api/v4/posts/%1"_s.arg(m_postId)), [this, &sender](HttpResult &&http) {
+        sender.voice().tellOwnRequest(u"getPost"_s, http);
         m_isPostVisible = errorId(http.body) != "app.post.get.app_error"_L1;
         if (m_isPostVisible)
             return clearUp(0);
