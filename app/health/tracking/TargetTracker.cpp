@@ -308,6 +308,8 @@ void TargetTracker::foldFacts(const Observation &observation, const Outcome &out
                 m_restarts = {};
             extendTrail(facts, *database, at);
             keep(facts.database, *database, observation, at, result.isRelevant);
+        } else if (const auto *inspection = std::get_if<InspectionFact>(&fact)) {
+            facts.inspected.insert(inspection->topic, inspection->result);
         } else if (const auto *workload = std::get_if<WorkloadFact>(&fact)) {
             keep(facts.workload, *workload, observation, at, result.isRelevant);
         } else if (const auto *job = std::get_if<JobFact>(&fact)) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "health/state/Observation.h"
+#include <QJsonArray>
 
 // Visits every text of an observation that may come from a node. Each fact is unpacked into all its fields, so that
 // adding a field does not compile until somebody has decided here whether it is such a text.
@@ -263,10 +264,20 @@ void each(LogFact &fact, Change &)
 }
 
 template <class Change>
-void each(InspectionFact &fact, Change &)
+void each(InspectionFact &fact, Change &change)
 {
-    // Whoever inspects has hidden the secrets.
+    // Whoever inspects has hidden the secrets. Only the database's statements come straight from an answer.
     [[maybe_unused]] auto &[topic, result] = fact;
+    QJsonArray statements;
+    for (const auto entry : result.value(u"statements").toArray()) {
+        QJsonObject row = entry.toObject();
+        QString text = row.value(u"text").toString();
+        change(text);
+        row.insert(u"text", text);
+        statements.append(row);
+    }
+    if (!statements.isEmpty())
+        result.insert(u"statements", statements);
 }
 
 template <class Change>
