@@ -1,5 +1,5 @@
 -- Needs PostgreSQL 12 and locks no user table. Newer columns are read through to_jsonb().
--- Of a query only its keyword leaves the server, and settings are named one by one: both can hold secrets.
+-- A query's values and comments never leave the server, and settings are named one by one: both can hold secrets.
 -- Each part gives one object. If it fails or gives no row, only that part is unknown. The first one is required.
 
 -- part: server
@@ -118,6 +118,24 @@ SELECT json_build_object(
        OR application = 'pg_dump' AND database IS NULL
     ORDER BY waiting, seconds DESC NULLS LAST LIMIT 60) s)
 )
+
+-- part: statements
+-- Only names, parameters and operators are kept. The text ends at the first token whose end is in doubt: a dollar quote,
+-- a nested comment, a string with a backslash before a quote, or whatever track_activity_query_size has cut off.
+SELECT json_build_object('statements', json_agg(s)) FROM (
+  SELECT text, sum(count) AS count, round(extract(epoch FROM now() - min(began))::numeric, 1) AS seconds
+  FROM (SELECT left(query, 2000) AS query, count(*), min(query_start) AS began FROM pg_stat_activity
+        WHERE datname = current_database() AND backend_type = 'client backend' AND state = 'active'
+          AND query_start < now() - interval '1 s' GROUP BY 1 ORDER BY 2 DESC, 3 LIMIT 10) running,
+  LATERAL (
+    SELECT string_agg(CASE WHEN token ~ '^([[:space:]]|--|/[*])' THEN ' ' WHEN token ~ '^[0-9'']' THEN '?' ELSE token END,
+                      '' ORDER BY place) FILTER (WHERE sure) || CASE WHEN bool_and(sure) THEN '' ELSE '...' END AS masked
+    FROM (SELECT token[1], place, bool_and(token[1] NOT IN (chr(39), '"', '$', '/*')) OVER (ORDER BY place) AS sure
+          FROM regexp_matches(query, $re$\s+|[A-Za-z_][A-Za-z_0-9]*|"[^"]*"|[$][0-9]+|[0-9][\w.]*|'(?:[^'\\]|\\[^'])*'|--[^\n\r]*|/\*(?:(?!/\*|\*/).)*\*/|/\*|.$re$, 'g')
+               WITH ORDINALITY matches (token, place)) tokens) masking,
+  -- Long lists of columns would crowd out the tables and conditions.
+  LATERAL (SELECT left(trim(regexp_replace(regexp_replace(masked, ' +', ' ', 'g'), '(, ?[[:alnum:]_.$?"]+){3,}', ', ...', 'g')), 300) AS text) shortening
+  WHERE text <> '' GROUP BY text ORDER BY 2 DESC, 3 DESC LIMIT 3) s
 
 -- part: indexes
 SELECT json_build_object(

@@ -167,6 +167,18 @@ void readTables(const QJsonObject &status, DatabaseFact &fact)
     fact.unvacuumedDays = amountIn(status["posts"_L1][u"days"]);
 }
 
+QJsonArray longStatementsIn(const QJsonObject &status)
+{
+    QJsonArray statements;
+    for (const QJsonValue row : status["statements"_L1].toArray()) {
+        if (statements.size() < 3 && row[u"text"].isString())
+            statements.append(QJsonObject{{u"text"_s, row[u"text"]},
+                                          {u"count"_s, amountIn(row[u"count"])},
+                                          {u"seconds"_s, amountIn(row[u"seconds"])}});
+    }
+    return statements;
+}
+
 } // namespace
 
 std::vector<Fact> readPostgresStatus(const QByteArray &answer)
@@ -201,7 +213,10 @@ std::vector<Fact> readPostgresStatus(const QByteArray &answer)
         double &furthest = metrics.series[u"db_replica_lag_abs"_s];
         furthest = std::max(furthest, fact.position - sender.position);
     }
-    return {fact, health, identity, metrics};
+    std::vector<Fact> facts{fact, health, identity, metrics};
+    if (const QJsonArray statements = longStatementsIn(status); !statements.isEmpty())
+        facts.emplace_back(InspectionFact{u"database"_s, {{u"at"_s, fact.now}, {u"statements"_s, statements}}});
+    return facts;
 }
 
 } // namespace rollcall

@@ -19,6 +19,12 @@ bool isPartUnread(Examination &exam, const DatabaseFact &status, const QString &
     return true;
 }
 
+/// Without a name, Rollcall reads the maintenance database, which the product does not use.
+bool lacksDatabaseName(const ClusterFile &file)
+{
+    return file.database.name.isEmpty() && file.databaseName() == u"postgres";
+}
+
 void checkLocks(Examination &exam, const TargetState &server)
 {
     const Argument name{"node", server.settings.name};
@@ -26,8 +32,7 @@ void checkLocks(Examination &exam, const TargetState &server)
     const bool isReported = exam.problem.find(Code::DatabaseBlocked) != nullptr;
     // A busy database always has brief waits.
     if (all.empty() || all.front().seconds <= 1) {
-        // Without a name, Rollcall reads the maintenance database, in which nothing waits.
-        if (!isReported && exam.state.file->database.name.isEmpty() && exam.state.file->databaseName() == u"postgres") {
+        if (!isReported && lacksDatabaseName(*exam.state.file)) {
             exam.unknown(
                 QT_TRANSLATE_NOOP("Wording", "locks were not checked: that needs database.name in the cluster file"),
                 {});
@@ -112,10 +117,48 @@ void checkPools(Examination &exam)
              {"nodes", nodeName}});
 }
 
+bool mayWaitForStatements(const Finding &finding)
+{
+    const QString timeIn = finding.evidence[u"timeIn"].toString();
+    return finding.code == Code::ClusterOverloaded ||
+           (finding.code == Code::ActivitySlow && (timeIn.isEmpty() || timeIn == u"query" || timeIn == u"database"));
+}
+
+/// A round sees only what runs at that instant. So the last sighting counts for a while, and none rules nothing out.
+void checkStatements(Examination &exam)
+{
+    constexpr double RecentSeconds = 60;
+    constexpr std::size_t MostStatements = 3;
+    std::vector<std::pair<QString, QJsonValue>> statements;
+    for (const TargetStatePtr &server : databasesOf(exam.state)) {
+        const DatabaseFact *status = statusOf(server->facts);
+        const QJsonValue seen = server->facts.inspected[u"database"];
+        if (!status || std::abs(status->now - seen[u"at"].toDouble()) > RecentSeconds)
+            continue;
+        for (const QJsonValue row : seen[u"statements"].toArray())
+            statements.emplace_back(server->settings.name, row);
+    }
+    std::ranges::stable_sort(statements, std::greater(),
+                             [](const auto &each) { return each.second[u"count"].toDouble(); });
+    statements.resize(std::min(statements.size(), MostStatements));
+    for (const auto &[server, row] : statements) {
+        exam.found(QT_TRANSLATE_NOOP(
+                       "Wording", "a statement on {node} ran for at least {duration} (sessions: {count}): {statement}"),
+                   {{"node", server},
+                    {"duration", exam.phrases.duration(
+                                     Milliseconds(qint64(std::clamp(row[u"seconds"].toDouble(), 0.0, 1e11) * 1000)))},
+                    {"count", exam.phrases.figure(row[u"count"].toDouble())},
+                    {"statement", Wording::plain(row[u"text"].toString(), 280)}});
+    }
+}
+
 } // namespace
 
 void checkDatabase(Examination &exam)
 {
+    if (!lacksDatabaseName(*exam.state.file) && (std::ranges::any_of(exam.problem.roots, mayWaitForStatements) ||
+                                                 std::ranges::any_of(exam.problem.effects, mayWaitForStatements)))
+        checkStatements(exam);
     if (!exam.leads.database)
         return;
     checkPools(exam);

@@ -184,6 +184,38 @@ class Scenes(Stage):
         self.db1.run(crowd % 8)
         self.expect('connections critical')
 
+    def long_statements(self, *sessions):
+        """What the server tells of these sessions, each a database and the rest of a slow statement."""
+        for database, rest in sessions:
+            self.db1.run(f'cd /; runuser -u postgres -- psql {database} '
+                         f'-c {shlex.quote("SELECT pg_sleep(600), " + rest)} >/dev/null 2>&1 &')
+        slow = "FROM pg_stat_activity WHERE wait_event = 'PgSleep' AND now() - query_start > '1 s'"
+        wait_for(lambda: self.db1.sql('SELECT count(*) ' + slow) == str(len(sessions)), sessions)
+        path = self.site.shared / 'statements.zip'
+        self.rollcall('bundle', '-o', path)
+        with zipfile.ZipFile(path) as bundle:
+            status, = (bundle.read(name) for name in bundle.namelist() if name.endswith('db1/status.json'))
+        path.unlink()
+        self.db1.sql('SELECT pg_terminate_backend(pid) ' + slow)
+        self.assertNotIn(b'private', status)
+        return {each['text'].removeprefix('SELECT pg_sleep(?), '): each['count']
+                for each in json.loads(status)['statements']}
+
+    def test_long_statements_leave_the_server_without_their_values(self):
+        cases = [("'private''s -- ü', -4.2e+17 AS \"it's\", x'1f'", '??, -?+? AS "it\'s", x?'),
+                 ("/* private's */ id -- private's\r, 'private\nprivate' FROM posts p2", 'id , ? FROM posts p2'),
+                 ('id, id, id, id FROM posts WHERE id IN (1,2,3,4)', '... FROM posts WHERE id IN (?, ...)'),
+                 (r"E'private\' private', 'private'", 'E...'),
+                 (r"E'private\\' || 'private\', ' private'", 'E? || ...'),
+                 ('$ü$ private $$ private $ü$', '...'),
+                 ('1 /* private /* private */ private */', '? ...'),
+                 (f"md5('{'private ' * 200}')", 'md5(...'),
+                 (f"now() /* {'private ' * 200} */", 'now() ...')]
+        for batch in (cases[:3], cases[3:6], cases[6:]):
+            self.assertEqual(self.long_statements(*(('mattermost', sent) for sent, _ in batch)),
+                             {shown: 1 for _, shown in batch})
+        self.assertEqual(self.long_statements(('mattermost', '1'), ('mattermost', '2'), ('postgres', 'now()')), {'?': 2})
+
     def test_the_connection_limits_of_a_role_and_a_database(self):
         self.db1.sql("CREATE ROLE \"mm'User\" LOGIN PASSWORD 'made-up' CONNECTION LIMIT 4",
                      "CREATE ROLE reports LOGIN PASSWORD 'made-up' CONNECTION LIMIT 1")

@@ -128,6 +128,26 @@ TEST_F(ProblemChecks, TheDatabaseExplainsRequestsAndMembership)
                 testing::AllOf(HasSubstr("+app2 has stopped renewing"), Not(HasSubstr("psql"))));
 }
 
+TEST_F(ProblemChecks, LongStatementsAreListedForAMinuteIfTheTimeMayGoToTheDatabase)
+{
+    bench.file.database.servers = {{u"db1"_s, u"10.0.1.1"_s}, {u"db2"_s, u"10.0.1.2"_s}};
+    bench.answer(4, u"ping"_s, readPostgresStatus(R"({"monitor":true})"));
+    bench.answer(5, u"ping"_s, readPostgresStatus(R"({"monitor":true, "replica":true, "now":1000,
+        "statements":[{"text":"SELECT ? FROM posts", "count":2, "seconds":8}]})"));
+    const auto listed = HasSubstr("+A statement on db2 ran for at least 8 s (sessions: 2): SELECT ? FROM posts");
+    const auto slowIn = [this](const QString &place) {
+        return said(Code::ActivitySlow, {{u"activity"_s, u"search"_s}, {u"timeIn"_s, place}});
+    };
+    for (const QString &place : {u"query"_s, u"database"_s, QString()})
+        EXPECT_THAT(slowIn(place), listed);
+    EXPECT_THAT(slowIn(u"hook"_s), Not(listed));
+    EXPECT_THAT(said(Code::ErrorsHigh), Not(listed));
+    bench.answer(5, u"ping"_s, readPostgresStatus(R"({"monitor":true, "replica":true, "now":1060})"));
+    EXPECT_THAT(said(Code::ClusterOverloaded), listed);
+    bench.answer(5, u"ping"_s, readPostgresStatus(R"({"monitor":true, "replica":true, "now":1061})"));
+    EXPECT_THAT(said(Code::ClusterOverloaded), Not(listed));
+}
+
 TEST_F(ProblemChecks, LocksAreUnknownWithoutTheNameOfTheDatabase)
 {
     bench.file.product = u"wso2-mi"_s;
