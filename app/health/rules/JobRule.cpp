@@ -20,7 +20,9 @@ std::optional<Finding> jobFinding(const JobFact &job, const QDateTime &now)
         return std::nullopt;
     if (job.status == "error"_L1)
         return finding(Code::JobFailed, u"error"_s, plainText(job.error.simplified(), 400));
-    const bool isOpen = job.status == "in_progress"_L1 || job.status == "pending"_L1;
+    // Imports, exports and extractions may take days without reporting progress.
+    const bool isSilent = job.type.endsWith(u"_process") || job.type == u"extract_content";
+    const bool isOpen = (job.status == "in_progress"_L1 && !isSilent) || job.status == "pending"_L1;
     if (isOpen && idle > (job.progress > 0 ? 24 : 6) * Hour)
         return finding(Code::JobStuck, u"waitedSeconds"_s, idle);
     return std::nullopt;

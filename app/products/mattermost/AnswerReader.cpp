@@ -74,7 +74,7 @@ bool isReadable(const HttpResult &http, Topic topic, bool isFromNode, Outcome &o
         return false;
     }
     // Every version has the ping endpoint. Without it, this is a different server.
-    if ((http.status == 404 || http.status == 501) && !isPing(topic)) {
+    if ((http.status == 404 || http.status == 501 || (http.status == 400 && topic == Topic::Jobs)) && !isPing(topic)) {
         outcome.kind = Outcome::Kind::Absent;
         outcome.detail = idOrStatus;
         return false;

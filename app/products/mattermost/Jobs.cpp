@@ -13,9 +13,13 @@ std::vector<ProbeSpecPtr> makeJobProbes(const probes::Target &target)
     std::vector<ProbeSpecPtr> specs;
     if (target.id.value >= 3 || !target.credentials.token)
         return specs;
-    // By type, because the list of all jobs writes warnings to the server's log.
+    // By type, because the list of all jobs writes warnings to the server's log. These are all that the API shows,
+    // but for product_notices, which fails every hour on a server without internet access.
     for (const QByteArray type :
-         {"migrations", "ldap_sync", "data_retention", "message_export", "elasticsearch_post_indexing"}) {
+         {"migrations", "ldap_sync", "data_retention", "message_export", "elasticsearch_post_indexing",
+          "elasticsearch_post_aggregation", "plugins", "expiry_notify", "active_users", "import_process",
+          "import_delete", "export_process", "export_delete", "extract_content", "mobile_session_metadata",
+          "access_control_sync", "cloud"}) {
         const QByteArray id = "jobs." + type;
         const QByteArray path = "/api/v4/jobs/type/" + type;
         const probes::Question question = target.get({.id = id.constData(),

@@ -10,6 +10,8 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
+#include <QRegularExpression>
+
 namespace rollcall::mattermost {
 
 namespace {
@@ -100,7 +102,14 @@ bool isEnhancedPingWanted(const ProbeSpec &probe, const ClusterFile &file, const
 /// none is readable, all are tried again together.
 bool isJobTypeDue(const TargetFacts &facts, const QString &probe, Milliseconds rest)
 {
+    // The other types need at least the permission that migrations need.
+    static const QRegularExpression hasOwnPermission(u"migrations|ldap|retention|message_export|elasticsearch"_s);
+    if (const Outcome *first = lastRun(facts, u"jobs.migrations"_s);
+        (!first || !first->answered()) && !lastRun(facts, probe) && !probe.contains(hasOwnPermission))
+        return false;
     const Outcome *last = lastRun(facts, probe);
+    if (last != nullptr && last->kind == Outcome::Kind::Absent) // unknown to this version
+        return last->at < facts.reachability.answersSince || isRested(facts, probe, 288 * rest);
     if (last == nullptr || last->kind != Outcome::Kind::Forbidden)
         return isRested(facts, probe, rest);
     bool isAnyRested = false;

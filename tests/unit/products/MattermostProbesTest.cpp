@@ -81,6 +81,18 @@ TEST(MattermostProbes, WithAToken)
         job(u"data_retention"_s),
         job(u"message_export"_s),
         job(u"elasticsearch_post_indexing"_s),
+        job(u"elasticsearch_post_aggregation"_s),
+        job(u"plugins"_s),
+        job(u"expiry_notify"_s),
+        job(u"active_users"_s),
+        job(u"import_process"_s),
+        job(u"import_delete"_s),
+        job(u"export_process"_s),
+        job(u"export_delete"_s),
+        job(u"extract_content"_s),
+        job(u"mobile_session_metadata"_s),
+        job(u"access_control_sync"_s),
+        job(u"cloud"_s),
         {u"gossip"_s, u"tcp://10.10.10.1:8074"_s, 15s, false, false, false},
     };
     EXPECT_EQ(rowsOf(threeNodes(), TargetId{0}, withToken()), wanted);

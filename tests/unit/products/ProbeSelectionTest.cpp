@@ -84,6 +84,18 @@ TEST_F(ProbeSelection, AJobTypeThatIsClosedToTheRoleIsNotAskedForAgain)
     EXPECT_TRUE(wanted(0, u"jobs.migrations"_s));
 }
 
+TEST_F(ProbeSelection, TheOtherJobTypesAreAskedForOnceMigrationsAreReadable)
+{
+    ran(0, u"jobs.migrations"_s, 1s, Kind::Forbidden, 403);
+    EXPECT_FALSE(wanted(0, u"jobs.import_process"_s));
+    EXPECT_TRUE(wanted(0, u"jobs.elasticsearch_post_aggregation"_s));
+    ran(0, u"jobs.migrations"_s, 1s);
+    EXPECT_TRUE(wanted(0, u"jobs.import_process"_s));
+    ran(0, u"jobs.import_process"_s, 1s, Kind::Absent, 400);
+    ran(0, u"ping"_s, 1h);
+    EXPECT_FALSE(wanted(0, u"jobs.import_process"_s));
+}
+
 TEST_F(ProbeSelection, NothingWhileAllIsWell)
 {
     for (std::size_t i = 0; i < 3; ++i) {
