@@ -71,9 +71,11 @@ struct MemberReading
     }
     auto as(int *) const { return readInteger(faults, at, int(format.least), int(format.most)); }
     auto as(double *) const { return readNumber(faults, at, format.least, format.most); }
-    auto as(std::chrono::milliseconds *) const
+    std::optional<std::chrono::milliseconds> as(std::chrono::milliseconds *) const
     {
         using std::chrono::milliseconds;
+        if (format.words.contains(at.value.toString().trimmed(), Qt::CaseInsensitive)) // its word for zero
+            return milliseconds::zero();
         return readDuration(faults, at, milliseconds(qint64(format.least)), milliseconds(qint64(format.most)));
     }
     auto as(SecretReference *) const { return readSecretReference(faults, at); }

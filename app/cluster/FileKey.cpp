@@ -27,7 +27,8 @@ struct MemberAsJson
 
 QJsonValue FileKey::valueIn(const std::any &section) const
 {
-    return std::visit(MemberAsJson(), member(section));
+    const QJsonValue value = std::visit(MemberAsJson(), member(section));
+    return !format.words.isEmpty() && value == formatDuration({}) ? format.words.front() : value;
 }
 
 } // namespace rollcall

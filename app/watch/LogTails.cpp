@@ -3,7 +3,6 @@
 #include "watch/LogTails.h"
 
 #include "health/parts/PartSubject.h"
-#include "logs/LogIndexer.h"
 #include "platform/BackgroundTask.h"
 #include "platform/NamedFile.h"
 #include "trust/HostAgreement.h"
@@ -216,14 +215,7 @@ void LogTails::judge()
     using Judged = std::pair<LogIndexPtr, std::map<QString, LogFact>>;
     m_judging = runInBackground<Judged>(
         [tails = m_tails, redaction = m_source->redaction(), state = m_watch.state()] {
-            LogIndexer indexer({.redaction = redaction});
-            for (const LogTail &tail : tails) {
-                indexer.beginFile(tail.node + u'/' + tail.name, tail.node);
-                if (tail.zone)
-                    indexer.setZone(*tail.zone);
-                indexer.take(tail.text);
-            }
-            const LogIndexPtr index = indexer.finish();
+            const LogIndexPtr index = indexOfTails({tails.begin(), tails.end()}, redaction);
             return Judged{index, tailFacts(*index, *state)};
         },
         [this](Judged &&judged) { take(std::move(judged.first), std::move(judged.second)); });

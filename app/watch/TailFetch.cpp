@@ -4,12 +4,25 @@
 
 #include "base/PlainText.h"
 #include "logs/LogAnswer.h"
+#include "logs/LogIndexer.h"
 #include "logs/LogSplitter.h"
 #include "logs/LogTime.h"
 
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
+
+LogIndexPtr indexOfTails(const std::vector<LogTail> &tails, const std::shared_ptr<const Redaction> &redaction)
+{
+    LogIndexer indexer({.redaction = redaction});
+    for (const LogTail &tail : tails) {
+        indexer.beginFile(tail.node + u'/' + tail.name, tail.node);
+        if (tail.zone)
+            indexer.setZone(*tail.zone);
+        indexer.take(tail.text);
+    }
+    return indexer.finish();
+}
 
 bool beginsWithinCrash(const QByteArray &text)
 {
@@ -98,7 +111,7 @@ void TailFetch::takeOutput(const QString &node, const HostCommand &command, cons
         results[node] = LogFact::Status::Forbidden;
 }
 
-void TailFetch::askApi(BundleSource &source, std::size_t offer)
+void TailFetch::askApi(BundleSource &source, std::size_t offer, int lines)
 {
     constexpr qsizetype LargestAnswer = 16'000'000;
     const ClusterStatePtr state = source.state();
@@ -107,7 +120,7 @@ void TailFetch::askApi(BundleSource &source, std::size_t offer)
     hasApiFailed = true;
     BundleSource::Wish wish;
     wish.offer = offer;
-    wish.query = u"page=0&logs_per_page=500"_s;
+    wish.query = u"page=0&logs_per_page=%1"_s.arg(lines);
     wish.timeout = m_timeout;
     wish.sink = [this](std::size_t, QByteArrayView piece) { return m_body.append(piece).size() < LargestAnswer; };
     wish.finished = [this, state, asked](std::size_t, HttpResult &&result) {

@@ -4,6 +4,7 @@
 
 #include "bundle/collect/BundleSource.h"
 #include "host/HostAccess.h"
+#include "logs/LogIndex.h"
 
 namespace rollcall {
 
@@ -16,6 +17,7 @@ struct LogTail
     std::optional<int> zone = {}; ///< of its host, in minutes east of UTC
 };
 
+LogIndexPtr indexOfTails(const std::vector<LogTail> &tails, const std::shared_ptr<const Redaction> &redaction);
 /// Whether a Go stack dump in the text lacks its first line, which says why the process ended.
 bool beginsWithinCrash(const QByteArray &text);
 
@@ -27,8 +29,8 @@ public:
     TailFetch(Clock &clock, Milliseconds timeout, std::function<void()> done);
 
     void askHost(HostAccess &access, const HostMachine &machine);
-    /// A node of a cluster answers with the last 500 lines of all that it reaches.
-    void askApi(BundleSource &source, std::size_t offer);
+    /// A node of a cluster answers with the last lines of all that it reaches.
+    void askApi(BundleSource &source, std::size_t offer, int lines = 500);
     /// The container's output, and that of the one before it.
     void askPod(BundleSource &source, const TargetState &pod);
 

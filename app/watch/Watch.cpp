@@ -3,6 +3,7 @@
 #include "watch/Watch.h"
 
 #include "watch/LogTails.h"
+#include "watch/StandingLogs.h"
 #include "watch/WatchBundleSource.h"
 #include "watch/WatchPrivate.h"
 #include "watch/inspection/GoroutineInspector.h"
@@ -17,6 +18,8 @@ Watch::Watch(ClusterFile file, Clock &clock, HttpClient &http, SecretStores secr
       m_logs(std::make_unique<LogTails>(*this, clock, options, [this](const auto &facts) { d->tellLogs(facts); }))
 {
     new GoroutineInspector(*this, clock, d->inspectsByItself(), std::bind_front(&Private::tellInspection, d.get()));
+    if (d->inspectsByItself())
+        new StandingLogs(*this, clock, options, std::bind_front(&Private::tellInspection, d.get()));
     new ProxyInspector(*this, clock, options, std::bind_front(&Private::tellInspection, d.get()));
     new HostInspector(*this, clock, std::move(options), std::bind_front(&Private::tellInspection, d.get()),
                       std::bind_front(&Private::factsOf, d.get()));

@@ -132,7 +132,7 @@ bool accountsForRequests(const RuleInput &input, const PartSubject &part, const 
         const bool isLogged =
             std::any_of(facts.log.findings.begin(), facts.log.findings.end(),
                         [&part](const QJsonValue &each) { return part.isSamePart(loggedPart(each)); });
-        if (facts.log.status == LogFact::Status::Read)
+        if (facts.log.status == LogFact::Status::Read && !facts.inspected.contains(u"logOnlySkimmed"))
             lead += isNeeded && isLogged ? 1 : -1;
     }
     return lead > 0;
@@ -207,6 +207,13 @@ void addLogFindings(const RuleInput &input, Findings &findings)
     // The nodes of one finding each have a copy of it.
     std::map<std::pair<QString, QString>, std::pair<QJsonObject, std::vector<TargetId>>> reported;
     for (const TargetInput &target : input.targets) {
+        for (const QJsonValue fault : target.facts->inspected[u"logs"][u"faults"].toArray()) {
+            auto &[evidence, nodes] = reported[{fault[u"code"].toString(), fault[u"name"].toString()}];
+            evidence = fault.toObject();
+            evidence.insert(u"standing", true);
+            if (nodes.empty() || nodes.back() != target.id)
+                nodes.push_back(target.id);
+        }
         if (!target.facts->log.isReported)
             continue;
         for (const auto each : target.facts->log.findings) {

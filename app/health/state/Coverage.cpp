@@ -182,11 +182,11 @@ std::optional<Gap> gapOf(const ClusterState &state, const TargetState &node, con
     return written && !written->enabled ? Gap::SwitchedOff : Gap::NotAskedYet;
 }
 
-std::optional<Gap> logGap(LogFact::Status status)
+std::optional<Gap> logGap(const TargetFacts &facts)
 {
-    switch (status) {
+    switch (facts.log.status) {
     case LogFact::Status::Read:
-        return std::nullopt;
+        return facts.inspected[u"logs"][u"missed"].toBool() ? std::optional(Gap::LinesMissed) : std::nullopt;
     case LogFact::Status::NoAccess:
         return Gap::NoLogAccess;
     case LogFact::Status::Forbidden:
@@ -290,7 +290,7 @@ std::vector<Coverage> coverageOf(const ClusterState &state)
         for (const Source &source : sourcesOf(target->settings.product)) {
             of(source.aspect).isOffered = true;
             if (source.aspect == Aspect::Logs)
-                of(source.aspect).add(target->id, logGap(target->facts.log.status));
+                of(source.aspect).add(target->id, logGap(target->facts));
             else if (target->facts.reachability.isLive())
                 of(source.aspect).add(target->id, gapOf(state, *target, source));
         }

@@ -27,6 +27,7 @@ enum class Gap {
     NoLagUnit,
     NoPublicUrl,
     NoLogAccess,
+    LinesMissed,
     OnDemand,
     NoNodeAnswers,
     NotAskedYet,

@@ -23,6 +23,18 @@ constexpr std::chrono::minutes trendLength{30};
 /// rules run constantly with many nodes; a drifting clock is still noticed by the next evaluation.
 constexpr Milliseconds sameOffset{1000};
 
+/// The standing read gives the log's status, unless the log was searched for the cause of a problem.
+void fillLogStatus(TargetFacts &facts)
+{
+    if (facts.inspected.take(u"logOnlySkimmed").toBool())
+        facts.log = {};
+    const int status = facts.inspected.value(u"logs")[u"status"].toInt();
+    if (facts.log.status == LogFact::Status::Unread && status > 0 && status <= int(LogFact::Status::Failed)) {
+        facts.log.status = LogFact::Status(status);
+        facts.inspected.insert(u"logOnlySkimmed", true);
+    }
+}
+
 /// Index of a type within Fact.
 template <class T, std::size_t I = 0>
 constexpr std::size_t placeOf()
@@ -159,10 +171,13 @@ FoldResult TargetTracker::fold(const Observation &observation, const TargetSetti
             result.isRelevant = facts.inspected.take(inspection->topic).toObject() != inspection->result;
             if (!inspection->result.isEmpty())
                 facts.inspected.insert(inspection->topic, inspection->result);
+            fillLogStatus(facts);
             return result;
         }
         if (const auto *log = std::get_if<LogFact>(&observation.facts.front())) {
             result.isRelevant = std::exchange(facts.log, *log) != *log;
+            result.isRelevant |= facts.inspected.take(u"logOnlySkimmed").toBool();
+            fillLogStatus(facts);
             return result;
         }
     }

@@ -104,6 +104,9 @@ Explanation explanationOf(const ClusterState &state, const Coverage &coverage)
     case Gap::NoLogAccess:
         return {QT_TRANSLATE_NOOP("Wording", "not readable over the API"),
                 QT_TRANSLATE_NOOP("Wording", "add an ssh login and agree to its commands")};
+    case Gap::LinesMissed:
+        return {QT_TRANSLATE_NOOP("Wording", "some lines were missed"),
+                QT_TRANSLATE_NOOP("Wording", "log less, or shorten rules.logInterval")};
     case Gap::OnDemand:
         return {QT_TRANSLATE_NOOP("Wording", "only read on demand")};
     case Gap::NoNodeAnswers:

@@ -219,7 +219,7 @@ Milliseconds Recovery::warmUpOf(Code code, const ClusterFile &file)
     case Code::DatabaseBlocked:
         return file.rules.replicaLag + 2 * file.interval;
     default:
-        return {};
+        return familyOf(code) == Family::Logs ? file.rules.logInterval + std::chrono::minutes(15) : Milliseconds();
     }
 }
 

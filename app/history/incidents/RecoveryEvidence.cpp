@@ -180,8 +180,9 @@ QStringList evidenceFor(const TargetFault &fault, const TargetState &target)
         return sourceIf(lastAnswerOf(facts) == Outcome::Kind::Answered, "answer");
     case Family::Settings:
         return sourceIf(current(facts.config), "settings");
-    case Family::Computer:
     case Family::Logs:
+        return sourceIf(facts.inspected[u"logs"][u"status"] == int(LogFact::Status::Read), "log");
+    case Family::Computer:
         break;
     }
     return sourceIf(true, "answer");

@@ -48,7 +48,9 @@ bool ProxyInspector::lookOnce()
         if (finding.severity >= Severity::Warning && familyOf(finding.code) != Family::Certificates)
             symptoms.insert(finding.code);
     }
-    const Milliseconds pause = file.interval * (symptoms != m_symptoms ? 1 : symptoms.isEmpty() ? 20 : 4);
+    Milliseconds pause = file.interval * (symptoms != m_symptoms ? 1 : symptoms.isEmpty() ? 20 : 4);
+    if (file.rules.logInterval > Milliseconds::zero())
+        pause = std::min(pause, file.rules.logInterval);
     // Frequent failed logins may get this computer banned.
     if (m_at && m_clock.now() < *m_at + (m_outputs.isEmpty() ? std::chrono::minutes(5) : pause))
         return false;

@@ -1,0 +1,198 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/LoggedFaults.h"
+
+#include "health/parts/LoggedParts.h"
+#include "health/tracking/WorkInProgress.h"
+#include "logs/LogEvidence.h"
+#include "logs/LogProblems.h"
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qint64 LogMinute = 60'000;
+
+/// Used only now and then, so that a short silence proves nothing.
+bool isOccasional(const PartKind *part)
+{
+    return part && part->isOptional && part->kind != u"database";
+}
+
+std::optional<LogSign> failureAt(const LogIndex &index, std::size_t row, Code code, LogTexts &texts)
+{
+    const LogEntry &entry = index[row];
+    const bool hasFailed = entry.status >= 500;
+    if (entry.plugin != 0 || entry.isEveryday() || entry.isOfDependency() || (!hasFailed && !entry.known()))
+        return std::nullopt;
+    QJsonObject evidence = logEvidence(index, row, texts);
+    const PartKind *part = PartSubject::of(code, evidence).type;
+    const LogLine line = texts.line(row);
+    const auto says = [text = QByteArray(line.message + line.error).toLower()](const QString &list) {
+        return std::ranges::any_of(causePhrases(list), [&](const QByteArray &each) { return text.contains(each); });
+    };
+    // Healthy servers time out on a search or a job now and then.
+    const bool counts = part ? !part->isEach && (hasFailed || code != Code::LogDatabaseTimeout)
+                             : hasFailed && (says(u"essential"_s) || code != Code::LogRepeatedError);
+    if (!counts || says(u"noAlarm"_s))
+        return std::nullopt;
+    evidence.insert(u"code", codeName(code));
+    evidence.insert(u"severity", hasFailed && says(u"essential"_s) ? u"critical"_s : u"warning"_s);
+    if (part)
+        evidence.insert(u"name", part->kind); // several parts share a code
+    return LogSign{index.nodes[entry.node], entry.at, part, evidence};
+}
+
+} // namespace
+
+std::vector<LogSign> signsIn(const LogIndex &index)
+{
+    std::vector<LogSign> signs;
+    LogTexts texts(index);
+    for (const auto &[key, rows] : LogProblems::of(index, {}).rows) {
+        std::map<quint16, std::vector<std::size_t>> byNode;
+        for (const std::size_t row : rows)
+            byNode[index[row].node].push_back(row);
+        for (const auto &[node, own] : byNode) {
+            for (auto i = std::ssize(own) - 1; i >= 0; i -= 1 + std::ssize(own) / 40) {
+                if (std::optional<LogSign> sign = failureAt(index, own[std::size_t(i)], key.code, texts))
+                    signs.push_back(std::move(*sign));
+            }
+        }
+    }
+    std::set<std::pair<quint16, quint32>> seen;
+    for (std::size_t row = index.size(); row-- > 0;) {
+        const LogEntry &entry = index[row];
+        if (entry.level != LogLine::Level::Info || !seen.emplace(entry.node, entry.pattern).second)
+            continue;
+        if (const QJsonValue id = causeData(u"successes")[QString::fromUtf8(texts.line(row).message)]; id.isString())
+            signs.push_back({index.nodes[entry.node], entry.at, partNamed(id.toString())});
+    }
+    std::ranges::stable_sort(signs, {}, &LogSign::at);
+    return signs;
+}
+
+bool LoggedFaults::excuse(const ClusterState &state)
+{
+    const qint64 until = state.utc.toMSecsSinceEpoch() + 10'000;
+    bool hasEnded = false;
+    for (const Finding &finding : stableOf(state).findings) {
+        for (const PartKind *part : partsAccountedForBy(finding)) {
+            const auto isWorse = [&](const auto &each) {
+                return each.first.first == part && finding.severity == Severity::Warning &&
+                       each.second.told[u"severity"] == "critical"_L1;
+            };
+            if (std::ranges::any_of(m_faults, isWorse)) // it stays, as a part of that problem
+                continue;
+            m_partExcusedUntil[part] = until;
+            hasEnded |= std::erase_if(m_faults, [part](const auto &each) { return each.first.first == part; }) > 0;
+        }
+    }
+    m_nodeExcusedUntil.removeIf([until](const auto &each) { return each.value() < until - 60 * LogMinute; });
+    const std::vector<TargetId> worked = nodesInForce(state.plannedWork.works, *state.file, state.utc);
+    const bool isDatabaseWork = std::ranges::any_of(worked, [&](TargetId id) { return state.file->isDatabase(id); });
+    for (const TargetStatePtr &target : state.targets) {
+        if (isDatabaseWork || !target->facts.reachability.isLive() || std::ranges::binary_search(worked, target->id))
+            m_nodeExcusedUntil[target->settings.name] = until;
+    }
+    return hasEnded;
+}
+
+void LoggedFaults::add(const LogSign &sign)
+{
+    if (!sign.evidence.isEmpty()) {
+        Fault &fault = m_faults[{sign.part, sign.evidence[u"code"].toString()}];
+        if (!fault.failures.empty())
+            fault.calm = std::max(fault.calm, 3 * (sign.at - fault.failures.rbegin()->first));
+        // The worst recent entry speaks for all.
+        if (sign.evidence[u"severity"] == "critical"_L1 || fault.latest.evidence.value(u"severity") != "critical"_L1 ||
+            sign.at > fault.latest.at + 5000)
+            fault.latest = sign;
+        fault.failures.emplace(sign.at, sign.node);
+        return;
+    }
+    m_workedAt[sign.part] = std::max(m_workedAt[sign.part], sign.at);
+    const auto isRefuted = [&sign](const auto &each) { return each.second == sign.node && each.first < sign.at; };
+    for (auto &[key, fault] : m_faults) {
+        if (key.first == sign.part && std::erase_if(fault.failures, isRefuted) > 0 && fault.latest.at < sign.at)
+            fault.failures.clear();
+    }
+}
+
+void LoggedFaults::judge(Fault &fault, const QStringList &whole, qint64 now) const
+{
+    const PartKind *part = fault.latest.part;
+    const qint64 leastCalm = (isOccasional(part) ? 15 : 1) * LogMinute;
+    const auto [last, node] = *fault.failures.rbegin();
+    std::erase_if(fault.failures, [from = last - 2 * leastCalm](const auto &each) { return each.first < from; });
+    // Lines that were not read are no silence.
+    const qint64 doubt = fault.told.isEmpty() || whole.contains(node) ? 0 : 15 * LogMinute;
+    if (now - last > std::clamp(fault.calm, leastCalm, 4 * leastCalm) + doubt)
+        return fault.failures.clear();
+    const qint64 first = fault.failures.begin()->first;
+    const QJsonObject &evidence = fault.latest.evidence;
+    const QString reason = partReasonIn(evidence).value(u"id").toString(u"silent"_s);
+    const bool isProven = last - first >= 5000 && fault.failures.size() >= (part && reason != u"silent" ? 3U : 10U);
+    // The words stay as they are, or each reading would be news.
+    if (isProven && (fault.told.isEmpty() ||
+                     (evidence[u"severity"] == "critical"_L1 && fault.told.value(u"severity") != "critical"_L1))) {
+        fault.told = evidence;
+        fault.told.insert(u"count", qint64(fault.failures.size()));
+    }
+    if (fault.told.isEmpty())
+        return;
+    for (const auto &each : fault.failures)
+        fault.nodes.insert(each.second);
+    if (isOccasional(part)) // the other nodes may not have tried
+        fault.told.insert(u"shared", fault.nodes.size() > 1 && m_workedAt.value(part) < first);
+}
+
+void LoggedFaults::take(const std::vector<LogSign> &signs, const QStringList &whole, const ClusterState &state,
+                        qint64 now)
+{
+    QHash<QString, qint64> skews;
+    for (const TargetStatePtr &target : state.targets) {
+        const qint64 skew = target->facts.clock ? target->facts.clock->value.offset.count() : 0;
+        skews[target->settings.name] = std::abs(skew) > 5000 ? skew : 0;
+    }
+    for (LogSign sign : signs) {
+        sign.at -= skews.value(sign.node);
+        if (skews.contains(sign.node) && sign.at < now + LogMinute &&
+            sign.at > std::max({state.startedAt.toMSecsSinceEpoch(), m_partExcusedUntil.value(sign.part),
+                                m_nodeExcusedUntil.value(sign.node)}))
+            add(sign);
+    }
+    for (auto &[key, fault] : m_faults) {
+        // Without a counter of failures, as for mail, they count as uses too.
+        const bool isCounted = key.first && std::ranges::any_of(key.first->counters, &PartKind::Counter::isFailure);
+        for (const TargetStatePtr &target : isCounted ? state.targets : std::vector<TargetStatePtr>()) {
+            if (const std::optional<TimePoint> worked = target->facts.parts.value(key.first->id).workedAt)
+                add({target->settings.name, now - (state.at - *worked + state.file->interval) / Milliseconds(1),
+                     key.first});
+        }
+        if (!fault.failures.empty())
+            judge(fault, whole, now);
+    }
+    std::erase_if(m_faults, [](const auto &each) { return each.second.failures.empty(); });
+}
+
+QJsonArray LoggedFaults::of(const QString &node) const
+{
+    QJsonArray open;
+    for (const auto &[key, fault] : m_faults) {
+        if (fault.nodes.contains(node))
+            open.append(fault.told);
+    }
+    return open;
+}
+
+bool LoggedFaults::isUrgent() const
+{
+    return std::ranges::any_of(m_faults, [](const auto &each) {
+        return each.second.failures.size() > 2 && each.second.latest.evidence.contains(u"status");
+    });
+}
+
+} // namespace rollcall

@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "platform/Job.h"
+#include "watch/LoggedFaults.h"
+#include "watch/TailFetch.h"
+#include "watch/inspection/HostInspector.h"
+
+namespace rollcall {
+
+/// Reads what is new in the logs every `rules.logInterval`. A node's topic `logs` gets the `status` as in LogFact,
+/// whether lines were `missed`, and its `faults`.
+class StandingLogs final : public QObject
+{
+public:
+    StandingLogs(Watch &watch, Clock &clock, const Watch::Options &options, HostInspector::Tell tell);
+
+private:
+    struct Backoff
+    {
+        int failures = 0;
+        TimePoint until = TimePoint::min();
+    };
+    struct NodeLog
+    {
+        std::optional<LogFact::Status> status;
+        bool hasMissed = false;
+        QHash<QString, qint64> ends; ///< by log, the time of its last line
+        Backoff host;
+    };
+
+    void follow();
+    void fetch();
+    void judge();
+    void pace(Backoff &backoff, LogFact::Status status) const;
+    void tell();
+
+    Watch &m_watch;
+    Clock &m_clock;
+    HostInspector::Tell m_tell;
+    std::function<bool(const HostMachine &, const HostCommand &)> m_isAgreed;
+    std::unique_ptr<HostAccess> m_hosts;
+    std::unique_ptr<BundleSource> m_source;
+    std::unique_ptr<TailFetch> m_fetch; ///< until its tails are judged
+    std::unique_ptr<Timer> m_timer;
+    std::optional<TimePoint> m_fetchedAt;
+    std::size_t m_turn = 0;
+    QStringList m_byHost;
+    QStringList m_byApi; ///< the first was asked
+    Backoff m_api;
+    int m_lines = 0;       ///< asked of the API
+    bool m_isBusy = false; ///< a short answer would not hold all new lines
+    std::map<QString, NodeLog> m_nodes;
+    LoggedFaults m_faults;
+    Job m_judging;
+};
+
+} // namespace rollcall

@@ -1,0 +1,225 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "Cluster.h"
+#include "diagnosis/Diagnosis.h"
+#include "diagnosis/ProblemWording.h"
+#include "diagnosis/UserImpact.h"
+#include "health/parts/PartKind.h"
+#include "health/state/Coverage.h"
+#include "history/incidents/Recovery.h"
+#include "logs/LogIndexer.h"
+#include "platform/BackgroundTask.h"
+#include "support/WaitFor.h"
+#include "watch/LoggedFaults.h"
+
+#include <QCoreApplication>
+#include <QJsonDocument>
+
+namespace rollcall::test {
+namespace {
+
+/// One node with a token, whose log is written in the words of Mattermost 11.6.
+class StandingLog : public WatchTest
+{
+protected:
+    static constexpr auto Locked =
+        R"("level":"error","msg":"Unable to save the Post.","http_code":500,"error":"CreatePost: Unable to save the Post., failed to save Post: pq: canceling statement due to user request")";
+    static constexpr auto NoMail =
+        R"("level":"error","msg":"Error while sending the email","error":"unable to connect to the SMTP server: dial tcp 10.77.0.31:25: connect: connection refused")";
+    static constexpr auto Mailed = R"("level":"info","msg":"sending mail","to":"bob@example.com")";
+    static constexpr auto Saml =
+        R"("level":"error","msg":"We received an invalid time in the response from the Identity Provider.")";
+
+    void begin(Milliseconds logInterval = 2min)
+    {
+        ClusterFile file = makeFile(1);
+        file.token = SecretReference{SecretReference::Kind::Environment, u"TOKEN"_s};
+        file.rules.logInterval = logInterval;
+        m_environment.secrets[u"TOKEN"_s] = "abcdefghijklmnopqrstuvwxyz";
+        m_recorded.remove(Status);
+        m_recorded.remove(u"/api/v4/config"_s);
+        m_onState = [this] {
+            const ClusterState &state = stableOf(*m_watch->state());
+            const QString said = state.state == State::Ok ? u"ok"_s : headlineOf(state, Wording());
+            if (!state.isFirstSweep && !m_said.endsWith(said))
+                m_said.append(said);
+        };
+        write(R"("level":"info","msg":"Starting workers")");
+        make(file, {.readsLogs = true}).start();
+        pass(10s);
+    }
+    void write(const char *entry, int age = 0)
+    {
+        m_log.append(uR"({"timestamp":"%1 Z",%2})"_s.arg(
+            m_clock.utc().addSecs(-age).toString(u"yyyy-MM-dd hh:mm:ss.zzz"), QLatin1StringView(entry)));
+    }
+    /// Logs the entry every five seconds.
+    void pass(std::chrono::seconds time, const char *entry = nullptr, int copies = 1)
+    {
+        for (; time > 0s; time -= 5s) {
+            for (int i = 0; entry && i < copies; ++i)
+                write(entry);
+            m_clock.advance(5s);
+            ASSERT_TRUE(waitFor([] { return !isWorkRunning(); }));
+            QCoreApplication::processEvents();
+        }
+    }
+    void passOn(const HttpRequest &request, FakeHttp::Reply &answer) override
+    {
+        if (request.url.path() == u"/metrics") // the server also counts the mail that fails
+            answer = FakeHttp::answer(200, "go_goroutines 90\nmattermost_post_emails_sent_total " +
+                                               QByteArray::number(m_log.size()) + '\n');
+        if (request.url.path() != u"/api/v4/logs")
+            return;
+        m_pages.append(request.url.query().section(u'=', -1).toInt());
+        const QStringList page = m_log.mid(std::max<qsizetype>(0, m_log.size() - m_pages.back()));
+        answer = FakeHttp::answer(m_status,
+                                  m_status == 200 ? QJsonDocument(QJsonArray::fromStringList(page)).toJson() : "{}");
+    }
+    std::optional<Gap> gap() const { return coverageOf(*m_watch->state()).back().gap; }
+
+    QStringList m_log, m_said;
+    QList<int> m_pages;
+    int m_status = 200;
+};
+
+TEST_F(StandingLog, ALockIsCriticalUntilItsErrorsStop)
+{
+    begin();
+    EXPECT_EQ(m_watch->state()->targets[0]->facts.log.status, LogFact::Status::Read);
+    pass(4min, Locked);
+    EXPECT_EQ(m_watch->state()->state, State::Critical);
+    EXPECT_EQ(userImpactOf(*m_watch->state(), Wording()).level, UserImpact::Level::Degraded);
+    pass(100s);
+    EXPECT_EQ(m_said.join(u'|'), u"ok|Database queries of app1 took too long or blocked each other|ok"_s);
+}
+
+TEST_F(StandingLog, MailFailsUntilOneIsSent)
+{
+    begin();
+    pass(15s, NoMail);
+    pass(10min, R"("level":"info","msg":"Job is complete")");
+    EXPECT_EQ(m_watch->state()->state, State::Warning);
+    pass(130s, Mailed);
+    EXPECT_EQ(m_said.join(u'|'), u"ok|Mail is not sent: the mail server at 10.77.0.31:25 refuses connections|ok"_s);
+}
+
+TEST_F(StandingLog, EachPartIsAProblemOfItsOwn)
+{
+    begin(10s);
+    for (
+        const char *entry :
+        {Saml,
+         R"("level":"warn","msg":"Failed to setup connection. Skipping..","db":"replica-0","error":"dial tcp 10.77.0.22:5432: connect: connection refused")"})
+        pass(1min, entry);
+    for (const QByteArray message :
+         {"Failed to send to push proxy", "Encountered error indexing post", "Error while reading from cache"})
+        pass(15s, QByteArray(R"("level":"warn","error":"dial tcp 10.0.0.9:99: connect: connection refused","msg":")" +
+                             message + '"')
+                      .constData());
+    pass(10s);
+    QStringList parts;
+    const DiagnosisPtr diagnosis = diagnosisOf(*m_watch->state());
+    for (const Problem &problem : diagnosis->problems)
+        parts << problem.part->id;
+    parts.sort();
+    EXPECT_EQ(parts.join(u' '), u"push redis replica saml search"_s);
+    EXPECT_EQ(m_watch->state()->state, State::Warning);
+}
+
+TEST_F(StandingLog, OldAndEverydayErrorsRaiseNoAlarm)
+{
+    for (int age = 40; age > 0; --age)
+        write(age % 2 == 0 ? Locked : NoMail, age);
+    begin(10s);
+    for (
+        const char *entry :
+        {R"("level":"error","msg":"Error while sending the email","error":"failed to set the to address: 550 5.1.1 no such user")",
+         R"("level":"error","msg":"Mail server connection test failed","error":"dial tcp [::1]:25: connect: connection refused")",
+         R"("level":"warn","msg":"Query error searching posts.","error":"pq: canceling statement due to user request")",
+         R"("level":"error","msg":"Unable to save the Post.","http_code":500,"error":"pq: invalid byte sequence for encoding")",
+         R"("level":"error","msg":"Unable to write the file.","http_code":500,"error":"unexpected EOF")",
+         R"("level":"error","msg":"Invalid or expired session, please login again.","http_code":401)"})
+        pass(1min, entry);
+    pass(25s, Saml);
+    pass(20s, Locked);
+    pass(5s, NoMail, 20);
+    pass(20s);
+    EXPECT_EQ(m_said, QStringList{u"ok"_s});
+}
+
+TEST_F(StandingLog, ReadsMoreOnlyWhileTheLogIsBusyAndAdmitsWhatItMissed)
+{
+    begin();
+    pass(2min, Mailed, 10);
+    EXPECT_EQ(gap(), std::nullopt);
+    pass(2min, Mailed, 30);
+    EXPECT_EQ(gap(), Gap::LinesMissed);
+    pass(7min);
+    EXPECT_EQ(gap(), std::nullopt);
+    EXPECT_EQ(m_pages.mid(0, 4), (QList{100, 100, 500, 500}));
+    EXPECT_EQ(m_pages.back(), 100);
+}
+
+TEST_F(StandingLog, ARefusalIsAGapAndIsAskedAboutLessAndLess)
+{
+    m_status = 403;
+    begin(10s);
+    pass(4min);
+    EXPECT_EQ(gap(), Gap::Forbidden);
+    EXPECT_EQ(m_pages.size(), 4);
+    EXPECT_EQ(m_said, QStringList{u"ok"_s});
+}
+
+TEST_F(StandingLog, AnUnreadableLogProvesNoRecovery)
+{
+    begin();
+    pass(2min, Locked);
+    m_status = 500;
+    pass(5min);
+    ASSERT_TRUE(has(Code::LogDatabaseTimeout));
+    TargetFault fault = faultsOf(m_file, m_watch->state()->findings.front()).front();
+    pass(12min);
+    EXPECT_EQ(Recovery(*m_watch->state()).check(fault), Recovery::Proof::Unseen);
+}
+
+TEST_F(StandingLog, WhatIsPlannedOrSeenFromOutsideIsNoSecondProblem)
+{
+    begin(0s);
+    pass(1min, Locked);
+    EXPECT_TRUE(m_pages.isEmpty());
+    LogIndexer indexer({});
+    indexer.beginFile(u"log"_s, u"app1"_s);
+    indexer.take(m_log.join(u'\n').toUtf8());
+    const std::vector<LogSign> signs = signsIn(*indexer.finish());
+    const auto faultsAfter = [&](std::vector<Finding> findings, std::vector<PlannedWork::Work> works) {
+        ClusterState state = stableOf(*m_watch->state());
+        state.findings = std::move(findings);
+        state.plannedWork.works = std::move(works);
+        LoggedFaults faults;
+        faults.excuse(state);
+        faults.take(signs, {}, *m_watch->state(), m_clock.utc().toMSecsSinceEpoch());
+        return faults.of(u"app1"_s).size();
+    };
+    EXPECT_EQ(faultsAfter({{Code::DatabaseInvalidIndex, Severity::Warning, {}, {}, {}}}, {}), 1);
+    EXPECT_EQ(faultsAfter({{Code::DatabaseBlocked, Severity::Warning, {}, {}, {}}}, {}), 0);
+    EXPECT_EQ(faultsAfter({}, {{u"app1"_s, m_clock.utc().addSecs(60)}}), 0);
+}
+
+TEST(LogInterval, IsOffOrAtLeastTenSeconds)
+{
+    const auto parse = [](const QByteArray &value) {
+        return ClusterFile::parse(
+            R"({"schema":1,"name":"a","nodes":[{"name":"b","url":"http://b"}],"rules":{"logInterval":")" + value +
+                R"("}})",
+            u"a.json"_s);
+    };
+    EXPECT_FALSE(parse("9s").ok());
+    EXPECT_FALSE(parse("0").ok());
+    EXPECT_EQ(parse("10s").value().rules.logInterval, 10s);
+    EXPECT_EQ(parse("off").value().rules.logInterval, 0s);
+    EXPECT_TRUE(parse("off").value().toJson().contains(R"("logInterval": "off")"));
+}
+
+} // namespace
+} // namespace rollcall::test
