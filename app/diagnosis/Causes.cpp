@@ -3,6 +3,7 @@
 #include "diagnosis/Causes.h"
 #include "diagnosis/Blame.h"
 #include "health/catalogue/Entry.h"
+#include "health/parts/LoggedParts.h"
 #include "health/parts/PartSubject.h"
 #include <QJsonArray>
 #include <algorithm>
@@ -32,6 +33,8 @@ bool overlap(const std::vector<TargetId> &some, const std::vector<TargetId> &oth
 /// Whether a finding from a log is what a watch has seen from outside.
 bool isLoggedSideOf(const Finding &logged, const Finding &seen)
 {
+    if (logged.evidence.contains(u"standing") && partsAccountedForBy(seen).contains(PartSubject::of(logged).type))
+        return true;
     if (familyOf(logged.code) != Family::Logs || familyOf(seen.code) == Family::Logs ||
         !overlap(seen.targets, logged.targets))
         return false;

@@ -69,6 +69,9 @@ public:
             }))
             return say(ImpactLevel::Degraded, QT_TRANSLATE_NOOP("Wording", "Some users are refused with HTTP 429."));
         for (const Finding &finding : m_state.findings) {
+            if (finding.evidence.contains(u"standing") && finding.evidence.contains(u"status"))
+                return say(ImpactLevel::Degraded,
+                           QT_TRANSLATE_NOOP("Wording", "Users get errors: the logs show failed requests."));
             if (const char *text = entryOf(finding.code).hardship)
                 return say(ImpactLevel::Degraded, text, share());
         }
