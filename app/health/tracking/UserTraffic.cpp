@@ -45,6 +45,8 @@ std::shared_ptr<const UserTraffic> UserTraffic::after(const UserTraffic *before,
         traffic->m_usual = before->m_usual;
     } else {
         *traffic = *before;
+        if (at > before->m_at)
+            traffic->m_perSecond = (now.count - last.count) / std::chrono::duration<double>(at - before->m_at).count();
         // Some products count a request when it arrives, and its failure later.
         const double failed = now.failed - last.failed;
         traffic->add({at, std::max(now.count - last.count, failed), failed});

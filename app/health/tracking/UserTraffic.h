@@ -39,6 +39,7 @@ public:
     const RequestFlood &flood() const { return m_flood; }
     /// How many CPU cores the process kept busy between the last two readings.
     std::optional<double> cores() const { return m_cores; }
+    std::optional<double> perSecond() const { return m_perSecond; }
 
 private:
     struct Stretch
@@ -69,6 +70,7 @@ private:
     RequestFlood m_flood;
     bool m_isHigh = false;
     bool m_isSevere = false;
+    std::optional<double> m_perSecond;
 };
 
 } // namespace rollcall
