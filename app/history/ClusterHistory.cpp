@@ -105,14 +105,16 @@ void ClusterHistory::published(const ClusterStatePtr &state)
 {
     m_recorder->published(state);
     m_watched = state->file;
+    m_samples->add(activityFigures(*state, m_utc));
     noticeClock(state->utc);
     const auto awaitsMetrics = [](const TargetStatePtr &target) {
         return target->settings.metrics && target->facts.reachability.isLive() &&
                !target->facts.outcomes.contains(QStringLiteral("metrics"));
     };
-    if (m_wantsPast && !state->isFirstSweep && std::ranges::none_of(state->targets, awaitsMetrics)) {
-        m_wantsPast = false;
-        m_samples->add(simulatedPast(*state));
+    const bool hasRates = m_wantsPastRates && state->activities && state->startedAt.secsTo(state->utc) >= 10;
+    if (hasRates || (m_wantsPast && !state->isFirstSweep && std::ranges::none_of(state->targets, awaitsMetrics))) {
+        m_wantsPastRates = std::exchange(m_wantsPast, false);
+        m_samples->add(hasRates ? simulatedRates(*state) : simulatedPast(*state));
         m_samples->flush(state->utc.toMSecsSinceEpoch());
         Q_EMIT m_samples->backfilled();
     }

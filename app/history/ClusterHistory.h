@@ -80,6 +80,7 @@ private:
     std::unique_ptr<FlightRecorder> m_recorder;
     Job m_loading;
     bool m_wantsPast = false;
+    bool m_wantsPastRates = false;
     Job m_takingOver; ///< checking whether the other copy of the program has ended
     bool m_hasUnsavedMaintenance = false;
     // Monotonic times of the snapshots, because the wall clock may be changed.

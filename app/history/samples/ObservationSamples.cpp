@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/samples/ObservationSamples.h"
 
+#include "health/activities/ActivityLedger.h"
+#include "health/activities/ActivityStates.h"
+
 #include <algorithm>
 #include <cmath>
 
@@ -72,6 +75,37 @@ std::vector<Sample> figuresOf(const Observation &observation, const QString &tar
             }
             addIf(figures::Delivery, slowest);
         }
+    }
+    return samples;
+}
+
+bool figures::isCounter(const QString &metric)
+{
+    return QStringList{u"total"_s, u"totals"_s, u"count"_s, u"sum"_s}.contains(metric.section(u'_', -1));
+}
+
+std::vector<Sample> activityFigures(const ClusterState &state, const QDateTime &before)
+{
+    const Milliseconds period = std::max(state.file->interval, Milliseconds(10'000));
+    const qint64 at = state.utc.toMSecsSinceEpoch();
+    if (!state.activities || state.at - state.activities->at > 3 * period ||
+        (before.isValid() && before.toMSecsSinceEpoch() / period.count() == at / period.count()))
+        return {};
+    std::vector<Sample> samples;
+    for (const ActivityState &each : activitiesOf(state)) {
+        if (!each.perMinute)
+            continue;
+        const auto add = [&](const QString &metric, double value) {
+            samples.push_back({{figures::OfActivity + each.type->id, metric}, at, std::round(10 * value) / 10});
+        };
+        add(figures::Attempted, *each.perMinute);
+        if (each.failedShare)
+            add(figures::Succeeded, *each.perMinute * (1 - *each.failedShare));
+        // Without attempts, these two are about earlier ones.
+        if (each.failedShare && *each.perMinute > 0)
+            add(figures::Failed, 100 * *each.failedShare);
+        if (each.meanMs && *each.perMinute > 0)
+            add(figures::MeanTime, *each.meanMs);
     }
     return samples;
 }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "health/state/Observation.h"
+#include "health/state/ClusterState.h"
 #include "history/samples/Series.h"
 
 #include <vector>
@@ -20,10 +20,22 @@ inline const QString Websockets = QStringLiteral("websockets");
 inline const QString UsersRequests = QStringLiteral("user_requests_total"); ///< without those of monitors
 inline const QString UsersErrors = QStringLiteral("user_errors_total");     ///< those of them with a server error
 inline const QString Delivery = QStringLiteral("delivery_ms");              ///< slowest canary message to this node
+inline const QString Cpu = QStringLiteral("cpu_seconds_total");
+
+/// Followed by its id, the target of an activity's series, which cover the whole cluster.
+inline const QString OfActivity = QStringLiteral("activity:");
+inline const QString Attempted = QStringLiteral("attempts_per_minute");
+inline const QString Succeeded = QStringLiteral("successes_per_minute");
+inline const QString Failed = QStringLiteral("failed_percent");
+inline const QString MeanTime = QStringLiteral("mean_time_ms");
+
+bool isCounter(const QString &metric);
 } // namespace figures
 
 /// All figures of a target in one observation. Names that end in `_total` are counters, which only
 /// decrease with a restart.
 std::vector<Sample> figuresOf(const Observation &observation, const QString &target, qint64 at);
+/// The figures of the activities, once in each interval. `before` is the time of the previous state; invalid: none.
+std::vector<Sample> activityFigures(const ClusterState &state, const QDateTime &before);
 
 } // namespace rollcall

@@ -9,5 +9,7 @@ namespace rollcall {
 
 /// An hour of made-up samples around the present figures, so that the charts of the built-in cluster are not empty.
 std::vector<Sample> simulatedPast(const ClusterState &state);
+/// The same for activities, requests and CPU time, which need a second reading. Nothing fails in it.
+std::vector<Sample> simulatedRates(const ClusterState &state);
 
 } // namespace rollcall

@@ -203,6 +203,7 @@ private:
     bool readOn(const QDeadlineTimer &deadline, const QDateTime &last)
     {
         while (!m_isAllRead) {
+            const QDateTime before = m_through->state()->utc;
             const Result<bool> went = m_through->next(last);
             if (!went) {
                 breakOff(went.error().message);
@@ -212,6 +213,7 @@ private:
                 m_isAllRead = last >= m_end;
                 break;
             }
+            std::ranges::move(activityFigures(*m_through->state(), before), std::back_inserter(m_samples));
             std::ranges::move(m_finder.take(*m_through->state()), std::back_inserter(m_events));
             if (m_places.empty() || m_places.rbegin()->first.msecsTo(m_through->state()->utc) >= m_spacing.count())
                 keepPlace();
