@@ -363,16 +363,55 @@ TEST_F(TrendsModelTest, AGlanceTakesTheChartOfTheProblemOrElseOneWithData)
     EXPECT_EQ(model.line(chart(u"failures"_s), u"app1"_s)->points.back().mean, 25);
 }
 
-TEST(TrendShares, RestartsAndIdleTimesAreGaps)
+TEST_F(TrendsModelTest, NoCounterIsChartedRaw)
+{
+    const QStringList counters{u"cpu_seconds_total"_s, u"user_requests_total"_s, u"http_requests_total"_s,
+                               u"api_time_count"_s,    u"api_time_sum"_s,        u"cluster_event_type_totals"_s};
+    for (const QString &metric : counters) {
+        for (int i = 0; i <= 200; ++i)
+            source.add(u"app1"_s, metric, now - 50 * Minute + i * Minute / 4, 1e6 + 30 * i);
+    }
+    model.setColumns(37); // with five or six samples each
+    open();
+    const std::map<QString, double> expected{{u"cpu"_s, 200},
+                                             {u"requests"_s, 2},
+                                             {u"all_requests"_s, 2},
+                                             {u"api_time_mean"_s, 1000},
+                                             {u"api_time_count_per_second"_s, 2},
+                                             {u"cluster_event_type_totals_per_second"_s, 2}};
+    ASSERT_EQ(model.charts().size(), expected.size());
+    for (const auto &[id, value] : expected) {
+        model.setChartShown(id, true);
+        settle();
+        const SeriesLine *line = model.line(chart(id), u"app1"_s);
+        ASSERT_TRUE(line && line->points.size() > 30) << qPrintable(id);
+        for (const SeriesPoint &point : line->points)
+            EXPECT_DOUBLE_EQ(point.mean, value) << qPrintable(id);
+    }
+    EXPECT_TRUE(trendsCsv(model).contains(u",app1,requests,per_second,2,2,2,"));
+}
+
+TEST(TrendRates, RestartsAndIdleTimesAreGaps)
 {
     const auto counter = [](std::initializer_list<double> values) {
-        std::vector<SeriesPoint> points;
+        SeriesLine line;
         for (const double value : values)
-            points.push_back({std::ssize(points), value, value, value});
-        return points;
+            line.points.push_back({std::ssize(line.points), value, value, value});
+        return line;
     };
-    EXPECT_EQ(trends::shareOf(counter({5, 5, 5, 55, 0, 30}), counter({100, 200, 200, 300, 10, 20})),
-              (std::vector<SeriesPoint>{{1, 0, 0, 0}, {3, 50, 50, 50, 1, true}, {5, 100, 100, 100, 1, true}}));
+    const TrendChart share{{}, {}, TrendUnit::Percent, {u"a_total"_s}, true, u"b_total"_s};
+    EXPECT_EQ(
+        trends::drawnLines(share, {counter({5, 5, 5, 55, 0, 30}), counter({100, 200, 200, 300, 10, 20})}).at(0).points,
+        (std::vector<SeriesPoint>{{1, 0, 0, 0}, {3, 50, 50, 50, 1, true}, {5, 100, 100, 100, 1, true}}));
+    const TrendChart rate{{}, {}, TrendUnit::Rate, {u"a_total"_s}};
+    EXPECT_EQ(trends::drawnLines(rate, {counter({5, 6, 0, 0})}).at(0).points,
+              (std::vector<SeriesPoint>{{1, 1000, 1000, 1000}, {3, 0, 0, 0, 1, true}}));
+
+    // Prometheus scrapes every 10 seconds, and is asked in steps of 15.
+    const SeriesLine foreign{
+        {}, Tier::Raw, {{7500, 0, 5, 10, 1, false, false, true}, {22'500, 20, 20, 20, 1, false, false, true}}};
+    EXPECT_EQ(trends::drawnLines(rate, {foreign}).at(0).points,
+              (std::vector<SeriesPoint>{{22'500, 1, 1, 1, 1, false, false, true}}));
 }
 
 TEST(TrendWords, FiguresCarryTheirUnit)

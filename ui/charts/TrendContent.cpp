@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/charts/TrendContent.h"
 
-#include "health/wording/Wording.h"
 #include "ui/models/TrendsModel.h"
 #include "ui/theme/MixedColour.h"
 
@@ -49,12 +48,12 @@ ChartContent trendContent(const TrendsModel &model, const TrendChart &chart, con
     content.to = std::max(model.range().to, content.from + 1);
     content.events = model.events();
     content.incidents = model.incidents();
-    const QStringList &targets = model.targets();
+    const QStringList &targets = model.targetsOf(chart);
     const QStringList sick = blamed + model.sickTargets();
     std::vector<int> places;
     for (int place = 0; place < targets.size(); ++place) {
         const QString &target = targets[place];
-        const QString name = Wording::plain(target, 60);
+        const QString name = trends::lineName(target);
         if (name.size() > content.longestName.size())
             content.longestName = name;
         const SeriesLine *line = model.isVisible(target) ? model.line(chart, target) : nullptr;
@@ -68,7 +67,7 @@ ChartContent trendContent(const TrendsModel &model, const TrendChart &chart, con
         mixed(colours.card, colours.secondary, colours.kind == Colours::Kind::HighContrast ? 0.7 : 0.45);
     for (std::size_t i = 0; i < places.size(); ++i) {
         ChartLine &line = content.lines[i];
-        line.isMuted = !line.isOutlier && std::ssize(places) > Colours::LineColours;
+        line.isMuted = !chart.isOfUsers && !line.isOutlier && std::ssize(places) > Colours::LineColours;
         line.isDashed = !line.isMuted && !line.isOutlier && places[i] >= Colours::LineColours;
         line.colour = line.isMuted ? grey : colours.chartLine(places[i]);
     }
@@ -90,7 +89,7 @@ std::vector<ChartReading> trendReadings(const TrendsModel &model, const TrendCha
 {
     std::vector<ChartReading> readings;
     std::size_t line = 0;
-    for (const QString &target : at ? model.targets() : QStringList()) {
+    for (const QString &target : at ? model.targetsOf(chart) : QStringList()) {
         const SeriesLine *known = model.isVisible(target) ? model.line(chart, target) : nullptr;
         if (known == nullptr || known->points.empty())
             continue;

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/incidents/IncidentChart.h"
+#include "history/samples/ObservationSamples.h"
 #include "ui/charts/TimeChart.h"
 #include "ui/charts/TrendContent.h"
 #include <QVBoxLayout>
@@ -18,7 +19,8 @@ IncidentChart::IncidentChart(const PageContext &context, QWidget *parent)
     connect(&m_theme, &Theme::changed, this, &IncidentChart::showContent);
 }
 
-void IncidentChart::showIncident(ClusterKey cluster, const Incident &incident, Code subject, const QDateTime &now)
+void IncidentChart::showIncident(ClusterKey cluster, const Incident &incident, const IncidentAccount &account,
+                                 const QDateTime &now)
 {
     m_band = IncidentBand::of(incident);
     m_blamed = incident.targets;
@@ -27,7 +29,7 @@ void IncidentChart::showIncident(ClusterKey cluster, const Incident &incident, C
     const qint64 margin = std::max<qint64>(120'000, end - m_band.from);
     const TrendRange range{m_band.from - margin, std::min(present, end + margin)};
     m_model.setCluster(cluster);
-    m_model.setSubject(subject);
+    m_model.setSubject(account.charted, account.activities);
     m_model.setHidden(false);
     // A hundredth of the width is worth a new reading.
     if (std::abs(range.from - m_model.range().from) + std::abs(range.to - m_model.range().to) > range.span() / 100)
@@ -49,9 +51,11 @@ void IncidentChart::makeChart()
             m_chart->setCrosshair(at, trendReadings(m_model, *chart, at));
     });
     connect(m_chart, &TimeChart::zoomWanted, this, [this](qint64 from, qint64 to) {
+        const TrendChart *chart = m_model.firstWithData();
         Q_EMIT wanted({.page = u"trends"_s,
                        .from = QDateTime::fromMSecsSinceEpoch(from),
-                       .to = QDateTime::fromMSecsSinceEpoch(to)});
+                       .to = QDateTime::fromMSecsSinceEpoch(to),
+                       .search = chart && chart->isOfUsers ? figures::OfActivity : QString()});
     });
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/Page.h"
+#include "ui/models/IncidentAccount.h"
 #include "ui/models/TrendsModel.h"
 
 namespace rollcall {
@@ -17,7 +18,8 @@ public:
     IncidentChart(const PageContext &context, QWidget *parent);
 
     /// `cluster` must be open.
-    void showIncident(ClusterKey cluster, const Incident &incident, Code subject, const QDateTime &now);
+    void showIncident(ClusterKey cluster, const Incident &incident, const IncidentAccount &account,
+                      const QDateTime &now);
     /// Stops reading until the next incident is shown.
     void rest() { m_model.setHidden(true); }
 

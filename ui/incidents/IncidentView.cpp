@@ -159,7 +159,7 @@ void IncidentView::showIncident(ClusterKey cluster, const Incident &incident, st
     const IncidentAccount account = IncidentAccount::of(incident, effects, *stableOf(m_clusters.state(cluster)), now);
     showPairs(m_figures, account.figures, &IncidentView::makeFigure);
     m_impact->setTextOrHide(account.impact);
-    m_chart->showIncident(cluster, incident, account.charted, now);
+    m_chart->showIncident(cluster, incident, account, now);
     m_course->setCourse(IncidentTimeline::make(incident, now));
     m_course->setVisible(incident.times > 1 && m_course->course().isWorthAStrip());
     m_cause->setText(account.cause.join(u' '));

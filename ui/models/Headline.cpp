@@ -7,6 +7,7 @@
 #include "diagnosis/VerdictWording.h"
 #include "health/Healthy.h"
 #include "health/state/Coverage.h"
+#include "health/tracking/UserTraffic.h"
 #include "health/tracking/WorkInProgress.h"
 #include "health/wording/CoverageWording.h"
 #include "ui/models/Silence.h"
@@ -40,6 +41,21 @@ void tellCoverage(Headline &line, const ClusterState &state)
     line.coverage = Headline::tr("Checked %1 of %2")
                         .arg(std::ranges::count_if(aspects, [](const Coverage &each) { return !each.gap; }))
                         .arg(aspects.size());
+}
+
+/// Says nothing if the sum would lack a node.
+void tellRequests(Headline &line, const ClusterState &state)
+{
+    double sum = 0;
+    for (const TargetStatePtr &target : state.targets) {
+        const TargetFacts &facts = target->facts;
+        if (const auto rate = facts.traffic && current(facts.metrics) ? facts.traffic->perSecond() : std::nullopt)
+            sum += facts.reachability.isLive() ? *rate : 0;
+        else if (target->settings.isNode())
+            return;
+    }
+    if (sum >= 1.5)
+        line.facts << Headline::tr("%1 requests a second").arg(words::count(sum));
 }
 
 /// Leads with the worst problem, if there is one.
@@ -106,6 +122,8 @@ Headline Headline::of(const Timeline &clusters, ClusterKey cluster)
         line.facts << words::product(worst->targets.front()->settings.product);
     if (line.title.isEmpty())
         line.facts << tr("%n node(s)", nullptr, nodes);
+    if (line.title.isEmpty() && keys.size() == 1 && !line.isGrey)
+        tellRequests(line, *worst);
     if (const RecordingGap *gap = clusters.isRewound() ? clusters.outline().gapAt(clusters.shownMoment()) : nullptr) {
         line.gaps.clear();
         line.coverage.clear();

@@ -98,6 +98,12 @@ IncidentAccount IncidentAccount::of(const Incident &incident, std::span<const In
         account.impact = tr("At its worst: %1").arg(impact.text);
     if (std::ranges::count(effects, Code::ErrorsHigh, &Incident::code) == 0)
         account.charted = incident.code;
+    const auto addActivity = [&](const Incident &each) {
+        if (const std::optional<Finding> found = findingOf(*state.file, each))
+            account.activities.add(*found);
+    };
+    addActivity(incident);
+    std::ranges::for_each(effects, addActivity);
     account.cause << (problem ? story.sentence : IncidentsModel::sentence(incident));
     for (const ProblemCheck &check : story.evidence) {
         if (check.result == ProblemCheck::Result::Unknown)

@@ -4,6 +4,7 @@
 
 #include "health/wording/Wording.h"
 #include "history/incidents/Incident.h"
+#include "ui/models/TrendCharts.h"
 #include <QCoreApplication>
 #include <span>
 #include <vector>
@@ -26,6 +27,7 @@ struct IncidentAccount
     std::vector<Step> advice;        ///< only while it is open
     std::vector<Entry> timeline;     ///< labelled with their times, oldest first
     Code charted = Code::ErrorsHigh; ///< what its chart should be about
+    ChartedActivities activities;
 
     /// `effects`: the incidents that it explains. `state`: the stable one of the present.
     static IncidentAccount of(const Incident &incident, std::span<const Incident> effects, const ClusterState &state,

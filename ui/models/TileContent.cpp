@@ -6,6 +6,7 @@
 #include "health/Healthy.h"
 #include "health/state/Databases.h"
 #include "health/state/Workload.h"
+#include "health/tracking/UserTraffic.h"
 #include "health/tracking/WorkInProgress.h"
 #include "health/wording/CauseWording.h"
 #include "ui/models/BoardShape.h"
@@ -133,6 +134,8 @@ QString accessibleText(const TileContent &tile)
         parts << Tile::tr("latency %1").arg(tile.latency);
     if (!tile.reason.contains(tile.loadWords))
         parts << tile.loadWords;
+    if (!tile.cpu.isEmpty())
+        parts << tile.cpu;
     if (const auto restarts =
             std::count_if(tile.trend.begin(), tile.trend.end(), [](const TrendPoint &at) { return at.isRestart; }))
         parts << Tile::tr("%n restart(s) in the last 30 minutes", nullptr, static_cast<int>(restarts));
@@ -217,6 +220,9 @@ TileContent TileContent::make(const ClusterState &cluster, const TargetState &ta
     if (const auto load = target.goroutines ? target.goroutines : target.threads)
         tile.load = words::count(*load);
     tile.loadWords = words::load(target);
+    if (const auto cores = target.facts.traffic ? target.facts.traffic->cores() : std::nullopt;
+        cores && !tile.isGone && current(target.facts.metrics))
+        tile.cpu = Tile::tr("%1 % CPU").arg(words::count(100 * *cores));
 
     int reasons = 0;
     for (const Finding *finding : findingsOf(cluster, target)) {

@@ -54,6 +54,7 @@ struct TileContent
     QString shortProduct; ///< where that does not fit: the version, or a proxy's reach or host
     QString role;         ///< what sets a node apart: its role, or a product other than the cluster's
     QString latency;      ///< empty if unknown
+    QString cpu;          ///< likewise
     QString load;         ///< number of goroutines or threads
     QString loadWords;    ///< the same with its unit
     QString reason;       ///< the cause of its state

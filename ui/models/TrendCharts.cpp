@@ -3,6 +3,8 @@
 #include "ui/models/TrendCharts.h"
 
 #include "diagnosis/ChangeWording.h"
+#include "health/activities/ActivityCauses.h"
+#include "health/activities/ActivityStates.h"
 #include "health/catalogue/Entry.h"
 #include "history/samples/ObservationSamples.h"
 #include "ui/models/Words.h"
@@ -14,6 +16,15 @@
 #include <array>
 #include <cmath>
 #include <map>
+
+void rollcall::ChartedActivities::add(const Finding &finding)
+{
+    const Activity *activity = activityOf(finding);
+    if (!activity || activity->hasConnections)
+        return;
+    targets << figures::OfActivity + activity->id;
+    areSlow = areSlow && finding.code == Code::ActivitySlow;
+}
 
 namespace rollcall::trends {
 
@@ -58,6 +69,12 @@ std::vector<TrendChart> known()
          Trends::tr("Memory"),
          TrendUnit::Bytes,
          {u"resident_memory_bytes"_s, u"go_memstats_heap_inuse_bytes"_s, u"jvm_memory_bytes_used"_s}},
+        {u"cpu"_s, Trends::tr("CPU (100 % is one core)"), TrendUnit::Percent, {figures::Cpu}},
+        {u"requests"_s, Trends::tr("Requests a second"), TrendUnit::Rate, {figures::UsersRequests}},
+        {u"all_requests"_s,
+         Trends::tr("Requests a second, with health checks"),
+         TrendUnit::Rate,
+         {u"http_requests_total"_s}},
         {u"connections"_s,
          Trends::tr("Database connections"),
          TrendUnit::Count,
@@ -67,7 +84,59 @@ std::vector<TrendChart> known()
         {u"health"_s, Trends::tr("Gossip health score (0 is best)"), TrendUnit::Score, {u"health_score"_s}},
         {figures::Delivery, Trends::tr("Message delivery"), TrendUnit::LatencyMs, {figures::Delivery}, false},
         {figures::ClockOffset, Trends::tr("Clock offset"), TrendUnit::LatencyMs, {figures::ClockOffset}, false},
+        {figures::Attempted, Trends::tr("Attempts a minute"), TrendUnit::Count, {figures::Attempted}, true, {}, true},
+        {figures::Failed, Trends::tr("Failed attempts"), TrendUnit::Percent, {figures::Failed}, true, {}, true},
+        {figures::MeanTime, Trends::tr("Mean time"), TrendUnit::LatencyMs, {figures::MeanTime}, true, {}, true},
     };
+}
+
+TrendChart otherChart(const QString &metric)
+{
+    if (!figures::isCounter(metric))
+        return {metric, Wording::plain(metric, 60), unitOf(metric), {metric}, false};
+    const QString stem = metric.section(u'_', 0, -2);
+    const QString name = Wording::plain(stem, 60);
+    if (metric.endsWith(u"_sum"))
+        return {stem + u"_mean", Trends::tr("%1, mean").arg(name), TrendUnit::LatencyMs, {metric}, false,
+                stem + u"_count"};
+    return {metric + u"_per_second", Trends::tr("%1, a second").arg(name), TrendUnit::Rate, {metric}, false};
+}
+
+/// Since the point before; absent across a gap or a restart. A span has the time of its first sample, which is its
+/// minimum, but one from Prometheus has that of its middle.
+std::optional<double> growthAt(const std::vector<SeriesPoint> &counter, qint64 from, qint64 to, bool isTimed)
+{
+    const auto now = std::ranges::lower_bound(counter, to, {}, &SeriesPoint::at);
+    if (now == counter.begin() || now == counter.end())
+        return {};
+    const SeriesPoint &before = *(now - 1);
+    if (now->at != to || before.at != from || now->isAfterGap || now->isAfterRestart || now->minimum < before.maximum)
+        return {};
+    const auto value = !isTimed ? &SeriesPoint::maximum : now->isForeign ? &SeriesPoint::mean : &SeriesPoint::minimum;
+    return (*now).*value - before.*value;
+}
+
+std::vector<SeriesPoint> ratesOf(const std::vector<SeriesPoint> &counter, const SeriesLine *whole, TrendUnit unit)
+{
+    const double scale = unit == TrendUnit::Percent ? 100 : unit == TrendUnit::LatencyMs ? 1000 : 1;
+    std::vector<SeriesPoint> rates;
+    bool isAfterGap = false;
+    for (std::size_t i = 1; i < counter.size(); ++i) {
+        const qint64 from = counter[i - 1].at;
+        SeriesPoint point = counter[i];
+        const std::optional<double> grown = growthAt(counter, from, point.at, !whole);
+        const double per =
+            whole ? growthAt(whole->points, from, point.at, false).value_or(0) : double(point.at - from) / Second;
+        if (!grown || per <= 0) {
+            isAfterGap = !rates.empty();
+            continue;
+        }
+        const bool isShare = whole && unit == TrendUnit::Percent;
+        point.minimum = point.mean = point.maximum = scale * (isShare ? std::min(*grown, per) : *grown) / per;
+        point.isAfterGap = std::exchange(isAfterGap, false);
+        rates.push_back(point);
+    }
+    return rates;
 }
 
 /// The smallest value of 1, 2, 2.5 or 5 times a power of ten that is at least `least`.
@@ -107,12 +176,14 @@ std::vector<TrendChart> chartsFor(const std::vector<SeriesInfo> &catalogue)
     for (const SeriesInfo &info : catalogue)
         metrics.insert(info.key.metric);
     std::vector<TrendChart> charts;
-    QSet<QString> claimed;
+    QSet<QString> claimed{figures::Succeeded};
     for (TrendChart &chart : known()) {
         const bool isKnown = std::any_of(chart.metrics.begin(), chart.metrics.end(),
                                          [&](const QString &metric) { return metrics.contains(metric); });
-        if (!isKnown)
+        if (!isKnown && !chart.isOfUsers)
             continue;
+        if (chart.id == u"all_requests")
+            chart.isShown = !metrics.contains(figures::UsersRequests);
         // If there are goroutines, the number of threads is less useful.
         if (chart.id == u"threads" && !charts.empty())
             chart.isShown = std::any_of(catalogue.begin(), catalogue.end(), [&](const SeriesInfo &info) {
@@ -133,11 +204,11 @@ std::vector<TrendChart> chartsFor(const std::vector<SeriesInfo> &catalogue)
     }
     others.sort();
     for (const QString &metric : others)
-        charts.push_back({metric, Wording::plain(metric, 60), unitOf(metric), {metric}, false});
+        charts.push_back(otherChart(metric));
     return charts;
 }
 
-QStringList chartsAbout(std::optional<Code> cause)
+QStringList chartsAbout(std::optional<Code> cause, const ChartedActivities &activities)
 {
     static const std::map<Shown, QString> Ids{{Shown::Lag, u"lag"_s},
                                               {Shown::Failures, u"failures"_s},
@@ -149,6 +220,8 @@ QStringList chartsAbout(std::optional<Code> cause)
                                               {Shown::Gossip, u"health"_s},
                                               {Shown::Delivery, figures::Delivery}};
     QStringList ids;
+    if (!activities.targets.isEmpty())
+        ids << (activities.areSlow ? figures::MeanTime : figures::Failed);
     for (const auto &[figure, id] : Ids) {
         if (cause && entryOf(*cause).charts.testFlag(figure))
             ids.append(id);
@@ -156,25 +229,34 @@ QStringList chartsAbout(std::optional<Code> cause)
     return ids << u"goroutines"_s << u"threads"_s;
 }
 
-std::vector<SeriesPoint> shareOf(const std::vector<SeriesPoint> &part, const std::vector<SeriesPoint> &whole)
+std::vector<SeriesLine> drawnLines(const TrendChart &chart, std::vector<SeriesLine> stored)
 {
-    std::vector<SeriesPoint> shares;
-    bool isAfterGap = false;
-    for (std::size_t i = 1; i < part.size(); ++i) {
-        const auto all = std::ranges::lower_bound(whole, part[i].at, {}, &SeriesPoint::at);
-        // A point that spans a restart has the maximum from before it, so the next one sees no growth.
-        const bool isPaired = all != whole.begin() && all != whole.end() && all->at == part[i].at &&
-                              (all - 1)->at == part[i - 1].at && !all->isAfterGap && !all->isAfterRestart;
-        const double some = part[i].maximum - part[i - 1].maximum;
-        const double grown = isPaired ? all->maximum - (all - 1)->maximum : 0;
-        if (grown <= 0 || some < 0) {
-            isAfterGap = !shares.empty();
-            continue;
-        }
-        const double share = 100 * std::min(1.0, some / grown);
-        shares.push_back({part[i].at, share, share, share, part[i].count, std::exchange(isAfterGap, false)});
+    if (!figures::isCounter(chart.metrics.value(0)))
+        return stored;
+    std::vector<SeriesLine> lines;
+    const std::size_t step = chart.whole.isEmpty() ? 1 : 2;
+    for (std::size_t i = 0; i + step <= stored.size(); i += step)
+        lines.push_back({stored[i].key, stored[i].tier,
+                         ratesOf(stored[i].points, step == 2 ? &stored[i + 1] : nullptr, chart.unit)});
+    return lines;
+}
+
+QStringList activitiesIn(const std::vector<SeriesInfo> &catalogue)
+{
+    QStringList targets;
+    for (const Activity &activity : allActivities()) {
+        const SeriesKey key{figures::OfActivity + activity.id, figures::Attempted};
+        if (std::ranges::count(catalogue, key, &SeriesInfo::key) > 0)
+            targets << key.target;
     }
-    return shares;
+    return targets;
+}
+
+QString lineName(const QString &target)
+{
+    const Activity *activity =
+        target.startsWith(figures::OfActivity) ? activityNamed(target.section(u':', 1)) : nullptr;
+    return activity ? activityTitle(*activity, words::wording()) : Wording::plain(target, 60);
 }
 
 namespace {
@@ -212,6 +294,7 @@ QString figure(TrendUnit unit, double value)
         return Trends::tr("%1 %").arg(figure(TrendUnit::Count, value));
     case TrendUnit::Count:
     case TrendUnit::Score:
+    case TrendUnit::Rate:
         break;
     }
     const bool isWhole = std::abs(value) >= 100 || std::abs(value - std::round(value)) < 0.005;

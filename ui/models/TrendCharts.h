@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/Codes.h"
+#include "health/state/Finding.h"
 #include "history/samples/Series.h"
 
 #include <QStringList>
@@ -12,9 +12,9 @@
 namespace rollcall {
 
 /// What a value measures, which determines its format.
-enum class TrendUnit { Count, LatencyMs, Bytes, Seconds, Score, Percent };
+enum class TrendUnit { Count, LatencyMs, Bytes, Seconds, Score, Percent, Rate };
 
-/// One chart: a metric of all nodes over time.
+/// One chart: a metric of all nodes, or of all activities, over time.
 struct TrendChart
 {
     QString id;    ///< stable and English
@@ -22,8 +22,18 @@ struct TrendChart
     TrendUnit unit = TrendUnit::Count;
     QStringList metrics; ///< possible metric names; for each target the first known one is drawn
     bool isShown = true;
-    QString whole = {}; ///< a counter; if set, the chart shows which share of its growth the metric has
+    QString whole = {}; ///< a counter's growth is shown against that of this one; empty: against the time
+    bool isOfUsers = false;
     bool operator==(const TrendChart &) const = default;
+};
+
+/// The activities that suffer from a problem.
+struct ChartedActivities
+{
+    QStringList targets; ///< of their series
+    bool areSlow = true; ///< none fails
+    void add(const Finding &finding);
+    bool operator==(const ChartedActivities &) const = default;
 };
 
 namespace trends {
@@ -32,9 +42,14 @@ namespace trends {
 std::vector<TrendChart> chartsFor(const std::vector<SeriesInfo> &catalogue);
 /// The ids of the charts that tell most about a problem with this cause, best first; without one, about a healthy
 /// cluster.
-QStringList chartsAbout(std::optional<Code> cause);
-/// In percent, how much of the growth of one counter the other has. There is a gap while `whole` does not grow.
-std::vector<SeriesPoint> shareOf(const std::vector<SeriesPoint> &part, const std::vector<SeriesPoint> &whole);
+QStringList chartsAbout(std::optional<Code> cause, const ChartedActivities &activities);
+/// What the chart draws of the stored lines, where each is followed by its `whole`, if any. Counters become rates,
+/// shares or means, with gaps at restarts and while the whole does not grow.
+std::vector<SeriesLine> drawnLines(const TrendChart &chart, std::vector<SeriesLine> stored);
+/// The targets of the activities in the catalogue, in the order of the profiles.
+QStringList activitiesIn(const std::vector<SeriesInfo> &catalogue);
+/// The name of a node or an activity, safe to display.
+QString lineName(const QString &target);
 
 /// Formats a value with its unit: `1.5 GiB`, `212 ms`.
 QString figure(TrendUnit unit, double value);

@@ -3,6 +3,7 @@
 #include "ui/models/TrendsCsv.h"
 #include "base/Spreadsheet.h"
 #include "base/Utc.h"
+#include "history/samples/ObservationSamples.h"
 #include "ui/models/TrendsModel.h"
 
 using namespace Qt::StringLiterals;
@@ -24,6 +25,8 @@ QLatin1StringView unitName(TrendUnit unit)
         return "s"_L1;
     case TrendUnit::Percent:
         return "percent"_L1;
+    case TrendUnit::Rate:
+        return "per_second"_L1;
     case TrendUnit::Score:
         return "score"_L1;
     }
@@ -35,7 +38,7 @@ QString csvRowOf(const TrendChart &chart, const SeriesKey &key, const SeriesPoin
     const auto number = [](double value) { return QString::number(value, 'g', 12); };
     return QStringList{QDateTime::fromMSecsSinceEpoch(point.at, Utc).toString(Qt::ISODateWithMs),
                        spreadsheetCell(key.target),
-                       spreadsheetCell(chart.whole.isEmpty() ? key.metric : chart.id),
+                       spreadsheetCell(figures::isCounter(key.metric) ? chart.id : key.metric),
                        unitName(chart.unit),
                        number(point.minimum),
                        number(point.mean),

@@ -25,15 +25,6 @@ bool hasPoints(const std::vector<SeriesLine> &lines)
     return std::ranges::any_of(lines, [](const SeriesLine &line) { return !line.points.empty(); });
 }
 
-/// `lines` has each part followed by its whole.
-std::vector<SeriesLine> sharesOfPairs(const std::vector<SeriesLine> &lines)
-{
-    std::vector<SeriesLine> shares;
-    for (std::size_t i = 0; i + 1 < lines.size(); i += 2)
-        shares.push_back({lines[i].key, lines[i].tier, trends::shareOf(lines[i].points, lines[i + 1].points)});
-    return shares;
-}
-
 TrendForecast forecastOf(int target, double goroutines, const QJsonObject &evidence)
 {
     const double pace = evidence[u"perMinute"].toDouble();
@@ -101,6 +92,8 @@ void TrendsModel::setCluster(ClusterKey cluster)
     m_known.clear();
     m_charts.clear();
     m_offered.clear();
+    if (!std::exchange(m_activities, {}).isEmpty())
+        Q_EMIT targetsChanged();
     m_bands.setHistory(source ? m_clusters.history(cluster) : nullptr);
     m_hasCatalogue = false;
     m_firstSample = 0;
@@ -136,7 +129,7 @@ void TrendsModel::refresh()
     if (targets == m_targets)
         return;
     m_targets = targets;
-    if (!m_targets.contains(m_isolated))
+    if (!m_isOfUsers && !m_targets.contains(m_isolated))
         m_isolated.clear();
     Q_EMIT targetsChanged();
     read();
@@ -197,7 +190,7 @@ void TrendsModel::toggle(const QString &target)
 {
     if (!m_isolated.isEmpty()) {
         // Ends the isolation, but keeps the other targets hidden, so that only the toggled one changes.
-        for (const QString &each : m_targets) {
+        for (const QString &each : targets()) {
             if (each != m_isolated)
                 m_hidden.insert(each);
         }
@@ -230,9 +223,21 @@ void TrendsModel::setChartShown(const QString &id, bool isShown)
     read();
 }
 
-void TrendsModel::setSubject(std::optional<Code> cause)
+void TrendsModel::setOfUsers(bool isOfUsers)
 {
-    if (const QStringList ids = trends::chartsAbout(cause); std::exchange(m_preferred, ids) != ids) {
+    if (std::exchange(m_isOfUsers, isOfUsers) == isOfUsers)
+        return;
+    Q_EMIT targetsChanged();
+    chooseCharts();
+    showAll();
+    read();
+}
+
+void TrendsModel::setSubject(std::optional<Code> cause, const ChartedActivities &activities)
+{
+    const QStringList ids = trends::chartsAbout(cause, activities);
+    const bool areOthers = std::exchange(m_suffering, activities) != activities;
+    if (std::exchange(m_preferred, ids) != ids || areOthers) {
         chooseCharts();
         read();
     }
@@ -249,6 +254,7 @@ void TrendsModel::setOnlyChart(const QString &id)
 void TrendsModel::chooseCharts()
 {
     std::vector<TrendChart> charts = m_offered;
+    std::erase_if(charts, [this](auto &it) { return it.isOfUsers != m_isOfUsers && !m_preferred.contains(it.id); });
     for (TrendChart &chart : charts) {
         const bool isWanted = m_asked.contains(chart.id) || m_preferred.contains(chart.id);
         chart.isShown =
@@ -355,6 +361,8 @@ void TrendsModel::setRange(TrendRange range)
 
 std::optional<QString> TrendsModel::metricOf(const TrendChart &chart, const QString &target) const
 {
+    if (chart.isOfUsers) // a rare activity may have begun since the catalogue was read
+        return m_isOfUsers || m_suffering.targets.contains(target) ? std::optional(chart.id) : std::nullopt;
     for (const QString &metric : chart.metrics) {
         if (m_known.contains({target, metric}))
             return metric;
@@ -378,6 +386,8 @@ void TrendsModel::takeCatalogue(std::vector<SeriesInfo> &&catalogue)
         m_known.insert({info.key.target, info.key.metric});
     m_offered = trends::chartsFor(catalogue);
     chooseCharts();
+    if (const QStringList all = trends::activitiesIn(catalogue); std::exchange(m_activities, all) != all)
+        Q_EMIT targetsChanged();
     const qint64 first = catalogue.empty() ? 0 : std::ranges::min(catalogue, {}, &SeriesInfo::first).first;
     if (std::exchange(m_firstSample, first) != first && m_isFitted) {
         m_range = latest(m_span);
@@ -436,7 +446,7 @@ void TrendsModel::readNext()
         chart = m_due.back();
         m_due.pop_back();
     }
-    for (const QString &target : m_targets) {
+    for (const QString &target : targetsOf(chart)) {
         const auto metric = metricOf(chart, target);
         if (metric)
             query.keys.push_back({target, *metric});
@@ -445,7 +455,7 @@ void TrendsModel::readNext()
     }
     m_reading = m_source->read(std::move(query), [this, chart](SeriesAnswer &&answer) {
         m_events = std::move(answer.events);
-        m_lines[chart.id] = chart.whole.isEmpty() ? std::move(answer.lines) : sharesOfPairs(answer.lines);
+        m_lines[chart.id] = trends::drawnLines(chart, std::move(answer.lines));
         if (m_isGlance && hasPoints(m_lines[chart.id]))
             m_due.clear();
         m_wasRead = m_wasRead || m_due.empty();
@@ -533,13 +543,13 @@ QString TrendsModel::readOut(qint64 at) const
         if (!chart.isShown)
             continue;
         QStringList figures;
-        for (const QString &target : m_targets) {
+        for (const QString &target : targets()) {
             if (!isVisible(target))
                 continue;
             const auto point = pointAt(chart, target, at);
             if (!point)
                 continue;
-            const QString figure = Wording::plain(target, 40) + u' ' + trends::figure(chart.unit, point->mean);
+            const QString figure = trends::lineName(target) + u' ' + trends::figure(chart.unit, point->mean);
             figures << (point->isForeign ? tr("%1 (from Prometheus)").arg(figure) : figure);
         }
         if (!figures.isEmpty())
@@ -567,7 +577,7 @@ std::optional<int> TrendsModel::threshold() const
 std::vector<TrendForecast> TrendsModel::forecasts() const
 {
     std::vector<TrendForecast> forecasts;
-    if (!m_follows || !m_cluster.isOpen())
+    if (!m_follows || m_isOfUsers || !m_cluster.isOpen())
         return forecasts;
     const ClusterStatePtr state = m_clusters.state(m_cluster);
     for (const TargetStatePtr &target : state->targets) {

@@ -56,7 +56,10 @@ public:
     /// Reads only up to the first chart that has data, and only when the range has moved by a pixel.
     void setGlance(bool isGlance) { m_isGlance = isGlance; }
     /// For a glance: puts the charts first that tell most about a problem with this cause.
-    void setSubject(std::optional<Code> cause);
+    void setSubject(std::optional<Code> cause, const ChartedActivities &activities = {});
+    /// Shows the charts of the activities in place of those of the nodes.
+    void setOfUsers(bool isOfUsers);
+    bool hasActivities() const { return !m_activities.isEmpty(); }
     /// The first chart with data in the range; null if there is none.
     const TrendChart *firstWithData() const;
     /// Shows this chart in place of those that the user chose; empty: those again.
@@ -74,8 +77,9 @@ public:
     bool isAwaited() const { return stage() == Stage::Waiting || (stage() == Stage::Data && !m_wasRead); }
     QString trouble() const;
 
-    /// The nodes and the proxy in file order. The index determines the colour.
-    const QStringList &targets() const { return m_targets; }
+    /// The nodes and the proxy in file order, or the activities. The index determines the colour.
+    const QStringList &targets() const { return m_isOfUsers ? m_activities : m_targets; }
+    const QStringList &targetsOf(const TrendChart &chart) const { return chart.isOfUsers ? m_activities : m_targets; }
     bool isVisible(const QString &target) const;
     /// Those that have a problem now; empty unless the range follows the present.
     QStringList sickTargets() const;
@@ -158,6 +162,8 @@ private:
     ClusterHandle m_cluster{m_clusters};
     QPointer<SeriesSource> m_source;
     QStringList m_targets;
+    QStringList m_activities;
+    ChartedActivities m_suffering;
     QSet<QString> m_hidden;
     QString m_isolated;
     std::vector<TrendChart> m_offered; ///< as the catalogue has them
@@ -192,6 +198,7 @@ private:
     bool m_wasRead = false;
     bool m_isStale = false;
     bool m_isGlance = false;
+    bool m_isOfUsers = false;
     bool m_isHidden = false;
     std::optional<qint64> m_crosshair;
 };

@@ -28,12 +28,9 @@ BoardArea::BoardArea(const PageContext &context, BoardModel &model, Page &page)
       m_part(new PartCard(context, *m_parts, this)),
       m_problem(new ProblemCard(context, this)),
       m_history(new HistoryPanel(context, this)),
-      m_trend(new TrendPanel(context, this)),
-      m_noChart(new Label(m_theme, Label::Role::Muted, tr("The chart appears here once figures are stored.")))
+      m_trend(new TrendPanel(context, this))
 {
-    m_noChart->setAlignment(Qt::AlignCenter);
-    m_trend->body()->addWidget(m_noChart, 1);
-    connect(m_trend, &Panel::filled, m_noChart, &QWidget::hide);
+    connect(m_trend, &TrendPanel::editWanted, &page, &Page::editWanted);
     m_nothingFound->setAlignment(Qt::AlignCenter);
     for (Panel *panel : std::initializer_list<Panel *>{m_problem, m_history, m_trend}) {
         connect(panel, &Panel::wanted, &page, &Page::wanted);
@@ -108,17 +105,16 @@ void BoardArea::refresh()
         placeCards(room);
         m_problem->refresh(cluster);
         m_part->refresh(cluster);
-        m_trend->setSubject(m_problem->cause());
+        m_trend->setSubject(m_problem->problem());
         m_trend->refresh(cluster);
-        m_noChart->setVisible(m_trend->leastHeight(m_trend->width()) == 0);
-        if (!m_problem->cause())
+        if (!m_problem->problem())
             m_history->refresh(cluster);
     } else {
         placeTiles(room, true);
     }
     show(m_part, hasCards && m_parts->selected());
-    show(m_problem, hasCards && !m_parts->selected() && m_problem->cause());
-    show(m_history, hasCards && !m_parts->selected() && !m_problem->cause());
+    show(m_problem, hasCards && !m_parts->selected() && m_problem->problem());
+    show(m_history, hasCards && !m_parts->selected() && !m_problem->problem());
     show(m_trend, hasCards);
 }
 

@@ -58,7 +58,6 @@ private:
     ProblemCard *m_problem;
     HistoryPanel *m_history;
     TrendPanel *m_trend;
-    Label *m_noChart;
     QRect m_card; ///< of the tiles
     bool m_areToolsWanted = false;
     bool m_isRefreshing = false;

@@ -61,9 +61,4 @@ QAbstractButton *Panel::addLink(const QString &text, const QString &page)
     return button;
 }
 
-int Panel::heightOfLines(double lines) const
-{
-    return m_theme.unit(3.5) + static_cast<int>((lines + 1) * fontMetrics().lineSpacing());
-}
-
 } // namespace rollcall

@@ -20,14 +20,10 @@ public:
 
     /// Updates the content. `cluster` must be open.
     virtual void refresh(ClusterKey cluster) = 0;
-    /// The height below which it is not worth showing; 0 if it has nothing to show.
-    virtual int leastHeight(int) const { return 0; }
 
 Q_SIGNALS:
     void wanted(const rollcall::Link &link);
     void announced(const QString &text);
-    /// It had nothing to show, and now has.
-    void filled();
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -37,8 +33,6 @@ protected:
     QAbstractButton *addButton(const QString &text, const QString &name);
     /// Adds one that leads to a page.
     QAbstractButton *addLink(const QString &text, const QString &page);
-    /// The height of the card with that many lines of text below its title.
-    int heightOfLines(double lines) const;
 
     OpenClusters &m_clusters;
     const Theme &m_theme;

@@ -96,11 +96,6 @@ void ProblemCard::choose(int index)
     m_scroll->setFocus();
 }
 
-std::optional<Code> ProblemCard::cause() const
-{
-    return m_problem ? std::optional(m_problem->cause().code) : std::nullopt;
-}
-
 std::optional<Incident> ProblemCard::incident() const
 {
     const ClusterHistory *history = m_cluster.history();

@@ -26,8 +26,8 @@ public:
     ProblemCard(const PageContext &context, QWidget *parent);
 
     void refresh(ClusterKey cluster) override;
-    /// Of the problem that it shows; absent if there is none.
-    std::optional<Code> cause() const;
+    /// The one that it shows, until the next refresh; null if there is none.
+    const Problem *problem() const { return m_problem; }
     /// Shows that problem of the diagnosis, and takes the focus.
     void choose(int index);
 

@@ -3,30 +3,50 @@
 #pragma once
 
 #include "ui/models/TrendsModel.h"
+#include "ui/models/UsersModel.h"
 #include "ui/panels/Panel.h"
 
 namespace rollcall {
 
+struct Problem;
+class SegmentedSwitch;
+class TextTableView;
 class TimeChart;
 
-/// Up to an hour of the chart that tells most about a problem, among those that have data.
+/// What users do, or up to an hour of the chart that tells most about a problem, among those that have data.
 class TrendPanel final : public Panel
 {
     Q_OBJECT
 public:
     TrendPanel(const PageContext &context, QWidget *parent);
 
-    /// The cause of the problem that the chart should tell about; absent: all is well. Call before refresh().
-    void setSubject(std::optional<Code> subject) { m_model.setSubject(subject); }
+    /// The problem that it should tell about; null: all is well. Call before refresh().
+    void setSubject(const Problem *problem);
     void refresh(ClusterKey cluster) override;
-    int leastHeight(int) const override { return m_model.stage() != TrendsModel::Stage::Data ? 0 : heightOfLines(7.5); }
+
+Q_SIGNALS:
+    void editWanted(rollcall::ClusterKey cluster);
 
 private:
+    enum View { Users, Chart };
+
+    View suggestedView() const;
+    void showView();
     void showChart();
+    void makeChart();
+    void openRow(const QModelIndex &index);
+    void openTrends(const QDateTime &from = {}, const QDateTime &to = {});
 
+    Prompts &m_prompts;
+    OpenClusters &m_live;
     TrendsModel m_model;
-    bool m_hadData = false;
+    UsersModel m_users;
+    std::optional<View> m_chosen, m_ofProblem;
+    int m_worstRow = 0;
 
+    SegmentedSwitch *m_views;
+    Label *m_note;
+    TextTableView *m_table = nullptr;
     TimeChart *m_chart = nullptr; ///< created with the first data, to keep the start quick
 };
 

@@ -229,7 +229,7 @@ int TilePainter::paintFoot(QPainter &painter, const QRect &line, const TileConte
     const Face &face = hasReason ? m_captionBold : m_caption;
     const QColor ink = isGreyed(tile) || (tile.isStale && !hasReason) ? m_colours.secondary : m_colours.text;
     const QString &left = hasReason ? tile.reason : tile.loadWords.isEmpty() ? tile.word : tile.loadWords;
-    const QString &right = tile.corner.isEmpty() ? tile.latency : tile.corner;
+    const QString &right = !tile.corner.isEmpty() ? tile.corner : tile.cpu.isEmpty() ? tile.latency : tile.cpu;
     if (face.width(left) + m_metrics.unit + m_caption.width(right) < line.width())
         text(painter, m_caption, line, Qt::AlignRight, right, m_colours.secondary);
     else

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/trends/LegendList.h"
-#include "health/wording/Wording.h"
 #include <QGuiApplication>
 #include <QKeyEvent>
 
@@ -36,7 +35,7 @@ LegendList::LegendList(TrendsModel &model, const Theme &theme, QWidget *parent)
     : QListWidget(parent), m_model(model), m_theme(theme)
 {
     setObjectName(u"trendNodes"_s);
-    setAccessibleName(tr("Nodes in the charts"));
+    setAccessibleName(tr("Lines in the charts"));
     setFrameShape(NoFrame);
     setUniformItemSizes(true);
     setTextElideMode(Qt::ElideLeft);
@@ -53,7 +52,7 @@ LegendList::LegendList(TrendsModel &model, const Theme &theme, QWidget *parent)
 
 QSize LegendList::sizeHint() const
 {
-    return {0, std::min(count(), 8) * sizeHintForRow(0) + 2};
+    return {0, std::min(count(), 9) * sizeHintForRow(0) + 2};
 }
 
 void LegendList::fill()
@@ -65,7 +64,7 @@ void LegendList::fill()
                                  ? tr("Show or hide: click or %1. Alone: double-click or Alt+%1.").arg(count() + 1)
                                  : tr("Show or hide: click. Alone: double-click.");
         auto *node = new LegendItem(m_theme, count());
-        node->setText(Wording::plain(target, 60));
+        node->setText(trends::lineName(target));
         node->setToolTip(u"<qt><b>%1</b><br>%2</qt>"_s.arg(node->text().toHtmlEscaped(), keys));
         node->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable);
         node->setCheckState(m_model.isVisible(target) ? Qt::Checked : Qt::Unchecked);

@@ -3,6 +3,7 @@
 #include "ui/trends/TrendsPage.h"
 
 #include "base/Utc.h"
+#include "history/samples/ObservationSamples.h"
 #include "platform/SavedFile.h"
 #include "ui/charts/TimeChart.h"
 #include "ui/models/Timeline.h"
@@ -88,7 +89,12 @@ void TrendsPage::reveal(const Link &link)
     if (link.search == u"goroutines") {
         m_tools->views().setCurrentIndex(TrendsToolbar::Goroutines);
         m_stacks->choose(link.target);
-    } else if (link.from.isValid()) {
+    } else if (link.search.startsWith(figures::OfActivity)) {
+        m_tools->views().setCurrentIndex(TrendsToolbar::Users);
+        m_model.showAll();
+        if (link.search != figures::OfActivity)
+            m_model.isolate(link.search);
+    } else if (link.from.isValid() || link.search == u"nodes") {
         m_tools->views().setCurrentIndex(TrendsToolbar::Overview);
     }
     if (link.to.isValid())
@@ -113,9 +119,6 @@ void TrendsPage::refresh()
     const std::vector<ClusterKey> keys = m_clusters.keys();
     if (!m_cluster.isOpen())
         m_cluster.set(keys.empty() ? ClusterKey{} : keys.front());
-    const bool hasStacks =
-        m_cluster.isOpen() && std::ranges::any_of(m_clusters.state(m_cluster)->targets, StacksView::isOffered);
-    m_tools->views().setVisible(hasStacks || showsStacks());
     if (showsStacks())
         m_stacks->refresh(m_cluster);
     m_model.setCluster(m_cluster);
@@ -138,6 +141,9 @@ void TrendsPage::showView()
 {
     m_stacks->setVisible(showsStacks());
     m_side->setVisible(!showsStacks());
+    const bool isOfUsers = m_tools->views().currentIndex() == TrendsToolbar::Users;
+    m_side->setTitle(isOfUsers ? tr("Activities") : TrendsSide::tr("Nodes"));
+    m_model.setOfUsers(isOfUsers);
     m_model.setOnlyChart(showsStacks() ? u"goroutines"_s : QString());
     refresh();
 }
@@ -209,6 +215,14 @@ void TrendsPage::showCharts()
 
 void TrendsPage::showContents()
 {
+    SegmentedSwitch &views = m_tools->views();
+    const bool hasStacks =
+        showsStacks() ||
+        (m_cluster.isOpen() && std::ranges::any_of(m_clusters.state(m_cluster)->targets, StacksView::isOffered));
+    const bool hasUsers = views.currentIndex() == TrendsToolbar::Users || m_model.hasActivities();
+    views.segment(TrendsToolbar::Goroutines)->setVisible(hasStacks);
+    views.segment(TrendsToolbar::Users)->setVisible(hasUsers);
+    views.setVisible(hasStacks || hasUsers);
     showStage();
     m_side->showEvents();
     m_tools->showThreshold(m_grid->showContents());
@@ -248,8 +262,8 @@ bool TrendsPage::takeKey(QKeyEvent *event)
             return false;
         const QString target = m_model.targets()[place];
         isPlain ? m_model.toggle(target) : m_model.isolate(target);
-        Q_EMIT announced(m_model.isVisible(target) ? tr("%1 is shown").arg(Wording::plain(target, 60))
-                                                   : tr("%1 is hidden").arg(Wording::plain(target, 60)));
+        Q_EMIT announced(m_model.isVisible(target) ? tr("%1 is shown").arg(trends::lineName(target))
+                                                   : tr("%1 is hidden").arg(trends::lineName(target)));
         return true;
     }
     if (!isPlain && !isShift)
@@ -439,14 +453,12 @@ void TrendsPage::showMenu(const QPoint &place, const TimeChart &chart, std::opti
     const QStringList &targets = m_model.targets();
     for (qsizetype i = 0; i < targets.size(); ++i) {
         const QString key = i < 9 ? keyText(int(Qt::ALT) | (Qt::Key_1 + static_cast<int>(i))) : QString();
-        QAction *action = add(alone, Wording::plain(targets[i], 60).replace(u'&', u"&&"_s), key,
+        QAction *action = add(alone, trends::lineName(targets[i]).replace(u'&', u"&&"_s), key,
                               u"menuAlone%1"_s.arg(i + 1), [this, name = targets[i]] { m_model.isolate(name); });
         action->setCheckable(true);
         action->setChecked(m_model.isolated() == targets[i]);
     }
-    add(menu, tr("Show All N&odes"), {}, u"menuShowAll"_s, [this] {
-        m_model.showAll();
-    })->setEnabled(!m_model.showsAll());
+    add(menu, tr("Sh&ow All"), {}, u"menuShowAll"_s, [this] { m_model.showAll(); })->setEnabled(!m_model.showsAll());
     if (chart.content().hasThreshold && !chart.content().isThresholdFixed) {
         menu->addSeparator();
         if (value)

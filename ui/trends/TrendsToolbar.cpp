@@ -33,6 +33,7 @@ TrendsToolbar::TrendsToolbar(TrendsModel &model, const OpenClusters &clusters, T
     m_views = new SegmentedSwitch(theme, tr("View"), {}, this);
     m_views->addSegment(tr("Overview"), u"trendsOverview"_s);
     m_views->addSegment(tr("Goroutines"), u"trendsGoroutines"_s);
+    m_views->addSegment(tr("Users"), u"trendsUsers"_s);
     m_ranges = new QWidget(this);
     m_details = new QWidget(this);
     auto *column = new QVBoxLayout(this);
@@ -152,7 +153,7 @@ void TrendsToolbar::showRange()
     const TrendRange &range = m_model.range();
     const bool hasData = m_model.stage() == TrendsModel::Stage::Data;
     m_ranges->setVisible(hasData);
-    m_details->setVisible(hasData && m_views->currentIndex() == Overview);
+    m_details->setVisible(hasData && m_views->currentIndex() != Goroutines);
     const std::vector<qint64> &spans = TrendsModel::spans();
     const auto known = std::ranges::find(spans, range.span());
     const int segment = std::min(UsualSpans, static_cast<int>(known - spans.begin()));

@@ -27,7 +27,7 @@ public:
 
     enum class Format { Png, Svg, Csv };
 
-    enum View { Overview, Goroutines };
+    enum View { Overview, Goroutines, Users };
     SegmentedSwitch &views() const { return *m_views; }
     QMenu *chartMenu() const { return m_chartMenu; }
     QMenu *exportMenu() const { return m_exportMenu; }
@@ -49,7 +49,7 @@ private:
     Theme &m_theme;
     SegmentedSwitch *m_views = nullptr;
     QWidget *m_ranges = nullptr;
-    QWidget *m_details = nullptr; ///< the second row, which only the overview has
+    QWidget *m_details = nullptr; ///< the second row, which the goroutines lack
     SegmentedSwitch *m_spans = nullptr;
     QPushButton *m_back = nullptr;
     QPushButton *m_now = nullptr;

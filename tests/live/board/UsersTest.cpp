@@ -1,0 +1,176 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What users do, on the board and in Trends: from a real server's recording, and from the built-in cluster.
+#include "history/samples/ObservationSamples.h"
+#include "history/samples/SimulatedPast.h"
+#include "live/faults/WatchedDemo.h"
+#include "support/Places.h"
+#include "support/PrintTo.h"
+#include "support/WholeWindow.h"
+#include "ui/charts/TimeChart.h"
+#include "ui/models/IncidentAccount.h"
+#include "ui/models/RecordedCluster.h"
+#include "ui/models/UsersModel.h"
+#include "ui/pages/BoardPage.h"
+#include "ui/trends/TrendsPage.h"
+#include "ui/widgets/Speech.h"
+
+#include <QAbstractButton>
+#include <QApplication>
+#include <QKeyEvent>
+#include <QProcess>
+#include <QSettings>
+#include <QTableView>
+#include <gmock/gmock.h>
+
+namespace rollcall::test {
+namespace {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+using testing::ContainsRegex;
+
+class UsersTest : public testing::Test
+{
+protected:
+    void open(OpenClusters &clusters)
+    {
+        window = std::make_unique<MainWindow>(MainWindow::Parts{.clusters = clusters,
+                                                                .theme = theme,
+                                                                .prompts = prompts,
+                                                                .settings = settings,
+                                                                .extraMenus = {},
+                                                                .tryBuiltIn = {}});
+        window->resize(1280, 800);
+        window->show();
+        settle();
+    }
+    template <class T>
+    T &child(const char *name)
+    {
+        T *found = window->findChild<T *>(QString::fromLatin1(name));
+        if (!found)
+            throw std::runtime_error(name);
+        return *found;
+    }
+    QTableView &table() { return child<QTableView>("boardUsers"); }
+    UsersModel &users() { return *qobject_cast<UsersModel *>(table().model()); }
+    int rowOf(const char *id) { return users().rowOf(figures::OfActivity + QLatin1StringView(id)); }
+    std::string spoken(const char *id, int column)
+    {
+        return users().index(rowOf(id), column).data(Qt::AccessibleTextRole).toString().toStdString();
+    }
+    void enter(const char *id)
+    {
+        table().setCurrentIndex(users().index(rowOf(id), 0));
+        QKeyEvent key(QEvent::KeyPress, Qt::Key_Return, {});
+        QApplication::sendEvent(&table(), &key);
+    }
+
+    QTemporaryDir scratch;
+    QSettings settings{scratch.filePath(u"settings.ini"_s), QSettings::IniFormat};
+    Theme theme{*qApp, settings};
+    ScriptedPrompts prompts;
+    FakeClock clock;
+    FixtureClusters fixtures{clock};
+    std::unique_ptr<RecordedCluster> recording;
+    std::unique_ptr<MainWindow> window;
+};
+
+TEST_F(UsersTest, ARealSlowUploadShowsAtItsMomentAndLeadsToItsCharts)
+{
+    QProcess xz;
+    xz.setStandardOutputFile(scratch.filePath(u"recording"_s));
+    xz.start(u"xz"_s, {u"-dc"_s, dataPath(u"mattermost/faults/s3-slow.recording.xz"_s)});
+    ASSERT_TRUE(xz.waitForFinished());
+    recording = std::make_unique<RecordedCluster>(scratch.filePath(u"recording"_s), clock);
+    const Job loading = recording->load([](const Result<void> &) {});
+    ASSERT_TRUE(waitFor([&] { return !recording->keys().empty() && recording->readTo() == recording->end(); }, 1min));
+    open(*recording);
+    const QDateTime begin = recording->moment();
+    const auto goTo = [&](const QDateTime &moment) {
+        recording->setMoment(moment);
+        EXPECT_TRUE(waitFor([&] { return !recording->isPending(); }, 1min));
+        child<BoardPage>("board").tick();
+    };
+    do {
+        ASSERT_TRUE(recording->canGoOn());
+        goTo(recording->moment().addSecs(20));
+    } while (spoken("upload", UsersModel::Name) != "Upload, Slow");
+    goTo(recording->moment().addSecs(15));
+    EXPECT_TRUE(table().isVisible());
+    EXPECT_THAT(spoken("upload", UsersModel::MeanTime), ContainsRegex("Mean time: [5-9]\\.. s"));
+    EXPECT_EQ(spoken("read", UsersModel::Name), "Read, Ok");
+    EXPECT_EQ(spoken("mail", UsersModel::Course), "Shows only in the logs.");
+    EXPECT_TRUE(waitFor([&] { return !users().course(rowOf("read")).isEmpty(); }));
+    EXPECT_TRUE(waitFor([&] { return child<QAbstractButton>("boardTrend.chart").text() == u"Mean time"; }));
+
+    enter("upload");
+    const auto &charts = child<TrendsPage>("trends").charts();
+    ASSERT_TRUE(waitFor([&] { return charts.size() == 3 && charts.back()->content().lines.size() == 1; }));
+    EXPECT_EQ(charts.back()->content().lines[0].name, u"Upload"_s);
+    EXPECT_GT(charts.back()->content().lines[0].points.back().mean, 5000);
+
+    window->showPage(u"board"_s);
+    goTo(begin);
+    settle();
+    EXPECT_EQ(spoken("upload", UsersModel::MeanTime), "");
+    EXPECT_TRUE(users().course(rowOf("read")).isEmpty());
+}
+
+TEST_F(UsersTest, UsersComeFirstUnlessThereIsALeakOrTheUserChose)
+{
+    WatchedDemo watched(3, false);
+    watched.runUntil(50s, [] { return false; });
+    const ClusterKey key = fixtures.add(ClusterFixture(u"production"_s, 3, clock), scratch.filePath(u"chat.json"_s));
+    const auto showsUsers = [&](const ClusterStatePtr &state) {
+        fixtures.publish(key, state);
+        child<BoardPage>("board").tick();
+        return table().isVisible();
+    };
+    open(fixtures);
+    ASSERT_TRUE(showsUsers(watched.snapshot()));
+    settle();
+    EXPECT_THAT(spoken("live", UsersModel::Course), ContainsRegex("[0-9] connection"));
+    EXPECT_THAT(Headline::of(window->timeline(), key).facts.last().toStdString(),
+                ContainsRegex("[0-9] requests a second"));
+    EXPECT_THAT(child<BoardPage>("board").model().tile(2)->accessible.toStdString(), ContainsRegex("[0-9] % CPU"));
+    EXPECT_EQ(std::ranges::count(simulatedRates(*watched.snapshot()), SeriesKey{u"activity:post"_s, figures::Succeeded},
+                                 &Sample::key),
+              240);
+    EXPECT_TRUE(activityFigures(*watched.snapshot(), watched.snapshot()->utc).empty()) << "once in each interval";
+
+    bool wantsEditor = false;
+    QObject::connect(&child<BoardPage>("board"), &Page::editWanted, [&wantsEditor] { wantsEditor = true; });
+    EXPECT_EQ(spoken("mail", UsersModel::Course), "Shows only in the logs. Allow reading them");
+    enter("mail");
+    EXPECT_TRUE(wantsEditor);
+
+    const ClusterStatePtr leak = fixtures.fixture(key).goroutineLeak(2).state();
+    EXPECT_FALSE(showsUsers(leak));
+    EXPECT_TRUE(showsUsers(watched.snapshot()));
+    child<QAbstractButton>("boardTrend.chart").click();
+    EXPECT_FALSE(showsUsers(watched.snapshot()));
+    EXPECT_FALSE(showsUsers(leak));
+    child<QAbstractButton>("boardTrend.users").click();
+    EXPECT_TRUE(showsUsers(leak));
+    EXPECT_EQ(spoken("post", UsersModel::Course), "No figures");
+    EXPECT_THAT(speech::textIn(child<QWidget>("boardTrend")).toStdString(), ContainsRegex("metrics"));
+}
+
+TEST_F(UsersTest, AnIncidentChartsTheActivitiesOfItsEffects)
+{
+    Incident cause;
+    cause.code = Code::DatabaseBlocked;
+    cause.openedAt = clock.utc();
+    Incident effect = cause;
+    effect.code = Code::ActivityFailing;
+    effect.evidence = {{u"activity"_s, u"post"_s}};
+    const IncidentAccount account =
+        IncidentAccount::of(cause, {&effect, 1}, *ClusterFixture(u"production"_s, 3, clock).state(), clock.utc());
+    EXPECT_EQ(account.activities.targets, QStringList{u"activity:post"_s});
+    EXPECT_EQ(trends::chartsAbout(account.charted, account.activities).first(), figures::Failed);
+}
+
+} // namespace
+} // namespace rollcall::test
