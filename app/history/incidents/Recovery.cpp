@@ -19,6 +19,7 @@ constexpr Codes FaultStages[] = {
     {Code::GoroutinesRising, Code::GoroutinesAbovePeers, Code::GoroutinesWaiting, Code::NodeGoroutinesOverThreshold},
     {Code::VersionMismatch, Code::UpgradeMixedVersions},
     {Code::DatabaseReplicaLag, Code::DatabaseReplicaDisconnected},
+    {Code::ActivityFailing, Code::ActivitySlow},
     {Code::DeliveryFailed, Code::DeliverySlow},
     {Code::JobFailed, Code::JobStuck},
 };
