@@ -11,7 +11,12 @@ groups:
           severity: critical
         annotations: &problem
           summary: '{{ $labels.cluster }}: {{ $labels.code }}{{ with $labels.node }} on {{ . }}{{ end }}{{ with $labels.subject }} ({{ . }}){{ end }}'
-          description: Open the cluster in Rollcall, or run "rollcall check" on its file, to see what to do.
+          # Activities are named here, because a label or a rule of their own would alert a second time.
+          description: >-
+            {{ range printf "rollcall_activity_state{cluster=%q,instance=%q,state=~'failing|slow'} == 1"
+            $labels.cluster $labels.instance | query | sortByLabel "activity" -}}
+            Activity "{{ .Labels.activity }}" is {{ .Labels.state }}. {{ end -}}
+            Open the cluster in Rollcall, or run "rollcall check" on its file, to see what to do.
 
       # After five minutes. "for" would begin again whenever the problem's other labels change.
       - alert: RollcallWarning

@@ -18,6 +18,24 @@ tests:
               description: &advice Open the cluster in Rollcall, or run "rollcall check" on its file, to see what to do.
       - {eval_time: 1m, alertname: RollcallCritical}
 
+  - name: a problem names the activities that suffer in its cluster
+    interval: 1m
+    input_series:
+      - {series: 'rollcall_problem{cluster="c",code="database.blocked",severity="critical"}', values: 1}
+      - {series: 'rollcall_activity_state{cluster="c",activity="post",state="failing"}', values: 1}
+      - {series: 'rollcall_activity_state{cluster="c",activity="post",state="slow"}', values: 0}
+      - {series: 'rollcall_activity_state{cluster="d",activity="read",state="slow"}', values: 1}
+    alert_rule_test:
+      - eval_time: 0m
+        alertname: RollcallCritical
+        exp_alerts:
+          - exp_labels: {cluster: c, code: database.blocked, severity: critical}
+            exp_annotations:
+              summary: 'c: database.blocked'
+              description: >-
+                Activity "post" is failing.
+                Open the cluster in Rollcall, or run "rollcall check" on its file, to see what to do.
+
   - name: a warning has to last, and needs no node
     interval: 1m
     input_series:

@@ -4,6 +4,7 @@
 
 #include "base/PlainText.h"
 #include "diagnosis/Diagnosis.h"
+#include "health/activities/ActivityStates.h"
 #include "health/state/ConnectionLimits.h"
 #include "health/state/Databases.h"
 
@@ -111,6 +112,23 @@ void addProbes(Exposition &out, const TargetState &target)
     }
 }
 
+void addActivity(Exposition &out, const ActivityState &activity)
+{
+    using enum ActivityState::Level;
+    const Labels labels{{"activity", activity.type->id}};
+    for (const ActivityState::Level level : {Ok, Unknown, Slow, Failing})
+        out.add("activity_state", "1 for the current state of something that users do.",
+                {{"activity", activity.type->id}, {"state", levelName(level)}}, level == activity.level);
+    if (activity.perMinute)
+        out.add("activity_attempts_per_second", "How often users have tried it lately.", labels,
+                *activity.perMinute / 60);
+    if (activity.failedShare)
+        out.add("activity_failed_ratio", "The share of the latest attempts that failed.", labels,
+                *activity.failedShare);
+    if (activity.meanMs)
+        out.add("activity_mean_seconds", "The mean time of the latest attempts.", labels, *activity.meanMs / 1000);
+}
+
 void addProblems(Exposition &out, const ClusterState &state)
 {
     constexpr qsizetype MostNames = 10;
@@ -163,6 +181,8 @@ QByteArray openMetricsOf(const ClusterState &state, const std::vector<Incident> 
                     1);
     }
     addProblems(out, told);
+    for (const ActivityState &activity : activitiesOf(state))
+        addActivity(out, activity);
     out.add("open_incidents", "Open incidents that no other incident explains.", {},
             double(std::ranges::count_if(incidents, &Incident::isRoot)));
     for (const Incident &incident : incidents) {
