@@ -22,8 +22,13 @@ QStringList blamedNames(const ClusterFile &file, const Problem &problem)
     return names;
 }
 
+QStringList toldActivities(const AlertCase &known)
+{
+    return known.told.incident.problem["activities"_L1].toVariant().toStringList();
+}
+
 /// The targets of `news` are those that the problem blames.
-bool isUpdateDue(const AlertCase &known, const AlertCase::Told &news, TimePoint now)
+bool isUpdateDue(const AlertCase &known, const AlertCase::Told &news, const Problem &problem, TimePoint now)
 {
     const AlertCase::Told &told = known.told;
     const Incident &before = told.incident;
@@ -33,7 +38,11 @@ bool isUpdateDue(const AlertCase &known, const AlertCase::Told &news, TimePoint 
     const auto hasPassed = [&](Milliseconds pause) { return !known.updatedAt || now >= *known.updatedAt + pause; };
     if (std::ranges::any_of(incident.targets, [&](const QString &name) { return !before.targets.contains(name); }))
         return hasPassed(AlertLedger::UpdatePause);
-    const bool isNews = before.code != incident.code || before.isFlapping || news.impact > told.impact ||
+    const bool isLossNew = told.impact < UserImpact::Level::Outage &&
+                           std::ranges::any_of(problem.activities(), [&known](const QString &id) {
+                               return !toldActivities(known).contains(id);
+                           });
+    const bool isNews = isLossNew || before.code != incident.code || before.isFlapping || news.impact > told.impact ||
                         (before.targets != incident.targets && !isShared(incident.code)) ||
                         (news.hasCause && !told.hasCause) ||
                         (incident.evidence.contains("log"_L1) && !before.evidence.contains("log"_L1));
@@ -230,7 +239,7 @@ void AlertLedger::consider(Current &current, TimePoint now)
     news.incident.targets.sort();
     if (!isOpen)
         return tell(u"opened"_s, known, std::move(news), problem);
-    if (!known.isNewToReceiver && !isUpdateDue(known, news, now))
+    if (!known.isNewToReceiver && !isUpdateDue(known, news, problem, now))
         return;
     known.updatedAt = now;
     ++known.updates;
@@ -271,6 +280,9 @@ void AlertLedger::tell(const QString &event, AlertCase &known, AlertCase::Told n
         alert.insert(u"detail"_s, u"It comes and goes. The next message follows when it spreads, stays or is over."_s);
     m_due.append(alert);
     json.insert("impact"_L1, incident.problem.value("impact"_L1));
+    QStringList activities = toldActivities(known) + problem.activities(); // one that comes and goes is news once
+    activities.removeDuplicates();
+    json.insert("activities"_L1, QJsonArray::fromStringList(activities));
     incident.problem = json;
     known.told = std::move(news);
     known.isNewToReceiver = false;

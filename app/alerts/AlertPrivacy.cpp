@@ -88,9 +88,9 @@ public:
         if (!value.isObject())
             return value;
         // Rollcall's own words, and those by which a stored problem is recognised again.
-        static const QStringList Own =
-            u"address cluster code command component databases event findings host id kind level nodes plugin probes "
-            "result setting severity sources subject target targets type"_s.split(u' ');
+        static const QStringList Own = u"activities activity address cluster code command component databases event "
+                                       u"findings host id kind level nodes plugin probes "
+                                       "result setting severity sources subject target targets type"_s.split(u' ');
         QJsonObject members = value.toObject();
         for (auto it = members.begin(); it != members.end(); ++it) {
             if (it.key() == "session"_L1 || it.key() == "logUser"_L1)

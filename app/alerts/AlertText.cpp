@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/AlertText.h"
 #include "base/PlainText.h"
+#include "diagnosis/ActivityRows.h"
 #include "diagnosis/Report.h"
 #include <QRegularExpression>
 #include <QUuid>
@@ -100,6 +101,7 @@ AlertText textOfAlert(const QJsonObject &alert)
         add(u"Earlier messages that may not have arrived: "_s, QString::number(dropped));
     if (!isOpen)
         return text;
+    add(u"Affects: "_s, activityTitles(problem["activities"_L1].toArray()));
     if (const QString cause = alert["cause"_L1].toString(); cause.size() > story.headline.size() + 1)
         add(u"Cause: "_s, cause);
     if (!story.evidence.empty() && story.evidence.front().result != ProblemCheck::Result::Unknown)

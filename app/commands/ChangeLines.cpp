@@ -41,7 +41,7 @@ QJsonValue withoutNumbers(const QJsonValue &value)
 
 bool isSameSubject(const Finding &a, const Finding &b)
 {
-    return a.code == b.code && a.targets == b.targets;
+    return a.code == b.code && a.targets == b.targets && a.evidence[u"activity"] == b.evidence[u"activity"];
 }
 
 bool isSame(const Finding &a, const Finding &b)

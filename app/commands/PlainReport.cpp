@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/PlainReport.h"
 
+#include "diagnosis/ActivityRows.h"
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/ProblemWording.h"
 #include "diagnosis/UserImpact.h"
@@ -164,6 +165,13 @@ QString plainReport(const ClusterState &newest, const Output &output)
         nameWidth = std::max(nameWidth, Wording::plain(state.file->targetName(target->id)).size());
     for (const TargetStatePtr &target : state.targets)
         text += targetLine(state, *target, nameWidth, output, wording);
+    if (const QStringList lines = activityLines(userImpactOf(state).activities); !lines.isEmpty()) {
+        text += u"\nWhat users do:\n"_s;
+        for (QString line : lines) // broken only after a comma
+            text += wrapped(line.replace(u' ', QChar::Nbsp).replace(u",\u00a0"_s, u", "_s), u"    "_s)
+                        .mid(2)
+                        .replace(QChar::Nbsp, u' ');
+    }
     QString notes;
     for (const Finding &finding : state.findings) {
         if (finding.severity == Severity::Info)

@@ -166,7 +166,7 @@ Milliseconds NodeDiagnostics::workTime(const HttpQuestion &question) const
         return std::chrono::seconds(question.query("seconds").isEmpty() ? 30 : question.query("seconds").toInt());
     Milliseconds slowness = m_node.has(Trouble::Slow) ? DemoNode::Slowness : 0ms;
     if (m_node.has(Trouble::FilestoreSlow) && !question.query("get_server_status").isEmpty())
-        slowness += 3s;
+        slowness += DemoNode::Slowness;
     if (const QByteArray handler = userHandlerOf(question); !handler.isEmpty())
         slowness += std::chrono::seconds(int(effectOn(m_node, handler).seconds));
     return path == "/api/v4/system/support_packet" && !m_node.life().release().isRecorded()

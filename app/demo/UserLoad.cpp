@@ -15,13 +15,13 @@ std::span<const UserEndpoint> userEndpoints()
         {"getFile", "GET", 200, 0.08, 0.012, "FileInfoStore.Get"},
         {"getPost", "GET", 200, 0.08, 0.008, "PostStore.GetSingle"},
         {"getPostsForChannel", "GET", 200, 0.39, 0.028, "PostStore.GetPosts"},
-        {"getUser", "GET", 200, 0.0945, 0.002},
+        {"getUser", "GET", 200, 0.0645, 0.002},
         {"getUserByUsername", "GET", 404, 0.002, 0.003},
         {"incomingWebhook", "POST", 200, 0.01, 0.045, "PostStore.Save"},
         {"login", "POST", 200, 0.025, 0.24},
         {"login", "POST", 401, 0.0005, 0.22},
-        {"searchPostsInTeam", "POST", 200, 0.02, 0.02, "PostStore.SearchPostsForUser"},
-        {"uploadFileStream", "POST", 201, 0.04, 0.06},
+        {"searchPostsInTeam", "POST", 200, 0.03, 0.02, "PostStore.SearchPostsForUser"},
+        {"uploadFileStream", "POST", 201, 0.06, 0.06},
     };
     return endpoints;
 }
@@ -43,7 +43,7 @@ RequestEffect effectOn(const DemoNode &node, const QByteArray &handler, bool isP
         {Trouble::RequestsFail, {}, 500, 0.7},
         {Trouble::ConnectionsUsedUp, {}, 500, 0.2},
         {Trouble::ReplicaPaused, {"getPost", "getFile"}, 404, 0.95},
-        {Trouble::VersionMismatch, posts, 500, 0.125},
+        {Trouble::VersionMismatch, posts, 500, 0.12},
         {Trouble::SearchSlow, {"searchPostsInTeam"}, 0, 0, 8, Store},
         {Trouble::FilestoreSlow, {"uploadFileStream"}, 0, 0, 9},
         {Trouble::FilestoreSlow, {"getFile"}, 0, 0, 6},

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/IncidentReport.h"
 #include "base/Utc.h"
+#include "diagnosis/ActivityRows.h"
 #include "diagnosis/Report.h"
 #include "diagnosis/UserImpact.h"
 #include "document/HtmlWriter.h"
@@ -130,8 +131,17 @@ private:
             m_out.paragraph({isOutage ? u"An outage, at its worst"_s : u"Degraded service, at its worst"_s,
                              isOutage ? u"critical"_s : u"warning"_s});
             m_out.paragraph({worst.text});
-            return;
+            std::vector<ReportWriter::Row> rows;
+            for (const ActivityRow &row : activityRows(worst.activities))
+                rows.push_back({{row.title},
+                                {capitalised(row.state), row.suffers() ? u"warning"_s : row.state},
+                                {row.rate},
+                                {row.failed},
+                                {row.time}});
+            return m_out.table({u"Activity"_s, u"At its worst"_s, u"Attempts"_s, u"Failed"_s, u"Mean time"_s}, rows);
         }
+        if (const QString titles = activityTitles(m_incident.problem[u"activities"].toArray()); !titles.isEmpty())
+            return m_out.paragraph({u"It affected: %1."_s.arg(titles)});
         m_out.paragraph({u"No impact on users was recorded for this incident, which does not rule one out."_s});
         if (m_case.during)
             m_out.paragraph({u"At %1, Rollcall said of the whole cluster: “%2”"_s.arg(

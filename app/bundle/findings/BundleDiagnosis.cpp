@@ -50,7 +50,10 @@ QJsonObject reportedProblem(const BundleFacts &facts, const QJsonObject &problem
         const auto isEqual = [&](QLatin1StringView key) { return each[key] == problem[key]; };
         const bool isFromBeforeParts =
             each[u"parts"].isUndefined() && problem[u"nodes"].toArray().isEmpty() && each[u"id"] == problem[u"id"];
-        if (isEqual("code"_L1) && (isEqual("nodes"_L1) || isFromBeforeParts) &&
+        // Problems of activities may differ in nothing else.
+        const bool isOfOthers = each[u"code"].toString().startsWith(u"activity.") &&
+                                !problem[u"activities"].toArray().contains(each[u"activities"][0]);
+        if (isEqual("code"_L1) && !isOfOthers && (isEqual("nodes"_L1) || isFromBeforeParts) &&
             (isEqual("parts"_L1) || each[u"parts"].isUndefined()) && isEqual("databases"_L1))
             return each.toObject();
     }

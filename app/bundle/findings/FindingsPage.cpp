@@ -3,6 +3,7 @@
 #include "bundle/findings/Judged.h"
 #include "bundle/findings/Readme.h"
 #include "bundle/findings/TimelineChart.h"
+#include "diagnosis/ActivityRows.h"
 #include "document/HtmlWriter.h"
 #include "health/wording/Wording.h"
 #include <span>
@@ -113,6 +114,7 @@ QByteArray findingsPage(const BundleJudgement &judgement, const std::vector<Bund
     page.title(subject.join(u" · "_s), judgement.verdict);
     if (judgement.impact.isFelt())
         page.paragraph({judgement.impact.text});
+    page.list(activityLines(judgement.impact.activities));
     if (!judgement.nodes.empty())
         page.heading(u"Nodes"_s);
     constexpr std::size_t FitOnPaper = 5;

@@ -3,6 +3,7 @@
 #include "bundle/findings/Readme.h"
 
 #include "bundle/findings/Judged.h"
+#include "diagnosis/ActivityRows.h"
 #include "health/wording/Wording.h"
 
 #include <array>
@@ -218,6 +219,8 @@ QByteArray judgementText(const BundleJudgement &judgement)
             ++lines;
         }
     }
+    for (const QString &line : judgement.impact.isFelt() ? activityLines(judgement.impact.activities) : QStringList())
+        text += line + u'\n';
     for (const QString &line : judgement.unread)
         text += u"Not read: %1\n"_s.arg(line);
     for (const QString &line : judgement.notes)

@@ -11,12 +11,28 @@ namespace rollcall {
 
 namespace {
 
-/// How many checks found something, and how many ruled something out.
-std::pair<qsizetype, qsizetype> yieldOf(const QJsonObject &problem)
+/// How many checks found something, how many activities suffer, and how many checks ruled something out.
+std::array<qsizetype, 3> yieldOf(const QJsonObject &problem)
 {
     const std::vector<ProblemCheck> checks = storyFrom(problem).evidence;
     return {std::ranges::count(checks, ProblemCheck::Result::Found, &ProblemCheck::result),
+            problem["activities"_L1].toArray().size(),
             std::ranges::count(checks, ProblemCheck::Result::RuledOut, &ProblemCheck::result)};
+}
+
+/// Activities begin to suffer at different moments, so each keeps its own worst row.
+QJsonArray worstActivities(const QJsonArray &before, QJsonArray now)
+{
+    const auto harm = [](const QJsonValue &row) {
+        return row[u"state"] == "failing"_L1 ? std::pair(2, row[u"failedShare"].toDouble())
+               : row[u"state"] == "slow"_L1  ? std::pair(1, row[u"meanMs"].toDouble())
+                                             : std::pair(0, row[u"failedShare"].toDouble(-1));
+    };
+    for (qsizetype i = 0; i < std::min(before.size(), now.size()); ++i) {
+        if (before.at(i)[u"id"] == now.at(i)[u"id"] && harm(before.at(i)) >= harm(now.at(i)))
+            now[i] = before.at(i);
+    }
+    return now;
 }
 
 } // namespace
@@ -36,8 +52,11 @@ bool updateStory(Incident &incident, const ClusterState &state, const Problem &p
     const UserImpact::Level level = worst.level;
     // With several problems, what users feel is put down to the worst.
     if (UserImpact impact = diagnosisOf(state)->problems.front().id == problem.id ? userImpactOf(state) : UserImpact();
-        impact.isFelt() && std::tie(impact.level, impact.failedShare) > std::tie(worst.level, worst.failedShare))
-        worst = std::move(impact);
+        impact.isFelt()) {
+        worst.activities = impact.activities = worstActivities(worst.activities, impact.activities);
+        if (std::tie(impact.level, impact.failedShare) > std::tie(worst.level, worst.failedShare))
+            worst = std::move(impact);
+    }
     if (worst.isFelt())
         incident.problem.insert("impact"_L1, toJson(worst));
     return yieldOf(incident.problem) > yieldOf(before) || worst.level > level || hasSpread(before, now);
