@@ -137,7 +137,7 @@ if(TARGET live_commands)
 endif()
 # Every fault of the built-in cluster under a running watch, in virtual time.
 rollcall_test(live_faults live/faults PRECOMPILED rollcall_test_health
-              LIBRARIES rollcall_core rollcall_demo rollcall_test_health)
+              LIBRARIES rollcall_commands rollcall_test_health)
 # The same faults on the board.
 rollcall_test(live_board live/board GUI LIBRARIES rollcall_ui rollcall_demo rollcall_test_state)
 # The guide of the command beside that of the window.

@@ -26,11 +26,12 @@ const std::vector<Expected> &table()
         {u"node-crash:node2"_s, {u"node.unreachable"_s}, 2, u"node2"_s},
         {u"node-hang:node2"_s, {u"node.unreachable"_s}, 2, u"node2"_s},
         {u"database-unhealthy:node2"_s,
-         {u"answer.unexpected"_s, u"component.failed"_s, u"errors.above_peers"_s, u"errors.high"_s},
+         {u"activity.failing"_s, u"answer.unexpected"_s, u"component.failed"_s, u"errors.above_peers"_s,
+          u"errors.high"_s},
          2,
          u"node2"_s},
         {u"filestore-unhealthy:node2"_s,
-         {u"component.failed"_s, u"errors.above_peers"_s, u"errors.high"_s},
+         {u"activity.failing"_s, u"component.failed"_s, u"errors.above_peers"_s},
          2,
          u"node2"_s},
         {u"goroutine-leak:node2"_s, {u"goroutines.above_peers"_s}, 1, u"node2"_s},
@@ -51,7 +52,7 @@ const std::vector<Expected> &table()
         {u"clock-skew:node2"_s, {u"clock.skew"_s}, 1, u"node2"_s},
         {u"proxy-502"_s, {u"proxy.error"_s}, 2, u"proxy"_s},
         {u"proxy-skips-node:node2"_s, {u"proxy.node_not_reached"_s}, 1, u"node2"_s},
-        {u"slow:node2"_s, {u"answer.slow"_s}, 1, u"node2"_s},
+        {u"slow:node2"_s, {u"activity.slow"_s, u"answer.slow"_s}, 1, u"node2"_s},
         {u"malformed:node2"_s, {u"answer.malformed"_s}, 1, u"node2"_s},
         {u"rate-limited:node2"_s, {u"answer.rate_limited"_s}, 1, u"node2"_s},
         {u"token-forbidden:node2"_s, {u"auth.forbidden"_s}, 1, u"node2"_s},
@@ -78,21 +79,24 @@ const std::vector<Expected> &table()
         {u"plugin-fails:node2"_s, {u"plugin.failed"_s, u"plugin.mismatch"_s}, 1, u"github failed to start on node2"_s},
         {u"plugin-missing:node2"_s, {u"plugin.mismatch"_s}, 1, u"zoom is missing on node2"_s},
         {u"database-hangs:node2"_s,
-         {u"answer.slow"_s, u"component.failed"_s, u"errors.above_peers"_s, u"errors.high"_s},
+         {u"activity.failing"_s, u"activity.slow"_s, u"answer.slow"_s, u"component.failed"_s, u"errors.above_peers"_s,
+          u"errors.high"_s},
          2,
          u"database does not answer"_s},
         {u"filestore-hangs:node2"_s, {u"answer.slow"_s, u"component.failed"_s}, 2, u"file store does not answer"_s},
         {u"database-primary-down"_s,
-         {u"answer.unexpected"_s, u"component.failed"_s, u"database.no_primary"_s, u"database.replica_disconnected"_s,
-          u"database.unreachable"_s, u"errors.high"_s},
+         {u"activity.failing"_s, u"answer.unexpected"_s, u"component.failed"_s, u"database.no_primary"_s,
+          u"database.replica_disconnected"_s, u"database.unreachable"_s, u"errors.high"_s},
          2,
          u"db1 is down"_s},
         {u"database-locked"_s, {u"database.blocked"_s}, 1, u"Session 4711"_s},
-        {u"database-posts-locked"_s, {u"database.blocked"_s, u"errors.high"_s}, 2, u"4802"_s},
+        {u"database-posts-locked"_s, {u"activity.failing"_s, u"database.blocked"_s, u"errors.high"_s}, 2, u"4802"_s},
         {u"database-full"_s, {u"database.connections"_s, u"errors.high"_s}, 2, u"db1 has no free connections"_s},
         {u"database-replica-paused"_s, {u"database.replica_lag"_s}, 1, u"db2 has paused"_s},
         {u"database-replica-down"_s, {u"database.unreachable"_s}, 1, u"db2 is down"_s},
-        {u"requests-fail"_s, {u"errors.high"_s}, 2, u"requests fail"_s},
+        {u"requests-fail"_s, {u"activity.failing"_s, u"errors.high"_s}, 2, u"requests fail"_s},
+        {u"search-slow"_s, {u"activity.slow"_s}, 1, u"Search is slow"_s},
+        {u"password-guessing"_s, {}, 0, u"healthy"_s},
         {u"token-of-viewer:node2"_s, {}, 0, u"healthy"_s},
         {u"inner-addresses:node2"_s, {}, 0, u"healthy"_s},
     };
@@ -213,6 +217,24 @@ TEST(Faults, TheLogsShowADeadMailServer)
     EXPECT_EQ(problems[0][u"nodes"].toArray(), QJsonArray());
 }
 
+TEST(Faults, OneNodeAndItsBundleNameASlowActivity)
+{
+    DemoProgram demo({u"--nodes"_s, u"1"_s, u"--fault"_s, u"plugin-slow"_s});
+    Program check({u"check"_s, demo.file()});
+    ASSERT_EQ(check.status(), 1);
+    const auto namesIt = testing::ContainsRegex("Slow: Post [0-9]+/min, 3.0 s on average");
+    EXPECT_THAT(check.out.toStdString(), namesIt);
+    const QTemporaryDir folder;
+    const QString path = folder.filePath(u"bundle.zip"_s);
+    ASSERT_EQ(Program({u"bundle"_s, demo.file(), u"--trust"_s, u"-o"_s, path}).status(), 0);
+    Program text({u"bundle"_s, u"--open"_s, path});
+    Program json({u"bundle"_s, u"--open"_s, path, u"--json"_s});
+    ASSERT_EQ(text.status(), json.status());
+    EXPECT_THAT(text.out.toStdString(), namesIt);
+    EXPECT_TRUE(json.json().value(u"headline").toString().startsWith(u"Posting is slow: plugin github"));
+    EXPECT_EQ(json.json().value(u"problems")[0][u"activities"][0], u"post"_s);
+}
+
 TEST(Faults, TheTableHasThemAll)
 {
     Program help({u"demo"_s, u"--help"_s});
@@ -235,6 +257,8 @@ TEST(Faults, TheTableHasThemAll)
     tested += {u"web-pages"_s, u"endless-log"_s};
     // Those of the parts: PartFaultsTest.cpp in live/faults and unit/demo.
     tested += u"s3-down redis-down search-down ldap-down sso-down mail-down push-down"_s.split(u' ');
+    // These need a past, or have their outputs tested too: live/faults/ActivityFaultsTest.cpp.
+    tested += {u"storage-slow"_s, u"plugin-slow"_s, u"requests-flood"_s};
     listed.sort();
     tested.sort();
     EXPECT_EQ(listed.join(u' ').toStdString(), tested.join(u' ').toStdString());

@@ -61,7 +61,7 @@ inline constexpr FaultRow Faults[] = {
     {"gossip-suspect"_L1, Code::GossipSuspect, Part::Node, Links},
     {"gossip-silent"_L1, Code::GossipUnreachable, Part::Node, Links},
     {"gossip-left"_L1, Code::NodeMissingFromCluster, Part::Node, Links},
-    {"slow"_L1, Code::AnswerSlow, Part::Node, Answers},
+    {"slow"_L1, Code::ActivitySlow, Part::Node, Answers},
     {"malformed"_L1, Code::AnswerMalformed, Part::Node, Answers},
     {"web-pages"_L1, Code::AnswerUnexpected, Part::Node, Answers | Front},
     {"rate-limited"_L1, Code::AnswerRateLimited, Part::Node, Answers | Front},
@@ -85,7 +85,7 @@ inline constexpr FaultRow Faults[] = {
     {"database-replica-down"_L1, Code::DatabaseUnreachable, Part::Replica, Data},
 };
 
-/// Of a service that all nodes use. A watch does not notice `mail-down`, which shows only in the logs.
+/// Of a service that all nodes use.
 struct ServiceFault
 {
     QLatin1StringView name;
@@ -94,13 +94,32 @@ struct ServiceFault
     const char *setting; ///< that its first step names
 };
 inline constexpr ServiceFault ServiceFaults[] = {
-    {"s3-down"_L1, "filestore"_L1, "The S3 file store at s3.example.com refuses connections"_L1, "AmazonS3Endpoint"},
-    {"redis-down"_L1, "cache"_L1, "Redis at redis.example.com:6379 refuses connections"_L1, "RedisAddress"},
+    {"s3-down"_L1, "filestore"_L1, "Uploads fail: the S3 file store at s3.example.com refuses connections"_L1,
+     "AmazonS3Endpoint"},
+    {"redis-down"_L1, "cache"_L1, "Users cannot post: Redis at redis.example.com:6379 refuses connections"_L1,
+     "RedisAddress"},
     {"search-down"_L1, "search"_L1, "The search engine at search.example.com:9200 refuses connections"_L1,
      "ConnectionURL"},
-    {"ldap-down"_L1, "directory"_L1, "The LDAP server at ldap.example.com:636 cannot be reached"_L1, "LdapServer"},
-    {"sso-down"_L1, "sso"_L1, "The sign-on provider at sso.example.com refuses connections"_L1, "DiscoveryEndpoint"},
-    {"push-down"_L1, "push"_L1, "The push proxy at push.example.com refuses connections"_L1, "PushNotificationServer"},
+    {"ldap-down"_L1, "directory"_L1,
+     "Users cannot log in: the LDAP server at ldap.example.com:636 cannot be reached"_L1, "LdapServer"},
+    {"sso-down"_L1, "sso"_L1,
+     "Some users cannot log in: the sign-on provider at sso.example.com refuses connections"_L1, "DiscoveryEndpoint"},
+    {"push-down"_L1, "push"_L1, "Push notifications fail: the push proxy at push.example.com refuses connections"_L1,
+     "PushNotificationServer"},
+};
+
+struct ActivityFault
+{
+    const char *name;
+    const char *headline; ///< a regular expression
+    const char *activity, *title, *state;
+};
+inline constexpr ActivityFault ActivityFaults[] = {
+    {"search-slow", "^Search is slow: ", "search", "Search", "slow"},
+    {"storage-slow", "^Uploads are slow: the file store .*slow", "download", "Download", "slow"},
+    {"plugin-slow", "^Posting is slow: plugin github takes 3 s", "post", "Post", "slow"},
+    {"requests-flood", " is slow: .*getPostsForChannel", "read", "Read", "slow"},
+    {"mail-down", "^Mail is not sent: .* refuses connections", "mail", "Mail", "failing"},
 };
 
 inline QString nodeName(int node)

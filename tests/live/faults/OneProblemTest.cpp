@@ -17,7 +17,8 @@ namespace {
 
 /// Nothing is wrong with these, or only while the guide is at work.
 constexpr QLatin1StringView Harmless[] = {"inner-addresses"_L1,   "endless-log"_L1,     "token-of-viewer"_L1,
-                                          "old-version-stays"_L1, "migrations-slow"_L1, "drain-ignored"_L1};
+                                          "old-version-stays"_L1, "migrations-slow"_L1, "drain-ignored"_L1,
+                                          "password-guessing"_L1};
 
 bool areIndependent(const FaultRow &a, const FaultRow &b, int nodes)
 {
@@ -112,24 +113,30 @@ void expectOneProblemEach(int nodes, const std::vector<const FaultRow *> &faults
 class OneProblem : public testing::TestWithParam<int>
 {};
 
-TEST_P(OneProblem, ForEachFault)
+/// The number of nodes, and which half of the cases, so that two processes get equal work.
+class OneProblemInHalves : public testing::TestWithParam<std::pair<int, int>>
+{};
+
+TEST_P(OneProblemInHalves, ForEachFault)
 {
-    for (const FaultRow &fault : Faults)
-        expectOneProblemEach(GetParam(), {&fault});
+    const auto [nodes, half] = GetParam();
+    for (int i = half; i < std::ssize(Faults); i += 2)
+        expectOneProblemEach(nodes, {&Faults[i]});
 }
 
 /// ROLLCALL_SEED draws other pairs.
-TEST_P(OneProblem, ForEachOfTwoIndependentFaults)
+TEST_P(OneProblemInHalves, ForEachOfTwoIndependentFaults)
 {
-    std::mt19937 random(unsigned(GetParam() + qEnvironmentVariableIntValue("ROLLCALL_SEED")));
+    const auto [nodes, half] = GetParam();
+    std::mt19937 random(unsigned(nodes + qEnvironmentVariableIntValue("ROLLCALL_SEED")));
     for (int pairs = 0; pairs < 15;) {
         const FaultRow &first = Faults[random() % std::size(Faults)];
         const FaultRow &second = Faults[random() % std::size(Faults)];
         // An island or a link that begins at node1 would include node2.
-        if (second.part == Part::Island || second.part == Part::Link || !areIndependent(first, second, GetParam()))
+        if (second.part == Part::Island || second.part == Part::Link || !areIndependent(first, second, nodes))
             continue;
-        expectOneProblemEach(GetParam(), {&first, &second});
-        ++pairs;
+        if (pairs++ % 2 == half)
+            expectOneProblemEach(nodes, {&first, &second});
     }
 }
 
@@ -164,12 +171,15 @@ TEST_P(OneProblem, NoneForWhatIsHarmless)
         ASSERT_TRUE(watched.demo.inject(name).ok());
     EXPECT_FALSE(watched.runUntil(2min, [&] { return !problemsOf(watched.state()).isEmpty(); }))
         << headlineOf(watched.state()).toStdString();
-    EXPECT_EQ(std::ssize(Faults) + std::ssize(Harmless) + std::ssize(ServiceFaults) + 1, watched.demo.faults().size())
+    EXPECT_EQ(std::ssize(Faults) + std::ssize(Harmless) + std::ssize(ServiceFaults) + std::ssize(ActivityFaults),
+              watched.demo.faults().size())
         << "a fault has no row";
 }
 
 INSTANTIATE_TEST_SUITE_P(Three, OneProblem, testing::Values(3));
 INSTANTIATE_TEST_SUITE_P(Twelve, OneProblem, testing::Values(12));
+INSTANTIATE_TEST_SUITE_P(Three, OneProblemInHalves, testing::Values(std::pair(3, 0), std::pair(3, 1)));
+INSTANTIATE_TEST_SUITE_P(Twelve, OneProblemInHalves, testing::Values(std::pair(12, 0), std::pair(12, 1)));
 
 } // namespace
 } // namespace rollcall::test

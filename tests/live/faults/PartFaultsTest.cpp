@@ -26,40 +26,43 @@ QStringList sickParts(const ClusterState &state)
     return kinds;
 }
 
-TEST(PartFaults, BlameThePartAndEndWithIt)
+class FaultOfService : public testing::TestWithParam<ServiceFault>
+{};
+
+TEST_P(FaultOfService, BlamesThePartAndEndsWithIt)
 {
-    for (const ServiceFault &fault : ServiceFaults) {
-        SCOPED_TRACE(fault.name.data());
-        WatchedDemo watched(3, false, u"mattermost"_s, true);
-        const auto isWell = [&] { return watched.state().state == State::Ok; };
-        ASSERT_TRUE(watched.runUntil(2min, isWell));
-        ASSERT_FALSE(watched.runUntil(20s, std::not_fn(isWell)));
-        ASSERT_TRUE(watched.demo.inject(fault.name).ok());
-        IncidentTracker incidents;
-        const auto isNamed = [&] {
-            for (const IncidentChange &change : incidents.take(*watched.snapshot()))
-                EXPECT_FALSE(change.kind == IncidentChange::Kind::Closed && change.incident.cause == 0)
-                    << "while it lasts";
-            return headlineOf(watched.state()) == fault.headline;
-        };
-        EXPECT_TRUE(watched.runUntil(6min, isNamed)) << headlineOf(watched.state()).toStdString();
-        EXPECT_FALSE(watched.runUntil(90s, std::not_fn(isNamed))) << headlineOf(watched.state()).toStdString();
-        const DiagnosisPtr diagnosis = diagnosisOf(watched.state());
-        EXPECT_EQ(diagnosis->problems.size(), 1U);
-        for (const Problem &problem : diagnosis->problems) {
-            EXPECT_TRUE(problem.blamed.empty());
-            EXPECT_THAT(storyOf(watched.state(), problem).advice.at(0).text.toStdString(),
-                        testing::HasSubstr(fault.setting));
-        }
-        EXPECT_EQ(sickParts(watched.state()), QStringList{fault.kind});
-        double tests = 0;
-        for (const TargetStatePtr &target : watched.state().targets)
-            tests += target->facts.parts[u"test.ldap"_s].failures;
-        EXPECT_EQ(tests, fault.kind == u"directory" ? 1 : 0);
-        ASSERT_TRUE(watched.demo.mend().ok());
-        EXPECT_TRUE(watched.runUntil(3min, isWell)) << headlineOf(watched.state()).toStdString();
+    const ServiceFault &fault = GetParam();
+    SCOPED_TRACE(fault.name.data());
+    WatchedDemo watched(3, false, u"mattermost"_s, true);
+    const auto isWell = [&] { return watched.state().state == State::Ok; };
+    ASSERT_TRUE(watched.runUntil(2min, isWell));
+    ASSERT_FALSE(watched.runUntil(20s, std::not_fn(isWell)));
+    ASSERT_TRUE(watched.demo.inject(fault.name).ok());
+    IncidentTracker incidents;
+    const auto isNamed = [&] {
+        for (const IncidentChange &change : incidents.take(*watched.snapshot()))
+            EXPECT_FALSE(change.kind == IncidentChange::Kind::Closed && change.incident.cause == 0) << "while it lasts";
+        return headlineOf(watched.state()) == fault.headline;
+    };
+    EXPECT_TRUE(watched.runUntil(6min, isNamed)) << headlineOf(watched.state()).toStdString();
+    EXPECT_FALSE(watched.runUntil(90s, std::not_fn(isNamed))) << headlineOf(watched.state()).toStdString();
+    const DiagnosisPtr diagnosis = diagnosisOf(watched.state());
+    EXPECT_EQ(diagnosis->problems.size(), 1U);
+    for (const Problem &problem : diagnosis->problems) {
+        EXPECT_TRUE(problem.blamed.empty());
+        EXPECT_THAT(storyOf(watched.state(), problem).advice.at(0).text.toStdString(),
+                    testing::HasSubstr(fault.setting));
     }
+    EXPECT_EQ(sickParts(watched.state()), QStringList{fault.kind});
+    double tests = 0;
+    for (const TargetStatePtr &target : watched.state().targets)
+        tests += target->facts.parts[u"test.ldap"_s].failures;
+    EXPECT_EQ(tests, fault.kind == u"directory" ? 1 : 0);
+    ASSERT_TRUE(watched.demo.mend().ok());
+    EXPECT_TRUE(watched.runUntil(3min, isWell)) << headlineOf(watched.state()).toStdString();
 }
+
+INSTANTIATE_TEST_SUITE_P(Each, FaultOfService, testing::ValuesIn(ServiceFaults));
 
 TEST(PartFaults, OneNodesLinkKeepsItsCauseUntilItIsOver)
 {

@@ -81,7 +81,7 @@ class WatchedDemo
 {
 public:
     WatchedDemo(int nodes, bool hasCanary, const QString &product = QStringLiteral("mattermost"),
-                bool readsLogs = false)
+                bool readsLogs = false, WatchObserver *history = nullptr)
         : demo({.product = product, .nodes = nodes, .canary = hasCanary, .clock = &clock})
     {
         EXPECT_TRUE(demo.start().ok());
@@ -94,6 +94,7 @@ public:
         options.isBuiltIn = true;
         options.readsLogs = readsLogs;
         options.seed = 1;
+        options.history = history;
         options.shortestSnapshot = std::chrono::seconds(1);
         m_watch =
             std::make_unique<Watch>(std::move(file), clock, m_http, SecretStores{nullptr, nullptr, &m_files}, options);

@@ -33,7 +33,7 @@ TEST_F(PartFaultsTest, CountersMoveOnOneNodeOrOnAllUntilTheFaultIsMended)
         {u"s3-down"_s, failures("uploadFileStream", "POST")},
         {u"redis-down"_s, failures("createPost", "POST")},
         {u"sso-down"_s, failures("completeOAuth", "GET")},
-        {u"ldap-down"_s, "login_logins_fail_total"},
+
         {u"push-down"_s, R"(notifications_error{platform="ios",reason="push_proxy_send_error",type="push"})"}};
     for (const auto &[fault, name] : series) {
         SCOPED_TRACE(fault.toStdString());
@@ -45,6 +45,34 @@ TEST_F(PartFaultsTest, CountersMoveOnOneNodeOrOnAllUntilTheFaultIsMended)
         ASSERT_TRUE(cluster->mend().ok());
         EXPECT_FALSE(rises(2, name));
     }
+}
+
+TEST_F(PartFaultsTest, SomeFailuresLookLikeUsersMistakes)
+{
+    make();
+    const std::array<const char *, 4> rows[] = {{"ldap-down", "login", "POST", "401"},
+                                                {"database-primary-down", "login", "POST", "401"},
+                                                {"filestore-unhealthy:node2", "getFile", "GET", "404"}};
+    for (const auto &[fault, handler, method, status] : rows) {
+        SCOPED_TRACE(fault);
+        const QByteArray successes = failures(handler, method).replace("500", "200");
+        ASSERT_TRUE(cluster->injectAll({QString::fromLatin1(fault)}).ok());
+        EXPECT_TRUE(rises(2, failures(handler, method).replace("500", status)));
+        EXPECT_FALSE(rises(2, failures(handler, method)));
+        EXPECT_FALSE(rises(2, successes));
+        ASSERT_TRUE(cluster->mend().ok());
+        EXPECT_TRUE(rises(2, successes));
+    }
+}
+
+TEST_F(PartFaultsTest, TheLogKeepsPaceWithRequestsAndOutlastsTheFault)
+{
+    make();
+    ASSERT_TRUE(cluster->inject(u"mail-down"_s).ok());
+    clock.advance(9s);
+    ASSERT_TRUE(cluster->mend().ok());
+    clock.advance(5min);
+    EXPECT_EQ(ask(1, "/api/v4/logs/download", bearer()).body.count("Error while sending the email"), 10);
 }
 
 TEST_F(PartFaultsTest, TheLogNamesEachRefusedAddressButThatOfLdap)
