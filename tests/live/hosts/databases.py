@@ -214,7 +214,8 @@ class Scenes(Stage):
         for batch in (cases[:3], cases[3:6], cases[6:]):
             self.assertEqual(self.long_statements(*(('mattermost', sent) for sent, _ in batch)),
                              {shown: 1 for _, shown in batch})
-        self.assertEqual(self.long_statements(('mattermost', '1'), ('mattermost', '2'), ('postgres', 'now()')), {'?': 2})
+        alike = self.long_statements(('mattermost', '1'), ('mattermost', '2'), ('postgres', 'now()'))
+        self.assertEqual(alike, {'?': 2})
 
     def test_the_connection_limits_of_a_role_and_a_database(self):
         self.db1.sql("CREATE ROLE \"mm'User\" LOGIN PASSWORD 'made-up' CONNECTION LIMIT 4",
