@@ -22,7 +22,7 @@ const std::vector<Subject> &subjects()
         {u"history"_s, historyFigures},      {u"leaks"_s, leakFigures, false},
         {u"replay"_s, replayFigures, false}, {u"proof"_s, proofFigures},
         {u"bundle"_s, bundleFigures, false}, {u"redaction"_s, redactionFigures},
-        {u"logs"_s, logFigures, false},
+        {u"logs"_s, logFigures, false},      {u"metrics"_s, metricsFigures},
     };
     return all;
 }

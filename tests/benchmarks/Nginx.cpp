@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Nginx.h"
+#include "platform/SavedFile.h"
 
 #include <QFile>
 #include <QStandardPaths>
@@ -41,6 +42,7 @@ http {
     add_header Vary Accept-Encoding always;
     add_header X-Request-Id ucp5sdteeifgdd4i68sexxntmc always;
     add_header X-Version-Id 5.35.4.5.35.4.06a8638b0b68f072c13f9867479dd147.false always;
+    location = /metrics { root @folder@; default_type text/plain; gzip on; gzip_types text/plain; }
     location = /api/v4/system/ping {
       if (-f @folder@/unhealthy) {
         return 500 '{"AndroidLatestVersion":"","AndroidMinVersion":"","DesktopLatestVersion":"","DesktopMinVersion":"","IosLatestVersion":"","IosMinVersion":"","status":"UNHEALTHY"}';
@@ -120,6 +122,12 @@ void Nginx::setHealthy(bool isHealthy)
         mark.remove();
     else if (!mark.open(QFile::WriteOnly))
         std::fprintf(stderr, "benchmarks: cannot write %s\n", qPrintable(mark.fileName()));
+}
+
+void Nginx::setMetrics(const QByteArray &page)
+{
+    if (!saveFile(m_folder.filePath(u"metrics"_s), page))
+        std::fprintf(stderr, "benchmarks: cannot write the metrics in %s\n", qPrintable(m_folder.path()));
 }
 
 QString Nginx::urlOf(int host) const

@@ -23,6 +23,8 @@ public:
     void stop();
     /// From now on all nodes call themselves unhealthy (500), or well again.
     void setHealthy(bool isHealthy);
+    /// What all nodes answer to `/metrics` from now on.
+    void setMetrics(const QByteArray &page);
     int port() const { return m_port; }
     /// The base URL of one of the hosts.
     QString urlOf(int host) const;
