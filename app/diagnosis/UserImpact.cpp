@@ -75,6 +75,9 @@ public:
             if (const char *text = entryOf(finding.code).hardship)
                 return say(ImpactLevel::Degraded, text, share());
         }
+        if (doWrongAnswersReachUsers())
+            return say(ImpactLevel::Degraded,
+                       QT_TRANSLATE_NOOP("Wording", "Some test requests to the users' address get a wrong answer."));
         return withoutFailures();
     }
 
@@ -122,6 +125,14 @@ private:
             return false;
         const TargetFacts &facts = m_state.target(m_state.file->proxyId()).facts;
         return facts.reachability.isLive() && isUrlWell(facts) && !find(Code::ProxyError);
+    }
+
+    bool doWrongAnswersReachUsers() const
+    {
+        if (!m_mayLoseRequests || !m_state.file->hasProxy() || !find(Code::AnswerUnexpected))
+            return false;
+        const auto &uses = m_state.target(m_state.file->proxyId()).facts.parts;
+        return uses.contains(u"proxy"_s) && m_state.at - uses[u"proxy"_s].failedAt < 8 * m_state.file->interval;
     }
 
     UserImpact say(ImpactLevel level, const char *text, std::optional<double> failed = {}) const

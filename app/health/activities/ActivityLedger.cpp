@@ -14,6 +14,13 @@ static double successesOfUsers(const AttemptsByWay &attempts)
     return worked;
 }
 
+static Attempts withoutOwn(const Attempts &counted, Attempts own)
+{
+    // Our times include the way to the node.
+    own.seconds = std::min(own.seconds, own.worked * counted.meanSeconds());
+    return counted - own;
+}
+
 bool ActivityLedger::add(TargetId id, const MetricsFact &metrics, TimePoint at, const ClusterFile &file, bool isLast)
 {
     if (metrics.users.isEmpty() && metrics.attempts.isEmpty())
@@ -56,12 +63,14 @@ void ActivityLedger::addToRound(TargetId id, Counters &node, const MetricsFact &
         if (now == last || now.count() < last.count())
             continue;
         // An answer can overtake a reading that was taken before it.
-        const Attempts added = now - last - node.ownBefore.value(index);
-        read.added[index] = added - node.own.value(index);
+        const Attempts added = withoutOwn(now - last, node.ownBefore.value(index));
+        read.added[index] = withoutOwn(added, node.own.value(index));
         if (node.own.contains(index)) {
             const Attempts rest = node.own[index] - added;
             node.own[index] = rest.count() > 0 ? rest : Attempts();
         }
+        if (const ActivityWay &way = activityWays()[std::size_t(index)]; way.activity->isEssential && !way.isPublic)
+            m_round.presence += read.added[index].count();
         m_ways.try_emplace(index, index);
     }
     read.worked = successesOfUsers(read.added);

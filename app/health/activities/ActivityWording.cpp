@@ -27,6 +27,11 @@ constexpr TimeSink TimeSinks[] = {
      QT_TRANSLATE_NOOP("Wording", "database queries of all kinds take longer"),
      {{{QT_TRANSLATE_NOOP("Wording", "Check the processors and disks of the database server, the network to it, and "
                                      "the load of the nodes' own machines.")}}}},
+    {"engine",
+     QT_TRANSLATE_NOOP("Wording", "its query takes {timerMs} in the search engine or the database"),
+     {{{QT_TRANSLATE_NOOP(
+         "Wording",
+         "Check the health and load of the search engine. While it fails, the database answers in its place.")}}}},
     {"hook",
      QT_TRANSLATE_NOOP("Wording", "plugin {timerOf} takes {timerMs}{cut} in {timer}"),
      {{{QT_TRANSLATE_NOOP("Wording",

@@ -16,19 +16,21 @@ constexpr double FewestRefused = 15;
 /// So many successes in a row end any doubt.
 constexpr double CleanAgain = 10;
 
-void FailureTrack::Pace::add(const Attempts &round, double length)
+void FailureTrack::Pace::add(const Attempts &round, const Context &context)
 {
+    const double length = context.seconds;
     const double kept = std::exp(-length / PaceHorizon);
     rounds = rounds * kept + 1;
     seconds = seconds * kept + length;
     worked = worked * kept + round.worked;
     squares = squares * kept + round.worked * round.worked;
     failed = failed * kept + round.failed();
+    presence = presence * kept + context.presence;
 }
 
-double FailureTrack::Pace::surpriseAt(double successes, double length) const
+double FailureTrack::Pace::surpriseAt(double successes, double length, double turnout) const
 {
-    const double expected = successesIn(PaceHorizon * -std::expm1(-length / PaceHorizon));
+    const double expected = turnout * successesIn(PaceHorizon * -std::expm1(-length / PaceHorizon));
     if (rounds < 3 || worked < 5 || successes >= expected)
         return 0;
     // Poisson's deviance, over the variance per mean: one user who opens fifty thumbnails is not fifty users.
@@ -53,7 +55,7 @@ void FailureTrack::reset()
     if (m_run.rounds > 0)
         m_pace = m_run.before;
     m_run = {};
-    m_inARow = 0;
+    m_inARow = m_silentSeconds = 0;
     m_isFailing = false;
 }
 
@@ -72,21 +74,28 @@ bool FailureTrack::haveSuccessesCollapsed() const
 {
     const Attempts &run = m_run.attempts;
     const Pace &usual = m_run.before;
-    if (m_run.rounds < 2 || run.failed() < std::max(FewestRefused, run.worked))
+    if (m_run.rounds < 3 || run.failed() < std::max(m_run.badRounds < 3 ? 2 * FewestBroken : FewestRefused, run.worked))
         return false;
-    if (run.worked == 0 && m_run.due >= FewestRefused && run.failed() >= m_run.due / 3 && run.failed() <= 3 * m_run.due)
+    if (run.worked == 0 && m_run.badRounds >= 5 && m_run.due >= FewestRefused && run.failed() >= m_run.due / 3 &&
+        run.failed() <= 3 * m_run.due)
         return true;
-    const double expected = usual.successesIn(m_run.seconds);
-    if (expected <= 0 || m_run.seconds > 2 * PaceHorizon ||
-        run.failed() - usual.failed / usual.seconds * m_run.seconds < (expected - run.worked) / 3)
+    const double turnout =
+        usual.presence > 0 ? std::min(1.0, 1.25 * m_run.presence / m_run.seconds * usual.seconds / usual.presence) : 1;
+    const double expected = turnout * usual.successesIn(m_run.seconds);
+    if (expected <= 0 || m_run.seconds > 2 * PaceHorizon)
         return false;
-    const double surprise = usual.surpriseAt(run.worked, m_run.seconds);
+    // Without more failures than before, users have only gone home.
+    const double usualFailures = usual.failed / usual.seconds * m_run.seconds;
+    if (run.failed() - usualFailures < (expected - run.worked) / 3 &&
+        (run.worked > 0 || run.failed() < 3 * usualFailures))
+        return false;
+    const double surprise = usual.surpriseAt(run.worked, m_run.seconds, turnout);
     // While somebody guesses passwords, every lull looks like an outage.
     if (usual.failed > usual.worked / 2)
         return m_inARow >= run.failed() / 2 && surprise >= 3 * BeyondChance;
     const bool isFlood = run.failed() > 3 * expected;
     return surprise >= BeyondChance &&
-           (m_inARow >= run.failed() / 2 || (m_run.rounds > 2 && run.worked <= (isFlood ? 0.1 : 0.4) * expected));
+           (m_inARow >= run.failed() / 2 || (m_run.badRounds > 3 && run.worked <= (isFlood ? 0.1 : 0.4) * expected));
 }
 
 void FailureTrack::awaitRecovery(const Attempts &round, double seconds)
@@ -106,31 +115,36 @@ void FailureTrack::awaitRecovery(const Attempts &round, double seconds)
     }
 }
 
-void FailureTrack::add(const Attempts &round, double seconds, double due, bool isLast)
+void FailureTrack::add(const Attempts &round, const Context &context)
 {
+    const double seconds = context.seconds;
     m_inARow = round.worked > 0 ? 0 : m_inARow + round.failed();
     m_silentSeconds = round.worked > 0 ? 0 : m_silentSeconds + seconds;
     if (m_isFailing)
         return awaitRecovery(round, seconds);
     if (m_run.rounds == 0)
         m_run.before = m_pace;
-    m_pace.add(round, seconds);
+    m_pace.add(round, context);
     const bool isBroken = excessOf(round) > 0;
-    const bool isBad =
-        isBroken || (round.failed() > round.worked && round.worked <= m_run.before.successesIn(seconds) / 2);
+    const bool isBad = isBroken || (round.failed() > round.worked &&
+                                    (context.isLast || round.worked <= m_run.before.successesIn(seconds) / 2));
     if (m_run.rounds == 0 && !isBad)
         return;
     const Attempts &run = m_run.attempts += round;
     ++m_run.rounds;
     m_run.brokenRounds += isBroken ? 1 : 0;
     m_run.seconds += seconds;
-    m_run.due += due;
+    m_run.badRounds += isBad ? 1 : 0;
+    m_run.due += context.due;
+    m_run.presence += context.presence;
     m_run.clean = isBad ? 0 : m_run.clean + round.worked;
-    // The errors of a restart fall into one round, or two.
-    const bool hasLasted = isLast || m_run.brokenRounds > 2 || (m_run.rounds > 1 && m_inARow >= FewestBroken);
+    // The errors of a restart, or of one user, fall into one round, or two.
+    const bool hasLasted =
+        context.isLast || m_run.brokenRounds > 2 ||
+        (m_run.rounds > 1 && std::min(m_inARow, run.broken) >= (context.isBursty ? 5 : 2) * FewestBroken);
     m_isFailing = m_run.clean == 0 && ((hasLasted && run.broken >= FewestBroken && excessOf(run) >= FewestBroken / 2) ||
                                        haveSuccessesCollapsed());
-    const bool isAsUsual = run.worked > 0 && excessOf(run) <= 0 &&
+    const bool isAsUsual = !context.isLast && run.worked > 0 && excessOf(run) <= 0 &&
                            (run.worked >= std::min(run.failed(), m_run.before.successesIn(m_run.seconds) / 2) ||
                             m_run.seconds > PaceHorizon / 2);
     if (!m_isFailing && (isAsUsual || m_run.clean >= CleanAgain))

@@ -11,16 +11,26 @@ namespace rollcall {
 class FailureTrack
 {
 public:
+    /// What else is known of a round.
+    struct Context
+    {
+        double seconds = 0;
+        double due = 0;      ///< the successes that the other traffic suggests
+        double presence = 0; ///< the attempts of users who are logged in, if they tell when fewer are to be expected
+        bool isLast = false;
+        bool isBursty = false; ///< one user may make dozens of attempts at once
+    };
+
     /// Takes the totals since the nodes started.
     void begin(const Attempts &totals);
-    /// `due` is how many successes the other traffic of these `seconds` suggests. With `isLast`, no round will follow.
-    void add(const Attempts &round, double seconds, double due, bool isLast);
+    void add(const Attempts &round, const Context &context);
     /// Forgets the failures, but not what was usual before them.
     void reset();
 
     bool isFailing() const { return m_isFailing; }
     /// For how many rounds it has been in doubt or failing.
     int rounds() const { return m_run.rounds; }
+    const Attempts &attempts() const { return m_run.attempts; }
     /// Failures since the last round with a success.
     double inARow() const { return m_inARow; }
     /// Whether no success has come for far longer than its recent pace allows.
@@ -30,21 +40,21 @@ private:
     /// Sums in which older rounds weigh less.
     struct Pace
     {
-        double rounds = 0, seconds = 0, worked = 0, squares = 0, failed = 0;
+        double rounds = 0, seconds = 0, worked = 0, squares = 0, failed = 0, presence = 0;
 
-        void add(const Attempts &round, double length);
+        void add(const Attempts &round, const Context &context);
         double successesIn(double length) const { return seconds > 0 ? worked / seconds * length : 0; }
-        /// The negative logarithm of the chance to see so few successes in that time.
-        double surpriseAt(double successes, double length) const;
+        /// The negative logarithm of the chance to see so few successes in that time, from that share of the users.
+        double surpriseAt(double successes, double length, double turnout = 1) const;
     };
 
     struct Run
     {
         Attempts attempts;
         Pace before;
-        double seconds = 0, due = 0;
+        double seconds = 0, due = 0, presence = 0;
         double clean = 0; ///< successes since the last bad round
-        int rounds = 0, brokenRounds = 0;
+        int rounds = 0, badRounds = 0, brokenRounds = 0;
     };
 
     double excessOf(const Attempts &attempts) const;

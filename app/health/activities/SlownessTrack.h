@@ -37,6 +37,7 @@ private:
     void learn(double count, double mean);
 
     Run m_run;
+    Attempts m_unlearnt; ///< the last round, in which a fault may have begun
     double m_usual = 0;
     double m_weight = 0;
     double m_harmlessRounds = 0; ///< the longest recent run that came to nothing

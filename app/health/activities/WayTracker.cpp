@@ -8,6 +8,11 @@ using namespace std::chrono_literals;
 
 namespace rollcall {
 
+static FailureTrack::Context contextOf(const ActivityWay &way, const ActivityRound &round, double seconds, double due)
+{
+    return {seconds, due, way.isPublic ? round.presence : 0, round.isLast, way.activity->isTransfer};
+}
+
 WayTracker::WayTracker(int index) : m_index(index)
 {
     m_reading.way = &activityWays()[std::size_t(index)];
@@ -75,8 +80,9 @@ Attempts WayTracker::addToNodes(const ActivityRound &round, const Attempts &sum,
         const double peers = round.worked - read.worked - (sum.worked - added.worked);
         const double peersSuggest =
             std::min(sum.worked - added.worked, (sum.worked - added.worked) * (read.worked + 1) / (peers + 1));
-        node.failures.add(added, read.seconds,
-                          m_reading.way->isPublic && peers > 0 && read.worked == 0 ? 0 : peersSuggest, round.isLast);
+        node.failures.add(added,
+                          contextOf(*m_reading.way, round, read.seconds,
+                                    m_reading.way->isPublic && peers > 0 && read.worked == 0 ? 0 : peersSuggest));
         if (node.slowness.add(*m_reading.way->activity, added, limit, round.isLast))
             slow += added;
         if (!isEpisode && !node.isTroubled())
@@ -134,7 +140,9 @@ void WayTracker::findTroubles(double limit)
             trouble.isProven |= isProven(node);
             if (isProven(node) || (trouble.isLikely && isBad(node.episode))) {
                 trouble.nodes.push_back(id);
-                trouble.attempts += node.episode;
+                trouble.attempts += node.failures.isFailing() ? node.failures.attempts()
+                                    : node.slowness.isSlow()  ? node.slowness.attempts()
+                                                              : node.episode;
             } else {
                 spared += node.episode.worked;
             }
@@ -144,9 +152,12 @@ void WayTracker::findTroubles(double limit)
         trouble.isLikely |= trouble.isProven;
         return trouble;
     };
+    const Attempts &doubted = m_all.failures.attempts();
+    const bool mayFail = m_reading.way->isPublic
+                             ? m_all.failures.inARow() >= 5
+                             : m_all.failures.inARow() >= 3 || doubted.failed() >= std::max(5.0, 4 * doubted.worked);
     m_reading.failing = troubleOf(
-        m_all.failures.inARow() >= (m_reading.way->isPublic ? 5 : 3),
-        [](const Tracks &each) { return each.failures.isFailing(); },
+        mayFail, [](const Tracks &each) { return each.failures.isFailing(); },
         [](const Attempts &each) { return each.broken > each.count() / 10 || each.refused > each.count() / 3; });
     m_reading.slow = troubleOf(
         m_all.slowness.attempts().worked >= 3 && m_all.slowness.rounds() > 1,
@@ -175,9 +186,8 @@ void WayTracker::add(const ActivityRound &round, const NodeTimers &timers)
     const bool wasTroubled = m_all.isTroubled();
     const double limit = m_all.slowness.limitFor(*way.activity, round.noticed);
     // Anybody can knock at a public way, and at any hour, so the usual mix of activities tells nothing of it.
-    m_all.failures.add(sum, round.seconds,
-                       way.isPublic ? 0 : round.worked * m_worked / std::max(m_allWorked - m_worked, 20.0),
-                       round.isLast);
+    const double due = way.isPublic ? 0 : round.worked * m_worked / std::max(m_allWorked - m_worked, 20.0);
+    m_all.failures.add(sum, contextOf(way, round, round.seconds, due));
     m_all.slowness.add(*way.activity, sum, limit, round.isLast);
     const Attempts slow = addToNodes(round, sum, limit);
     if (wasTroubled && !m_all.isTroubled() && m_reading.failing.nodes.empty() && m_reading.slow.nodes.empty()) {

@@ -45,6 +45,7 @@ struct ActivityRound
 
     std::map<TargetId, OfNode> nodes;
     double worked = 0;
+    double presence = 0; ///< attempts that only users who are logged in make
     double seconds = 0;
     TimePoint at;
     double noticed = 0; ///< `rules.slow` in seconds

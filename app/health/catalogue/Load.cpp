@@ -261,6 +261,7 @@ public:
          .breaks = {Need::Requests, Need::Capacity, Need::UsualLoad, Need::Queries, Need::Links},
          .charts = Shown::Latency,
          .traits = Trait::Uncounted,
+         .hardship = QT_TR_NOOP("Users wait: their requests take over a second."),
          .sentence = QT_TR_NOOP("the cluster is overloaded by requests for {name}"),
          .brief = QT_TR_NOOP("overloaded"),
          .advice = flood,

@@ -52,6 +52,12 @@ bool isThoroughCheckSlow(const TargetInput &node)
     });
 }
 
+bool usesSearchEngine(const TargetInput &node)
+{
+    const Known<HealthFact> *health = newestHealth(*node.facts);
+    return health && health->value.searchBackend.value_or(u"database"_s) != u"database";
+}
+
 Finding symptomOf(const RuleInput &input, const WayReading &reading, Code code)
 {
     const Activity &activity = *reading.way->activity;
@@ -76,6 +82,12 @@ Finding symptomOf(const RuleInput &input, const WayReading &reading, Code code)
     evidence.insert(u"ms", std::round(1000 * std::min(trouble.attempts.meanSeconds(), 1e6)));
     if (reading.usualSeconds > 0)
         evidence.insert(u"usualMs", std::ceil(1000 * reading.usualSeconds));
+    // The timer of a search includes the engine's time, and that of the database if the engine fails.
+    if (evidence.value(u"timeIn") == "query"_L1 && reading.way->needs.contains(u"search") &&
+        std::ranges::any_of(input.targets, usesSearchEngine)) {
+        evidence.insert(u"timeIn", u"engine"_s);
+        evidence.remove(u"part");
+    }
     if (activity.isTransfer && evidence.value(u"timeIn") == "elsewhere"_L1 &&
         std::ranges::all_of(symptom.targets, [&input](TargetId id) { return isThoroughCheckSlow(input.target(id)); })) {
         evidence.insert(u"timeIn", u"files"_s);

@@ -214,6 +214,8 @@ FoldResult TargetTracker::fold(const Observation &observation, const TargetSetti
         facts.certificate = observation.certificate;
         result.isRelevant = true;
     }
+    if (settings.isProxy && outcome.kind == Outcome::Kind::Unexpected)
+        facts.parts[u"proxy"_s].failedAt = outcome.at;
     // An error of the proxy itself (502 to 504) is in no node's counters.
     if (outcome.status >= 400 && (!settings.isProxy || outcome.status <= 501))
         requests.noteOwnError(outcome.at);
