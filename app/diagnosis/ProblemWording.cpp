@@ -120,7 +120,11 @@ QString headlineWithLoss(const Phrases &phrases, const Problem &problem, qsizety
     }
     const QString lost = problem.part && !problem.part->lost.isEmpty() ? phrases.text({problem.part->lost.constData()})
                                                                        : activityLoss(phrases, *loss);
-    whys << asHeadline(whys.front(), longest - lost.size() - 2);
+    static const QRegularExpression detail(u" \\(|: |（|："_s);
+    whys << whys.front().left(whys.front().indexOf(detail));
+    const ClusterFile &file = *phrases.file();
+    if (!problem.blamed.empty() && file.isNode(problem.blamed.front()) && problem.blamed.size() < file.nodes.size())
+        whys = whys.filter(Wording::plain(file.targetName(problem.blamed.front()), 64));
     for (const QString &why : std::as_const(whys)) {
         QString both = asHeadline(phrases.sentence({phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")},
                                                                 {{"clause", lost}, {"why", why}})}),

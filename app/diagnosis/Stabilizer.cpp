@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/Stabilizer.h"
 
+#include "app/health/activities/ActivityCauses.h"
 #include "diagnosis/Causes.h"
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/OpenQuestions.h"
@@ -333,7 +334,7 @@ void Stabilizer::endTracks(const ClusterState &state)
 void Stabilizer::follow(const ClusterState &state)
 {
     const Causes causes(*state.file, state.findings);
-    m_effects.clear();
+    const std::vector<Finding> before = std::exchange(m_effects, {});
     for (auto &[key, track] : m_tracks)
         track.isThere = false;
     std::set<Code> begun;
@@ -354,6 +355,15 @@ void Stabilizer::follow(const ClusterState &state)
     beginTogether(state, begun);
     endTracks(state);
     absorb(state);
+    // While the end of a cause is being confirmed, its headline keeps both halves.
+    for (const Finding &loss : before) {
+        const auto isEndingCause = [&loss](const auto &each) {
+            return each.second.isTold && each.second.isOther && activityExplains(each.second.finding, loss) == true;
+        };
+        if (isOfActivity(loss.code) && !m_tracks.contains({loss.code, {}, subjectOf(loss)}) &&
+            std::ranges::any_of(m_tracks, isEndingCause))
+            m_effects.push_back(loss);
+    }
 }
 
 /// What was told before its cause follows from it now, and has to last on its own once the cause is gone.

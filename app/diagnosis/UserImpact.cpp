@@ -148,7 +148,10 @@ private:
         if (const Finding *error = find(Code::ProxyError)) {
             const double failed = error->evidence.value("share"_L1).toDouble(1);
             // These few requests are counted from the first failure, which overstates the share.
-            return say(failed >= 0.75 ? ImpactLevel::Outage : ImpactLevel::Degraded,
+            const auto hanging = std::size_t(error->evidence[u"hanging"].toArray().size());
+            return say(failed >= 0.75 && (hanging == 0 || 2 * hanging > m_state.file->nodes.size())
+                           ? ImpactLevel::Outage
+                           : ImpactLevel::Degraded,
                        QT_TRANSLATE_NOOP("Wording", "{share} of test requests to the users' address fail."), failed);
         }
         if (find(Code::ProxyUnreachable))
@@ -190,7 +193,8 @@ private:
         for (const ActivityState &each : activities) {
             if (each.level > ActivityState::Level::Ok ||
                 (each.lack == ActivityState::Lack::Successes &&
-                 (each.type->isOutage || (each.perMinute > 0 && (each.failedShare > 0.5 || each.meanMs > 1000)))))
+                 (each.type->isOutage ||
+                  (each.perMinute > 0 && (each.failedShare > 0.5 || (each.meanMs > 1000 && !each.type->isTransfer))))))
                 return UserImpact{
                     ImpactLevel::Unknown, share(),
                     m_phrases.say(
@@ -274,7 +278,7 @@ const Finding *leadingLoss(std::initializer_list<const std::vector<Finding> *> l
         const Activity *activity = activityOf(each);
         const bool isMost = each.evidence[u"most"].toBool();
         return std::tuple(!isOutageOfUsers(each), !(isMost && activity->isEssential), each.code == Code::ActivitySlow,
-                          !isOfActivity(each.code), each.since, activity);
+                          !isOfActivity(each.code), each.since, !activity->isOutage, activity);
     };
     const Finding *leading = nullptr;
     for (const std::vector<Finding> *findings : lists) {

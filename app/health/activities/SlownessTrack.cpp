@@ -27,6 +27,11 @@ void SlownessTrack::begin(const Attempts &totals)
         learn(std::min(totals.worked, FewSlowAttempts), totals.meanSeconds());
 }
 
+double SlownessTrack::usualSeconds() const
+{
+    return m_weight > FewSlowAttempts ? m_usual : 0;
+}
+
 double SlownessTrack::limitFor(const Activity &activity, double noticed) const
 {
     if (activity.isEssential && m_usual > 0 && 10 * m_usual < noticed)

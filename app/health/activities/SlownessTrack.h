@@ -23,7 +23,7 @@ public:
     int rounds() const { return m_run.rounds; }
     const Attempts &attempts() const { return m_run.attempts; }
     /// 0 if it is unknown.
-    double usualSeconds() const { return m_usual; }
+    double usualSeconds() const;
 
 private:
     struct Run

@@ -131,7 +131,7 @@ void WayTracker::addToWindow(const Attempts &sum, double seconds, bool wasTroubl
     m_reading.perMinute = Minute * lastMinute / std::max(seconds, std::min(span, Minute));
 }
 
-void WayTracker::findTroubles(double limit)
+void WayTracker::findTroubles(double limit, bool isLast)
 {
     const auto troubleOf = [this](bool isLikely, auto isProven, auto isBad) {
         WayReading::Trouble trouble{isProven(m_all), isLikely || isProven(m_all), {}, {}};
@@ -165,8 +165,11 @@ void WayTracker::findTroubles(double limit)
         [limit](const Attempts &each) { return each.meanSeconds() > limit / 2; });
     if (m_reading.slow.nodes.empty())
         m_reading.slow.attempts = m_all.slowness.attempts();
+    const Attempts &recent = m_reading.recent;
     m_reading.isInDoubt = m_reading.failing.isLikely || m_all.failures.hasFallenSilent() ||
-                          (m_reading.slow.isLikely && !m_reading.way->activity->isTransfer);
+                          (m_all.slowness.rounds() > 0 && recent.meanSeconds() > limit) ||
+                          (m_all.failures.rounds() > 0 &&
+                           (m_reading.way->isPublic && !isLast ? recent.broken : recent.failed()) > recent.worked);
 }
 
 void WayTracker::add(const ActivityRound &round, const NodeTimers &timers)
@@ -189,7 +192,14 @@ void WayTracker::add(const ActivityRound &round, const NodeTimers &timers)
     const double due = way.isPublic ? 0 : round.worked * m_worked / std::max(m_allWorked - m_worked, 20.0);
     m_all.failures.add(sum, contextOf(way, round, round.seconds, due));
     m_all.slowness.add(*way.activity, sum, limit, round.isLast);
-    const Attempts slow = addToNodes(round, sum, limit);
+    Attempts slow = addToNodes(round, sum, limit);
+    if (sum.broken > 0 && sum.failedSeconds > limit * sum.failed()) // they timed out
+        slow += {.worked = sum.broken, .seconds = sum.failedSeconds};
+    if (m_reading.failing.isProven && m_reading.failing.nodes.empty()) { // what got through late is no second trouble
+        m_all.slowness.reset();
+        for (auto &[id, node] : m_nodes)
+            node.slowness.reset();
+    }
     if (wasTroubled && !m_all.isTroubled() && m_reading.failing.nodes.empty() && m_reading.slow.nodes.empty()) {
         for (auto &[id, node] : m_nodes)
             node.reset();
@@ -205,12 +215,12 @@ void WayTracker::add(const ActivityRound &round, const NodeTimers &timers)
     }
     m_reading.failing.isLikely = m_all.failures.inARow() >= 3;
     addToWindow(sum, round.seconds, wasTroubled);
-    findTroubles(limit);
+    findTroubles(limit, round.isLast);
 
     m_reading.usualSeconds = m_all.slowness.usualSeconds() < limit / 2 ? m_all.slowness.usualSeconds() : 0;
     if (slow.worked > 0)
         m_extraTime.add(*way.activity, slow.worked, slow.seconds - slow.worked * m_reading.usualSeconds, timers);
-    else if (sum.worked > 0 && !m_reading.slow.isProven)
+    else if (sum.count() > 0 && !m_reading.slow.isProven && (sum.failed() > 0 || !m_reading.failing.isProven))
         m_extraTime = {};
     m_reading.extraTime = m_extraTime.evidence();
 }

@@ -88,7 +88,7 @@ private:
 
     Attempts addToNodes(const ActivityRound &round, const Attempts &sum, double limit);
     void addToWindow(const Attempts &sum, double seconds, bool wasTroubled);
-    void findTroubles(double limit);
+    void findTroubles(double limit, bool isLast);
     void forget();
 
     int m_index;

@@ -69,6 +69,7 @@ PartSubject plainSubjectOf(Code code, const QJsonObject &evidence)
         return {evidence.contains(u"part") ? partNamed(word(u"part"))
                                            : partWith(&PartKind::components, word(u"component")),
                 evidence.contains(u"symptom") ? Sign::Symptom : Sign::Report};
+    case Code::ActivityFailing:
     case Code::ActivitySlow:
         return {partNamed(word(u"part")), Sign::Test, word(u"timerOf")};
     case Code::ProbeFailed:
@@ -95,6 +96,8 @@ PartSubject PartSubject::of(Code code, const QJsonObject &evidence)
         if (const std::optional<Code> logged = log.isEmpty() ? std::nullopt : codeFromName(log[u"code"].toString()))
             subject = {plainSubjectOf(*logged, log).type, Sign::Log, log[u"instance"].toString(), true};
     }
+    if (!subject.type && code == Code::ErrorsHigh)
+        subject = {partNamed(evidence[u"part"].toString()), Sign::Log, {}, true};
     if (!subject.type || (subject.isFromLog && subject.type->isBackground))
         return {};
     const QJsonValue driver = evidence[u"driver"];

@@ -46,10 +46,18 @@ double lostShare(ActivityLedger &ledger, const Activity &activity)
 /// The thorough check waits for the database and the file store, and for no user's line.
 bool isThoroughCheckSlow(const TargetInput &node)
 {
-    return std::ranges::any_of(node.facts->outcomes, [&node](const auto &each) {
-        return node.facts->specs.contains(each.first) && node.facts->specs.at(each.first)->isThorough &&
-               each.second.answered() && each.second.latency > 1s;
-    });
+    const auto isSlow = [&node](const auto &each) {
+        return each.second.latency > 1s && node.facts->specs.contains(each.first);
+    };
+    bool isThoroughSlow = false;
+    for (const auto &each : node.facts->outcomes) {
+        if (!isSlow(each) || each.first.startsWith(u"canary."))
+            continue;
+        if (!node.facts->specs.at(each.first)->isThorough)
+            return false;
+        isThoroughSlow = each.second.answered();
+    }
+    return isThoroughSlow;
 }
 
 bool usesSearchEngine(const TargetInput &node)
@@ -58,13 +66,18 @@ bool usesSearchEngine(const TargetInput &node)
     return health && health->value.searchBackend.value_or(u"database"_s) != u"database";
 }
 
-Finding symptomOf(const RuleInput &input, const WayReading &reading, Code code)
+Finding symptomOf(const RuleInput &input, const WayReading &reading, Code code, bool areOthersQuick)
 {
     const Activity &activity = *reading.way->activity;
     const bool isSlow = code == Code::ActivitySlow;
     const WayReading::Trouble &trouble = isSlow ? reading.slow : reading.failing;
-    Finding symptom{
-        code, Severity::Warning, countingNodes(input, activity), isSlow ? reading.extraTime : QJsonObject(), {}};
+    Finding symptom{code,
+                    Severity::Warning,
+                    countingNodes(input, activity),
+                    isSlow || (reading.extraTime.contains(u"part") && !reading.way->needs.contains(u"search"))
+                        ? reading.extraTime
+                        : QJsonObject(),
+                    {}};
     const bool isShared = trouble.nodes.empty() || std::erase_if(symptom.targets, [&trouble](TargetId id) {
                                                        return std::ranges::count(trouble.nodes, id) == 0;
                                                    }) == 0;
@@ -88,7 +101,7 @@ Finding symptomOf(const RuleInput &input, const WayReading &reading, Code code)
         evidence.insert(u"timeIn", u"engine"_s);
         evidence.remove(u"part");
     }
-    if (activity.isTransfer && evidence.value(u"timeIn") == "elsewhere"_L1 &&
+    if (activity.isTransfer && areOthersQuick && evidence.value(u"timeIn") == "elsewhere"_L1 &&
         std::ranges::all_of(symptom.targets, [&input](TargetId id) { return isThoroughCheckSlow(input.target(id)); })) {
         evidence.insert(u"timeIn", u"files"_s);
         evidence.insert(u"part", u"filestore"_s);
@@ -106,6 +119,16 @@ bool mayBeSwitchedOff(const RuleInput &input, const WayReading &reading)
            });
 }
 
+/// Where the requests of an activity time out, so do those in the sum of all.
+void passOnPart(const Finding &symptom, Findings &findings)
+{
+    for (ProposedFinding &each : findings.proposed) {
+        if (each.finding.code == Code::ErrorsHigh && symptom.evidence.contains(u"part") &&
+            activityExplains(each.finding, symptom) == true)
+            each.finding.evidence.insert(u"part", symptom.evidence[u"part"]);
+    }
+}
+
 bool hasCause(const Finding &symptom, const Findings &findings)
 {
     return std::ranges::any_of(findings.proposed, [&symptom](const ProposedFinding &each) {
@@ -120,13 +143,18 @@ bool hasCause(const Finding &symptom, const Findings &findings)
 void addActivityFindings(const RuleInput &input, ActivityLedger &ledger, Findings &findings)
 {
     std::map<std::pair<const Activity *, Code>, Finding> symptoms; // the first way speaks for its activity
+    const bool areOthersQuick = std::ranges::none_of(ledger.ways(), [](const auto &each) {
+        const WayReading &other = each.second.reading();
+        return other.slow.isLikely && !other.way->activity->isTransfer &&
+               !other.way->activity->waits.contains(u"files");
+    });
     for (auto &[index, tracker] : ledger.ways()) {
         const WayReading &reading = tracker.reading();
         const Code code = reading.failing.isProven || (reading.failing.isLikely && !reading.slow.isProven)
                               ? Code::ActivityFailing
                               : Code::ActivitySlow;
         const WayReading::Trouble &trouble = code == Code::ActivitySlow ? reading.slow : reading.failing;
-        const Finding symptom = trouble.isLikely ? symptomOf(input, reading, code) : Finding();
+        const Finding symptom = trouble.isLikely ? symptomOf(input, reading, code, areOthersQuick) : Finding();
         const bool isExplained = !symptom.targets.empty() && hasCause(symptom, findings);
         tracker.noteCause(isExplained, input.now + input.file->interval * 3 / 2);
         if (!symptom.targets.empty() && (isExplained || (trouble.isProven && !mayBeSwitchedOff(input, reading))))
@@ -135,10 +163,14 @@ void addActivityFindings(const RuleInput &input, ActivityLedger &ledger, Finding
     for (auto &[key, symptom] : symptoms) {
         const Activity &activity = *key.first;
         const double share = symptom.code == Code::ActivityFailing ? lostShare(ledger, activity) : 0;
-        const bool isMost = share > 0.55;
+        // A replica that lags hides only the newest posts.
+        const bool mayBeLag = activity.isOutage && symptom.evidence.value(u"refused").toBool() &&
+                              symptom.evidence.value(u"needs").toArray().contains(u"replica"_s);
+        const bool isMost = share > 0.55 && !mayBeLag;
         if (symptom.code == Code::ActivityFailing) {
             symptom.evidence.insert(u"share", rounded(share, 0.01));
             symptom.evidence.insert(u"most", isMost);
+            passOnPart(symptom, findings);
         }
         findings.add(isMost && activity.isEssential ? Severity::Critical : Severity::Warning, symptom.code,
                      symptom.targets, symptom.evidence, activity.id);
