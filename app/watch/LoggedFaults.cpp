@@ -165,7 +165,7 @@ void LoggedFaults::take(const std::vector<LogSign> &signs, const QStringList &wh
             add(sign);
     }
     for (auto &[key, fault] : m_faults) {
-        // Without a counter of failures, as for mail, they count as uses too.
+        // A part without a counter of failures, such as mail, counts them among its uses.
         const bool isCounted = key.first && std::ranges::any_of(key.first->counters, &PartKind::Counter::isFailure);
         for (const TargetStatePtr &target : isCounted ? state.targets : std::vector<TargetStatePtr>()) {
             if (const std::optional<TimePoint> worked = target->facts.parts.value(key.first->id).workedAt)

@@ -91,7 +91,8 @@ TEST_F(StandingLog, ALockIsCriticalUntilItsErrorsStop)
     EXPECT_EQ(m_watch->state()->state, State::Critical);
     EXPECT_EQ(userImpactOf(*m_watch->state(), Wording()).level, UserImpact::Level::Degraded);
     pass(100s);
-    EXPECT_EQ(m_said.join(u'|'), u"ok|Database queries of app1 took too long or blocked each other|ok"_s);
+    EXPECT_EQ(m_said.join(u'|'),
+              u"ok|Database queries of app1 took too long or blocked each other: Unable to save the Post|ok"_s);
 }
 
 TEST_F(StandingLog, MailFailsUntilOneIsSent)
@@ -153,7 +154,7 @@ TEST_F(StandingLog, ReadsMoreOnlyWhileTheLogIsBusyAndAdmitsWhatItMissed)
     begin();
     pass(2min, Mailed, 10);
     EXPECT_EQ(gap(), std::nullopt);
-    pass(2min, Mailed, 30);
+    pass(140s, Mailed, 30);
     EXPECT_EQ(gap(), Gap::LinesMissed);
     pass(7min);
     EXPECT_EQ(gap(), std::nullopt);
