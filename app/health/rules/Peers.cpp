@@ -222,7 +222,8 @@ static TimePoint endOfSharedBurst(const RuleInput &input, std::span<const Target
         last = std::max(last, *burst);
         isOver = isOver || *burst < requests.end();
     }
-    return isOver && last - first <= together ? last : TimePoint::min();
+    // The next reading has the last of those errors, too few to be a burst.
+    return isOver && last - first <= together ? last + input.file->interval * 3 / 2 : TimePoint::min();
 }
 
 constexpr double FewestFailures = 5; ///< one or two failed requests mean nothing
