@@ -413,6 +413,7 @@ void DemoNode::add(Trouble trouble)
     m_traffic.catchUp();
     if (!m_troubles.emplace(trouble, m_world.clock.now()).second)
         return;
+    m_mended.erase(trouble);
     if (trouble == Trouble::Crash || trouble == Trouble::CannotStart) {
         m_life.crash();
     } else if (trouble == Trouble::GossipSilent) {

@@ -114,6 +114,10 @@ void writeTrouble(Writer &log, const NodeStory &story, const NodeStory::Chapter 
         for (const PartFault::LogLine &line : fault->lines)
             log.repeat(chapter, line.level, line.caller, line.message, QByteArray(line.fields).replace("%1", refused),
                        WithRequests);
+        // The only sign that mail works again.
+        if (QByteArrayView(fault->row.name) == "mail-down" && chapter.until < story.now)
+            log.repeat({chapter.trouble, chapter.until.addSecs(1), story.now}, "info", "mail/mail.go:243",
+                       "sending mail", R"("to":"user@example.com")", 10);
     }
     switch (chapter.trouble) { // NOLINT: most faults leave no trace in a log
     case Trouble::DatabaseUnhealthy:

@@ -31,7 +31,7 @@ const std::vector<Expected> &table()
          2,
          u"node2"_s},
         {u"filestore-unhealthy:node2"_s,
-         {u"activity.failing"_s, u"component.failed"_s, u"errors.above_peers"_s},
+         {u"activity.failing"_s, u"component.failed"_s, u"errors.above_peers"_s, u"errors.high"_s},
          2,
          u"node2"_s},
         {u"goroutine-leak:node2"_s, {u"goroutines.above_peers"_s}, 1, u"node2"_s},
@@ -220,13 +220,13 @@ TEST(Faults, TheLogsShowADeadMailServer)
 TEST(Faults, OneNodeAndItsBundleNameASlowActivity)
 {
     DemoProgram demo({u"--nodes"_s, u"1"_s, u"--fault"_s, u"plugin-slow"_s});
-    Program check({u"check"_s, demo.file()});
+    Program check({u"check"_s, demo.timedFile()});
     ASSERT_EQ(check.status(), 1);
     const auto namesIt = testing::ContainsRegex("Slow: Post [0-9]+/min, 3.0 s on average");
     EXPECT_THAT(check.out.toStdString(), namesIt);
     const QTemporaryDir folder;
     const QString path = folder.filePath(u"bundle.zip"_s);
-    ASSERT_EQ(Program({u"bundle"_s, demo.file(), u"--trust"_s, u"-o"_s, path}).status(), 0);
+    ASSERT_EQ(Program({u"bundle"_s, demo.timedFile(), u"--trust"_s, u"-o"_s, path}).status(), 0);
     Program text({u"bundle"_s, u"--open"_s, path});
     Program json({u"bundle"_s, u"--open"_s, path, u"--json"_s});
     ASSERT_EQ(text.status(), json.status());
