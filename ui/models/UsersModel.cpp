@@ -87,19 +87,25 @@ void UsersModel::refresh(const OpenClusters &clusters, ClusterKey cluster)
 
 void UsersModel::readCourses(SeriesSource &source, qint64 now)
 {
-    constexpr qint64 Length = 3'600'000;
+    constexpr qint64 MsPerMinute = 60'000;
     m_readAt = now;
-    SeriesQuery query{.keys = {}, .from = now - Length, .to = now, .columns = 180};
+    SeriesQuery query{.keys = {}, .from = now - 60 * MsPerMinute, .to = now, .columns = 180};
     for (int i = 0; i < rowCount(); ++i)
         query.keys.push_back({row(i).key, figures::Succeeded});
     m_reading = source.read(std::move(query), [this, now](SeriesAnswer &&answer) {
+        qint64 minutes = 1;
+        for (const SeriesLine &line : answer.lines)
+            minutes = std::max(minutes, line.points.empty() ? 0 : 1 + (now - line.points.front().at) / MsPerMinute);
+        if (std::exchange(m_minutes, minutes) != minutes)
+            Q_EMIT headerDataChanged(Qt::Horizontal, Course, Course);
         const auto before = std::exchange(m_courses, {});
         for (const auto &[key, tier, points] : answer.lines) {
             const double highest = points.empty() ? 0 : std::ranges::max(points, {}, &SeriesPoint::mean).mean;
             for (const SeriesPoint &point : points) {
                 QList<QList<QPointF>> &lines = m_courses[key.target];
                 (lines.isEmpty() || point.isAfterGap ? lines.emplaceBack() : lines.last())
-                    << QPointF(1 - double(now - point.at) / Length, 1 - point.mean / std::max(1.0, highest));
+                    << QPointF(1 - double(now - point.at) / double(minutes * MsPerMinute),
+                               1 - point.mean / std::max(1.0, highest));
             }
         }
         if (m_courses != before && rowCount() > 0)
@@ -111,6 +117,13 @@ QString UsersModel::offer(int row) const
 {
     return m_lacksLogs && this->row(row).cells[Course] == tr("Shows only in the logs.") ? tr("Allow reading them")
                                                                                         : QString();
+}
+
+QVariant UsersModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    return section == Course && orientation == Qt::Horizontal && role == Qt::DisplayRole && m_minutes < 60
+               ? tr("Succeeded, last %1 min").arg(m_minutes)
+               : TextTable::headerData(section, orientation, role);
 }
 
 QVariant UsersModel::data(const QModelIndex &index, int role) const

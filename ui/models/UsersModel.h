@@ -30,9 +30,10 @@ public:
     const QString &remedy() const { return m_remedy; }
     /// Empty, unless the row needs the logs and they are not read.
     QString offer(int row) const;
-    /// The successes of the last hour, as lines in a square of size 1.
+    /// The successes of up to an hour, as lines in a square of size 1.
     QList<QList<QPointF>> course(int row) const { return m_courses.value(this->row(row).key); }
     QVariant data(const QModelIndex &index, int role) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
     static Row rowFor(const ActivityState &activity);
@@ -44,6 +45,7 @@ private:
     QHash<QString, QList<QList<QPointF>>> m_courses;
     QString m_remedy;
     qint64 m_readAt = 0;
+    qint64 m_minutes = 60; ///< that the courses span
     Job m_reading;
     bool m_isCounted = false;
     bool m_lacksLogs = false;

@@ -103,6 +103,7 @@ TEST_F(UsersTest, ARealSlowUploadShowsAtItsMomentAndLeadsToItsCharts)
     EXPECT_EQ(spoken("read", UsersModel::Name), "Read, Ok");
     EXPECT_EQ(spoken("mail", UsersModel::Course), "Shows only in the logs.");
     EXPECT_TRUE(waitFor([&] { return !users().course(rowOf("read")).isEmpty(); }));
+    EXPECT_LT(users().course(rowOf("read")).value(0).value(0).x(), 0.7) << "a few minutes fill the width";
     EXPECT_TRUE(waitFor([&] { return child<QAbstractButton>("boardTrend.chart").text() == u"Mean time"; }));
 
     enter("upload");
