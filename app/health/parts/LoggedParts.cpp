@@ -13,7 +13,7 @@ QList<const PartKind *> partsAccountedForBy(const Finding &seen)
     const Family family = familyOf(seen.code);
     const bool isCritical = seen.severity == Severity::Critical;
     // A warning that lasts for weeks must not hide a new fault.
-    if (family == Family::Logs || family == Family::Jobs || family == Family::Proxy ||
+    if (family == Family::Logs || seen.code == Code::JobFailed || family == Family::Proxy ||
         (seen.severity < Severity::Warning && !seen.isPlanned && !isWaived(seen)) ||
         (family == Family::Database && !isCritical && !Acute.contains(seen.code)))
         return {};
