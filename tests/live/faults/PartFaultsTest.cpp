@@ -59,9 +59,7 @@ TEST_P(FaultOfService, BlamesThePartAndEndsWithIt)
         tests += target->facts.parts[u"test.ldap"_s].failures;
     EXPECT_EQ(tests, fault.kind == u"directory" ? 1 : 0);
     ASSERT_TRUE(watched.demo.mend().ok());
-    // No counter or line proves that the search engine works again, so that takes 15 quiet minutes.
-    EXPECT_TRUE(watched.runUntil(fault.kind == u"search" ? 20min : 3min, isWell))
-        << headlineOf(watched.state()).toStdString();
+    EXPECT_TRUE(watched.runUntil(3min, isWell)) << headlineOf(watched.state()).toStdString();
 }
 
 INSTANTIATE_TEST_SUITE_P(Each, FaultOfService, testing::ValuesIn(ServiceFaults));
