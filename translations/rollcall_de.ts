@@ -1431,6 +1431,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Part that it tests</source>
         <translation>Geprüfte Komponente</translation>
     </message>
+    <message>
+        <source>Log interval (or off)</source>
+        <translation>Log-Intervall (oder off)</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -2720,6 +2724,46 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>No push notification goes out.</source>
         <translation>Es geht keine Push-Benachrichtigung hinaus.</translation>
     </message>
+    <message>
+        <source>Search is slow</source>
+        <translation>Suche ist langsam</translation>
+    </message>
+    <message>
+        <source>The search query takes 8 seconds.</source>
+        <translation>Die Suchabfrage dauert 8 Sekunden.</translation>
+    </message>
+    <message>
+        <source>File store is slow</source>
+        <translation>Dateispeicher ist langsam</translation>
+    </message>
+    <message>
+        <source>Uploads take 9 seconds, and downloads 6.</source>
+        <translation>Uploads dauern 9 Sekunden, Downloads 6.</translation>
+    </message>
+    <message>
+        <source>Plugin is slow</source>
+        <translation>Plugin ist langsam</translation>
+    </message>
+    <message>
+        <source>A plugin holds up every post for 3 seconds.</source>
+        <translation>Ein Plugin hält jeden Beitrag 3 Sekunden auf.</translation>
+    </message>
+    <message>
+        <source>A bot floods the nodes</source>
+        <translation>Ein Bot überflutet die Knoten</translation>
+    </message>
+    <message>
+        <source>Channels are read eleven times as often, and all users wait.</source>
+        <translation>Kanäle werden elfmal so oft gelesen, und alle Benutzer warten.</translation>
+    </message>
+    <message>
+        <source>Somebody guesses passwords</source>
+        <translation>Jemand probiert Passwörter durch</translation>
+    </message>
+    <message>
+        <source>Most logins fail, but users log in as usual. Nothing is broken.</source>
+        <translation>Die meisten Anmeldeversuche scheitern, aber die Benutzer melden sich wie gewohnt an. Nichts ist defekt.</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -3373,6 +3417,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>%1 ago</source>
         <translation>vor %1</translation>
+    </message>
+    <message>
+        <source>%1 requests a second</source>
+        <translation>%1 Anfragen pro Sekunde</translation>
     </message>
 </context>
 <context>
@@ -4271,6 +4319,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>primary</source>
         <translation>primär</translation>
     </message>
+    <message>
+        <source>%1 % CPU</source>
+        <translation>%1 % CPU</translation>
+    </message>
 </context>
 <context>
     <name>TimeComparison</name>
@@ -4423,6 +4475,38 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>%1 %</source>
         <translation>%1 %</translation>
+    </message>
+    <message>
+        <source>CPU (100 % is one core)</source>
+        <translation>CPU (100 % ist ein Kern)</translation>
+    </message>
+    <message>
+        <source>Requests a second</source>
+        <translation>Anfragen pro Sekunde</translation>
+    </message>
+    <message>
+        <source>Requests a second, with health checks</source>
+        <translation>Anfragen pro Sekunde, mit Health-Checks</translation>
+    </message>
+    <message>
+        <source>Attempts a minute</source>
+        <translation>Versuche pro Minute</translation>
+    </message>
+    <message>
+        <source>Failed attempts</source>
+        <translation>Fehlversuche</translation>
+    </message>
+    <message>
+        <source>Mean time</source>
+        <translation>Ø Dauer</translation>
+    </message>
+    <message>
+        <source>%1, mean</source>
+        <translation>%1, Mittelwert</translation>
+    </message>
+    <message>
+        <source>%1, a second</source>
+        <translation>%1, pro Sekunde</translation>
     </message>
 </context>
 <context>
@@ -13927,6 +14011,314 @@ Anderer Port oder nur 127.0.0.1: Korrigieren Sie seine Einstellungen oder die ur
         <source>Compare {addressSetting}, the firewall and the route on {node} with those on {peer}, which does not report this.</source>
         <translation>Vergleichen Sie {addressSetting}, Firewall und Route auf {node} mit denen auf {peer}, wo das nicht gemeldet wird.</translation>
     </message>
+    <message>
+        <source>the server on {node} uses {share} of one CPU core</source>
+        <translation>der Server auf {node} nutzt {share} eines CPU-Kerns</translation>
+    </message>
+    <message>
+        <source>database queries do not account for the extra time</source>
+        <translation>Datenbankabfragen erklären die zusätzliche Zeit nicht</translation>
+    </message>
+    <message>
+        <source>the usual successes are missing, although the nodes count few or no server errors for it</source>
+        <translation>die üblichen Erfolge bleiben aus, obwohl die Knoten dabei kaum Serverfehler zählen</translation>
+    </message>
+    <message>
+        <source>still working: {activities}</source>
+        <translation>funktioniert weiterhin: {activities}</translation>
+    </message>
+    <message>
+        <source>a statement on {node} ran for at least {duration} (sessions: {count}): {statement}</source>
+        <translation>eine Anweisung auf {node} lief mindestens {duration} (Sitzungen: {count}): {statement}</translation>
+    </message>
+    <message>
+        <source>Users get errors: the logs show failed requests.</source>
+        <translation>Benutzer erhalten Fehler: Die Logs zeigen fehlgeschlagene Anfragen.</translation>
+    </message>
+    <message>
+        <source>Some test requests to the users&apos; address get a wrong answer.</source>
+        <translation>Manche Testanfragen an die Adresse der Benutzer erhalten eine falsche Antwort.</translation>
+    </message>
+    <message>
+        <source>{loss} on {nodes}</source>
+        <translation>{loss} (auf {nodes})</translation>
+    </message>
+    <message>
+        <source>The impact on users is unknown: “{activity}” has not worked as usual lately.</source>
+        <translation>Die Auswirkung auf Benutzer ist unbekannt: „{activity}“ lief zuletzt nicht wie üblich.</translation>
+    </message>
+    <message>
+        <source>The impact on users is unknown: there are no mediation errors, but a backend&apos;s errors are not counted.</source>
+        <translation>Die Auswirkung auf Benutzer ist unbekannt: Es gibt keine Mediationsfehler, aber Fehler eines Backends werden nicht gezählt.</translation>
+    </message>
+    <message>
+        <source>{timer} takes {timerMs} in the database</source>
+        <translation>{timer} braucht in der Datenbank {timerMs}</translation>
+    </message>
+    <message>
+        <source>Look at that query in the database. The usual causes are a lock, a missing index and outdated statistics.</source>
+        <translation>Untersuchen Sie diese Abfrage in der Datenbank. Übliche Ursachen sind eine Sperre, ein fehlender Index und veraltete Statistiken.</translation>
+    </message>
+    <message>
+        <source>database queries of all kinds take longer</source>
+        <translation>Datenbankabfragen aller Art dauern länger</translation>
+    </message>
+    <message>
+        <source>Check the processors and disks of the database server, the network to it, and the load of the nodes&apos; own machines.</source>
+        <translation>Prüfen Sie Prozessoren und Datenträger des Datenbankservers, das Netz dorthin und die Last auf den Maschinen der Knoten.</translation>
+    </message>
+    <message>
+        <source>its query takes {timerMs} in the search engine or the database</source>
+        <translation>die Abfrage braucht in der Suchmaschine oder Datenbank {timerMs}</translation>
+    </message>
+    <message>
+        <source>Check the health and load of the search engine. While it fails, the database answers in its place.</source>
+        <translation>Prüfen Sie Zustand und Last der Suchmaschine. Solange sie ausfällt, antwortet die Datenbank an ihrer Stelle.</translation>
+    </message>
+    <message>
+        <source>plugin {timerOf} takes {timerMs}{cut} in {timer}</source>
+        <translation>das Plugin {timerOf} braucht {timerMs}{cut} in {timer}</translation>
+    </message>
+    <message>
+        <source>Check the service that this plugin calls, or disable the plugin until it is fixed.</source>
+        <translation>Prüfen Sie den Dienst, den dieses Plugin aufruft, oder deaktivieren Sie es bis zur Behebung.</translation>
+    </message>
+    <message>
+        <source>Redis answers slowly</source>
+        <translation>Redis antwortet langsam</translation>
+    </message>
+    <message>
+        <source>Check the load of Redis, and the network to it.</source>
+        <translation>Prüfen Sie die Last von Redis und das Netz dorthin.</translation>
+    </message>
+    <message>
+        <source>the file store answers slowly</source>
+        <translation>der Dateispeicher antwortet langsam</translation>
+    </message>
+    <message>
+        <source>Check the load of the file store, and the network to it.</source>
+        <translation>Prüfen Sie die Last des Dateispeichers und das Netz dorthin.</translation>
+    </message>
+    <message>
+        <source>requests are slow</source>
+        <translation>Anfragen sind langsam</translation>
+    </message>
+    <message>
+        <source>{failed} of the last {attempts} attempts failed</source>
+        <translation>{failed} der letzten {attempts} Versuche schlugen fehl</translation>
+    </message>
+    <message>
+        <source>it takes {ms} on average, instead of {usualMs}</source>
+        <translation>es dauert im Mittel {ms} statt {usualMs}</translation>
+    </message>
+    <message>
+        <source>it takes {ms} on average</source>
+        <translation>es dauert im Mittel {ms}</translation>
+    </message>
+    <message>
+        <source>It works on other nodes. Take {node} out of the proxy, then compare its settings, mounts and network with theirs.</source>
+        <translation>Auf anderen Knoten funktioniert es. Nehmen Sie {node} aus dem Proxy und vergleichen Sie dann Einstellungen, Mounts und Netz.</translation>
+    </message>
+    <message>
+        <source>Try it as a user would, and read the message and the node&apos;s log. If it began with a change, undo that change.</source>
+        <translation>Probieren Sie es wie ein Benutzer aus und lesen Sie die Meldung und das Log des Knotens. Begann es mit einer Änderung, machen Sie diese rückgängig.</translation>
+    </message>
+    <message>
+        <source>Users wait: their requests take over a second.</source>
+        <translation>Benutzer warten: Ihre Anfragen dauern über eine Sekunde.</translation>
+    </message>
+    <message>
+        <source>some lines were missed</source>
+        <translation>einige Zeilen wurden nicht erfasst</translation>
+    </message>
+    <message>
+        <source>log less, or shorten rules.logInterval</source>
+        <translation>weniger protokollieren oder rules.logInterval verkürzen</translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation>Herunterladen</translation>
+    </message>
+    <message>
+        <source>Find the webhook, slash command or button in the log, and check the service at its other end.</source>
+        <translation>Suchen Sie den Webhook, Slash-Befehl oder Button im Log und prüfen Sie den Dienst dahinter.</translation>
+    </message>
+    <message>
+        <source>Integrations</source>
+        <translation>Integrationen</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>Tickets</translation>
+    </message>
+    <message>
+        <source>Live updates</source>
+        <translation>Live-Aktualisierungen</translation>
+    </message>
+    <message>
+        <source>Log in</source>
+        <translation>Anmelden</translation>
+    </message>
+    <message>
+        <source>Log in yourself, in the way that users do. Check the directory or sign-on provider, locked accounts, and recent changes under Authentication.</source>
+        <translation>Melden Sie sich so an wie Ihre Benutzer. Prüfen Sie Verzeichnis oder Anmeldedienst, gesperrte Konten und die letzten Änderungen unter „Authentifizierung“.</translation>
+    </message>
+    <message>
+        <source>Mediation</source>
+        <translation>Mediation</translation>
+    </message>
+    <message>
+        <source>Merge requests</source>
+        <translation>Merge Requests</translation>
+    </message>
+    <message>
+        <source>Open an old and a new file yourself. Check that all nodes use the same folder or bucket, and may read it.</source>
+        <translation>Öffnen Sie selbst eine alte und eine neue Datei. Prüfen Sie, ob alle Knoten denselben Ordner oder Bucket verwenden und lesen dürfen.</translation>
+    </message>
+    <message>
+        <source>Pipelines</source>
+        <translation>Pipelines</translation>
+    </message>
+    <message>
+        <source>Post</source>
+        <translation>Schreiben</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>Lesen</translation>
+    </message>
+    <message>
+        <source>Repositories</source>
+        <translation>Repositorys</translation>
+    </message>
+    <message>
+        <source>Upload</source>
+        <translation>Hochladen</translation>
+    </message>
+    <message>
+        <source>Upload a small file yourself. Check the file store&apos;s space, rights and speed, and FileSettings.MaxFileSize. On S3, the health check does not try to write.</source>
+        <translation>Laden Sie selbst eine kleine Datei hoch. Prüfen Sie Platz, Rechte und Tempo des Dateispeichers sowie FileSettings.MaxFileSize. Bei S3 testet die Zustandsprüfung das Schreiben nicht.</translation>
+    </message>
+    <message>
+        <source>downloads are slow</source>
+        <translation>Downloads sind langsam</translation>
+    </message>
+    <message>
+        <source>downloads fail</source>
+        <translation>Downloads schlagen fehl</translation>
+    </message>
+    <message>
+        <source>integrations are slow</source>
+        <translation>Integrationen sind langsam</translation>
+    </message>
+    <message>
+        <source>integrations fail</source>
+        <translation>Integrationen schlagen fehl</translation>
+    </message>
+    <message>
+        <source>logging in is slow</source>
+        <translation>die Anmeldung ist langsam</translation>
+    </message>
+    <message>
+        <source>mail is not sent</source>
+        <translation>E-Mails werden nicht versendet</translation>
+    </message>
+    <message>
+        <source>mediation fails</source>
+        <translation>die Mediation schlägt fehl</translation>
+    </message>
+    <message>
+        <source>mediation fails for some requests</source>
+        <translation>die Mediation schlägt bei manchen Anfragen fehl</translation>
+    </message>
+    <message>
+        <source>posting is slow</source>
+        <translation>das Senden ist langsam</translation>
+    </message>
+    <message>
+        <source>push notifications fail</source>
+        <translation>Push-Benachrichtigungen schlagen fehl</translation>
+    </message>
+    <message>
+        <source>reading posts is slow</source>
+        <translation>Nachrichten laden langsam</translation>
+    </message>
+    <message>
+        <source>requests for issues fail</source>
+        <translation>Anfragen zu Tickets schlagen fehl</translation>
+    </message>
+    <message>
+        <source>requests for merge requests fail</source>
+        <translation>Anfragen zu Merge Requests schlagen fehl</translation>
+    </message>
+    <message>
+        <source>requests for pipelines fail</source>
+        <translation>Anfragen zu Pipelines schlagen fehl</translation>
+    </message>
+    <message>
+        <source>requests for repositories fail</source>
+        <translation>Anfragen zu Repositorys schlagen fehl</translation>
+    </message>
+    <message>
+        <source>search is slow</source>
+        <translation>die Suche ist langsam</translation>
+    </message>
+    <message>
+        <source>searches fail</source>
+        <translation>die Suche schlägt fehl</translation>
+    </message>
+    <message>
+        <source>some downloads fail</source>
+        <translation>manche Downloads schlagen fehl</translation>
+    </message>
+    <message>
+        <source>some integrations fail</source>
+        <translation>manche Integrationen schlagen fehl</translation>
+    </message>
+    <message>
+        <source>some posts are not sent</source>
+        <translation>manche Nachrichten werden nicht gesendet</translation>
+    </message>
+    <message>
+        <source>some posts cannot be read</source>
+        <translation>manche Nachrichten lassen sich nicht laden</translation>
+    </message>
+    <message>
+        <source>some push notifications fail</source>
+        <translation>manche Push-Benachrichtigungen schlagen fehl</translation>
+    </message>
+    <message>
+        <source>some searches fail</source>
+        <translation>manche Suchanfragen schlagen fehl</translation>
+    </message>
+    <message>
+        <source>some uploads fail</source>
+        <translation>manche Uploads schlagen fehl</translation>
+    </message>
+    <message>
+        <source>some users cannot log in</source>
+        <translation>manche Benutzer können sich nicht anmelden</translation>
+    </message>
+    <message>
+        <source>uploads are slow</source>
+        <translation>Uploads sind langsam</translation>
+    </message>
+    <message>
+        <source>users cannot log in</source>
+        <translation>Benutzer können sich nicht anmelden</translation>
+    </message>
+    <message>
+        <source>users cannot post</source>
+        <translation>Benutzer können nichts senden</translation>
+    </message>
+    <message>
+        <source>users cannot read posts</source>
+        <translation>Benutzer können keine Nachrichten lesen</translation>
+    </message>
+    <message>
+        <source>users miss new posts</source>
+        <translation>Benutzer sehen neue Nachrichten nicht</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -14314,10 +14706,6 @@ Anderer Port oder nur 127.0.0.1: Korrigieren Sie seine Einstellungen oder die ur
 </context>
 <context>
     <name>rollcall::BoardArea</name>
-    <message>
-        <source>The chart appears here once figures are stored.</source>
-        <translation>Das Diagramm erscheint hier, sobald Messwerte gespeichert sind.</translation>
-    </message>
     <message>
         <source>Nothing matches the filter. Escape clears it.</source>
         <translation>Nichts passt zum Filter. Escape löscht ihn.</translation>
@@ -17733,16 +18121,16 @@ Anderer Port oder nur 127.0.0.1: Korrigieren Sie seine Einstellungen oder die ur
 <context>
     <name>rollcall::LegendList</name>
     <message>
-        <source>Nodes in the charts</source>
-        <translation>Knoten in den Diagrammen</translation>
-    </message>
-    <message>
         <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
         <translation>Ein- oder ausblenden: Klick oder %1. Einzeln: Doppelklick oder Alt+%1.</translation>
     </message>
     <message>
         <source>Show or hide: click. Alone: double-click.</source>
         <translation>Ein- oder ausblenden: Klick. Einzeln: Doppelklick.</translation>
+    </message>
+    <message>
+        <source>Lines in the charts</source>
+        <translation>Linien in den Diagrammen</translation>
     </message>
 </context>
 <context>
@@ -19726,6 +20114,26 @@ Anderer Port oder nur 127.0.0.1: Korrigieren Sie seine Einstellungen oder die ur
         <source>last minute</source>
         <translation>letzte Minute</translation>
     </message>
+    <message>
+        <source>View</source>
+        <translation>Ansicht</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Chart</source>
+        <translation>Diagramm</translation>
+    </message>
+    <message>
+        <source>The chart appears here once figures are stored.</source>
+        <translation>Das Diagramm erscheint hier, sobald Messwerte gespeichert sind.</translation>
+    </message>
+    <message>
+        <source>What users do</source>
+        <translation>Was Benutzer tun</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::TrendsModel</name>
@@ -19877,16 +20285,20 @@ Anderer Port oder nur 127.0.0.1: Korrigieren Sie seine Einstellungen oder die ur
         <translation>Ziehen: hineinzoomen. Doppelklick: zurückzoomen. Unter einem Diagramm ziehen: in der Zeit bewegen. Pfeiltasten: Fadenkreuz. Rechtsklick oder Menütaste: alles Weitere.</translation>
     </message>
     <message>
-        <source>Show All N&amp;odes</source>
-        <translation>&amp;Alle Knoten anzeigen</translation>
-    </message>
-    <message>
         <source>Show the Board at This &amp;Time</source>
         <translation>Übersich&amp;t zu diesem Zeitpunkt anzeigen</translation>
     </message>
     <message>
         <source>goroutines, charts, graphs, metrics, latency, memory, leak, last night, threshold</source>
         <translation>Goroutinen, Diagramme, Metriken, Latenz, Speicher, Leck, letzte Nacht, Schwellenwert</translation>
+    </message>
+    <message>
+        <source>Activities</source>
+        <translation>Aktivitäten</translation>
+    </message>
+    <message>
+        <source>Sh&amp;ow All</source>
+        <translation>&amp;Alle anzeigen</translation>
     </message>
 </context>
 <context>
@@ -20041,6 +20453,10 @@ Anderer Port oder nur 127.0.0.1: Korrigieren Sie seine Einstellungen oder die ur
         <source>Longer time ranges</source>
         <translation>Längere Zeiträume</translation>
     </message>
+    <message>
+        <source>Users</source>
+        <translation>Benutzer</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::TrustQuestions</name>
@@ -20078,6 +20494,80 @@ Anderer Port oder nur 127.0.0.1: Korrigieren Sie seine Einstellungen oder die ur
     <message>
         <source>Your consent could not be saved, so you will be asked again.</source>
         <translation>Ihre Zustimmung konnte nicht gespeichert werden, Sie werden also wieder gefragt.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::UsersModel</name>
+    <message>
+        <source>Activity</source>
+        <translation>Aktivität</translation>
+    </message>
+    <message>
+        <source>Succeeded, last hour</source>
+        <translation>Erfolgreich, letzte Stunde</translation>
+    </message>
+    <message>
+        <source>A minute</source>
+        <translation>Pro Minute</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Mean time</source>
+        <translation>Ø Dauer</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>Schlägt fehl</translation>
+    </message>
+    <message>
+        <source>Slow</source>
+        <translation>Langsam</translation>
+    </message>
+    <message>
+        <source>No recent success</source>
+        <translation>Zuletzt kein Erfolg</translation>
+    </message>
+    <message>
+        <source>No recent attempts</source>
+        <translation>Zuletzt keine Versuche</translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1 %</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln connection(s)</source>
+        <translation>
+            <numerusform>%Ln Verbindung</numerusform>
+            <numerusform>%Ln Verbindungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only failures show</source>
+        <translation>Nur Fehler sind erkennbar</translation>
+    </message>
+    <message>
+        <source>Shows only in the logs.</source>
+        <translation>Nur in den Logs erkennbar.</translation>
+    </message>
+    <message>
+        <source>No figures</source>
+        <translation>Keine Messwerte</translation>
+    </message>
+    <message>
+        <source>The metrics of these nodes do not count what users do.</source>
+        <translation>Die Metriken dieser Knoten zählen nicht, was Benutzer tun.</translation>
+    </message>
+    <message>
+        <source>Allow reading them</source>
+        <translation>Lesen erlauben</translation>
+    </message>
+    <message>
+        <source>Succeeded, last %1 min</source>
+        <translation>Erfolgreich, letzte %1 min</translation>
     </message>
 </context>
 <context>

@@ -392,4 +392,14 @@
         </translation>
     </message>
 </context>
+<context>
+    <name>rollcall::UsersModel</name>
+    <message numerus="yes">
+        <source>%Ln connection(s)</source>
+        <translation>
+            <numerusform>%Ln connection</numerusform>
+            <numerusform>%Ln connections</numerusform>
+        </translation>
+    </message>
+</context>
 </TS>

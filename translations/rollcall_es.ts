@@ -1431,6 +1431,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Part that it tests</source>
         <translation>Componente que prueba</translation>
     </message>
+    <message>
+        <source>Log interval (or off)</source>
+        <translation>Intervalo de registros (u off)</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -2720,6 +2724,46 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>No push notification goes out.</source>
         <translation>No sale ninguna notificación push.</translation>
     </message>
+    <message>
+        <source>Search is slow</source>
+        <translation>La búsqueda es lenta</translation>
+    </message>
+    <message>
+        <source>The search query takes 8 seconds.</source>
+        <translation>La consulta de búsqueda tarda 8 segundos.</translation>
+    </message>
+    <message>
+        <source>File store is slow</source>
+        <translation>El almacén de archivos es lento</translation>
+    </message>
+    <message>
+        <source>Uploads take 9 seconds, and downloads 6.</source>
+        <translation>Las subidas tardan 9 segundos y las descargas, 6.</translation>
+    </message>
+    <message>
+        <source>Plugin is slow</source>
+        <translation>Un plugin es lento</translation>
+    </message>
+    <message>
+        <source>A plugin holds up every post for 3 seconds.</source>
+        <translation>Un plugin retrasa cada mensaje 3 segundos.</translation>
+    </message>
+    <message>
+        <source>A bot floods the nodes</source>
+        <translation>Un bot satura los nodos</translation>
+    </message>
+    <message>
+        <source>Channels are read eleven times as often, and all users wait.</source>
+        <translation>Los canales se leen once veces más y todos los usuarios esperan.</translation>
+    </message>
+    <message>
+        <source>Somebody guesses passwords</source>
+        <translation>Alguien intenta adivinar contraseñas</translation>
+    </message>
+    <message>
+        <source>Most logins fail, but users log in as usual. Nothing is broken.</source>
+        <translation>La mayoría de los intentos fallan, pero los usuarios inician sesión con normalidad. No hay ninguna avería.</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -3373,6 +3417,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>%1 ago</source>
         <translation>hace %1</translation>
+    </message>
+    <message>
+        <source>%1 requests a second</source>
+        <translation>%1 solicitudes por segundo</translation>
     </message>
 </context>
 <context>
@@ -4271,6 +4319,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>primary</source>
         <translation>primario</translation>
     </message>
+    <message>
+        <source>%1 % CPU</source>
+        <translation>%1 % de CPU</translation>
+    </message>
 </context>
 <context>
     <name>TimeComparison</name>
@@ -4423,6 +4475,38 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>%1 %</source>
         <translation>%1 %</translation>
+    </message>
+    <message>
+        <source>CPU (100 % is one core)</source>
+        <translation>CPU (100 % es un núcleo)</translation>
+    </message>
+    <message>
+        <source>Requests a second</source>
+        <translation>Solicitudes por segundo</translation>
+    </message>
+    <message>
+        <source>Requests a second, with health checks</source>
+        <translation>Solicitudes por segundo, con comprobaciones de estado</translation>
+    </message>
+    <message>
+        <source>Attempts a minute</source>
+        <translation>Intentos por minuto</translation>
+    </message>
+    <message>
+        <source>Failed attempts</source>
+        <translation>Intentos fallidos</translation>
+    </message>
+    <message>
+        <source>Mean time</source>
+        <translation>Tiempo medio</translation>
+    </message>
+    <message>
+        <source>%1, mean</source>
+        <translation>%1, media</translation>
+    </message>
+    <message>
+        <source>%1, a second</source>
+        <translation>%1, por segundo</translation>
     </message>
 </context>
 <context>
@@ -13927,6 +14011,314 @@ Otro puerto, o solo 127.0.0.1: corrija sus ajustes o la url del nodo; en ninguna
         <source>Compare {addressSetting}, the firewall and the route on {node} with those on {peer}, which does not report this.</source>
         <translation>Compare {addressSetting}, el cortafuegos y la ruta de {node} con los de {peer}, que no notifica este problema.</translation>
     </message>
+    <message>
+        <source>the server on {node} uses {share} of one CPU core</source>
+        <translation>el servidor de {node} usa el {share} de un núcleo de CPU</translation>
+    </message>
+    <message>
+        <source>database queries do not account for the extra time</source>
+        <translation>las consultas a la base de datos no explican la demora</translation>
+    </message>
+    <message>
+        <source>the usual successes are missing, although the nodes count few or no server errors for it</source>
+        <translation>faltan los intentos correctos habituales, aunque los nodos apenas cuentan errores de servidor</translation>
+    </message>
+    <message>
+        <source>still working: {activities}</source>
+        <translation>sigue funcionando: {activities}</translation>
+    </message>
+    <message>
+        <source>a statement on {node} ran for at least {duration} (sessions: {count}): {statement}</source>
+        <translation>una sentencia en {node} se ejecutó durante al menos {duration} (sesiones: {count}): {statement}</translation>
+    </message>
+    <message>
+        <source>Users get errors: the logs show failed requests.</source>
+        <translation>Los usuarios reciben errores: los registros muestran solicitudes fallidas.</translation>
+    </message>
+    <message>
+        <source>Some test requests to the users&apos; address get a wrong answer.</source>
+        <translation>Algunas solicitudes de prueba a la dirección de los usuarios reciben una respuesta incorrecta.</translation>
+    </message>
+    <message>
+        <source>{loss} on {nodes}</source>
+        <translation>{loss} en {nodes}</translation>
+    </message>
+    <message>
+        <source>The impact on users is unknown: “{activity}” has not worked as usual lately.</source>
+        <translation>Se desconoce el impacto en los usuarios: «{activity}» no ha funcionado como de costumbre últimamente.</translation>
+    </message>
+    <message>
+        <source>The impact on users is unknown: there are no mediation errors, but a backend&apos;s errors are not counted.</source>
+        <translation>Se desconoce el impacto en los usuarios: no hay errores de mediación, pero los de un backend no se cuentan.</translation>
+    </message>
+    <message>
+        <source>{timer} takes {timerMs} in the database</source>
+        <translation>{timer} tarda {timerMs} en la base de datos</translation>
+    </message>
+    <message>
+        <source>Look at that query in the database. The usual causes are a lock, a missing index and outdated statistics.</source>
+        <translation>Examine esa consulta en la base de datos. Las causas habituales son un bloqueo, la falta de un índice o estadísticas desactualizadas.</translation>
+    </message>
+    <message>
+        <source>database queries of all kinds take longer</source>
+        <translation>las consultas de todo tipo tardan más</translation>
+    </message>
+    <message>
+        <source>Check the processors and disks of the database server, the network to it, and the load of the nodes&apos; own machines.</source>
+        <translation>Revise los procesadores y discos del servidor de base de datos, la red hasta él y la carga de las máquinas de los nodos.</translation>
+    </message>
+    <message>
+        <source>its query takes {timerMs} in the search engine or the database</source>
+        <translation>su consulta tarda {timerMs} en el motor de búsqueda o la base de datos</translation>
+    </message>
+    <message>
+        <source>Check the health and load of the search engine. While it fails, the database answers in its place.</source>
+        <translation>Revise el estado y la carga del motor de búsqueda. Mientras falla, la base de datos responde en su lugar.</translation>
+    </message>
+    <message>
+        <source>plugin {timerOf} takes {timerMs}{cut} in {timer}</source>
+        <translation>el plugin {timerOf} tarda {timerMs}{cut} en {timer}</translation>
+    </message>
+    <message>
+        <source>Check the service that this plugin calls, or disable the plugin until it is fixed.</source>
+        <translation>Revise el servicio al que llama este plugin, o desactive el plugin hasta que se corrija.</translation>
+    </message>
+    <message>
+        <source>Redis answers slowly</source>
+        <translation>Redis responde con lentitud</translation>
+    </message>
+    <message>
+        <source>Check the load of Redis, and the network to it.</source>
+        <translation>Revise la carga de Redis y la red hasta él.</translation>
+    </message>
+    <message>
+        <source>the file store answers slowly</source>
+        <translation>el almacén de archivos responde con lentitud</translation>
+    </message>
+    <message>
+        <source>Check the load of the file store, and the network to it.</source>
+        <translation>Revise la carga del almacén de archivos y la red hasta él.</translation>
+    </message>
+    <message>
+        <source>requests are slow</source>
+        <translation>las solicitudes son lentas</translation>
+    </message>
+    <message>
+        <source>{failed} of the last {attempts} attempts failed</source>
+        <translation>fallaron {failed} de los últimos {attempts} intentos</translation>
+    </message>
+    <message>
+        <source>it takes {ms} on average, instead of {usualMs}</source>
+        <translation>se tarda {ms} de media, en lugar de {usualMs}</translation>
+    </message>
+    <message>
+        <source>it takes {ms} on average</source>
+        <translation>se tarda {ms} de media</translation>
+    </message>
+    <message>
+        <source>It works on other nodes. Take {node} out of the proxy, then compare its settings, mounts and network with theirs.</source>
+        <translation>En otros nodos funciona. Saque {node} del proxy y compare sus ajustes, montajes y red con los de ellos.</translation>
+    </message>
+    <message>
+        <source>Try it as a user would, and read the message and the node&apos;s log. If it began with a change, undo that change.</source>
+        <translation>Pruébelo como un usuario y lea el mensaje y el registro del nodo. Si empezó con un cambio, deshágalo.</translation>
+    </message>
+    <message>
+        <source>Users wait: their requests take over a second.</source>
+        <translation>Los usuarios esperan: sus solicitudes tardan más de un segundo.</translation>
+    </message>
+    <message>
+        <source>some lines were missed</source>
+        <translation>algunas líneas no se leyeron</translation>
+    </message>
+    <message>
+        <source>log less, or shorten rules.logInterval</source>
+        <translation>registre menos o acorte rules.logInterval</translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation>Descargar</translation>
+    </message>
+    <message>
+        <source>Find the webhook, slash command or button in the log, and check the service at its other end.</source>
+        <translation>Busque el webhook, el comando de barra o el botón en el registro y revise el servicio asociado.</translation>
+    </message>
+    <message>
+        <source>Integrations</source>
+        <translation>Integraciones</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>Incidencias</translation>
+    </message>
+    <message>
+        <source>Live updates</source>
+        <translation>Actualizaciones en vivo</translation>
+    </message>
+    <message>
+        <source>Log in</source>
+        <translation>Iniciar sesión</translation>
+    </message>
+    <message>
+        <source>Log in yourself, in the way that users do. Check the directory or sign-on provider, locked accounts, and recent changes under Authentication.</source>
+        <translation>Inicie sesión como lo hacen los usuarios. Revise el directorio o el proveedor de identidad, las cuentas bloqueadas y los últimos cambios en Autenticación.</translation>
+    </message>
+    <message>
+        <source>Mediation</source>
+        <translation>Mediación</translation>
+    </message>
+    <message>
+        <source>Merge requests</source>
+        <translation>Solicitudes de fusión</translation>
+    </message>
+    <message>
+        <source>Open an old and a new file yourself. Check that all nodes use the same folder or bucket, and may read it.</source>
+        <translation>Abra un archivo antiguo y uno nuevo. Compruebe que todos los nodos usan la misma carpeta o bucket y tienen permiso de lectura.</translation>
+    </message>
+    <message>
+        <source>Pipelines</source>
+        <translation>Pipelines</translation>
+    </message>
+    <message>
+        <source>Post</source>
+        <translation>Publicar</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>Leer</translation>
+    </message>
+    <message>
+        <source>Repositories</source>
+        <translation>Repositorios</translation>
+    </message>
+    <message>
+        <source>Upload</source>
+        <translation>Subir</translation>
+    </message>
+    <message>
+        <source>Upload a small file yourself. Check the file store&apos;s space, rights and speed, and FileSettings.MaxFileSize. On S3, the health check does not try to write.</source>
+        <translation>Suba un archivo pequeño. Revise el espacio, los permisos y la velocidad del almacén de archivos, y FileSettings.MaxFileSize. En S3, la comprobación de estado no prueba la escritura.</translation>
+    </message>
+    <message>
+        <source>downloads are slow</source>
+        <translation>las descargas son lentas</translation>
+    </message>
+    <message>
+        <source>downloads fail</source>
+        <translation>las descargas fallan</translation>
+    </message>
+    <message>
+        <source>integrations are slow</source>
+        <translation>las integraciones son lentas</translation>
+    </message>
+    <message>
+        <source>integrations fail</source>
+        <translation>las integraciones fallan</translation>
+    </message>
+    <message>
+        <source>logging in is slow</source>
+        <translation>el inicio de sesión es lento</translation>
+    </message>
+    <message>
+        <source>mail is not sent</source>
+        <translation>el correo no se envía</translation>
+    </message>
+    <message>
+        <source>mediation fails</source>
+        <translation>la mediación falla</translation>
+    </message>
+    <message>
+        <source>mediation fails for some requests</source>
+        <translation>la mediación falla en algunas solicitudes</translation>
+    </message>
+    <message>
+        <source>posting is slow</source>
+        <translation>los mensajes tardan en publicarse</translation>
+    </message>
+    <message>
+        <source>push notifications fail</source>
+        <translation>las notificaciones push fallan</translation>
+    </message>
+    <message>
+        <source>reading posts is slow</source>
+        <translation>los mensajes tardan en cargar</translation>
+    </message>
+    <message>
+        <source>requests for issues fail</source>
+        <translation>falla el acceso a las incidencias</translation>
+    </message>
+    <message>
+        <source>requests for merge requests fail</source>
+        <translation>falla el acceso a las solicitudes de fusión</translation>
+    </message>
+    <message>
+        <source>requests for pipelines fail</source>
+        <translation>falla el acceso a los pipelines</translation>
+    </message>
+    <message>
+        <source>requests for repositories fail</source>
+        <translation>falla el acceso a los repositorios</translation>
+    </message>
+    <message>
+        <source>search is slow</source>
+        <translation>la búsqueda es lenta</translation>
+    </message>
+    <message>
+        <source>searches fail</source>
+        <translation>las búsquedas fallan</translation>
+    </message>
+    <message>
+        <source>some downloads fail</source>
+        <translation>algunas descargas fallan</translation>
+    </message>
+    <message>
+        <source>some integrations fail</source>
+        <translation>algunas integraciones fallan</translation>
+    </message>
+    <message>
+        <source>some posts are not sent</source>
+        <translation>algunos mensajes no se envían</translation>
+    </message>
+    <message>
+        <source>some posts cannot be read</source>
+        <translation>algunos mensajes no se pueden leer</translation>
+    </message>
+    <message>
+        <source>some push notifications fail</source>
+        <translation>algunas notificaciones push fallan</translation>
+    </message>
+    <message>
+        <source>some searches fail</source>
+        <translation>algunas búsquedas fallan</translation>
+    </message>
+    <message>
+        <source>some uploads fail</source>
+        <translation>algunas subidas fallan</translation>
+    </message>
+    <message>
+        <source>some users cannot log in</source>
+        <translation>algunos usuarios no pueden iniciar sesión</translation>
+    </message>
+    <message>
+        <source>uploads are slow</source>
+        <translation>las subidas son lentas</translation>
+    </message>
+    <message>
+        <source>users cannot log in</source>
+        <translation>los usuarios no pueden iniciar sesión</translation>
+    </message>
+    <message>
+        <source>users cannot post</source>
+        <translation>los usuarios no pueden publicar</translation>
+    </message>
+    <message>
+        <source>users cannot read posts</source>
+        <translation>los usuarios no pueden leer mensajes</translation>
+    </message>
+    <message>
+        <source>users miss new posts</source>
+        <translation>los usuarios no ven los mensajes nuevos</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -14314,10 +14706,6 @@ Otro puerto, o solo 127.0.0.1: corrija sus ajustes o la url del nodo; en ninguna
 </context>
 <context>
     <name>rollcall::BoardArea</name>
-    <message>
-        <source>The chart appears here once figures are stored.</source>
-        <translation>El gráfico aparece aquí en cuanto hay medidas guardadas.</translation>
-    </message>
     <message>
         <source>Nothing matches the filter. Escape clears it.</source>
         <translation>Nada coincide con el filtro. Escape lo borra.</translation>
@@ -17733,16 +18121,16 @@ Otro puerto, o solo 127.0.0.1: corrija sus ajustes o la url del nodo; en ninguna
 <context>
     <name>rollcall::LegendList</name>
     <message>
-        <source>Nodes in the charts</source>
-        <translation>Nodos en los gráficos</translation>
-    </message>
-    <message>
         <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
         <translation>Mostrar u ocultar: clic o %1. Solo este: doble clic o Alt+%1.</translation>
     </message>
     <message>
         <source>Show or hide: click. Alone: double-click.</source>
         <translation>Mostrar u ocultar: clic. Solo este: doble clic.</translation>
+    </message>
+    <message>
+        <source>Lines in the charts</source>
+        <translation>Líneas de los gráficos</translation>
     </message>
 </context>
 <context>
@@ -19726,6 +20114,26 @@ Otro puerto, o solo 127.0.0.1: corrija sus ajustes o la url del nodo; en ninguna
         <source>last minute</source>
         <translation>último minuto</translation>
     </message>
+    <message>
+        <source>View</source>
+        <translation>Vista</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>Usuarios</translation>
+    </message>
+    <message>
+        <source>Chart</source>
+        <translation>Gráfico</translation>
+    </message>
+    <message>
+        <source>The chart appears here once figures are stored.</source>
+        <translation>El gráfico aparece aquí en cuanto hay medidas guardadas.</translation>
+    </message>
+    <message>
+        <source>What users do</source>
+        <translation>Qué hacen los usuarios</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::TrendsModel</name>
@@ -19783,10 +20191,6 @@ Otro puerto, o solo 127.0.0.1: corrija sus ajustes o la url del nodo; en ninguna
     <message>
         <source>Show &amp;Alone</source>
         <translation>Mostrar s&amp;olo</translation>
-    </message>
-    <message>
-        <source>Show All N&amp;odes</source>
-        <translation>Mostrar &amp;todos los nodos</translation>
     </message>
     <message>
         <source>&amp;Move the Threshold to %1</source>
@@ -19887,6 +20291,14 @@ Otro puerto, o solo 127.0.0.1: corrija sus ajustes o la url del nodo; en ninguna
     <message>
         <source>Saved to %1</source>
         <translation>Guardado en %1</translation>
+    </message>
+    <message>
+        <source>Activities</source>
+        <translation>Actividades</translation>
+    </message>
+    <message>
+        <source>Sh&amp;ow All</source>
+        <translation>Mostrar &amp;todo</translation>
     </message>
 </context>
 <context>
@@ -20041,6 +20453,10 @@ Otro puerto, o solo 127.0.0.1: corrija sus ajustes o la url del nodo; en ninguna
         <source>Longer time ranges</source>
         <translation>Periodos más largos</translation>
     </message>
+    <message>
+        <source>Users</source>
+        <translation>Usuarios</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::TrustQuestions</name>
@@ -20078,6 +20494,80 @@ Otro puerto, o solo 127.0.0.1: corrija sus ajustes o la url del nodo; en ninguna
     <message>
         <source>Your consent could not be saved, so you will be asked again.</source>
         <translation>No se pudo guardar su autorización, así que se le volverá a pedir.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::UsersModel</name>
+    <message>
+        <source>Activity</source>
+        <translation>Actividad</translation>
+    </message>
+    <message>
+        <source>Succeeded, last hour</source>
+        <translation>Con éxito, última hora</translation>
+    </message>
+    <message>
+        <source>A minute</source>
+        <translation>Por minuto</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fallos</translation>
+    </message>
+    <message>
+        <source>Mean time</source>
+        <translation>Tiempo medio</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>Falla</translation>
+    </message>
+    <message>
+        <source>Slow</source>
+        <translation>Lento</translation>
+    </message>
+    <message>
+        <source>No recent success</source>
+        <translation>Sin éxitos recientes</translation>
+    </message>
+    <message>
+        <source>No recent attempts</source>
+        <translation>Sin intentos recientes</translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1 %</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln connection(s)</source>
+        <translation>
+            <numerusform>%Ln conexión</numerusform>
+            <numerusform>%Ln conexiones</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only failures show</source>
+        <translation>Solo se ven los fallos</translation>
+    </message>
+    <message>
+        <source>Shows only in the logs.</source>
+        <translation>Solo se ve en los registros.</translation>
+    </message>
+    <message>
+        <source>No figures</source>
+        <translation>Sin medidas</translation>
+    </message>
+    <message>
+        <source>The metrics of these nodes do not count what users do.</source>
+        <translation>Las métricas de estos nodos no cuentan lo que hacen los usuarios.</translation>
+    </message>
+    <message>
+        <source>Allow reading them</source>
+        <translation>Permitir leerlos</translation>
+    </message>
+    <message>
+        <source>Succeeded, last %1 min</source>
+        <translation>Con éxito, últimos %1 min</translation>
     </message>
 </context>
 <context>

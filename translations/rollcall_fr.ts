@@ -1431,6 +1431,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Part that it tests</source>
         <translation>Composant testé</translation>
     </message>
+    <message>
+        <source>Log interval (or off)</source>
+        <translation>Intervalle des journaux (ou off)</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -2720,6 +2724,46 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>No push notification goes out.</source>
         <translation>Aucune notification push ne part.</translation>
     </message>
+    <message>
+        <source>Search is slow</source>
+        <translation>La recherche est lente</translation>
+    </message>
+    <message>
+        <source>The search query takes 8 seconds.</source>
+        <translation>La requête de recherche prend 8 secondes.</translation>
+    </message>
+    <message>
+        <source>File store is slow</source>
+        <translation>Le stockage de fichiers est lent</translation>
+    </message>
+    <message>
+        <source>Uploads take 9 seconds, and downloads 6.</source>
+        <translation>Les envois prennent 9 secondes, et les téléchargements 6.</translation>
+    </message>
+    <message>
+        <source>Plugin is slow</source>
+        <translation>Un plugin est lent</translation>
+    </message>
+    <message>
+        <source>A plugin holds up every post for 3 seconds.</source>
+        <translation>Un plugin retarde chaque message de 3 secondes.</translation>
+    </message>
+    <message>
+        <source>A bot floods the nodes</source>
+        <translation>Un bot submerge les nœuds</translation>
+    </message>
+    <message>
+        <source>Channels are read eleven times as often, and all users wait.</source>
+        <translation>Les canaux sont lus onze fois plus souvent, et tous les utilisateurs attendent.</translation>
+    </message>
+    <message>
+        <source>Somebody guesses passwords</source>
+        <translation>Quelqu’un tente de deviner des mots de passe</translation>
+    </message>
+    <message>
+        <source>Most logins fail, but users log in as usual. Nothing is broken.</source>
+        <translation>La plupart des tentatives échouent, mais les utilisateurs se connectent normalement. Rien n’est en panne.</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -3373,6 +3417,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>%1 ago</source>
         <translation>il y a %1</translation>
+    </message>
+    <message>
+        <source>%1 requests a second</source>
+        <translation>%1 requêtes par seconde</translation>
     </message>
 </context>
 <context>
@@ -4271,6 +4319,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>primary</source>
         <translation>primaire</translation>
     </message>
+    <message>
+        <source>%1 % CPU</source>
+        <translation>%1 % CPU</translation>
+    </message>
 </context>
 <context>
     <name>TimeComparison</name>
@@ -4423,6 +4475,38 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>%1 %</source>
         <translation>%1&#xa0;%</translation>
+    </message>
+    <message>
+        <source>CPU (100 % is one core)</source>
+        <translation>CPU (100 % = un cœur)</translation>
+    </message>
+    <message>
+        <source>Requests a second</source>
+        <translation>Requêtes par seconde</translation>
+    </message>
+    <message>
+        <source>Requests a second, with health checks</source>
+        <translation>Requêtes par seconde, contrôles de santé compris</translation>
+    </message>
+    <message>
+        <source>Attempts a minute</source>
+        <translation>Tentatives par minute</translation>
+    </message>
+    <message>
+        <source>Failed attempts</source>
+        <translation>Tentatives en échec</translation>
+    </message>
+    <message>
+        <source>Mean time</source>
+        <translation>Durée moy.</translation>
+    </message>
+    <message>
+        <source>%1, mean</source>
+        <translation>%1, moyenne</translation>
+    </message>
+    <message>
+        <source>%1, a second</source>
+        <translation>%1, par seconde</translation>
     </message>
 </context>
 <context>
@@ -13927,6 +14011,314 @@ Un autre port, ou seulement 127.0.0.1 : corrigez ses paramètres ou l’url du n
         <source>Compare {addressSetting}, the firewall and the route on {node} with those on {peer}, which does not report this.</source>
         <translation>Comparez {addressSetting}, le pare-feu et la route de {node} à ceux de {peer}, qui ne signale pas ce problème.</translation>
     </message>
+    <message>
+        <source>the server on {node} uses {share} of one CPU core</source>
+        <translation>le serveur sur {node} utilise {share} d’un cœur de processeur</translation>
+    </message>
+    <message>
+        <source>database queries do not account for the extra time</source>
+        <translation>les requêtes SQL n’expliquent pas ce délai</translation>
+    </message>
+    <message>
+        <source>the usual successes are missing, although the nodes count few or no server errors for it</source>
+        <translation>les réussites habituelles manquent, alors que les nœuds ne comptent guère d’erreurs serveur</translation>
+    </message>
+    <message>
+        <source>still working: {activities}</source>
+        <translation>fonctionne toujours : {activities}</translation>
+    </message>
+    <message>
+        <source>a statement on {node} ran for at least {duration} (sessions: {count}): {statement}</source>
+        <translation>une requête sur {node} a duré au moins {duration} (sessions : {count}) : {statement}</translation>
+    </message>
+    <message>
+        <source>Users get errors: the logs show failed requests.</source>
+        <translation>Les utilisateurs subissent des erreurs : les journaux montrent des requêtes en échec.</translation>
+    </message>
+    <message>
+        <source>Some test requests to the users&apos; address get a wrong answer.</source>
+        <translation>Certaines requêtes de test vers l’adresse des utilisateurs reçoivent une réponse erronée.</translation>
+    </message>
+    <message>
+        <source>{loss} on {nodes}</source>
+        <translation>{loss} sur {nodes}</translation>
+    </message>
+    <message>
+        <source>The impact on users is unknown: “{activity}” has not worked as usual lately.</source>
+        <translation>L’impact sur les utilisateurs est inconnu : « {activity} » n’a pas fonctionné comme d’habitude récemment.</translation>
+    </message>
+    <message>
+        <source>The impact on users is unknown: there are no mediation errors, but a backend&apos;s errors are not counted.</source>
+        <translation>L’impact sur les utilisateurs est inconnu : aucune erreur de médiation, mais celles des backends ne sont pas comptées.</translation>
+    </message>
+    <message>
+        <source>{timer} takes {timerMs} in the database</source>
+        <translation>{timer} prend {timerMs} dans la base de données</translation>
+    </message>
+    <message>
+        <source>Look at that query in the database. The usual causes are a lock, a missing index and outdated statistics.</source>
+        <translation>Examinez cette requête dans la base de données. Les causes habituelles sont un verrou, un index manquant ou des statistiques périmées.</translation>
+    </message>
+    <message>
+        <source>database queries of all kinds take longer</source>
+        <translation>les requêtes SQL de tout type sont ralenties</translation>
+    </message>
+    <message>
+        <source>Check the processors and disks of the database server, the network to it, and the load of the nodes&apos; own machines.</source>
+        <translation>Vérifiez les processeurs et les disques du serveur de base de données, le réseau qui y mène et la charge des machines des nœuds.</translation>
+    </message>
+    <message>
+        <source>its query takes {timerMs} in the search engine or the database</source>
+        <translation>sa requête prend {timerMs} dans le moteur de recherche ou la base de données</translation>
+    </message>
+    <message>
+        <source>Check the health and load of the search engine. While it fails, the database answers in its place.</source>
+        <translation>Vérifiez l’état et la charge du moteur de recherche. Tant qu’il est en panne, la base de données répond à sa place.</translation>
+    </message>
+    <message>
+        <source>plugin {timerOf} takes {timerMs}{cut} in {timer}</source>
+        <translation>le plugin {timerOf} prend {timerMs}{cut} dans {timer}</translation>
+    </message>
+    <message>
+        <source>Check the service that this plugin calls, or disable the plugin until it is fixed.</source>
+        <translation>Vérifiez le service qu’appelle ce plugin, ou désactivez le plugin en attendant un correctif.</translation>
+    </message>
+    <message>
+        <source>Redis answers slowly</source>
+        <translation>Redis répond lentement</translation>
+    </message>
+    <message>
+        <source>Check the load of Redis, and the network to it.</source>
+        <translation>Vérifiez la charge de Redis et le réseau qui y mène.</translation>
+    </message>
+    <message>
+        <source>the file store answers slowly</source>
+        <translation>le stockage de fichiers répond lentement</translation>
+    </message>
+    <message>
+        <source>Check the load of the file store, and the network to it.</source>
+        <translation>Vérifiez la charge du stockage de fichiers et le réseau qui y mène.</translation>
+    </message>
+    <message>
+        <source>requests are slow</source>
+        <translation>les requêtes sont lentes</translation>
+    </message>
+    <message>
+        <source>{failed} of the last {attempts} attempts failed</source>
+        <translation>{failed} des {attempts} dernières tentatives ont échoué</translation>
+    </message>
+    <message>
+        <source>it takes {ms} on average, instead of {usualMs}</source>
+        <translation>cela prend {ms} en moyenne, au lieu de {usualMs}</translation>
+    </message>
+    <message>
+        <source>it takes {ms} on average</source>
+        <translation>cela prend {ms} en moyenne</translation>
+    </message>
+    <message>
+        <source>It works on other nodes. Take {node} out of the proxy, then compare its settings, mounts and network with theirs.</source>
+        <translation>Cela fonctionne sur d’autres nœuds. Retirez {node} du proxy, puis comparez ses paramètres, ses montages et son réseau aux leurs.</translation>
+    </message>
+    <message>
+        <source>Try it as a user would, and read the message and the node&apos;s log. If it began with a change, undo that change.</source>
+        <translation>Essayez comme un utilisateur, puis lisez le message et le journal du nœud. Si tout a commencé par une modification, annulez-la.</translation>
+    </message>
+    <message>
+        <source>Users wait: their requests take over a second.</source>
+        <translation>Les utilisateurs attendent : leurs requêtes prennent plus d’une seconde.</translation>
+    </message>
+    <message>
+        <source>some lines were missed</source>
+        <translation>certaines lignes n’ont pas été lues</translation>
+    </message>
+    <message>
+        <source>log less, or shorten rules.logInterval</source>
+        <translation>journalisez moins ou réduisez rules.logInterval</translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation>Téléchargement</translation>
+    </message>
+    <message>
+        <source>Find the webhook, slash command or button in the log, and check the service at its other end.</source>
+        <translation>Repérez le webhook, la commande slash ou le bouton dans le journal, puis vérifiez le service associé.</translation>
+    </message>
+    <message>
+        <source>Integrations</source>
+        <translation>Intégrations</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>Tickets</translation>
+    </message>
+    <message>
+        <source>Live updates</source>
+        <translation>Mises à jour en direct</translation>
+    </message>
+    <message>
+        <source>Log in</source>
+        <translation>Connexion</translation>
+    </message>
+    <message>
+        <source>Log in yourself, in the way that users do. Check the directory or sign-on provider, locked accounts, and recent changes under Authentication.</source>
+        <translation>Connectez-vous comme le font les utilisateurs. Vérifiez l’annuaire ou le fournisseur d’identité, les comptes verrouillés et les dernières modifications sous Authentification.</translation>
+    </message>
+    <message>
+        <source>Mediation</source>
+        <translation>Médiation</translation>
+    </message>
+    <message>
+        <source>Merge requests</source>
+        <translation>Requêtes de fusion</translation>
+    </message>
+    <message>
+        <source>Open an old and a new file yourself. Check that all nodes use the same folder or bucket, and may read it.</source>
+        <translation>Ouvrez un ancien fichier et un récent. Vérifiez que tous les nœuds utilisent le même dossier ou bucket et peuvent le lire.</translation>
+    </message>
+    <message>
+        <source>Pipelines</source>
+        <translation>Pipelines</translation>
+    </message>
+    <message>
+        <source>Post</source>
+        <translation>Publication</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>Lecture</translation>
+    </message>
+    <message>
+        <source>Repositories</source>
+        <translation>Dépôts</translation>
+    </message>
+    <message>
+        <source>Upload</source>
+        <translation>Envoi de fichiers</translation>
+    </message>
+    <message>
+        <source>Upload a small file yourself. Check the file store&apos;s space, rights and speed, and FileSettings.MaxFileSize. On S3, the health check does not try to write.</source>
+        <translation>Envoyez vous-même un petit fichier. Vérifiez l’espace, les droits et la vitesse du stockage, ainsi que FileSettings.MaxFileSize. Sur S3, le contrôle de santé ne teste pas l’écriture.</translation>
+    </message>
+    <message>
+        <source>downloads are slow</source>
+        <translation>les téléchargements sont lents</translation>
+    </message>
+    <message>
+        <source>downloads fail</source>
+        <translation>les téléchargements échouent</translation>
+    </message>
+    <message>
+        <source>integrations are slow</source>
+        <translation>les intégrations sont lentes</translation>
+    </message>
+    <message>
+        <source>integrations fail</source>
+        <translation>les intégrations échouent</translation>
+    </message>
+    <message>
+        <source>logging in is slow</source>
+        <translation>la connexion est lente</translation>
+    </message>
+    <message>
+        <source>mail is not sent</source>
+        <translation>les e-mails ne partent pas</translation>
+    </message>
+    <message>
+        <source>mediation fails</source>
+        <translation>la médiation échoue</translation>
+    </message>
+    <message>
+        <source>mediation fails for some requests</source>
+        <translation>la médiation échoue pour certaines requêtes</translation>
+    </message>
+    <message>
+        <source>posting is slow</source>
+        <translation>la publication est lente</translation>
+    </message>
+    <message>
+        <source>push notifications fail</source>
+        <translation>les notifications push échouent</translation>
+    </message>
+    <message>
+        <source>reading posts is slow</source>
+        <translation>les messages se chargent lentement</translation>
+    </message>
+    <message>
+        <source>requests for issues fail</source>
+        <translation>l’accès aux tickets échoue</translation>
+    </message>
+    <message>
+        <source>requests for merge requests fail</source>
+        <translation>l’accès aux requêtes de fusion échoue</translation>
+    </message>
+    <message>
+        <source>requests for pipelines fail</source>
+        <translation>l’accès aux pipelines échoue</translation>
+    </message>
+    <message>
+        <source>requests for repositories fail</source>
+        <translation>l’accès aux dépôts échoue</translation>
+    </message>
+    <message>
+        <source>search is slow</source>
+        <translation>la recherche est lente</translation>
+    </message>
+    <message>
+        <source>searches fail</source>
+        <translation>les recherches échouent</translation>
+    </message>
+    <message>
+        <source>some downloads fail</source>
+        <translation>certains téléchargements échouent</translation>
+    </message>
+    <message>
+        <source>some integrations fail</source>
+        <translation>certaines intégrations échouent</translation>
+    </message>
+    <message>
+        <source>some posts are not sent</source>
+        <translation>certains messages ne partent pas</translation>
+    </message>
+    <message>
+        <source>some posts cannot be read</source>
+        <translation>certains messages ne se chargent pas</translation>
+    </message>
+    <message>
+        <source>some push notifications fail</source>
+        <translation>certaines notifications push échouent</translation>
+    </message>
+    <message>
+        <source>some searches fail</source>
+        <translation>certaines recherches échouent</translation>
+    </message>
+    <message>
+        <source>some uploads fail</source>
+        <translation>certains envois de fichiers échouent</translation>
+    </message>
+    <message>
+        <source>some users cannot log in</source>
+        <translation>certains utilisateurs ne peuvent pas se connecter</translation>
+    </message>
+    <message>
+        <source>uploads are slow</source>
+        <translation>les envois de fichiers sont lents</translation>
+    </message>
+    <message>
+        <source>users cannot log in</source>
+        <translation>les utilisateurs ne peuvent pas se connecter</translation>
+    </message>
+    <message>
+        <source>users cannot post</source>
+        <translation>les utilisateurs ne peuvent pas publier</translation>
+    </message>
+    <message>
+        <source>users cannot read posts</source>
+        <translation>les utilisateurs ne peuvent pas lire les messages</translation>
+    </message>
+    <message>
+        <source>users miss new posts</source>
+        <translation>les utilisateurs ne voient pas les nouveaux messages</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -14314,10 +14706,6 @@ Un autre port, ou seulement 127.0.0.1 : corrigez ses paramètres ou l’url du n
 </context>
 <context>
     <name>rollcall::BoardArea</name>
-    <message>
-        <source>The chart appears here once figures are stored.</source>
-        <translation>Le graphique apparaît ici dès que des mesures sont enregistrées.</translation>
-    </message>
     <message>
         <source>Nothing matches the filter. Escape clears it.</source>
         <translation>Rien ne correspond au filtre. Échap l’efface.</translation>
@@ -17733,16 +18121,16 @@ Un autre port, ou seulement 127.0.0.1 : corrigez ses paramètres ou l’url du n
 <context>
     <name>rollcall::LegendList</name>
     <message>
-        <source>Nodes in the charts</source>
-        <translation>Nœuds dans les graphiques</translation>
-    </message>
-    <message>
         <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
         <translation>Afficher ou masquer&#xa0;: clic ou %1. Seul&#xa0;: double-clic ou Alt+%1.</translation>
     </message>
     <message>
         <source>Show or hide: click. Alone: double-click.</source>
         <translation>Afficher ou masquer&#xa0;: clic. Seul&#xa0;: double-clic.</translation>
+    </message>
+    <message>
+        <source>Lines in the charts</source>
+        <translation>Courbes des graphiques</translation>
     </message>
 </context>
 <context>
@@ -18047,7 +18435,7 @@ Un autre port, ou seulement 127.0.0.1 : corrigez ses paramètres ou l’url du n
     </message>
     <message>
         <source>%1: a log that needs sudo or the group systemd-journal</source>
-        <translation>%1 : un journal qui nécessite sudo ou le groupe systemd-journal</translation>
+        <translation>%1&#xa0;: un journal qui nécessite sudo ou le groupe systemd-journal</translation>
     </message>
 </context>
 <context>
@@ -19726,6 +20114,26 @@ Un autre port, ou seulement 127.0.0.1 : corrigez ses paramètres ou l’url du n
         <source>last minute</source>
         <translation>dernière minute</translation>
     </message>
+    <message>
+        <source>View</source>
+        <translation>Vue</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>Utilisateurs</translation>
+    </message>
+    <message>
+        <source>Chart</source>
+        <translation>Graphique</translation>
+    </message>
+    <message>
+        <source>The chart appears here once figures are stored.</source>
+        <translation>Le graphique apparaît ici dès que des mesures sont enregistrées.</translation>
+    </message>
+    <message>
+        <source>What users do</source>
+        <translation>Ce que font les utilisateurs</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::TrendsModel</name>
@@ -19783,10 +20191,6 @@ Un autre port, ou seulement 127.0.0.1 : corrigez ses paramètres ou l’url du n
     <message>
         <source>Show &amp;Alone</source>
         <translation>Afficher se&amp;ul</translation>
-    </message>
-    <message>
-        <source>Show All N&amp;odes</source>
-        <translation>Afficher tous les &amp;nœuds</translation>
     </message>
     <message>
         <source>&amp;Move the Threshold to %1</source>
@@ -19887,6 +20291,14 @@ Un autre port, ou seulement 127.0.0.1 : corrigez ses paramètres ou l’url du n
     <message>
         <source>Saved to %1</source>
         <translation>Enregistré dans %1</translation>
+    </message>
+    <message>
+        <source>Activities</source>
+        <translation>Activités</translation>
+    </message>
+    <message>
+        <source>Sh&amp;ow All</source>
+        <translation>Afficher toutes les lig&amp;nes</translation>
     </message>
 </context>
 <context>
@@ -20041,6 +20453,10 @@ Un autre port, ou seulement 127.0.0.1 : corrigez ses paramètres ou l’url du n
         <source>Longer time ranges</source>
         <translation>Périodes plus longues</translation>
     </message>
+    <message>
+        <source>Users</source>
+        <translation>Utilisateurs</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::TrustQuestions</name>
@@ -20078,6 +20494,80 @@ Un autre port, ou seulement 127.0.0.1 : corrigez ses paramètres ou l’url du n
     <message>
         <source>Your consent could not be saved, so you will be asked again.</source>
         <translation>Votre accord n’a pas pu être enregistré&#xa0;; il vous sera redemandé.</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::UsersModel</name>
+    <message>
+        <source>Activity</source>
+        <translation>Activité</translation>
+    </message>
+    <message>
+        <source>Succeeded, last hour</source>
+        <translation>Réussites, dernière heure</translation>
+    </message>
+    <message>
+        <source>A minute</source>
+        <translation>Par minute</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Échecs</translation>
+    </message>
+    <message>
+        <source>Mean time</source>
+        <translation>Durée moy.</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>En échec</translation>
+    </message>
+    <message>
+        <source>Slow</source>
+        <translation>Lent</translation>
+    </message>
+    <message>
+        <source>No recent success</source>
+        <translation>Aucune réussite récente</translation>
+    </message>
+    <message>
+        <source>No recent attempts</source>
+        <translation>Aucune tentative récente</translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1 %</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln connection(s)</source>
+        <translation>
+            <numerusform>%Ln connexion</numerusform>
+            <numerusform>%Ln connexions</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only failures show</source>
+        <translation>Seuls les échecs sont visibles</translation>
+    </message>
+    <message>
+        <source>Shows only in the logs.</source>
+        <translation>Visible seulement dans les journaux.</translation>
+    </message>
+    <message>
+        <source>No figures</source>
+        <translation>Aucune mesure</translation>
+    </message>
+    <message>
+        <source>The metrics of these nodes do not count what users do.</source>
+        <translation>Les métriques de ces nœuds ne comptent pas ce que font les utilisateurs.</translation>
+    </message>
+    <message>
+        <source>Allow reading them</source>
+        <translation>Autoriser leur lecture</translation>
+    </message>
+    <message>
+        <source>Succeeded, last %1 min</source>
+        <translation>Réussites, sur %1 min</translation>
     </message>
 </context>
 <context>

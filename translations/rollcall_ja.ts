@@ -1427,6 +1427,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Part that it tests</source>
         <translation>テスト対象のコンポーネント</translation>
     </message>
+    <message>
+        <source>Log interval (or off)</source>
+        <translation>ログの読み取り間隔（または off）</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -2716,6 +2720,46 @@ Or, after step 1 and mmctl auth login:</source>
         <source>No push notification goes out.</source>
         <translation>プッシュ通知が送信されません。</translation>
     </message>
+    <message>
+        <source>Search is slow</source>
+        <translation>検索が遅い</translation>
+    </message>
+    <message>
+        <source>The search query takes 8 seconds.</source>
+        <translation>検索クエリに 8 秒かかります。</translation>
+    </message>
+    <message>
+        <source>File store is slow</source>
+        <translation>ファイルストアが遅い</translation>
+    </message>
+    <message>
+        <source>Uploads take 9 seconds, and downloads 6.</source>
+        <translation>アップロードに 9 秒、ダウンロードに 6 秒かかります。</translation>
+    </message>
+    <message>
+        <source>Plugin is slow</source>
+        <translation>プラグインが遅い</translation>
+    </message>
+    <message>
+        <source>A plugin holds up every post for 3 seconds.</source>
+        <translation>プラグインがすべての投稿を 3 秒遅らせます。</translation>
+    </message>
+    <message>
+        <source>A bot floods the nodes</source>
+        <translation>ボットがノードに大量のリクエストを送る</translation>
+    </message>
+    <message>
+        <source>Channels are read eleven times as often, and all users wait.</source>
+        <translation>チャンネルの読み込みが 11 倍になり、すべてのユーザーが待たされます。</translation>
+    </message>
+    <message>
+        <source>Somebody guesses passwords</source>
+        <translation>パスワードの総当たりを受ける</translation>
+    </message>
+    <message>
+        <source>Most logins fail, but users log in as usual. Nothing is broken.</source>
+        <translation>ログイン試行の大半は失敗しますが、ユーザーは通常どおりログインできます。障害はありません。</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -3359,6 +3403,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>%1 ago</source>
         <translation>%1前</translation>
+    </message>
+    <message>
+        <source>%1 requests a second</source>
+        <translation>毎秒 %1 リクエスト</translation>
     </message>
 </context>
 <context>
@@ -4247,6 +4295,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>primary</source>
         <translation>プライマリ</translation>
     </message>
+    <message>
+        <source>%1 % CPU</source>
+        <translation>CPU %1%</translation>
+    </message>
 </context>
 <context>
     <name>TimeComparison</name>
@@ -4399,6 +4451,38 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>%1 %</source>
         <translation>%1%</translation>
+    </message>
+    <message>
+        <source>CPU (100 % is one core)</source>
+        <translation>CPU（100% は 1 コア）</translation>
+    </message>
+    <message>
+        <source>Requests a second</source>
+        <translation>毎秒のリクエスト数</translation>
+    </message>
+    <message>
+        <source>Requests a second, with health checks</source>
+        <translation>毎秒のリクエスト数（ヘルスチェックを含む）</translation>
+    </message>
+    <message>
+        <source>Attempts a minute</source>
+        <translation>毎分の試行回数</translation>
+    </message>
+    <message>
+        <source>Failed attempts</source>
+        <translation>失敗した試行</translation>
+    </message>
+    <message>
+        <source>Mean time</source>
+        <translation>平均時間</translation>
+    </message>
+    <message>
+        <source>%1, mean</source>
+        <translation>%1（平均）</translation>
+    </message>
+    <message>
+        <source>%1, a second</source>
+        <translation>%1（毎秒）</translation>
     </message>
 </context>
 <context>
@@ -13716,6 +13800,314 @@ Another port, or only 127.0.0.1: correct its settings or the node&apos;s url; no
         <source>Compare {addressSetting}, the firewall and the route on {node} with those on {peer}, which does not report this.</source>
         <translation>{node}の{addressSetting}、ファイアウォール、経路を、この問題を報告していない{peer}と比較してください。</translation>
     </message>
+    <message>
+        <source>the server on {node} uses {share} of one CPU core</source>
+        <translation>{node} のサーバーは CPU 1 コアの {share} を使用しています</translation>
+    </message>
+    <message>
+        <source>database queries do not account for the extra time</source>
+        <translation>遅延はデータベースのクエリによるものではありません</translation>
+    </message>
+    <message>
+        <source>the usual successes are missing, although the nodes count few or no server errors for it</source>
+        <translation>サーバーエラーはほとんど記録されていませんが、通常あるはずの成功が見られません</translation>
+    </message>
+    <message>
+        <source>still working: {activities}</source>
+        <translation>正常に動作中：{activities}</translation>
+    </message>
+    <message>
+        <source>a statement on {node} ran for at least {duration} (sessions: {count}): {statement}</source>
+        <translation>{node} で文が {duration} 以上実行されていました (セッション数: {count}): {statement}</translation>
+    </message>
+    <message>
+        <source>Users get errors: the logs show failed requests.</source>
+        <translation>ユーザーにエラーが出ています。ログに失敗したリクエストが記録されています。</translation>
+    </message>
+    <message>
+        <source>Some test requests to the users&apos; address get a wrong answer.</source>
+        <translation>ユーザー向けアドレスへのテストリクエストの一部に、誤った応答が返っています。</translation>
+    </message>
+    <message>
+        <source>{loss} on {nodes}</source>
+        <translation>{nodes} で{loss}</translation>
+    </message>
+    <message>
+        <source>The impact on users is unknown: “{activity}” has not worked as usual lately.</source>
+        <translation>ユーザーへの影響は不明です。「{activity}」が最近、通常どおりに動作していません。</translation>
+    </message>
+    <message>
+        <source>The impact on users is unknown: there are no mediation errors, but a backend&apos;s errors are not counted.</source>
+        <translation>ユーザーへの影響は不明です。メディエーションのエラーはありませんが、バックエンドのエラーは集計されません。</translation>
+    </message>
+    <message>
+        <source>{timer} takes {timerMs} in the database</source>
+        <translation>データベースで {timer} に {timerMs}かかっています</translation>
+    </message>
+    <message>
+        <source>Look at that query in the database. The usual causes are a lock, a missing index and outdated statistics.</source>
+        <translation>データベースでこのクエリを調べてください。よくある原因は、ロック、インデックスの欠落、古い統計情報です。</translation>
+    </message>
+    <message>
+        <source>database queries of all kinds take longer</source>
+        <translation>データベースのクエリが全般的に遅くなっています</translation>
+    </message>
+    <message>
+        <source>Check the processors and disks of the database server, the network to it, and the load of the nodes&apos; own machines.</source>
+        <translation>データベースサーバーの CPU とディスク、そこまでのネットワーク、各ノードのマシンの負荷を確認してください。</translation>
+    </message>
+    <message>
+        <source>its query takes {timerMs} in the search engine or the database</source>
+        <translation>検索エンジンまたはデータベースでクエリに {timerMs}かかっています</translation>
+    </message>
+    <message>
+        <source>Check the health and load of the search engine. While it fails, the database answers in its place.</source>
+        <translation>検索エンジンの状態と負荷を確認してください。障害中はデータベースが代わりに応答します。</translation>
+    </message>
+    <message>
+        <source>plugin {timerOf} takes {timerMs}{cut} in {timer}</source>
+        <translation>プラグイン {timerOf} に {timerMs}かかっています{cut}（{timer}）</translation>
+    </message>
+    <message>
+        <source>Check the service that this plugin calls, or disable the plugin until it is fixed.</source>
+        <translation>このプラグインが呼び出すサービスを確認するか、解決するまでプラグインを無効にしてください。</translation>
+    </message>
+    <message>
+        <source>Redis answers slowly</source>
+        <translation>Redis の応答が遅くなっています</translation>
+    </message>
+    <message>
+        <source>Check the load of Redis, and the network to it.</source>
+        <translation>Redis の負荷と、そこまでのネットワークを確認してください。</translation>
+    </message>
+    <message>
+        <source>the file store answers slowly</source>
+        <translation>ファイルストアの応答が遅くなっています</translation>
+    </message>
+    <message>
+        <source>Check the load of the file store, and the network to it.</source>
+        <translation>ファイルストアの負荷と、そこまでのネットワークを確認してください。</translation>
+    </message>
+    <message>
+        <source>requests are slow</source>
+        <translation>リクエストに時間がかかっています</translation>
+    </message>
+    <message>
+        <source>{failed} of the last {attempts} attempts failed</source>
+        <translation>直近 {attempts} 回のうち {failed} 回が失敗しました</translation>
+    </message>
+    <message>
+        <source>it takes {ms} on average, instead of {usualMs}</source>
+        <translation>通常は {usualMs}のところ、平均 {ms}かかっています</translation>
+    </message>
+    <message>
+        <source>it takes {ms} on average</source>
+        <translation>平均 {ms}かかっています</translation>
+    </message>
+    <message>
+        <source>It works on other nodes. Take {node} out of the proxy, then compare its settings, mounts and network with theirs.</source>
+        <translation>他のノードでは正常です。{node} をプロキシから外し、設定、マウント、ネットワークを他のノードと比較してください。</translation>
+    </message>
+    <message>
+        <source>Try it as a user would, and read the message and the node&apos;s log. If it began with a change, undo that change.</source>
+        <translation>ユーザーと同じ操作を試し、表示されるメッセージとノードのログを確認してください。変更がきっかけであれば、元に戻してください。</translation>
+    </message>
+    <message>
+        <source>Users wait: their requests take over a second.</source>
+        <translation>ユーザーのリクエストに 1 秒以上かかっています。</translation>
+    </message>
+    <message>
+        <source>some lines were missed</source>
+        <translation>一部の行を読み取れませんでした</translation>
+    </message>
+    <message>
+        <source>log less, or shorten rules.logInterval</source>
+        <translation>ログの量を減らすか、rules.logInterval を短くしてください</translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation>ダウンロード</translation>
+    </message>
+    <message>
+        <source>Find the webhook, slash command or button in the log, and check the service at its other end.</source>
+        <translation>該当する Webhook、スラッシュコマンド、ボタンをログで特定し、連携先のサービスを確認してください。</translation>
+    </message>
+    <message>
+        <source>Integrations</source>
+        <translation>統合機能</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>イシュー</translation>
+    </message>
+    <message>
+        <source>Live updates</source>
+        <translation>リアルタイム更新</translation>
+    </message>
+    <message>
+        <source>Log in</source>
+        <translation>ログイン</translation>
+    </message>
+    <message>
+        <source>Log in yourself, in the way that users do. Check the directory or sign-on provider, locked accounts, and recent changes under Authentication.</source>
+        <translation>ユーザーと同じ方法でログインしてみてください。ディレクトリまたは認証プロバイダー、ロックされたアカウント、認証設定の最近の変更を確認してください。</translation>
+    </message>
+    <message>
+        <source>Mediation</source>
+        <translation>メディエーション</translation>
+    </message>
+    <message>
+        <source>Merge requests</source>
+        <translation>マージリクエスト</translation>
+    </message>
+    <message>
+        <source>Open an old and a new file yourself. Check that all nodes use the same folder or bucket, and may read it.</source>
+        <translation>古いファイルと新しいファイルを開いてみてください。すべてのノードが同じフォルダーまたはバケットを使い、読み取り権限があることを確認してください。</translation>
+    </message>
+    <message>
+        <source>Pipelines</source>
+        <translation>パイプライン</translation>
+    </message>
+    <message>
+        <source>Post</source>
+        <translation>投稿</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>閲覧</translation>
+    </message>
+    <message>
+        <source>Repositories</source>
+        <translation>リポジトリ</translation>
+    </message>
+    <message>
+        <source>Upload</source>
+        <translation>アップロード</translation>
+    </message>
+    <message>
+        <source>Upload a small file yourself. Check the file store&apos;s space, rights and speed, and FileSettings.MaxFileSize. On S3, the health check does not try to write.</source>
+        <translation>小さなファイルをアップロードしてみてください。ファイルストアの空き容量、権限、速度と FileSettings.MaxFileSize を確認してください。S3 では、ヘルスチェックは書き込みを試しません。</translation>
+    </message>
+    <message>
+        <source>downloads are slow</source>
+        <translation>ダウンロードに時間がかかっています</translation>
+    </message>
+    <message>
+        <source>downloads fail</source>
+        <translation>ダウンロードが失敗しています</translation>
+    </message>
+    <message>
+        <source>integrations are slow</source>
+        <translation>統合機能に時間がかかっています</translation>
+    </message>
+    <message>
+        <source>integrations fail</source>
+        <translation>統合機能が失敗しています</translation>
+    </message>
+    <message>
+        <source>logging in is slow</source>
+        <translation>ログインに時間がかかっています</translation>
+    </message>
+    <message>
+        <source>mail is not sent</source>
+        <translation>メールが送信されません</translation>
+    </message>
+    <message>
+        <source>mediation fails</source>
+        <translation>メディエーションが失敗しています</translation>
+    </message>
+    <message>
+        <source>mediation fails for some requests</source>
+        <translation>一部のリクエストでメディエーションが失敗しています</translation>
+    </message>
+    <message>
+        <source>posting is slow</source>
+        <translation>投稿に時間がかかっています</translation>
+    </message>
+    <message>
+        <source>push notifications fail</source>
+        <translation>プッシュ通知が失敗しています</translation>
+    </message>
+    <message>
+        <source>reading posts is slow</source>
+        <translation>投稿の読み込みに時間がかかっています</translation>
+    </message>
+    <message>
+        <source>requests for issues fail</source>
+        <translation>イシューへのアクセスが失敗しています</translation>
+    </message>
+    <message>
+        <source>requests for merge requests fail</source>
+        <translation>マージリクエストへのアクセスが失敗しています</translation>
+    </message>
+    <message>
+        <source>requests for pipelines fail</source>
+        <translation>パイプラインへのアクセスが失敗しています</translation>
+    </message>
+    <message>
+        <source>requests for repositories fail</source>
+        <translation>リポジトリへのアクセスが失敗しています</translation>
+    </message>
+    <message>
+        <source>search is slow</source>
+        <translation>検索に時間がかかっています</translation>
+    </message>
+    <message>
+        <source>searches fail</source>
+        <translation>検索が失敗しています</translation>
+    </message>
+    <message>
+        <source>some downloads fail</source>
+        <translation>一部のダウンロードが失敗しています</translation>
+    </message>
+    <message>
+        <source>some integrations fail</source>
+        <translation>一部の統合機能が失敗しています</translation>
+    </message>
+    <message>
+        <source>some posts are not sent</source>
+        <translation>一部の投稿が送信されません</translation>
+    </message>
+    <message>
+        <source>some posts cannot be read</source>
+        <translation>一部の投稿を閲覧できません</translation>
+    </message>
+    <message>
+        <source>some push notifications fail</source>
+        <translation>一部のプッシュ通知が失敗しています</translation>
+    </message>
+    <message>
+        <source>some searches fail</source>
+        <translation>一部の検索が失敗しています</translation>
+    </message>
+    <message>
+        <source>some uploads fail</source>
+        <translation>一部のアップロードが失敗しています</translation>
+    </message>
+    <message>
+        <source>some users cannot log in</source>
+        <translation>一部のユーザーがログインできません</translation>
+    </message>
+    <message>
+        <source>uploads are slow</source>
+        <translation>アップロードに時間がかかっています</translation>
+    </message>
+    <message>
+        <source>users cannot log in</source>
+        <translation>ユーザーがログインできません</translation>
+    </message>
+    <message>
+        <source>users cannot post</source>
+        <translation>ユーザーが投稿できません</translation>
+    </message>
+    <message>
+        <source>users cannot read posts</source>
+        <translation>ユーザーが投稿を閲覧できません</translation>
+    </message>
+    <message>
+        <source>users miss new posts</source>
+        <translation>ユーザーに新しい投稿が表示されません</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -14101,10 +14493,6 @@ Another port, or only 127.0.0.1: correct its settings or the node&apos;s url; no
 </context>
 <context>
     <name>rollcall::BoardArea</name>
-    <message>
-        <source>The chart appears here once figures are stored.</source>
-        <translation>測定値が保存されると、ここにグラフが表示されます。</translation>
-    </message>
     <message>
         <source>Nothing matches the filter. Escape clears it.</source>
         <translation>フィルターに一致するものはありません。Escape で解除します。</translation>
@@ -17508,16 +17896,16 @@ Another port, or only 127.0.0.1: correct its settings or the node&apos;s url; no
 <context>
     <name>rollcall::LegendList</name>
     <message>
-        <source>Nodes in the charts</source>
-        <translation>グラフ内のノード</translation>
-    </message>
-    <message>
         <source>Show or hide: click or %1. Alone: double-click or Alt+%1.</source>
         <translation>表示切り替え: クリックまたは%1。単独表示: ダブルクリックまたはAlt+%1。</translation>
     </message>
     <message>
         <source>Show or hide: click. Alone: double-click.</source>
         <translation>表示切り替え: クリック。単独表示: ダブルクリック。</translation>
+    </message>
+    <message>
+        <source>Lines in the charts</source>
+        <translation>グラフの系列</translation>
     </message>
 </context>
 <context>
@@ -19497,6 +19885,26 @@ Another port, or only 127.0.0.1: correct its settings or the node&apos;s url; no
         <source>last minute</source>
         <translation>直近 1 分</translation>
     </message>
+    <message>
+        <source>View</source>
+        <translation>表示</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>ユーザー</translation>
+    </message>
+    <message>
+        <source>Chart</source>
+        <translation>グラフ</translation>
+    </message>
+    <message>
+        <source>The chart appears here once figures are stored.</source>
+        <translation>測定値が保存されると、ここにグラフが表示されます。</translation>
+    </message>
+    <message>
+        <source>What users do</source>
+        <translation>ユーザーの操作</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::TrendsModel</name>
@@ -19554,10 +19962,6 @@ Another port, or only 127.0.0.1: correct its settings or the node&apos;s url; no
     <message>
         <source>Show &amp;Alone</source>
         <translation>単独表示(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Show All N&amp;odes</source>
-        <translation>全ノードを表示(&amp;O)</translation>
     </message>
     <message>
         <source>&amp;Move the Threshold to %1</source>
@@ -19658,6 +20062,14 @@ Another port, or only 127.0.0.1: correct its settings or the node&apos;s url; no
     <message>
         <source>Saved to %1</source>
         <translation>%1に保存しました</translation>
+    </message>
+    <message>
+        <source>Activities</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Sh&amp;ow All</source>
+        <translation>すべて表示(&amp;O)</translation>
     </message>
 </context>
 <context>
@@ -19811,6 +20223,10 @@ Another port, or only 127.0.0.1: correct its settings or the node&apos;s url; no
         <source>Longer time ranges</source>
         <translation>より長い期間</translation>
     </message>
+    <message>
+        <source>Users</source>
+        <translation>ユーザー</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::TrustQuestions</name>
@@ -19847,6 +20263,79 @@ Another port, or only 127.0.0.1: correct its settings or the node&apos;s url; no
     <message>
         <source>Your consent could not be saved, so you will be asked again.</source>
         <translation>同意を保存できなかったため、次回も確認します。</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::UsersModel</name>
+    <message>
+        <source>Activity</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Succeeded, last hour</source>
+        <translation>成功（直近 1 時間）</translation>
+    </message>
+    <message>
+        <source>A minute</source>
+        <translation>毎分</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失敗</translation>
+    </message>
+    <message>
+        <source>Mean time</source>
+        <translation>平均時間</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>失敗中</translation>
+    </message>
+    <message>
+        <source>Slow</source>
+        <translation>低速</translation>
+    </message>
+    <message>
+        <source>No recent success</source>
+        <translation>最近の成功なし</translation>
+    </message>
+    <message>
+        <source>No recent attempts</source>
+        <translation>最近の試行なし</translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1%</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln connection(s)</source>
+        <translation>
+            <numerusform>%Ln 件の接続</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only failures show</source>
+        <translation>失敗のみ検出できます</translation>
+    </message>
+    <message>
+        <source>Shows only in the logs.</source>
+        <translation>ログでのみ確認できます。</translation>
+    </message>
+    <message>
+        <source>No figures</source>
+        <translation>測定値なし</translation>
+    </message>
+    <message>
+        <source>The metrics of these nodes do not count what users do.</source>
+        <translation>これらのノードのメトリクスはユーザーの操作を集計していません。</translation>
+    </message>
+    <message>
+        <source>Allow reading them</source>
+        <translation>読み取りを許可</translation>
+    </message>
+    <message>
+        <source>Succeeded, last %1 min</source>
+        <translation>成功（直近 %1 分）</translation>
     </message>
 </context>
 <context>

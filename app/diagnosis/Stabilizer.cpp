@@ -182,6 +182,12 @@ bool Stabilizer::mayBegin(const ClusterState &state, const Track &track, const F
     const ClusterFile &file = *state.file;
     // Counters and canary show the failures of a cause that is gone for two more readings.
     const bool isAftermath = track.wasEffect && (finding.code == Code::ErrorsHigh || isFailedRequest(finding));
+    // The canary posts on one node in each turn.
+    if (track.wasEffect && file.canary &&
+        (finding.code == Code::DeliverySlow || finding.evidence[u"endpoint"].toString().startsWith(u"POST ") ||
+         finding.evidence[u"probes"] == QJsonArray{u"canary.post"_s}) &&
+        state.at - track.since < file.canary->interval * std::min<int>(int(file.nodes.size()) + 1, 10))
+        return false;
     const Milliseconds hold =
         isDoubtful    ? file.interval + file.retryAfter
         : isAftermath ? std::max(3 * file.interval, file.canary ? 2 * file.canary->interval : Milliseconds())

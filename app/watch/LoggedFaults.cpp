@@ -21,6 +21,17 @@ bool isOccasional(const PartKind *part)
     return part && part->isOptional && part->kind != u"database";
 }
 
+const Activity *activityLogged(const QString &message)
+{
+    for (const Activity &activity : allActivities()) {
+        for (const QJsonValue phrase : activity.row[u"logged"].toArray()) {
+            if (message.startsWith(phrase.toString(), Qt::CaseInsensitive))
+                return &activity;
+        }
+    }
+    return nullptr;
+}
+
 std::optional<LogSign> failureAt(const LogIndex &index, std::size_t row, Code code, LogTexts &texts)
 {
     const LogEntry &entry = index[row];
@@ -33,13 +44,16 @@ std::optional<LogSign> failureAt(const LogIndex &index, std::size_t row, Code co
     const auto says = [text = QByteArray(line.message + line.error).toLower()](const QString &list) {
         return std::ranges::any_of(causePhrases(list), [&](const QByteArray &each) { return text.contains(each); });
     };
+    const Activity *activity = hasFailed ? activityLogged(QString::fromUtf8(line.message)) : nullptr;
     // Healthy servers time out on a search or a job now and then.
     const bool counts = part ? !part->isEach && (hasFailed || code != Code::LogDatabaseTimeout)
-                             : hasFailed && (says(u"essential"_s) || code != Code::LogRepeatedError);
+                             : hasFailed && (activity || code != Code::LogRepeatedError);
     if (!counts || says(u"noAlarm"_s))
         return std::nullopt;
     evidence.insert(u"code", codeName(code));
-    evidence.insert(u"severity", hasFailed && says(u"essential"_s) ? u"critical"_s : u"warning"_s);
+    evidence.insert(u"severity", activity && activity->isOutage ? u"critical"_s : u"warning"_s);
+    if (activity)
+        evidence.insert(u"activity", activity->id);
     if (part)
         evidence.insert(u"name", part->kind); // several parts share a code
     return LogSign{index.nodes[entry.node], entry.at, part, evidence};

@@ -73,8 +73,13 @@ void tellProblem(Headline &line, const ClusterState &state)
         line.facts << Headline::tr("%n more problem(s)", nullptr, more);
     if (line.state < State::Warning || line.isGrey)
         return;
-    if (const UserImpact impact = userImpactOf(state, words::wording()); impact.level != UserImpact::Level::Unknown)
-        line.facts << impact.text.chopped(1);
+    const UserImpact impact = userImpactOf(state, words::wording());
+    static const QRegularExpression colon(QStringLiteral("\\s?: |："), QRegularExpression::UseUnicodePropertiesOption);
+    QString text = impact.text.chopped(1);
+    if (line.title.startsWith(text.section(colon, 0, 0))) // it has said what users cannot do
+        text = text.section(colon, 1);
+    if (impact.level != UserImpact::Level::Unknown && !text.isEmpty())
+        line.facts << text;
 }
 
 } // namespace

@@ -3,6 +3,7 @@
 #include "diagnosis/checks/Examination.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/activities/ActivityStates.h"
+#include "health/catalogue/Entry.h"
 #include "health/tracking/UserTraffic.h"
 
 using namespace Qt::StringLiterals;
@@ -39,6 +40,9 @@ void checkActivities(Examination &exam)
             QT_TRANSLATE_NOOP(
                 "Wording", "the usual successes are missing, although the nodes count few or no server errors for it"),
             {});
+    if (const Finding *refusal = exam.problem.find(Code::AuthForbidden))
+        exam.found("{clause}",
+                   {{"clause", entryOf(refusal->code).more.of(FindingText(exam.phrases, *refusal, refusal->targets))}});
     QStringList working;
     for (const ActivityState &each : activitiesOf(exam.state)) {
         if (each.level == ActivityState::Level::Ok && each.perMinute > 0)

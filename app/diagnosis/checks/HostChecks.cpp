@@ -3,6 +3,7 @@
 #include "diagnosis/checks/Examination.h"
 #include "health/catalogue/HostRows.h"
 #include "health/catalogue/KnownCauses.h"
+#include "health/parts/PartStates.h"
 
 using namespace Qt::StringLiterals;
 
@@ -82,7 +83,11 @@ void checkOneHost(Examination &exam, const TargetState &node)
     if (exam.isSettled && cause.code != Code::NodeUnreachable)
         exam.found("{clause}: {why}",
                    {{"clause", node.settings.name}, {"why", translatedRow(exam, state[u"meaning"])}});
-    const QStringList wanted = exam.leads.commandsFor(node);
+    QStringList wanted = exam.leads.commandsFor(node);
+    // The settings or the log may yet show that the files are not in this folder.
+    if (node.settings.token && !settingsOf(exam.state) && node.facts.log.status == LogFact::Status::Unread &&
+        seen[u"mounts"][u"readOnly"] != true && seen.contains(u"mounts"))
+        wanted.removeAll(u"mounts"_s);
     QStringList missing;
     for (const QJsonValue check : causeData(u"hostChecks").toArray()) {
         for (const QString &command : check[u"command"].toString().split(u'|')) {

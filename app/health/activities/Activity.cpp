@@ -103,16 +103,17 @@ void countAttempts(AttemptsByWay &counters, QByteArrayView handler, QByteArrayVi
                    double value)
 {
     const int index = wayOfHandler(QLatin1StringView(handler));
-    // 501 says that a feature is off.
-    if (index < 0 || status.isEmpty() || status == QByteArrayView("501"))
+    if (index < 0 || status.isEmpty())
         return;
     const ActivityWay &way = activityWays()[std::size_t(index)];
     const bool hasWorked = status.startsWith('2') || status.startsWith(QByteArrayView(way.redirects ? "3" : "304"));
     const bool isRefused = !hasWorked && (status.startsWith('3') || status.startsWith('4'));
-    if (isRefused && way.ignoresRefusals)
+    // A feature that is off counts like a user who does not come back: only if it used to work.
+    const bool isOff = status == QByteArrayView("501");
+    if ((isRefused || isOff) && way.ignoresRefusals)
         return;
     Attempts &attempts = counters[index];
-    if (hasWorked && way.starts.contains(QLatin1StringView(handler)))
+    if (isOff || (hasWorked && way.starts.contains(QLatin1StringView(handler))))
         attempts.begun += figure == RequestFigure::Count ? value : 0;
     else if (figure == RequestFigure::Count)
         (hasWorked ? attempts.worked : isRefused ? attempts.refused : attempts.broken) += value;

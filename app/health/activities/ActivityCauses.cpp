@@ -50,6 +50,11 @@ std::optional<bool> symptomExplains(const Finding &symptom, const Finding &effec
                (activityOf(effect) == activity || PartSubject::of(symptom).isSamePart(PartSubject::of(effect)));
     if (isFailedRequest(effect))
         return activity->row[u"probes"].toArray().contains(effect.evidence[u"probe"].toString(u"file"_s));
+    if (effect.code == Code::AuthForbidden)
+        return isFailing &&
+               effect.evidence[u"probes"] == QJsonArray{QString(u"canary."_s + activity->row[u"probes"][0].toString())};
+    if (familyOf(effect.code) == Family::Delivery) // the canary's time includes that of its post
+        return !isFailing && activity->row[u"probes"].toArray().contains(u"post"_s);
     if (effect.code == Code::ErrorsAbovePeers)
         return isFailing && !isInBackground(*activity);
     return activity->isOutage || symptom.evidence[u"timeIn"] == "database"_L1 || (activity->isTransfer && !isFailing)
@@ -61,7 +66,7 @@ std::optional<bool> symptomExplains(const Finding &symptom, const Finding &effec
 
 const Activity *activityOf(const Finding &finding)
 {
-    if (isOfActivity(finding.code))
+    if (finding.evidence.contains(u"activity"))
         return activityNamed(finding.evidence[u"activity"].toString());
     if (isOver(finding) || finding.severity < Severity::Warning)
         return nullptr;

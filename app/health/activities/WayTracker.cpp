@@ -166,10 +166,11 @@ void WayTracker::findTroubles(double limit, bool isLast)
     if (m_reading.slow.nodes.empty())
         m_reading.slow.attempts = m_all.slowness.attempts();
     const Attempts &recent = m_reading.recent;
-    m_reading.isInDoubt = m_reading.failing.isLikely || m_all.failures.hasFallenSilent() ||
-                          (m_all.slowness.rounds() > 0 && recent.meanSeconds() > limit) ||
-                          (m_all.failures.rounds() > 0 &&
-                           (m_reading.way->isPublic && !isLast ? recent.broken : recent.failed()) > recent.worked);
+    m_reading.isInDoubt =
+        m_reading.failing.isLikely || m_all.failures.hasFallenSilent() ||
+        (m_all.slowness.rounds() > 0 && (!m_reading.way->activity->isTransfer || recent.meanSeconds() > limit)) ||
+        (m_all.failures.rounds() > 0 &&
+         (m_reading.way->isPublic && !isLast ? recent.broken : recent.failed()) > recent.worked);
 }
 
 void WayTracker::add(const ActivityRound &round, const NodeTimers &timers)
@@ -180,7 +181,8 @@ void WayTracker::add(const ActivityRound &round, const NodeTimers &timers)
     Attempts sum;
     for (const auto &[id, node] : round.nodes)
         sum += node.added.value(m_index);
-    sum.refused += std::max(0.0, sum.begun - sum.count());
+    if (m_reading.hasEverWorked)
+        sum.refused += std::max(0.0, sum.begun - sum.count());
     if (sum.count() > 0 || m_watched == 0)
         m_all.usedAt = round.at;
     else if (round.at - m_all.usedAt > 24h)

@@ -92,7 +92,15 @@ TEST_F(StandingLog, ALockIsCriticalUntilItsErrorsStop)
     EXPECT_EQ(userImpactOf(*m_watch->state(), Wording()).level, UserImpact::Level::Degraded);
     pass(100s);
     EXPECT_EQ(m_said.join(u'|'),
-              u"ok|Database queries of app1 took too long or blocked each other: Unable to save the Post|ok"_s);
+              u"ok|Some posts are not sent: database queries of app1 took too long or blocked each other|ok"_s);
+}
+
+TEST_F(StandingLog, FailedRequestsNameTheirActivityWhateverTheCause)
+{
+    begin();
+    pass(4min, R"("level":"error","msg":"Unable to save the file info.","http_code":500,"error":"pq: something new")");
+    EXPECT_EQ(m_watch->state()->state, State::Warning);
+    EXPECT_EQ(userImpactOf(*m_watch->state(), Wording()).text, u"Uploads fail."_s);
 }
 
 TEST_F(StandingLog, MailFailsUntilOneIsSent)
