@@ -57,7 +57,7 @@ struct Told
     QString state, impact, headline, firstStep;
     QSet<QString> ids, blamed, activities;
     QStringList causes; ///< headlines, sentences, and the checks that found something
-    QStringList others; ///< the impact and the advice
+    QStringList others; ///< the impact, the other checks and the advice
 
     explicit Told(const ClusterState &now) : from(now.utc.time()), until(23, 59, 59)
     {
@@ -93,10 +93,8 @@ struct Told
         if (causes.isEmpty())
             firstStep = story.advice.at(0).text;
         causes << story.headline << story.sentence;
-        for (const ProblemCheck &check : story.evidence) {
-            if (check.result == ProblemCheck::Result::Found)
-                causes << check.text;
-        }
+        for (const ProblemCheck &check : story.evidence)
+            (check.result == ProblemCheck::Result::Found ? causes : others) << check.text;
         for (const Step &step : story.advice)
             others << step.text;
     }
@@ -169,6 +167,8 @@ struct StagedFault
     {
         for (const QString &text : told.causes + told.others) {
             if (row.contains(u"false") && mentions(text, row[u"false"]))
+                return text;
+            if (told.from < to && row.contains(u"falseDuring") && mentions(text, row[u"falseDuring"]))
                 return text;
         }
         if (!suspects().contains(told.blamed))
