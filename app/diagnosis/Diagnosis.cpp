@@ -3,6 +3,7 @@
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/Blame.h"
 #include "diagnosis/Causes.h"
+#include "diagnosis/UserImpact.h"
 #include "health/Evaluator.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/catalogue/Entry.h"
@@ -103,6 +104,8 @@ void addRoot(Problem &problem, const Finding &root)
 
 void complete(const ClusterFile &file, Problem &problem)
 {
+    if (const Finding *loss = isOfActivity(problem.cause().code) ? leadingLoss({&problem.roots}) : nullptr)
+        std::iter_swap(problem.roots.begin(), problem.roots.begin() + (loss - problem.roots.data()));
     const Finding &cause = problem.cause();
     problem.severity = cause.severity;
     for (const Finding &root : problem.roots)

@@ -64,6 +64,10 @@ QStringList rootClauses(const Phrases &phrases, const Problem &problem, bool isS
     for (const FindingGroup &group : groupsAmong(phrases, problem.roots, [](const Finding &) { return true; })) {
         if (clauses.size() > MostDetails)
             break;
+        if (isOfActivity(group.finding.code) && activityOf(group.finding) != activityOf(problem.cause())) {
+            clauses += activityLoss(phrases, group.finding);
+            continue;
+        }
         clauses += ownClauses(phrases, group, isShort);
         if (const Sentence &more = entryOf(group.finding.code).more; !more.isEmpty())
             clauses += more.of(FindingText(phrases, group.finding, group.targets));

@@ -109,7 +109,7 @@ Steps activityAdvice(const AdviceContext &situation)
             steps[each.id] = PartSteps::from(each.row[u"steps"]);
         return steps;
     }();
-    if (!situation.has(u"shared") && situation.hasPeer())
+    if (!situation.isEveryone() && situation.hasPeer())
         return ofNode;
     if (const TimeSink *sink = timeSinkOf(situation.evidence()))
         return sink->steps;

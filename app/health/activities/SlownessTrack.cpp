@@ -27,6 +27,14 @@ void SlownessTrack::begin(const Attempts &totals)
         learn(std::min(totals.worked, FewSlowAttempts), totals.meanSeconds());
 }
 
+void SlownessTrack::unlearn(const SlownessTrack &earlier)
+{
+    const Run run = m_run;
+    *this = earlier;
+    m_run = run;
+    m_unlearnt = {};
+}
+
 double SlownessTrack::usualSeconds() const
 {
     return m_weight > FewSlowAttempts ? m_usual : 0;

@@ -16,6 +16,8 @@ public:
     double limitFor(const Activity &activity, double noticed) const;
     /// Whether this round was slow. With `isLast`, no other will follow.
     bool add(const Activity &activity, const Attempts &round, double limit, bool isLast);
+    /// Takes back what it has learnt since `earlier`.
+    void unlearn(const SlownessTrack &earlier);
     void reset() { m_run = {}; }
 
     bool isSlow() const { return m_run.isSlow; }

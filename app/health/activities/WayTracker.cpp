@@ -29,6 +29,7 @@ void WayTracker::begin(const Attempts &totals, double allWorked)
 {
     m_all.failures.begin(totals);
     m_all.slowness.begin(totals);
+    m_calm = m_all.slowness;
     m_worked = totals.worked;
     m_allWorked = allWorked;
     m_reading.recent = totals;
@@ -195,6 +196,11 @@ void WayTracker::add(const ActivityRound &round, const NodeTimers &timers)
     m_all.failures.add(sum, contextOf(way, round, round.seconds, due));
     m_all.slowness.add(*way.activity, sum, limit, round.isLast);
     Attempts slow = addToNodes(round, sum, limit);
+    // One slow node must not raise the usual time of all.
+    if (std::ranges::any_of(m_nodes, [](const auto &each) { return each.second.slowness.isSlow(); }))
+        m_all.slowness.unlearn(m_calm);
+    else if (std::ranges::none_of(m_nodes, [](const auto &each) { return each.second.slowness.rounds() > 0; }))
+        m_calm = m_all.slowness;
     if (sum.broken > 0 && sum.failedSeconds > limit * sum.failed()) // they timed out
         slow += {.worked = sum.broken, .seconds = sum.failedSeconds};
     if (m_reading.failing.isProven && m_reading.failing.nodes.empty()) { // what got through late is no second trouble

@@ -93,6 +93,7 @@ private:
 
     int m_index;
     Tracks m_all;
+    SlownessTrack m_calm; ///< that of all, when no node was last in doubt
     std::map<TargetId, Tracks> m_nodes;
     std::vector<Stretch> m_window;
     ExtraTime m_extraTime;
