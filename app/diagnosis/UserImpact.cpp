@@ -194,7 +194,7 @@ private:
             if (each.level > ActivityState::Level::Ok ||
                 (each.lack == ActivityState::Lack::Successes &&
                  (each.type->isOutage ||
-                  (each.perMinute > 0 && (each.failedShare > 0.5 || (each.meanMs > 1000 && !each.type->isTransfer))))))
+                  (each.perMinute > 0 && (each.failedShare > 0.1 || (each.meanMs > 1000 && !each.type->isTransfer))))))
                 return UserImpact{
                     ImpactLevel::Unknown, share(),
                     m_phrases.say(

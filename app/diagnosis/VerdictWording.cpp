@@ -5,6 +5,7 @@
 #include "diagnosis/Blame.h"
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/GroupWording.h"
+#include "diagnosis/UserImpact.h"
 #include "health/Healthy.h"
 #include "health/catalogue/Entry.h"
 #include "health/tracking/WorkInProgress.h"
@@ -98,6 +99,8 @@ std::vector<FindingGroup> Verdict::groupsOf(Severity severity) const
             continue;
         for (const Finding &root : problem.roots)
             told.push_back(&root);
+        if (const Finding *loss = problem.cause().code == Code::ErrorsHigh ? leadingLoss({&problem.effects}) : nullptr)
+            told.push_back(loss);
         // An effect has a clause if users feel it, or if a critical node would otherwise go unmentioned.
         std::set<TargetId> covered(problem.affected().begin(), problem.affected().end());
         const auto isLeftOut = [&](TargetId id) {

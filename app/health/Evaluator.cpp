@@ -109,7 +109,7 @@ void Evaluator::observe(const Observation &observation)
     for (const Fact &fact : observation.facts) {
         if (const auto *metrics = std::get_if<MetricsFact>(&fact);
             metrics && m->activities.add(id, *metrics, observation.outcome.at, m->file, m->options.isOneRound))
-            m->isDirty = true;
+            m->noteRoundOfActivities();
         if (const auto *connection = std::get_if<ProxyConnectionFact>(&fact);
             connection && m->file.isProxy(id) &&
             m->proxyDistribution.add(*connection, observation.spec->id, observation.outcome.at))

@@ -57,6 +57,7 @@ struct Evaluator::Private
     void fillInput(TimePoint now, const QDateTime &utc);
     void readAgain(TimePoint now);
     void readCountersAgain();
+    void noteRoundOfActivities();
     void askProxyAgain();
     void compareGoroutines(const std::vector<TargetId> &peers);
     std::vector<ProposedFinding> runRules(bool &offline);

@@ -217,6 +217,22 @@ void Evaluator::Private::readCountersAgain()
     }
 }
 
+/// Once an activity works on a node again, its failures no longer set that node apart from its peers.
+void Evaluator::Private::noteRoundOfActivities()
+{
+    isDirty = true;
+    for (const Finding &finding : last.findings) {
+        if (finding.code != Code::ActivityFailing ||
+            std::ranges::any_of(activities.ways(), [&finding](const auto &each) {
+                const WayReading &now = each.second.reading();
+                return now.failing.isLikely && finding.evidence[u"activity"] == now.way->activity->id;
+            }))
+            continue;
+        for (const TargetId id : finding.targets)
+            targets[id.index()].requests.clear();
+    }
+}
+
 /// One failure through the proxy may be an accident: the same probe tells after `retryAfter`.
 void Evaluator::Private::askProxyAgain()
 {

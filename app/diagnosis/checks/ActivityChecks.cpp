@@ -48,7 +48,7 @@ void checkActivities(Examination &exam)
         if (each.level == ActivityState::Level::Ok && each.perMinute > 0)
             working << activityTitle(*each.type, exam.wording);
     }
-    if (!working.isEmpty())
+    if (!working.isEmpty() && cause.evidence[u"shared"].toBool()) // their states are those of the whole cluster
         exam.ruledOut(QT_TRANSLATE_NOOP("Wording", "still working: {activities}"),
                       {{"activities", exam.phrases.list(working, 8)}});
 }

@@ -31,7 +31,7 @@ void FailureTrack::Pace::add(const Attempts &round, const Context &context)
 double FailureTrack::Pace::surpriseAt(double successes, double length, double turnout) const
 {
     const double expected = turnout * successesIn(PaceHorizon * -std::expm1(-length / PaceHorizon));
-    if (rounds < 3 || worked < 5 || successes >= expected)
+    if (rounds < 3 || worked < 3 || successes >= expected)
         return 0;
     // Poisson's deviance, over the variance per mean: one user who opens fifty thumbnails is not fifty users.
     const double burstiness = std::max(squares / worked - worked / rounds, rounds < 8 ? 1 : 0.25);
@@ -70,14 +70,15 @@ double FailureTrack::excessOf(const Attempts &attempts) const
     return attempts.broken - m_brokenLimit * (attempts.broken + attempts.worked);
 }
 
-bool FailureTrack::haveSuccessesCollapsed() const
+bool FailureTrack::haveSuccessesCollapsed(const Context &context) const
 {
     const Attempts &run = m_run.attempts;
     const Pace &usual = m_run.before;
-    if (m_run.rounds < 3 || run.failed() < std::max(m_run.badRounds < 3 ? 2 * FewestBroken : FewestRefused, run.worked))
+    if (m_run.rounds < 3 || run.failed() < std::max(m_run.badRounds < 3 ? 2 * FewestBroken : FewestRefused,
+                                                    run.worked / (context.isPublic ? 1 : 3)))
         return false;
     if (run.worked == 0 && m_run.badRounds >= 5 && m_run.due >= FewestRefused && run.failed() >= m_run.due / 3 &&
-        run.failed() <= 3 * m_run.due)
+        (run.failed() <= 3 * m_run.due || (!context.isPublic && !context.isBursty)))
         return true;
     const double turnout =
         usual.presence > 0 ? std::min(1.0, 1.25 * m_run.presence / m_run.seconds * usual.seconds / usual.presence) : 1;
@@ -95,20 +96,32 @@ bool FailureTrack::haveSuccessesCollapsed() const
         return m_inARow >= run.failed() / 2 && surprise >= 3 * BeyondChance;
     const bool isFlood = run.failed() > 3 * expected;
     return surprise >= BeyondChance &&
-           (m_inARow >= run.failed() / 2 || (m_run.badRounds > 3 && run.worked <= (isFlood ? 0.1 : 0.4) * expected));
+           (m_inARow >= run.failed() / 2 ||
+            (m_run.badRounds > 3 && (!context.isPublic || run.count() >= 0.85 * expected / turnout) &&
+             run.worked <= (isFlood                                            ? 0.1
+                            : context.isPublic || run.count() > 1.3 * expected ? 0.4
+                                                                               : 0.7) *
+                               expected));
 }
 
 void FailureTrack::awaitRecovery(const Attempts &round, double seconds)
 {
     Attempts &run = m_run.attempts;
     ++m_run.rounds;
-    const bool areRefusalsUsual = run.broken > run.refused || round.refused <= round.worked / 2 ||
-                                  round.worked >= 0.7 * m_run.before.successesIn(seconds);
+    const Pace &usual = m_run.before;
+    const double expected = usual.successesIn(seconds);
+    const double extra = round.refused - (usual.seconds > 0 ? 1.25 * usual.failed / usual.seconds * seconds : 0);
+    const bool isFlood = round.refused > 3 * expected;
+    const bool areRefusalsUsual =
+        run.broken > run.refused || extra <= round.worked / 4 || round.worked >= (isFlood ? 0.25 : 0.85) * expected;
     if (round.worked > 0 && areRefusalsUsual && excessOf(round) + round.broken <= 0) {
         m_run.clean += round.worked;
         // If nothing worked, one success is news. If half did, it is not.
-        if (m_run.clean >= std::floor(CleanAgain * std::min(1.0, run.worked / run.failed())))
+        if (m_run.clean >=
+            std::floor(CleanAgain * (m_relapseSeconds > 0 ? 1 : std::min(1.0, run.worked / run.failed())))) {
             reset();
+            m_relapseSeconds = PaceHorizon;
+        }
     } else if (round.failed() > 0) {
         m_run.clean = 0;
         run += round;
@@ -122,12 +135,16 @@ void FailureTrack::add(const Attempts &round, const Context &context)
     m_silentSeconds = round.worked > 0 ? 0 : m_silentSeconds + seconds;
     if (m_isFailing)
         return awaitRecovery(round, seconds);
+    m_relapseSeconds =
+        round.failed() == 0 ? m_relapseSeconds - seconds - round.worked * PaceHorizon / CleanAgain : m_relapseSeconds;
     if (m_run.rounds == 0)
         m_run.before = m_pace;
     m_pace.add(round, context);
+    // What remains of the successes if refusals are worth a look.
+    const double remains = context.isPublic ? 0.5 : 0.75;
     const bool isBroken = excessOf(round) > 0;
-    const bool isBad = isBroken || (round.failed() > round.worked &&
-                                    (context.isLast || round.worked <= m_run.before.successesIn(seconds) / 2));
+    const bool isBad = isBroken || (round.worked < remains * round.count() &&
+                                    (context.isLast || round.worked <= remains * m_run.before.successesIn(seconds)));
     if (m_run.rounds == 0 && !isBad)
         return;
     const Attempts &run = m_run.attempts += round;
@@ -143,9 +160,9 @@ void FailureTrack::add(const Attempts &round, const Context &context)
         context.isLast || m_run.brokenRounds > 2 ||
         (m_run.rounds > 1 && std::min(m_inARow, run.broken) >= (context.isBursty ? 5 : 2) * FewestBroken);
     m_isFailing = m_run.clean == 0 && ((hasLasted && run.broken >= FewestBroken && excessOf(run) >= FewestBroken / 2) ||
-                                       haveSuccessesCollapsed());
+                                       haveSuccessesCollapsed(context));
     const bool isAsUsual = !context.isLast && run.worked > 0 && excessOf(run) <= 0 &&
-                           (run.worked >= std::min(run.failed(), m_run.before.successesIn(m_run.seconds) / 2) ||
+                           (run.worked >= remains * std::min(run.count(), m_run.before.successesIn(m_run.seconds)) ||
                             m_run.seconds > PaceHorizon / 2);
     if (!m_isFailing && (isAsUsual || m_run.clean >= CleanAgain))
         m_run = {};

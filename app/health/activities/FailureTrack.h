@@ -18,6 +18,7 @@ public:
         double due = 0;      ///< the successes that the other traffic suggests
         double presence = 0; ///< the attempts of users who are logged in, if they tell when fewer are to be expected
         bool isLast = false;
+        bool isPublic = false; ///< anybody can be refused
         bool isBursty = false; ///< one user may make dozens of attempts at once
     };
 
@@ -58,7 +59,7 @@ private:
     };
 
     double excessOf(const Attempts &attempts) const;
-    bool haveSuccessesCollapsed() const;
+    bool haveSuccessesCollapsed(const Context &context) const;
     void awaitRecovery(const Attempts &round, double seconds);
 
     Pace m_pace;
@@ -66,6 +67,7 @@ private:
     double m_brokenLimit = 0.2;
     double m_inARow = 0;
     double m_silentSeconds = 0;
+    double m_relapseSeconds = 0; ///< for so long, failing again shows that the last recovery was none
     bool m_isFailing = false;
 };
 

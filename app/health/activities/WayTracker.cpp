@@ -10,7 +10,7 @@ namespace rollcall {
 
 static FailureTrack::Context contextOf(const ActivityWay &way, const ActivityRound &round, double seconds, double due)
 {
-    return {seconds, due, way.isPublic ? round.presence : 0, round.isLast, way.activity->isTransfer};
+    return {seconds, due, way.isPublic ? round.presence : 0, round.isLast, way.isPublic, way.activity->isTransfer};
 }
 
 WayTracker::WayTracker(int index) : m_index(index)
@@ -70,8 +70,7 @@ void WayTracker::renumber(const std::vector<TargetId> &successors)
 Attempts WayTracker::addToNodes(const ActivityRound &round, const Attempts &sum, double limit)
 {
     // The first round of a trouble also has attempts from before it.
-    const bool isEpisode = m_reading.failing.isProven || m_reading.slow.isProven ||
-                           std::max(m_all.failures.rounds(), m_all.slowness.rounds()) > 1;
+    const bool isEpisode = m_reading.failing.isProven || m_reading.slow.isProven || m_all.rounds() > 1;
     Attempts slow;
     for (const auto &[id, read] : round.nodes) {
         const Attempts added = read.added.value(m_index);
@@ -95,7 +94,7 @@ Attempts WayTracker::addToNodes(const ActivityRound &round, const Attempts &sum,
     }
     // A node that users no longer reach cannot succeed again.
     for (auto &[id, node] : m_nodes) {
-        if (sum.worked > 0 && round.at - node.usedAt > 1min && node.isTroubled())
+        if (sum.worked > 0 && round.at - node.usedAt > 1min && node.rounds() > 0)
             node.reset();
     }
     return slow;
@@ -108,7 +107,7 @@ void WayTracker::addToWindow(const Attempts &sum, double seconds, bool wasTroubl
     if (sum.count() > 0)
         m_window.push_back({sum, m_watched});
     m_watched += seconds;
-    if (!wasTroubled && std::max(m_all.failures.rounds(), m_all.slowness.rounds()) <= 1)
+    if (!wasTroubled && m_all.rounds() <= 1)
         m_doubtedFrom = m_watched - (sum.worked > 0 ? 0 : seconds);
     // The figures of a trouble and those of the time around it are kept apart.
     const double from = m_all.isTroubled() || m_reading.failing.isLikely ? m_doubtedFrom : wasTroubled ? m_watched : 0;
@@ -132,46 +131,66 @@ void WayTracker::addToWindow(const Attempts &sum, double seconds, bool wasTroubl
     m_reading.perMinute = Minute * lastMinute / std::max(seconds, std::min(span, Minute));
 }
 
+WayReading::Trouble WayTracker::troubleBy(const std::function<Proof(const Tracks &)> &proofOf,
+                                          const std::function<bool(const Attempts &)> &isBad) const
+{
+    const Proof ofAll = proofOf(m_all);
+    Proof strongest = ofAll;
+    WayReading::Trouble trouble;
+    double spared = 0;
+    bool isOlderOnNode = false;
+    for (const auto &[id, node] : m_nodes)
+        strongest = std::max(strongest, proofOf(node));
+    if (strongest == Proof::None)
+        return trouble;
+    for (const auto &[id, node] : m_nodes) {
+        const bool isOwn = proofOf(node) == strongest;
+        if (!isOwn && (ofAll < strongest || !isBad(node.episode))) {
+            spared += node.episode.worked;
+            continue;
+        }
+        trouble.nodes.push_back(id);
+        trouble.attempts += !isOwn                                            ? node.episode
+                            : node.failures.rounds() > node.slowness.rounds() ? node.failures.attempts()
+                                                                              : node.slowness.attempts();
+        isOlderOnNode |= isOwn && node.rounds() > m_all.rounds() + 1;
+    }
+    if (ofAll == strongest && (trouble.nodes.empty() || (spared < 3 && !isOlderOnNode)))
+        trouble = {.nodes = {}, .attempts = m_reading.recent};
+    trouble.isLikely = true;
+    trouble.isProven = strongest == Proof::Full;
+    return trouble;
+}
+
 void WayTracker::findTroubles(double limit, bool isLast)
 {
-    const auto troubleOf = [this](bool isLikely, auto isProven, auto isBad) {
-        WayReading::Trouble trouble{isProven(m_all), isLikely || isProven(m_all), {}, {}};
-        double spared = 0;
-        for (const auto &[id, node] : m_nodes) {
-            trouble.isProven |= isProven(node);
-            if (isProven(node) || (trouble.isLikely && isBad(node.episode))) {
-                trouble.nodes.push_back(id);
-                trouble.attempts += node.failures.isFailing() ? node.failures.attempts()
-                                    : node.slowness.isSlow()  ? node.slowness.attempts()
-                                                              : node.episode;
-            } else {
-                spared += node.episode.worked;
-            }
-        }
-        if (trouble.isLikely && (spared < 3 || trouble.nodes.empty()))
-            trouble = {trouble.isProven, true, {}, m_reading.recent};
-        trouble.isLikely |= trouble.isProven;
-        return trouble;
+    const ActivityWay &way = *m_reading.way;
+    const auto proofOfFailure = [&](const Tracks &each) {
+        const Attempts &run = each.failures.attempts();
+        const bool isLikely = way.isPublic
+                                  ? &each == &m_all && each.failures.inARow() >= 5
+                                  : each.failures.inARow() >= 3 || run.failed() >= std::max(5.0, 4 * run.worked);
+        return each.failures.isFailing() ? Proof::Full : isLikely ? Proof::Some : Proof::None;
     };
-    const Attempts &doubted = m_all.failures.attempts();
-    const bool mayFail = m_reading.way->isPublic
-                             ? m_all.failures.inARow() >= 5
-                             : m_all.failures.inARow() >= 3 || doubted.failed() >= std::max(5.0, 4 * doubted.worked);
-    m_reading.failing = troubleOf(
-        mayFail, [](const Tracks &each) { return each.failures.isFailing(); },
-        [](const Attempts &each) { return each.broken > each.count() / 10 || each.refused > each.count() / 3; });
-    m_reading.slow = troubleOf(
-        m_all.slowness.attempts().worked >= 3 && m_all.slowness.rounds() > 1,
-        [](const Tracks &each) { return each.slowness.isSlow(); },
-        [limit](const Attempts &each) { return each.meanSeconds() > limit / 2; });
+    const auto proofOfSlowness = [](const Tracks &each) {
+        return each.slowness.isSlow()                                               ? Proof::Full
+               : each.slowness.attempts().worked >= 3 && each.slowness.rounds() > 1 ? Proof::Some
+                                                                                    : Proof::None;
+    };
+    m_reading.failing = troubleBy(proofOfFailure, [](const Attempts &each) {
+        return each.broken > each.count() / 10 || each.refused > each.count() / 3;
+    });
+    m_reading.slow =
+        troubleBy(proofOfSlowness, [limit](const Attempts &each) { return each.meanSeconds() > limit / 2; });
     if (m_reading.slow.nodes.empty())
         m_reading.slow.attempts = m_all.slowness.attempts();
     const Attempts &recent = m_reading.recent;
-    m_reading.isInDoubt =
-        m_reading.failing.isLikely || m_all.failures.hasFallenSilent() ||
-        (m_all.slowness.rounds() > 0 && (!m_reading.way->activity->isTransfer || recent.meanSeconds() > limit)) ||
-        (m_all.failures.rounds() > 0 &&
-         (m_reading.way->isPublic && !isLast ? recent.broken : recent.failed()) > recent.worked);
+    const bool maySlowDown = way.activity->isTransfer ? m_all.slowness.rounds() > 0 && recent.meanSeconds() > limit
+                                                      : m_all.slowness.rounds() > 0 || m_reading.slow.isLikely;
+    m_reading.isInDoubt = maySlowDown || proofOfFailure(m_all) != Proof::None ||
+                          m_reading.failing.attempts.failed() >= 5 || m_all.failures.hasFallenSilent() ||
+                          (m_all.failures.rounds() > 0 && (way.isPublic && !isLast ? recent.broken : recent.failed()) >
+                                                              recent.worked / (way.isPublic ? 1 : 2));
 }
 
 void WayTracker::add(const ActivityRound &round, const NodeTimers &timers)

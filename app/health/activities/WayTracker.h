@@ -6,6 +6,7 @@
 #include "health/activities/FailureTrack.h"
 #include "health/activities/SlownessTrack.h"
 
+#include <functional>
 #include <map>
 
 namespace rollcall {
@@ -77,8 +78,11 @@ private:
         TimePoint usedAt;
 
         void reset();
+        int rounds() const { return std::max(failures.rounds(), slowness.rounds()); }
         bool isTroubled() const { return failures.isFailing() || slowness.isSlow(); }
     };
+
+    enum class Proof { None, Some, Full };
 
     struct Stretch
     {
@@ -88,6 +92,8 @@ private:
 
     Attempts addToNodes(const ActivityRound &round, const Attempts &sum, double limit);
     void addToWindow(const Attempts &sum, double seconds, bool wasTroubled);
+    WayReading::Trouble troubleBy(const std::function<Proof(const Tracks &)> &proofOf,
+                                  const std::function<bool(const Attempts &)> &isBad) const;
     void findTroubles(double limit, bool isLast);
     void forget();
 

@@ -15,14 +15,14 @@ std::optional<Finding> jobFinding(const JobFact &job, const QDateTime &now)
         return Finding{code, defaultSeverity(code), {}, {{u"name"_s, plainText(job.type)}, {key, value}}, {}};
     };
     const qint64 idle = (now.toMSecsSinceEpoch() - job.active) / 1000;
-    // Nothing follows the last run of a feature that was switched off since.
-    if (idle > Hour * 24 * 30)
+    const bool isOneOff = job.type.endsWith(u"_process") || job.type == u"extract_content";
+    // Nothing follows that, or the last run of a feature that was switched off since.
+    if (idle > Hour * 24 * (isOneOff && job.status == "error"_L1 ? 1 : 30))
         return std::nullopt;
     if (job.status == "error"_L1)
         return finding(Code::JobFailed, u"error"_s, plainText(job.error.simplified(), 400));
     // Imports, exports and extractions may take days without reporting progress.
-    const bool isSilent = job.type.endsWith(u"_process") || job.type == u"extract_content";
-    const bool isOpen = (job.status == "in_progress"_L1 && !isSilent) || job.status == "pending"_L1;
+    const bool isOpen = (job.status == "in_progress"_L1 && !isOneOff) || job.status == "pending"_L1;
     if (isOpen && idle > (job.progress > 0 ? 24 : 6) * Hour)
         return finding(Code::JobStuck, u"waitedSeconds"_s, idle);
     return std::nullopt;

@@ -150,6 +150,33 @@ TEST_F(Activities, GuessesBesideTheUsualSuccessesAreNoFailureAndHideNone)
     EXPECT_EQ(said, lines("Users cannot log in"));
 }
 
+TEST_F(Activities, RefusalsInPlaceOfHalfThePostsWarn)
+{
+    rounds(11, {{"createPost", 201, 8}});
+    rounds(20, {{"createPost", 201, 4}, {"createPost", 403, 4}});
+    EXPECT_EQ(said, lines("Some posts are not sent"));
+    EXPECT_EQ(problem().severity, Severity::Warning);
+}
+
+TEST_F(Activities, ItEndsBesideTheUsualRefusalsThoughFewerUsersAreLeft)
+{
+    rounds(11, {{"createPost", 201, 20}, {"createPost", 403, 8}});
+    rounds(5, {{"createPost", 403, 28}});
+    EXPECT_EQ(level(), u"outage"_s);
+    rounds(9, {{"createPost", 201, 5}, {"createPost", 403, 8}});
+    EXPECT_EQ(bench.findings(), lines());
+}
+
+TEST_F(Activities, AfterARelapseOneSuccessIsNoRecovery)
+{
+    rounds(11, {{"createPost", 201, 1}});
+    for (const auto &expected : {u"ok"_s, u"failing"_s, u"failing"_s}) {
+        rounds(5, {{"createPost", 500, 1}});
+        rounds(1, {{"createPost", 201, 1, 0.03, 1}});
+        EXPECT_EQ(stateOf("post"), expected);
+    }
+}
+
 TEST_F(Activities, GuessesAtNightProveNothingEitherWay)
 {
     rounds(1, {{"login", 200, 500}});
