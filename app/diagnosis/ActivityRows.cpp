@@ -37,6 +37,8 @@ QStringList activityLines(const QJsonArray &activities)
             lines << u"Failing: "_s + (row.failed.isEmpty() ? brief : u"%1, %2 failed"_s.arg(brief, row.failed));
         else if (row.state == u"slow")
             lines << u"Slow: "_s + (row.time.isEmpty() ? brief : u"%1, %2 on average"_s.arg(brief, row.time));
+        else if (row.state != u"ok" && !row.failed.isEmpty() && !row.failed.startsWith(u'0'))
+            others << u"%1 (%2 failed)"_s.arg(brief, row.failed);
         else
             (row.state == u"ok" ? working : others) << brief;
     }

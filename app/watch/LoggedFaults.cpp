@@ -48,7 +48,7 @@ std::optional<LogSign> failureAt(const LogIndex &index, std::size_t row, Code co
     // Healthy servers time out on a search or a job now and then.
     const bool counts = part ? !part->isEach && (hasFailed || code != Code::LogDatabaseTimeout)
                              : hasFailed && (activity || code != Code::LogRepeatedError);
-    if (!counts || says(u"noAlarm"_s))
+    if (!counts || says(u"noAlarm"_s) || evidence.value(u"known") == "upload-cut"_L1) // users cancel uploads
         return std::nullopt;
     evidence.insert(u"code", codeName(code));
     evidence.insert(u"severity", activity && activity->isOutage ? u"critical"_s : u"warning"_s);

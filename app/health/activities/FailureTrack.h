@@ -18,7 +18,7 @@ public:
         double due = 0;      ///< the successes that the other traffic suggests
         double presence = 0; ///< the attempts of users who are logged in, if they tell when fewer are to be expected
         bool isLast = false;
-        bool isPublic = false; ///< anybody can be refused
+        bool isPublic = false; ///< it needs no login
         bool isBursty = false; ///< one user may make dozens of attempts at once
     };
 
