@@ -85,7 +85,8 @@ QStringList effectClauses(const Phrases &phrases, const Problem &problem)
     };
     QStringList clauses;
     std::optional<Code> last;
-    for (const FindingGroup &group : groupsAmong(phrases, problem.effects, isNews)) {
+    for (FindingGroup &group : groupsAmong(phrases, problem.effects, isNews)) {
+        group.finding.evidence.remove(u"timeIn"); // the cause says more
         if (clauses.size() < MostDetails &&
             (std::exchange(last, group.finding.code) != group.finding.code || isOfActivity(group.finding.code)))
             clauses += ownClauses(phrases, group).constFirst();

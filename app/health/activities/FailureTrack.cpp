@@ -77,8 +77,8 @@ bool FailureTrack::haveSuccessesCollapsed(const Context &context) const
     if (m_run.rounds < 3 || run.failed() < std::max(m_run.badRounds < 3 ? 2 * FewestBroken : FewestRefused,
                                                     run.worked / (context.isPublic ? 1 : 3)))
         return false;
-    if (run.worked == 0 && m_run.badRounds >= 5 && m_run.due >= FewestRefused && run.failed() >= m_run.due / 3 &&
-        (run.failed() <= 3 * m_run.due || (!context.isPublic && !context.isBursty)))
+    if (m_inARow >= FewestRefused && m_run.badRounds >= 5 && m_run.due >= FewestRefused &&
+        run.failed() >= m_run.due / 3 && (run.failed() <= 3 * m_run.due || (!context.isPublic && !context.isBursty)))
         return true;
     const double turnout =
         usual.presence > 0 ? std::min(1.0, 1.25 * m_run.presence / m_run.seconds * usual.seconds / usual.presence) : 1;
@@ -152,7 +152,7 @@ void FailureTrack::add(const Attempts &round, const Context &context)
     m_run.brokenRounds += isBroken ? 1 : 0;
     m_run.seconds += seconds;
     m_run.badRounds += isBad ? 1 : 0;
-    m_run.due += context.due;
+    m_run.due = round.worked > 0 ? 0 : m_run.due + context.due;
     m_run.presence += context.presence;
     m_run.clean = isBad ? 0 : m_run.clean + round.worked;
     // The errors of a restart, or of one user, fall into one round, or two.

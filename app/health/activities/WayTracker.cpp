@@ -144,8 +144,9 @@ WayReading::Trouble WayTracker::troubleBy(const std::function<Proof(const Tracks
     if (strongest == Proof::None)
         return trouble;
     for (const auto &[id, node] : m_nodes) {
-        const bool isOwn = proofOf(node) == strongest;
-        if (!isOwn && (ofAll < strongest || !isBad(node.episode))) {
+        // A fault of all is proven a round earlier on the node that was read last.
+        const bool isOwn = proofOf(node) >= (ofAll == Proof::None ? strongest : Proof::Some);
+        if (!isOwn && (ofAll == Proof::None || !isBad(node.episode))) {
             spared += node.episode.worked;
             continue;
         }
@@ -155,7 +156,7 @@ WayReading::Trouble WayTracker::troubleBy(const std::function<Proof(const Tracks
                                                                               : node.slowness.attempts();
         isOlderOnNode |= isOwn && node.rounds() > m_all.rounds() + 1;
     }
-    if (ofAll == strongest && (trouble.nodes.empty() || (spared < 3 && !isOlderOnNode)))
+    if (ofAll != Proof::None && (trouble.nodes.empty() || (spared < 3 && !isOlderOnNode)))
         trouble = {.nodes = {}, .attempts = m_reading.recent};
     trouble.isLikely = true;
     trouble.isProven = strongest == Proof::Full;

@@ -110,13 +110,15 @@ TEST(Commands, CheckPrintsTheVerdictAndALineForEachNodeAndFinding)
     EXPECT_EQ(program.status(), 0);
     EXPECT_EQ(program.errors, "");
     const QList<QByteArray> lines = program.lines();
-    ASSERT_EQ(lines.size(), 11) << program.out.toStdString(); // verdict, impact, empty, six targets, empty, gaps
+    ASSERT_GE(lines.size(), 14) << program.out.toStdString(); // verdict, impact, empty, six targets, activities, gaps
     EXPECT_THAT(lines[0].toStdString(), testing::StartsWith("OK: "));
     EXPECT_THAT(lines[3].toStdString(), testing::StartsWith("  ok        node1  10.11.15, "));
     EXPECT_THAT(lines[6].toStdString(), testing::StartsWith("  ok        proxy"));
     EXPECT_THAT(lines[7].toStdString(), testing::StartsWith("  ok        db1    primary, 16.4, "));
     EXPECT_THAT(lines[8].toStdString(), testing::StartsWith("  ok        db2    replica, "));
-    EXPECT_THAT(lines[10].toStdString(), testing::StartsWith("Not checked: logs ("));
+    EXPECT_EQ(lines[10], "What users do:");
+    EXPECT_THAT(lines[11].toStdString(), testing::HasSubstr("Working: "));
+    EXPECT_THAT(lines.last().toStdString(), testing::StartsWith("Not checked: logs ("));
     EXPECT_FALSE(program.out.contains('\x1b'));
 }
 

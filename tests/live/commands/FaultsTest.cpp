@@ -92,7 +92,7 @@ const std::vector<Expected> &table()
         {u"database-locked"_s, {u"database.blocked"_s}, 1, u"Session 4711"_s},
         {u"database-posts-locked"_s, {u"activity.failing"_s, u"database.blocked"_s, u"errors.high"_s}, 2, u"4802"_s},
         {u"database-full"_s, {u"database.connections"_s, u"errors.high"_s}, 2, u"db1 has no free connections"_s},
-        {u"database-replica-paused"_s, {u"database.replica_lag"_s}, 1, u"db2 has paused"_s},
+        {u"database-replica-paused"_s, {u"activity.failing"_s, u"database.replica_lag"_s}, 1, u"db2 has paused"_s},
         {u"database-replica-down"_s, {u"database.unreachable"_s}, 1, u"db2 is down"_s},
         {u"requests-fail"_s, {u"activity.failing"_s, u"errors.high"_s}, 2, u"requests fail"_s},
         {u"search-slow"_s, {u"activity.slow"_s}, 1, u"Search is slow"_s},
