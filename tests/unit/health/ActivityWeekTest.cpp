@@ -108,7 +108,7 @@ private:
     void serve(std::size_t index)
     {
         MetricsFact &node = m_nodes[index];
-        const auto step = (m_now - m_restartAt) / 15s - 8 * int(index);
+        const auto step = (m_now - m_restartAt) / 15s - 8 * qint64(index);
         if (step >= 1 && step <= 4) {
             node.attempts.clear();
             node.startTime = double(m_now.count());

@@ -79,7 +79,7 @@ protected:
     Problem problem() { return diagnosisOf(*bench.state())->problems.at(0); }
     QJsonValue row(const char *id)
     {
-        for (const QJsonValue each : userImpactOf(*bench.state()).activities) {
+        for (QJsonValue each : userImpactOf(*bench.state()).activities) {
             if (each[u"id"] == QLatin1StringView(id))
                 return each;
         }
