@@ -165,8 +165,10 @@ void DialogPrompts::confirm(QWidget *parent, const Confirmation &question, std::
         setButtonRole(accept, ButtonRole::Destructive);
     if (!question.typed.isEmpty()) {
         auto *field = new QLineEdit(dialog);
-        field->setAccessibleName(DialogPrompts::tr("Type the name to continue"));
-        field->setPlaceholderText(question.typed);
+        field->setAccessibleName(
+            (question.destroys ? DialogPrompts::tr("Type %1 to confirm") : DialogPrompts::tr("Type %1 to start"))
+                .arg(question.typed));
+        dialog->layout()->addWidget(plainLabel(field->accessibleName(), dialog));
         dialog->layout()->addWidget(field);
         field->setFocus();
         accept->setDefault(true);

@@ -6,7 +6,7 @@
 #include "base/Duration.h"
 #include "base/TypedText.h"
 #include "guide/plan/PlanJson.h"
-#include "guide/plan/PlanWording.h"
+#include "guide/plan/PlanPage.h"
 #include "guide/procedure/Rehearsal.h"
 #include "guide/rollout/JournalFolder.h"
 #include "guide/rollout/OtherProcedure.h"
@@ -104,39 +104,37 @@ QJsonArray stepsToJson(const ProcedurePlan &plan)
 }
 
 /// Only what did not pass; the rest is a number.
-QString preflightText(const std::vector<Check> &preflight)
+QString preflightText(const std::vector<Check> &preflight, const std::vector<Check> &listed)
 {
     QString text;
-    int passed = 0;
-    bool isOpen = false;
-    QSet<QString> said; // several checks may rest on the same thing
-    for (const Check &check : preflight) {
-        isOpen = isOpen || check.result == Check::Result::Unknown;
-        if (check.result == Check::Result::Pass)
-            ++passed;
-        else if (!said.contains(check.message))
+    const auto passed = std::ranges::count(preflight, Check::Result::Pass, &Check::result);
+    for (const Check &check : listed) {
+        if (check.result != Check::Result::Pass)
             text +=
                 u"  "_s + checkResultName(check.result).leftJustified(9) + Wording::plain(check.message, 400) + u'\n';
-        said.insert(check.message);
     }
-    if (isOpen)
+    if (std::ranges::count(listed, Check::Result::Unknown, &Check::result) > 0)
         text += u"  rollcall audit shows how to find out what is unknown.\n"_s;
     return preflight.empty() ? text
                              : u"\nPre-flight: %1 of %2 checks passed\n"_s.arg(passed).arg(preflight.size()) + text;
 }
 
-QString stepsText(const ProcedurePlan &plan)
+QString stepsText(const ProcedurePlan &plan, bool showsCommands)
 {
     QString text = u"\nSteps\n"_s;
     int number = 0;
+    bool usesAws = false;
     for (const ProcedureStep &step : plan.steps) {
         text += u"%1. %2\n"_s.arg(++number, 3).arg(step.title.english());
-        for (const ProcedureCommand &command : step.commands)
-            text += u"       %1$ %2\n"_s.arg(command.host, command.run);
-        if (!step.request.isEmpty())
+        for (const ProcedureCommand &command : step.commands) {
+            usesAws = usesAws || command.run.startsWith("aws "_L1);
+            if (showsCommands)
+                text += u"       %1$ %2\n"_s.arg(command.host, command.run);
+        }
+        if (showsCommands && !step.request.isEmpty())
             text += u"     to send: %1\n"_s.arg(step.request.english());
     }
-    if (text.contains("$ aws "_L1))
+    if (usesAws)
         text += u"The aws commands are untried: they follow AWS's reference.\n"_s;
     return text;
 }
@@ -164,6 +162,7 @@ Result<GuideWish> readGuide(const CommandArguments &arguments, const QStringList
     wish.resume = expandHome(arguments.value(u"resume"_s));
     wish.journal = expandHome(arguments.value(u"journal"_s));
     wish.allowsUnknownMajor = arguments.isSet(u"allow-unknown-major"_s);
+    wish.showsDetails = arguments.isSet(u"details"_s);
     const bool takesJournal = words.value(0) == "rollback"_L1 || words.value(0) == "abort"_L1;
     wish.follows = takesJournal || arguments.isSet(u"follow"_s) || arguments.isSet(u"resume"_s);
     wish.confirmsManual = arguments.isSet(u"confirm-manual"_s);
@@ -228,6 +227,7 @@ OptionRows GuideCommand::options()
         {"strategy"_L1, "NAME"_L1, "with upgrade or config-change: one-at-a-time or all-but-one"_L1},
         {"config-in-database"_L1, {}, "the configuration to change or repair is stored in the database"_L1},
         {"allow-unknown-major"_L1, {}, "allow an upgrade to a major version that Rollcall does not know"_L1},
+        {"details"_L1, {}, "add the commands, all notes and versions, and the sources to the plan"_L1},
         {"follow"_L1, {}, "go through the procedure, checking the conditions of each step"_L1},
         {"confirm-manual"_L1, {}, "with --follow: answer yes wherever a person would have to confirm"_L1},
         {"soak"_L1, "DURATION"_L1, "soak time: how long each node must stay healthy (2m; demo: 10s)"_L1},
@@ -254,6 +254,7 @@ GuideCommand::GuideCommand(Invocation invocation, Wish wish, Terminal terminal)
 Result<void> GuideCommand::start()
 {
     if (m_invocation.isDemo && m_wish.follows) {
+        m_wish.soak = m_wish.soak.value_or(std::chrono::seconds(10));
         openRehearsal();
         return {};
     }
@@ -404,19 +405,16 @@ void GuideCommand::finish()
     if (other && m_wish.follows) // says more than the checks that fail because of it
         return refuse(other->explanation(clusterArgument(), Wording().language()));
     const Preparation prepared = prepare(*state, request.value(), *m_rules);
-    const std::vector<Check> &preflight = prepared.checks;
-    Plan plan = prepared.plan;
-    plan.decision = prepared.decision;
     const bool follows = m_wish.follows;
     std::optional<ProcedurePlan> steps;
-    if (plan.decision != Plan::Decision::Refuse) {
+    if (prepared.decision != Plan::Decision::Refuse) {
         if (prepared.steps->ok())
             steps = prepared.steps->value();
         else if (m_rules->hasSteps(m_wish.procedure) || follows || !prepared.hasUpgradePlan)
             return fail(prepared.steps->error());
         else // the path is known, and the steps are the vendor's
             complain(m_terminal.errors,
-                     u"there are no steps for upgrading %1; follow the vendor's"_s.arg(plan.product));
+                     u"there are no steps for upgrading %1; follow the vendor's"_s.arg(prepared.plan.product));
     } else if ((m_wish.procedure == "database-failover"_L1 ||
                 (m_wish.procedure == "config-repair"_L1 && m_invocation.isJson)) &&
                !prepared.steps->ok()) {
@@ -426,18 +424,17 @@ void GuideCommand::finish()
         if (const Result<void> possible = checkRehearsal(*steps); !possible)
             return fail(possible.error());
     }
-    const std::vector<Blocker> blockers = blockersOf(prepared);
     if (!follows || !m_invocation.isJson) {
-        print(plan, preflight, blockers, steps ? &*steps : nullptr);
+        print(prepared, steps ? &*steps : nullptr);
     } else if (!steps) { // one object a line is all that a follower gets
         QStringList why;
-        std::ranges::transform(blockers, std::back_inserter(why), &Blocker::text);
+        std::ranges::transform(blockersOf(prepared), std::back_inserter(why), &Blocker::text);
         printRefusal(why.join(u' '));
     }
     if (other && !m_invocation.isQuiet)
         complainInLines(m_terminal.errors, other->explanation(clusterArgument(), Wording().language()));
     if (!follows || !steps)
-        return end(static_cast<int>(plan.decision));
+        return end(static_cast<int>(prepared.decision));
     if (const Result<void> begun = follow(std::move(steps), *prepared.file); !begun)
         fail(begun.error());
 }
@@ -467,24 +464,22 @@ void GuideCommand::printRefusal(const QString &why)
     m_terminal.out.write(QByteArray(QJsonDocument(line).toJson(QJsonDocument::Compact) + '\n'));
 }
 
-void GuideCommand::print(const Plan &plan, const std::vector<Check> &preflight, const std::vector<Blocker> &blockers,
-                         const ProcedurePlan *steps)
+void GuideCommand::print(const Preparation &prepared, const ProcedurePlan *steps)
 {
+    const PlanOutline outline = outlineOf(prepared, {.soak = m_wish.soak.value_or(PlanOutline::Options().soak)});
     if (m_invocation.isJson) {
-        QJsonObject answer = toJson(plan);
+        QJsonObject answer = toJson(prepared, outline);
         answer.insert(u"procedure"_s, m_wish.procedure);
-        answer.insert(u"preflight"_s, toJson(preflight));
+        answer.insert(u"preflight"_s, toJson(prepared.checks));
         answer.insert(u"steps"_s, steps ? stepsToJson(*steps) : QJsonArray());
         m_terminal.out.write(QJsonDocument(answer).toJson(QJsonDocument::Indented));
     } else if (!m_invocation.isQuiet) {
-        const QString title =
-            (QStringList{steps ? steps->title.english() : m_wish.procedure} + PlanWording().announcements(plan))
-                .join(u'\n');
-        const QString head =
-            isUpgradeProcedure(m_wish.procedure)
-                ? PlanWording().plainText(plan, blockers)
-                : title + u'\n' + PlanWording().decision(plan.decision) + u".\n"_s + PlanWording().plainText(blockers);
-        m_terminal.out.write(head + preflightText(preflight) + (steps ? stepsText(*steps) : QString()));
+        const bool isDetailed = m_wish.showsDetails;
+        m_terminal.out.write(
+            planPage(prepared, outline, steps ? steps->title.english() : m_wish.procedure,
+                     isDetailed ? PlanForm::Detailed : PlanForm::Brief) +
+            preflightText(prepared.checks, outline.checks) + (steps ? stepsText(*steps, isDetailed) : QString()) +
+            (isDetailed || m_wish.follows ? QString() : u"\n--details adds commands, background and sources.\n"_s));
     }
 }
 
@@ -499,7 +494,7 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
         options.session.journal = path.value();
     }
     options.session.plan = std::move(plan);
-    options.session.soak = m_rehearsal ? m_wish.soak.value_or(std::chrono::seconds(10)) : m_wish.soak;
+    options.session.soak = m_wish.soak;
     options.session.workFolder = OngoingWork::usualFolder();
     options.session.isRehearsal = m_rehearsal != nullptr;
     options.session.clusterFile = clusterArgument();

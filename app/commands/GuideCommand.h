@@ -26,6 +26,7 @@ struct GuideWish
     std::optional<Version> to; ///< of the upgrades, and there alone
     std::optional<PlanInput::Strategy> strategy; ///< absent: as the settings need it
     bool isConfigInDatabase = false;
+    bool showsDetails = false;
     bool follows = false;
     bool allowsUnknownMajor = false;
     bool confirmsManual = false;           ///< yes to every step that only a person can confirm
@@ -64,8 +65,7 @@ private:
     void refuse(const QString &why);
     /// What stands for the cluster in commands that are shown.
     QString clusterArgument() const;
-    void print(const Plan &plan, const std::vector<Check> &preflight, const std::vector<Blocker> &blockers,
-               const ProcedurePlan *steps);
+    void print(const Preparation &prepared, const ProcedurePlan *steps);
     Result<void> follow(std::optional<ProcedurePlan> plan, const ClusterFile &file);
     void perform(const ProcedurePlan &plan, const ProcedureStep &step);
     void fail(const Error &error);

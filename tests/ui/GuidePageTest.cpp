@@ -8,6 +8,7 @@
 #include "support/Settle.h"
 #include "ui/MainWindow.h"
 #include "ui/guide/GuideForm.h"
+#include "ui/guide/GuideRowView.h"
 #include "ui/guide/GuideSheetView.h"
 #include "ui/guide/RepeatGuard.h"
 #include "ui/parts/Stepper.h"
@@ -124,6 +125,10 @@ TEST_F(GuidePageTest, AProductionClustersNameIsTypedBeforeTheStart)
     click(u"guideStart"_s);
     ASSERT_EQ(prompts.confirmations.size(), 1U);
     EXPECT_EQ(prompts.confirmations.front().typed, u"production"_s);
+    DialogPrompts().confirm(window().currentPage(), prompts.confirmations.front(), [] {});
+    EXPECT_TRUE(shows(u"Type production to start"_s));
+    delete find<QWidget>(u"confirmation"_s);
+    window().activateWindow();
     EXPECT_EQ(cluster.guide->of(cluster.key), nullptr);
     prompts.confirms = true;
     click(u"guideStart"_s);
@@ -147,6 +152,41 @@ TEST_F(GuidePageTest, APlanIsThereAtOnceAndGoesIntoTheTicket)
     ASSERT_TRUE(file.open(QFile::ReadOnly));
     EXPECT_TRUE(QString::fromUtf8(file.readAll()).contains(u"## Steps"_s));
     EXPECT_TRUE(prompts.proposals.front().endsWith(u".md"_s));
+}
+
+TEST_F(GuidePageTest, AnswersBlockersAndTheFirstQuestionNeedNoScrolling)
+{
+    for (auto &node : cluster.bench.cluster.nodes)
+        node.version = u"10.11.15"_s;
+    for (const bool isBlocked : {false, true}) {
+        cluster.bench.cluster.node(u"app2"_s).hasDatabase = !isBlocked;
+        cluster.sweep();
+        open().tick();
+        settle();
+        ASSERT_EQ(window().size(), QSize(1280, 800));
+        ASSERT_TRUE(shows(u"from 10.11.15"_s));
+        ASSERT_TRUE(find<QComboBox>(u"guideVersion"_s)->currentText().startsWith(u"11.7.13, extended"));
+        EXPECT_TRUE(shows(u"No step cuts"_s) && shows(u"It takes about"_s) && shows(u"It can be rolled back"_s));
+        const QList<QWidget *> parts{find<QWidget>(u"section:outlook"_s),
+                                     find<QWidget>(isBlocked ? u"section:blockers"_s : u"section:warnings"_s),
+                                     find<QWidget>(u"section:conditions"_s)->findChild<GuideRowView *>()};
+        for (const QWidget *part : parts) {
+            ASSERT_NE(part, nullptr);
+            EXPECT_EQ(part->visibleRegion().boundingRect().height(), part->height()) << isBlocked;
+        }
+    }
+}
+
+TEST_F(GuidePageTest, TheFirstStepListsItsTasksAfterARestartOfTheProgram)
+{
+    open();
+    click(u"guideStart"_s);
+    owned.reset();
+    cluster.makeGuide();
+    open();
+    click(u"continue:"_s + cluster.guide->interrupted(cluster.key)->journal);
+    EXPECT_TRUE(shows(u"Tasks for this step"_s) && shows(u"build three indexes"_s));
+    EXPECT_FALSE(shows(u"then vacuum"_s));
 }
 
 TEST_F(GuidePageTest, QuestionsAreConfirmedAndOutputIsChecked)

@@ -121,27 +121,27 @@ void GuidePage::start()
         return;
     const ClusterFile &file = *m_clusters.state(m_cluster)->file;
     const bool isProduction = file.environment == ClusterFile::Environment::Production;
-    const QStringList announcements = m_draft.announcements();
-    Prompts::Confirmation question{
-        .title = tr("Start"),
-        .text = (announcements + QStringList{guide_words::text(m_draft.steps()->title)}).join(u"\n\n"_s),
-        .confirm = tr("&Start"),
-        .typed = isProduction ? file.name : QString()};
+    const PlanOutline outline = m_draft.outline();
+    QStringList answers;
+    for (const PlanOutline::Line &line : outline.answers)
+        answers << (QStringList{line.text} + line.details).join(u"\n    "_s);
+    Prompts::Confirmation question{.title = tr("Start"),
+                                   .text = answers.join(u'\n') + u"\n\n"_s + guide_words::text(m_draft.steps()->title),
+                                   .confirm = tr("&Start"),
+                                   .typed = isProduction ? file.name : QString()};
     Prompts::Confirmation::Section warnings{tr("Warnings"), {}};
-    for (const Check &check : m_draft.checks()) {
+    for (const Check &check : outline.checks) {
         if (check.result == Check::Result::Fail)
             warnings.lines << check.message;
     }
-    for (const PlanReason &reason : m_draft.plan() ? m_draft.plan()->reasons : std::vector<PlanReason>())
-        warnings.lines << PlanWording(words::wording()).reason(reason);
-    warnings.lines.removeDuplicates();
+    std::ranges::transform(outline.warnings, std::back_inserter(warnings.lines), &PlanOutline::Line::text);
     if (!warnings.lines.isEmpty())
         question.sections.push_back(std::move(warnings));
     if (const int open = m_draft.openTasks(); open > 0)
         question.sections.push_back(
             {tr("Before the upgrade"), {tr("%n task(s) are not ticked as done.", nullptr, open)}});
     const auto begin = [this, plan = *m_draft.steps()] { report(m_guide.start(m_cluster, plan, m_form->soak())); };
-    if (isProduction || !announcements.isEmpty() || !question.sections.empty())
+    if (isProduction || m_draft.isUpgrade() || hasDowntime(m_draft.prepared()->plan) || !question.sections.empty())
         m_prompts.confirm(this, question, begin);
     else
         begin();

@@ -40,7 +40,8 @@ void fill(QComboBox &box, const std::vector<GuideDraft::Choice> &choices, const 
     const int index = box.findData(chosen);
     if (box.isEditable() && !box.hasFocus() && (index < 0 || box.currentIndex() != index || !isSame)) {
         box.setCurrentIndex(index);
-        box.setEditText(chosen);
+        box.setEditText(index < 0 ? chosen : box.itemText(index));
+        box.lineEdit()->setCursorPosition(0);
     } else if (!box.isEditable()) {
         box.setCurrentIndex(index < 0 ? 0 : index);
     }
@@ -72,6 +73,7 @@ GuideForm::GuideForm(GuideDraft &draft, const Theme &theme, QWidget *parent) : Q
     row.addWidget(m_from);
     m_version = addBare(tr("To ve&rsion:"), u"guideVersion"_s);
     m_version->setEditable(true);
+    m_version->setMinimumWidth(theme.unit(16));
     m_version->lineEdit()->setAccessibleName(m_version->accessibleName());
     m_version->setInsertPolicy(QComboBox::NoInsert);
     m_node = row.addChoice(tr("&Node:"), "guideNode");
@@ -139,7 +141,7 @@ void GuideForm::connectControls()
     connect(m_strategy, &QComboBox::activated, this,
             [this] { m_draft.setStrategy(m_strategy->currentData().toString()); });
     connect(m_node, &QComboBox::activated, this, [this] { m_draft.setNode(m_node->currentData().toString()); });
-
+    connect(m_soak, &QComboBox::currentIndexChanged, this, [this] { m_draft.setSoak(soak()); });
     connect(m_inDatabase, &QCheckBox::clicked, &m_draft, &GuideDraft::setConfigInDatabase);
     connect(m_install, &QComboBox::activated, this, [this](int index) {
         if (index > 0)
@@ -147,7 +149,6 @@ void GuideForm::connectControls()
     });
     connect(m_version, &QComboBox::activated, this, [this](int index) {
         m_typing->stop();
-        m_version->setEditText(m_version->itemData(index).toString());
         m_draft.setVersion(m_version->itemData(index).toString());
     });
     connect(m_version, &QComboBox::editTextChanged, m_typing, qOverload<>(&QTimer::start));
@@ -155,8 +156,7 @@ void GuideForm::connectControls()
     connect(m_typing, &QTimer::timeout, this, [this] {
         static const QRegularExpression separators(u"[\\s,;]+"_s);
         // An item's text says more than its version.
-        const int item = m_version->findText(m_version->currentText());
-        const QString version = item < 0 ? m_version->currentText() : m_version->itemData(item).toString();
+        const QString version = m_version->currentText().section(u", "_s, 0, 0);
         const QStringList keys = m_keys->text().split(separators, Qt::SkipEmptyParts);
         if (m_draft.isUpgrade() && version.trimmed() != m_draft.request().to)
             m_draft.setVersion(version);

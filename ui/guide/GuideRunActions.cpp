@@ -64,7 +64,7 @@ void GuidePage::runStep(const QString &action)
     if (const auto file = m_clusters.state(m_cluster)->file;
         file->environment == ClusterFile::Environment::Production) {
         question.typed = step.nodes.size() == 1 ? step.nodes.first() : file->name;
-        question.text += u"\n\n"_s + tr("This is production. Type %1 to confirm.").arg(Wording::plain(question.typed));
+        question.text += u"\n\n"_s + tr("This is production.");
     }
     m_prompts.confirm(this, question, [this, running, offer, isInTerminal] {
         if (running)

@@ -3,7 +3,6 @@
 #include "ui/models/GuideDraft.h"
 
 #include "base/TypedText.h"
-#include "guide/plan/PlanWording.h"
 #include "platform/BackgroundTask.h"
 #include "ui/models/GuideWords.h"
 #include "ui/models/Words.h"
@@ -64,20 +63,17 @@ const ProcedureBook *GuideDraft::book() const
     return m_rules && m_rules->book ? &m_rules->book.value() : nullptr;
 }
 
-/// Proposes the newest extended release, which is what most administrators go to.
+std::vector<VersionOffer> GuideDraft::offers() const
+{
+    return upgrades() ? versionOffers(*upgrades(), m_running.value_or(Version()), m_state->utc.date(), words::wording())
+                      : std::vector<VersionOffer>();
+}
+
 void GuideDraft::chooseDefaults()
 {
-    if (!upgrades() || !m_request.choices.to.isEmpty())
-        return;
-    const std::vector<Choice> known = versions();
-    if (known.empty())
-        return;
-    const auto extended = std::find_if(known.begin(), known.end(), [this](const Choice &choice) {
-        const std::optional<Version> version = Version::parse(choice.id);
-        const Release *release = version ? upgrades()->release(*version) : nullptr;
-        return release && release->isExtended;
-    });
-    m_request.choices.to = extended == known.end() ? known.front().id : extended->id;
+    const std::vector<VersionOffer> known = offers();
+    if (m_request.choices.to.isEmpty() && !known.empty())
+        m_request.choices.to = std::ranges::max(known, {}, &VersionOffer::isRecommended).release.latest.toString();
 }
 
 std::vector<GuideDraft::Choice> GuideDraft::procedures() const
@@ -115,14 +111,8 @@ std::vector<GuideDraft::Choice> GuideDraft::strategies() const
 std::vector<GuideDraft::Choice> GuideDraft::versions() const
 {
     std::vector<Choice> choices;
-    if (!upgrades())
-        return choices;
-    for (auto release = upgrades()->releases.rbegin(); release != upgrades()->releases.rend(); ++release) {
-        if (m_running && release->latest <= *m_running)
-            continue;
-        const QString version = release->latest.toString();
-        choices.push_back({version, release->isExtended ? tr("%1 (extended support)").arg(version) : version});
-    }
+    for (const VersionOffer &offer : offers())
+        choices.push_back({offer.release.latest.toString(), offer.text});
     return choices;
 }
 
@@ -188,6 +178,12 @@ void GuideDraft::setValue(const QString &name, const QString &value)
     else
         m_request.choices.values.insert(name, value);
     revise();
+}
+
+void GuideDraft::setSoak(Milliseconds soak)
+{
+    if (std::exchange(m_soak, soak) != soak)
+        Q_EMIT changed();
 }
 
 bool GuideDraft::isUpgrade() const
@@ -281,9 +277,9 @@ std::vector<Blocker> GuideDraft::blockers() const
     return m_prepared ? blockersOf(*m_prepared, words::wording()) : std::vector<Blocker>();
 }
 
-QStringList GuideDraft::announcements() const
+PlanOutline GuideDraft::outline(bool showsQuestions) const
 {
-    return m_prepared ? PlanWording(words::wording()).announcements(m_prepared->plan) : QStringList();
+    return m_prepared ? outlineOf(*m_prepared, {m_soak, showsQuestions}, words::wording()) : PlanOutline();
 }
 
 Plan::Decision GuideDraft::decision() const
@@ -366,8 +362,8 @@ int GuideDraft::openTasks() const
 {
     if (!plan())
         return 0;
-    return static_cast<int>(std::count_if(plan()->notes.begin(), plan()->notes.end(), [this](const PlanNote &note) {
-        return note.part == PlanNote::Part::Before && !isDone(note.note.id);
+    return static_cast<int>(std::ranges::count_if(m_prepared->tasks, [this](const PlanTask &task) {
+        return task.due == PlanTask::Due::Before && task.laterStage.isEmpty() && !isDone(task.id);
     }));
 }
 

@@ -4,7 +4,7 @@
 
 #include "audit/Audit.h"
 #include "audit/HostFetch.h"
-#include "guide/plan/Blockers.h"
+#include "guide/plan/PlanOutline.h"
 #include "guide/plan/Preparation.h"
 #include "guide/procedure/Procedure.h"
 #include "health/state/ClusterState.h"
@@ -59,6 +59,7 @@ public:
     void setConfigInDatabase(bool isInDatabase);
     /// A value that the commands need; see ProcedureRequest::values. Empty: the usual one.
     void setValue(const QString &name, const QString &value);
+    void setSoak(Milliseconds soak);
 
     bool isUpgrade() const;
     bool isAudit() const { return request().procedure == Audit; }
@@ -70,8 +71,9 @@ public:
     const Plan *plan() const { return m_prepared && m_prepared->hasUpgradePlan ? &m_prepared->plan : nullptr; }
     const std::vector<Check> &checks() const;
     std::vector<Blocker> blockers() const;
-    /// What has to be read first, such as downtime.
-    QStringList announcements() const;
+    /// Null while isChecking().
+    const Preparation *prepared() const { return m_prepared.get(); }
+    PlanOutline outline(bool showsQuestions = false) const;
     /// Commands whose output would answer the unknown checks.
     std::vector<OpenQuestion> questions(std::size_t mostNodes = SIZE_MAX) const;
     /// The steps of the first stage. Null: `objection()` says why.
@@ -109,6 +111,7 @@ Q_SIGNALS:
 private:
     const UpgradeData *upgrades() const;
     const ProcedureBook *book() const;
+    std::vector<VersionOffer> offers() const;
     void chooseDefaults();
     /// After a change that outdates the steps.
     void revise();
@@ -127,6 +130,7 @@ private:
     int m_revision = 0; ///< counts the changes to the request and the cluster file
     int m_preparedRevision = 0;
     int m_refreshes = 0; ///< asked for since the one in the background began; 0: none runs
+    Milliseconds m_soak = PlanOutline::Options().soak;
     QSet<QString> m_done;
     QSet<QString> m_affirmed;
     QMap<QString, QString> m_pasted; ///< by host

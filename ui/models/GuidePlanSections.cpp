@@ -7,7 +7,7 @@
 #include "ui/models/Words.h"
 
 #include <QCoreApplication>
-#include <functional>
+#include <array>
 
 namespace rollcall::guide_sections {
 
@@ -27,17 +27,18 @@ QString shown(const QString &text)
     return Wording::plain(text, LongestText);
 }
 
-GuideMark markOf(PlanReason::Weight weight)
+std::vector<GuideRow> outlineRows(const std::vector<PlanOutline::Line> &lines, GuideMark ofTasks = GuideMark::Waiting)
 {
-    switch (weight) {
-    case PlanReason::Weight::Remark:
-        return GuideMark::None;
-    case PlanReason::Weight::Warning:
-        return GuideMark::Warning;
-    case PlanReason::Weight::Refusal:
-        return GuideMark::Bad;
+    const std::array marks{GuideMark::None, GuideMark::Good, GuideMark::Unknown, GuideMark::Warning, ofTasks};
+    std::vector<GuideRow> rows;
+    for (const PlanOutline::Line &line : lines) {
+        rows.push_back(
+            {.id = line.id, .mark = marks.at(static_cast<std::size_t>(line.tone)), .text = shown(line.text)});
+        std::ranges::transform(line.details, std::back_inserter(rows.back().details), shown);
+        if (!line.sql.isEmpty())
+            rows.back().commands = {{u"database"_s, line.sql}};
     }
-    return GuideMark::None;
+    return rows;
 }
 
 GuideMark markOf(Check::Result result)
@@ -72,18 +73,24 @@ public:
             addChecks();
             return std::move(m_sections);
         }
-        addBlockers();
-        addAnnouncements();
-        addFailed();
         addOutlook();
-        addSteps();
-        if (m_draft.plan()) {
+        addBlockers();
+        // What blocks the plan takes the room of the lesser things above the questions.
+        if (!m_outline.blockers.empty())
             addConditions();
-            addTasks();
-        }
+        addFailed();
+        addWarnings();
+        addSteps();
+        if (m_outline.blockers.empty())
+            addConditions();
+        addTasks();
         addChecks();
-        if (m_draft.plan())
-            addBackground(*m_draft.plan());
+        for (const PlanOutline::Section &each : m_outline.background)
+            add({.id = each.id,
+                 .heading = each.heading,
+                 .rows = outlineRows(each.lines),
+                 .isFolded = true,
+                 .isJoined = true});
         return std::move(m_sections);
     }
 
@@ -94,85 +101,36 @@ private:
             m_sections.push_back(std::move(section));
     }
 
-    std::vector<GuideRow> reasonRows(const std::vector<PlanReason> &reasons) const
-    {
-        std::vector<GuideRow> rows;
-        for (const PlanReason &reason : reasons) {
-            if (reason.weight != PlanReason::Weight::Refusal && !reason.isAnnouncement())
-                rows.push_back({.mark = markOf(reason.weight),
-                                .text = shown(m_wording.reason(reason)),
-                                .details = sourceLine(reason.source)});
-        }
-        return rows;
-    }
-
-    void addAnnouncements()
-    {
-        const GuideMark mark = m_draft.isRepair() ? GuideMark::None : GuideMark::Warning;
-        GuideSection section{.id = u"announcements"_s, .alert = mark};
-        for (const QString &sentence : m_draft.announcements())
-            section.rows.push_back({.mark = mark, .text = shown(sentence)});
-        add(std::move(section));
-    }
-
     void addOutlook()
     {
-        const Plan *plan = m_draft.plan();
-        if (!plan && !m_draft.steps())
-            return;
-        GuideSection section{.id = u"outlook"_s, .heading = GuideSections::tr("What will happen")};
-        QStringList facts;
-        if (m_draft.steps())
-            facts << GuideSections::tr("%n step(s)", nullptr, static_cast<int>(m_draft.steps()->steps.size()));
-        if (plan) {
-            facts << m_wording.way(*plan);
-            section.rows = reasonRows(plan->reasons);
+        GuideSection section{.id = u"outlook"_s,
+                             .heading = GuideSections::tr("What will happen"),
+                             .rows = outlineRows(m_outline.answers)};
+        if (m_draft.plan()) {
+            section.caption = m_wording.way(*m_draft.plan());
             addPath(section);
-            addIrreversible(section);
         }
-        if (!m_checks.empty())
-            section.rows.push_back(
-                {.mark = m_checks.front().mark,
-                 .text = GuideSections::tr("%1 of %n check(s) passed", nullptr, static_cast<int>(m_checks.size()))
-                             .arg(std::ranges::count(m_checks, GuideMark::Good, &GuideRow::mark))});
-        section.caption = facts.join(u" · "_s);
         add(std::move(section));
     }
 
-    void addIrreversible(GuideSection &section) const
+    void addWarnings()
     {
-        GuideRow row{.id = u"irreversible"_s, .mark = GuideMark::Warning};
-        for (const PlanNote &note : m_draft.plan()->notes) {
-            if (note.note.isIrreversible && note.part != PlanNote::Part::NotConcerned)
-                row.details << shown(note.note.summary) + u' ' + aboutNote(note).join(u" · "_s);
-        }
-        row.text = GuideSections::tr("%n change(s) cannot be undone", nullptr, static_cast<int>(row.details.size()));
-        if (!row.details.isEmpty())
-            section.rows.push_back(std::move(row));
-    }
-
-    void addBackground(const Plan &plan)
-    {
-        addOrigin();
-        addNotes(u"other"_s, GuideSections::tr("Other changes (%1)"), plan.notes,
-                 [](const PlanNote &note) { return note.part == PlanNote::Part::Other; });
-        addAfter();
-        addNotes(u"changelog"_s, GuideSections::tr("Mentioned only in the changelogs (%1)"), plan.changelog,
-                 [](const PlanNote &note) { return note.part != PlanNote::Part::NotConcerned; });
-        addNotes(u"unconcerned"_s, GuideSections::tr("Does not concern this cluster (%1)"), plan.notes,
-                 [](const PlanNote &note) { return note.part == PlanNote::Part::NotConcerned; });
-        add({.id = u"remarks"_s,
-             .heading = GuideSections::tr("Good to know"),
-             .rows = reasonRows(plan.remarks),
-             .isFolded = true,
-             .isJoined = true});
+        GuideSection section{.id = u"warnings"_s,
+                             .rows = outlineRows(m_outline.warnings),
+                             .isJoined = !m_sections.empty() && m_sections.back().id == "outlook"_L1};
+        if (const std::vector<Check> &all = m_draft.checks(); !all.empty())
+            section.rows.push_back(
+                {.mark = markOf(std::ranges::max(all, {}, &Check::result).result),
+                 .text = GuideSections::tr("%1 of %n check(s) passed", nullptr, static_cast<int>(all.size()))
+                             .arg(std::ranges::count(all, Check::Result::Pass, &Check::result))});
+        add(std::move(section));
     }
 
     void addBlockers()
     {
         GuideSection section{.id = u"blockers"_s, .alert = GuideMark::Bad};
-        for (const Blocker &blocker : m_draft.blockers()) {
-            GuideRow row{.mark = GuideMark::Bad, .text = shown(blocker.text), .details = sourceLine(blocker.source)};
+        for (const Blocker &blocker : m_outline.blockers) {
+            GuideRow row{.mark = GuideMark::Bad, .text = shown(blocker.text)};
             if (!blocker.remedy.isEmpty())
                 row.details.prepend(blocker.remedy);
             if (blocker.isUnknownMajor)
@@ -205,7 +163,7 @@ private:
         if (plan.path.front().isPatchKnown)
             row.actions.push_back({u"stage"_s, GuideSections::tr("Plan %1 first").arg(row.id),
                                    GuideSections::tr("Make the first stage the wanted version")});
-        section.rows.insert(section.rows.begin(), std::move(row));
+        section.rows.push_back(std::move(row));
     }
 
     void addConditions()
@@ -219,7 +177,12 @@ private:
                             ? GuideSections::tr("Does this apply to your cluster: %1?").arg(shown(question.condition))
                             : shown(question.text)};
             if (question.relevance == Relevance::Asked) {
-                row.details << shown(question.reasons.join(u' '));
+                QStringList reasons = question.reasons;
+                reasons.removeIf([this](const QString &reason) {
+                    return !m_outline.answers.empty() && m_outline.answers.back().details.contains(reason);
+                });
+                row.details << (reasons.isEmpty() ? GuideSections::tr("It decides what can be undone.")
+                                                  : shown(reasons.join(u' ')));
                 if (question.seen.contains(u"ownPlugins"_s))
                     row.details << seenFor(question);
                 row.answer = m_draft.answer(question.condition);
@@ -258,62 +221,23 @@ private:
         return shown(parts.join(u" · "_s));
     }
 
-    QStringList aboutNote(const PlanNote &note) const
-    {
-        const QString version = note.note.since == Version() ? note.stage.toString() : note.note.since.toString();
-        const bool hasCondition = !note.note.condition.text.isEmpty();
-        QStringList lines{
-            hasCondition ? GuideSections::tr("Since %1. Concerns: %2").arg(version, shown(note.note.condition.text))
-                         : GuideSections::tr("Since %1").arg(version)};
-        if (note.note.isIrreversible && !note.note.duration.isEmpty())
-            lines << shown(note.note.duration);
-        if (!note.rows.isEmpty())
-            lines << GuideSections::tr("Estimated rows here: %1").arg(note.rows);
-        return lines;
-    }
-
     void addTasks()
     {
-        GuideSection section{.id = u"tasks"_s};
-        for (const PlanNote &note : m_draft.plan()->notes) {
-            if (note.part == PlanNote::Part::Before)
-                section.rows.push_back(
-                    {.id = note.note.id,
-                     .text = shown(note.note.before),
-                     .details = {QString(shown(note.note.summary) + u' ' + aboutNote(note).join(u" · "_s))},
-                     .tick = m_draft.isDone(note.note.id)});
+        for (const PlanOutline::Section &each : m_outline.tasks) {
+            const bool isNow = each.id == "tasks"_L1;
+            GuideSection section{.id = each.id,
+                                 .heading = each.heading,
+                                 .rows = outlineRows(each.lines, isNow ? GuideMark::None : GuideMark::Waiting)};
+            for (GuideRow &row : section.rows)
+                row.tick = isNow ? std::optional(m_draft.isDone(row.id)) : std::nullopt;
+            add(std::move(section));
         }
-        section.heading = GuideSections::tr("Before the upgrade (%1)").arg(section.rows.size());
-        add(std::move(section));
-    }
-
-    void addNotes(const QString &id, const QString &heading, const std::vector<PlanNote> &notes,
-                  const std::function<bool(const PlanNote &)> &fits)
-    {
-        GuideSection section{.id = id, .isFolded = true, .isJoined = true};
-        for (const PlanNote &note : notes) {
-            if (fits(note))
-                section.rows.push_back({.text = shown(note.note.summary), .details = aboutNote(note)});
-        }
-        section.heading = heading.arg(section.rows.size());
-        add(std::move(section));
-    }
-
-    void addAfter()
-    {
-        GuideSection section{.id = u"after"_s, .isFolded = true, .isJoined = true};
-        for (const PlanNote &note : m_draft.plan()->notes) {
-            if (note.part != PlanNote::Part::NotConcerned && !note.note.after.isEmpty())
-                section.rows.push_back({.text = shown(note.note.after), .details = aboutNote(note)});
-        }
-        section.heading = GuideSections::tr("After the upgrade (%1)").arg(section.rows.size());
-        add(std::move(section));
     }
 
     /// Worst first. Checks with one cause say the same, and share a row.
     std::vector<GuideRow> checkRows() const
     {
-        std::vector<Check> checks = m_draft.checks();
+        std::vector<Check> checks = m_draft.isAudit() ? m_draft.checks() : m_outline.checks;
         std::ranges::stable_sort(checks, std::greater(), &Check::result);
         std::vector<GuideRow> rows;
         for (const Check &check : checks) {
@@ -322,7 +246,7 @@ private:
                 row = rows.insert(row, {.mark = markOf(check.result), .text = shown(check.message)});
             if (!check.remedy.isEmpty())
                 row->details << check.remedy;
-            if (check.result >= Check::Result::Warn)
+            if (check.result >= Check::Result::Warn && m_draft.isAudit())
                 row->details << sourceLine(check.source);
             row->details.removeDuplicates();
         }
@@ -340,7 +264,7 @@ private:
     /// Below what blocks the plan, they would mostly repeat it.
     void addFailed()
     {
-        const bool isFirst = m_sections.empty() || m_sections.front().id != "blockers"_L1;
+        const bool isFirst = m_draft.isAudit() || m_outline.blockers.empty();
         addGroup(GuideMark::Bad, {.id = u"failed"_s,
                                   .heading = GuideSections::tr("Checks that failed (%1)"),
                                   .isFolded = !isFirst,
@@ -350,7 +274,9 @@ private:
     void addChecks()
     {
         addGroup(GuideMark::Warning, {.id = u"warned"_s, .heading = GuideSections::tr("Checks with a warning (%1)")});
-        addGroup(GuideMark::Unknown, {.id = u"unknown"_s, .heading = GuideSections::tr("Could not be checked (%1)")});
+        addGroup(GuideMark::Unknown, {.id = u"unknown"_s,
+                                      .heading = GuideSections::tr("Could not be checked (%1)"),
+                                      .isFolded = !m_draft.isAudit()});
         addHosts();
         addQuestions();
         addGroup(GuideMark::Good,
@@ -412,17 +338,9 @@ private:
         add(std::move(section));
     }
 
-    void addOrigin()
-    {
-        const Plan &plan = *m_draft.plan();
-        add({.id = u"origin"_s,
-             .heading = GuideSections::tr("Release notes"),
-             .rows = {{.details = {GuideSections::tr("Upgrade rules as of %1, from %2")
-                                       .arg(plan.asOf.toString(words::dateFormat()), shown(plan.source))}}}});
-    }
-
     const GuideDraft &m_draft;
     PlanWording m_wording;
+    PlanOutline m_outline = m_draft.outline(true);
     std::vector<GuideRow> m_checks = checkRows();
     std::vector<GuideSection> m_sections;
 };
@@ -432,6 +350,12 @@ private:
 std::vector<GuideSection> plan(const GuideDraft &draft)
 {
     return draft.state() && !draft.isChecking() ? PlanSections(draft).make() : std::vector<GuideSection>();
+}
+
+GuideSection tasks(const ProcedurePlan &steps, std::size_t step)
+{
+    const PlanOutline::Section due = dueTasks(steps, step, words::wording());
+    return {.id = due.id, .heading = due.heading, .rows = outlineRows(due.lines)};
 }
 
 } // namespace rollcall::guide_sections

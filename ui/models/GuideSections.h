@@ -14,6 +14,8 @@ namespace rollcall::guide_sections {
 /// a version to plan first), `output` (of the row's host). Also `major`, `hosts` and `check`. Ticks of the section
 /// `tasks`.
 std::vector<GuideSection> plan(const GuideDraft &draft);
+/// The tasks that are due at a step, or after the last. It may have no rows.
+GuideSection tasks(const ProcedurePlan &steps, std::size_t step);
 
 /// An interrupted procedure. Actions: `continue`, `aside`; the row is the journal.
 GuideSection interrupted(const GuideSessions::Interrupted &interrupted);

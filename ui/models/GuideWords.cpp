@@ -3,7 +3,7 @@
 #include "ui/models/GuideWords.h"
 
 #include "guide/gates/GateWording.h"
-#include "guide/plan/PlanWording.h"
+#include "guide/plan/PlanPage.h"
 #include "health/wording/Phrases.h"
 #include "ui/models/CopyText.h"
 #include "ui/models/GuideDraft.h"
@@ -187,19 +187,15 @@ QString range(const TimeRange &range)
 
 QString markdown(const GuideDraft &draft)
 {
-    QString markdown;
-    if (draft.plan()) {
-        Plan plan = *draft.plan();
-        plan.decision = draft.decision(); // the checks count too
-        markdown = PlanWording(words::wording()).markdown(plan, draft.blockers());
-    } else if (draft.state())
-        markdown = u"# "_s +
-                   copy_text::escaped(GuideWords::tr("%1: %2").arg(procedure(draft.request().procedure),
-                                                                   Wording::plain(draft.state()->file->name, 80))) +
-                   u'\n';
-    for (const QString &sentence : draft.plan() ? QStringList() : draft.announcements())
-        markdown += u'\n' + copy_text::escaped(sentence) + u'\n';
-    markdown += checksMarkdown(draft.checks());
+    if (!draft.prepared())
+        return {};
+    const PlanOutline outline = draft.outline();
+    const QString title = GuideWords::tr("%1: %2").arg(procedure(draft.request().procedure),
+                                                       Wording::plain(draft.state()->file->name, 80));
+    QString markdown = draft.isAudit()
+                           ? QString(u"# "_s + copy_text::escaped(title) + u'\n')
+                           : planPage(*draft.prepared(), outline, title, PlanForm::Markdown, words::wording());
+    markdown += checksMarkdown(draft.isAudit() ? draft.checks() : outline.checks);
     if (draft.steps())
         markdown += stepsMarkdown(*draft.steps());
     return markdown;

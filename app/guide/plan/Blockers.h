@@ -17,4 +17,7 @@ struct Blocker
 /// Those of the plan, then those of the pre-flight checks. Empty unless the decision is to refuse.
 std::vector<Blocker> blockersOf(const Preparation &prepared, const Wording &wording = Wording());
 
+/// The checks, worst first, without those that only repeat another.
+std::vector<Check> distinctChecks(std::vector<Check> checks);
+
 } // namespace rollcall

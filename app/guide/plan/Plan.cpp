@@ -40,6 +40,19 @@ Plan::Decision decisionWith(const Plan &plan, const std::vector<Check> &prefligh
     return decision;
 }
 
+std::vector<PlanNote> allNotes(const Plan &plan)
+{
+    std::vector<PlanNote> all = plan.notes;
+    all.insert(all.end(), plan.changelog.begin(), plan.changelog.end());
+    return all;
+}
+
+bool hasDowntime(const Plan &plan)
+{
+    return plan.way != PlanInput::Way::Rolling ||
+           std::ranges::count(plan.remarks, PlanReason::Kind::Downtime, &PlanReason::kind) > 0;
+}
+
 QString decisionName(Plan::Decision decision)
 {
     switch (decision) {

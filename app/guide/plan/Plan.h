@@ -68,6 +68,10 @@ Plan makePlan(const PlanInput &input, const UpgradeData &data);
 /// The plan together with what was checked before: a blocking failure refuses, anything else but a pass warns.
 Plan::Decision decisionWith(const Plan &plan, const std::vector<Check> &preflight);
 
+/// The notes, then the changelog.
+std::vector<PlanNote> allNotes(const Plan &plan);
+bool hasDowntime(const Plan &plan);
+
 /// `go`, `warn`, `refuse`
 QString decisionName(Plan::Decision decision);
 

@@ -150,6 +150,10 @@ void PlanBuilder::judgeTarget()
             add(Kind::ReleaseUnknown, Weight::Warning, values);
         return;
     }
+    for (const Version &from : m_running) {
+        if (const Release *line = m_data.release(from); from != to && (line ? line->latest : newest) < from)
+            add(Kind::StartUnknown, Weight::Warning, {{u"from"_s, from.toString()}});
+    }
     const Release *release = m_data.release(to);
     if (!release && m_data.notesCompleteFrom && to < *m_data.notesCompleteFrom)
         return; // the table begins later, and the missing notes are said already
@@ -298,7 +302,7 @@ void PlanBuilder::judgeRolling()
             continue;
         PlanReason reason{Kind::RollingFault, Weight::Warning};
         reason.id = row.note.id;
-        reason.values = {{u"summary"_s, row.note.summary}, {u"before"_s, row.note.before}};
+        reason.values = {{u"title"_s, row.note.title}, {u"summary"_s, row.note.title}, {u"before"_s, row.note.before}};
         if (row.isAsked)
             reason.values.insert(u"condition"_s, row.note.condition.text);
         add(std::move(reason));

@@ -55,7 +55,9 @@ QJsonArray toJson(const std::vector<PlanNote> &notes)
             {u"stage"_s, row.stage.toString()},
             {u"since"_s, note.since == Version() ? QJsonValue() : QJsonValue(note.since.toString())},
             {u"kind"_s, note.kind},
-            {u"summary"_s, note.summary},
+            {u"title"_s, note.title},
+            {u"duration"_s, textOrNull(note.duration)},
+            {u"summary"_s, note.title == note.summary ? note.summary : QString(note.title + u' ' + note.summary)},
             {u"concerns"_s, textOrNull(note.condition.text)},
             {u"asked"_s, row.isAsked},
             {u"irreversible"_s, note.isIrreversible},
@@ -82,15 +84,45 @@ QJsonObject toJson(const Plan &plan)
         {u"decision"_s, decisionName(plan.decision)},
         {u"reasons"_s, toJson(plan.reasons)},
         {u"path"_s, path},
-        {u"downtime"_s,
-         !isRolling || std::ranges::count(plan.remarks, PlanReason::Kind::Downtime, &PlanReason::kind) > 0},
+        {u"downtime"_s, hasDowntime(plan)},
         {u"way"_s, isRolling ? u"rolling"_s : u"interruption"_s},
         {u"strategy"_s, !isRolling ? QJsonValue() : QJsonValue(isOneByOne ? u"one-at-a-time"_s : u"all-but-one"_s)},
         {u"remarks"_s, toJson(plan.remarks)},
         {u"notes"_s, toJson(plan.notes)},
         {u"changelog"_s, toJson(plan.changelog)},
         {u"asOf"_s, plan.asOf.toString(Qt::ISODate)},
+        {u"source"_s, textOrNull(plan.source)},
     };
+}
+
+QJsonObject toJson(const Preparation &prepared, const PlanOutline &outline)
+{
+    QJsonArray answers;
+    for (const PlanOutline::Line &line : outline.answers)
+        answers.append((QStringList{line.text} + line.details).join(u' '));
+    QJsonArray tasks;
+    for (const PlanTask &task : prepared.tasks)
+        tasks.append(
+            QJsonObject{{u"id"_s, task.id},
+                        {u"due"_s, QStringList{u"before"_s, u"start"_s, u"after"_s}.at(static_cast<int>(task.due))},
+                        {u"stage"_s, task.laterStage.isEmpty() ? prepared.stage.to : task.laterStage},
+                        {u"title"_s, task.title},
+                        {u"do"_s, task.action},
+                        {u"sql"_s, textOrNull(task.sql)},
+                        {u"onlyFor"_s, textOrNull(task.condition)}});
+    QJsonArray versions;
+    for (const VersionOffer &offer : prepared.versions)
+        versions.append(QJsonObject{{u"version"_s, offer.release.latest.toString()},
+                                    {u"supportEnds"_s, textOrNull(offer.release.supportEnds.toString(Qt::ISODate))},
+                                    {u"extended"_s, offer.release.isExtended},
+                                    {u"recommended"_s, offer.isRecommended}});
+    QJsonObject json = toJson(prepared.plan);
+    json.insert(u"decision"_s, decisionName(prepared.decision));
+    json.insert(u"minutes"_s, outline.minutes ? QJsonValue(*outline.minutes) : QJsonValue());
+    json.insert(u"answers"_s, answers);
+    json.insert(u"tasks"_s, tasks);
+    json.insert(u"versions"_s, versions);
+    return json;
 }
 
 } // namespace rollcall

@@ -45,7 +45,11 @@ PlanNote PlanBuilder::judged(const UpgradeNote &note, const PlanStage &stage) co
     const Relevance relevance = relevanceOf(note.condition, m_input.facts);
     const bool endsThere = std::any_of(m_plan.path.begin(), m_plan.path.end(),
                                        [&note](const PlanStage &each) { return contains(note.to, newestOf(each)); });
-    const bool isMeant = relevance != Relevance::None && endsThere;
+    const bool beginsThere =
+        contains(note.from, m_running.front()) || std::ranges::any_of(m_plan.path, [&note](const PlanStage &each) {
+            return contains(note.from, newestOf(each));
+        });
+    const bool isMeant = relevance != Relevance::None && beginsThere && endsThere;
     QStringList rows;
     for (const QString &table : note.tables) {
         if (const qint64 count = m_input.facts.value(u"rows."_s + table).toLongLong(); count > 0)

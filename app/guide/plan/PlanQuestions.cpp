@@ -69,20 +69,20 @@ std::vector<PlanQuestion> questionsOf(const Plan &plan, const UpgradeData &data,
     for (const PlanReason &reason : plan.reasons) {
         const QString condition = reason.values.value(u"condition"_s);
         if (!condition.isEmpty())
-            mergeQuestion(questions,
-                          {condition,
-                           data.questions.value(condition),
-                           Relevance::Asked,
-                           {reason.values.value(
-                               u"why"_s, reason.values.value(u"summary"_s, PlanWording(wording).reason(reason)))}});
+            mergeQuestion(questions, {condition,
+                                      data.questions.value(condition),
+                                      Relevance::Asked,
+                                      {reason.values.value(u"title"_s, PlanWording(wording).reason(reason))}});
     }
-    for (const PlanNote &each : plan.notes) {
+    for (const PlanNote &each : allNotes(plan)) {
         const Condition &condition = each.note.condition;
-        if (!condition.text.isEmpty() && (condition.asks || !condition.clauses.empty()))
+        const Relevance relevance = relevanceOf(condition, facts);
+        const bool isOffPath = each.part == PlanNote::Part::NotConcerned && relevance != Relevance::None;
+        if (!isOffPath && !condition.text.isEmpty() && (condition.asks || !condition.clauses.empty()))
             mergeQuestion(questions, {condition.text,
                                       data.questions.value(condition.text),
-                                      relevanceOf(condition, facts),
-                                      {each.note.summary},
+                                      relevance,
+                                      {each.note.title},
                                       factsBehind(condition, facts, data)});
     }
     return questions;

@@ -21,6 +21,8 @@ QString PlanReason::code() const
         return u"plan.versions_differ"_s;
     case Kind::ReleaseUnknown:
         return u"plan.release_unknown"_s;
+    case Kind::StartUnknown:
+        return u"plan.start_unknown"_s;
     case Kind::NotesMissing:
         return u"plan.notes_missing"_s;
     case Kind::RollingDistance:

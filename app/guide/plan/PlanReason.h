@@ -43,7 +43,8 @@ struct PlanReason
         CannotStart, ///< a service that would be stopped
         Downtime,
         AppsReload,
-        Repair, ///< what it copies, and from where
+        Repair,       ///< what it copies, and from where
+        StartUnknown, ///< a running version is newer than the data
     };
     /// Ascending.
     enum class Weight {

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/plan/PlanBuilder.h"
+#include "guide/plan/UpgradeRules.h"
 
 #include <algorithm>
 
@@ -49,6 +50,11 @@ void PlanBuilder::planByStops()
         planRequiredStops(lineOf(from));
     if (m_plan.path.empty() || m_plan.path.back().version != m_input.to)
         m_plan.path.push_back({m_input.to});
+    const UpgradeStep whole{m_running.front(), m_input.to, m_isMixed};
+    for (const Obstacle &obstacle : obstaclesOf(m_data, whole, m_input.facts)) {
+        if (obstacle.rule)
+            add(reasonOf(m_data, whole, obstacle));
+    }
 }
 
 void PlanBuilder::planEveryMinor(const Version &from)

@@ -37,6 +37,9 @@ const char *sentenceOf(const PlanReason &reason)
     case Kind::ReleaseUnknown:
         return QT_TRANSLATE_NOOP("Wording", "{to} was not known on {date}, when the upgrade rules were written. Check "
                                             "that it exists, and read its upgrade notes.");
+    case Kind::StartUnknown:
+        return QT_TRANSLATE_NOOP("Wording", "The running {from} is newer than the release data. A patch can bring "
+                                            "migrations that block an upgrade, so read its upgrade notes.");
     case Kind::NotesMissing:
         return QT_TRANSLATE_NOOP("Wording", "Upgrade notes of versions before {release} are not included here. Read "
                                             "them in the vendor's documents.");
@@ -68,7 +71,7 @@ const char *sentenceOf(const PlanReason &reason)
             "Wording", "{release} needs {software} {version} or later, but the server runs {seen}. Upgrade it first.");
     case Kind::Minimum:
         return QT_TRANSLATE_NOOP("Wording", "{release} needs {software} {version} or later. Check which version you "
-                                            "run: it cannot be seen from outside.");
+                                            "run.");
     case Kind::RollingFault:
         return reason.values.contains(u"condition"_s)
                    ? QT_TRANSLATE_NOOP("Wording", "Check whether this applies ({condition}). While old and new nodes "
@@ -150,16 +153,6 @@ QString PlanWording::reason(const PlanReason &reason) const
         return value.isEmpty() ? u""_s : Wording::plain(value, LongestValue);
     });
     return sentence.trimmed();
-}
-
-QStringList PlanWording::announcements(const Plan &plan) const
-{
-    QStringList sentences;
-    for (const PlanReason &remark : plan.remarks) {
-        if (remark.isAnnouncement())
-            sentences.append(reason(remark));
-    }
-    return sentences;
 }
 
 QString PlanWording::title(const Plan &plan) const

@@ -16,22 +16,12 @@ public:
 
     /// One sentence or two.
     QString reason(const PlanReason &reason) const;
-    /// The remarks that come before everything else, such as downtime.
-    QStringList announcements(const Plan &plan) const;
     /// `Upgrade of production from 10.11.15 to 11.7.9`
     QString title(const Plan &plan) const;
     /// `Go, with warnings`
     QString decision(Plan::Decision decision) const;
     /// `Rolling, one node at a time`
     QString way(const Plan &plan) const;
-
-    /// For a terminal: all that belongs to this upgrade, on as little room as it takes. `blockers` come first,
-    /// in place of the plan's own refusals.
-    QString plainText(const Plan &plan, const std::vector<Blocker> &blockers = {}) const;
-    /// The same for a change ticket, with boxes to tick.
-    QString markdown(const Plan &plan, const std::vector<Blocker> &blockers = {}) const;
-    /// That part alone, for a procedure that is no upgrade.
-    QString plainText(const std::vector<Blocker> &blockers) const;
 
 private:
     Wording::Language m_language;

@@ -11,6 +11,7 @@
 #include "guide/plan/Failover.h"
 #include "guide/plan/WorkloadValues.h"
 #include "health/state/Balancer.h"
+#include "health/state/Databases.h"
 #include "health/state/Workload.h"
 
 #include <algorithm>
@@ -78,6 +79,18 @@ void addSiteValues(ProcedureRequest &stage, const ClusterState &state, const Clu
         stage.values.insert(u"seenProxy"_s, proxyKindOf(state));
     if (const QString sticky = gates::stickyNodeOf(state); !sticky.isEmpty())
         stage.values.insert(gates::StickyNode, sticky);
+}
+
+void addDatabaseVersion(Preparation &made, const ClusterState &state, bool isMinimumKnown)
+{
+    const TargetState *primary = primaryOf(state);
+    if (!primary || !primary->version)
+        return;
+    const bool isRecent = isMinimumKnown && std::ranges::none_of(made.plan.reasons, [](const PlanReason &reason) {
+                              return reason.values.value(u"software"_s) == "PostgreSQL"_L1;
+                          });
+    made.stage.values.insert(u"databaseVersion"_s, primary->version->section(u' ', 0, 0));
+    made.stage.values.insert(u"databaseIs"_s, isRecent ? u"recent"_s : u"seen"_s);
 }
 
 /// What only some procedures need of the running cluster. An error refuses the plan.
@@ -212,6 +225,10 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         const PlanStage first = made.plan.path.empty() ? PlanStage{*wanted} : made.plan.path.front();
         made.stage.to = first.toString();
         made.stage.values.insert(data.downloadValues(first.version, input.facts.value(QStringLiteral("edition"))));
+        addDatabaseVersion(made, state, data.release(first.version) != nullptr);
+        made.versions = versionOffers(data, made.plan.from.value_or(Version()), input.today, wording);
+        made.tasks = tasksOf(made.plan, data);
+        rememberTasks(made.stage, made.tasks);
     }
 
     made.checks = preflightOf(choices.procedure, state, request.answers, wording);

@@ -5,7 +5,8 @@
 #include "audit/HostAnswers.h"
 #include "guide/plan/Plan.h"
 #include "guide/plan/PlanQuestions.h"
-#include "guide/procedure/Procedure.h"
+#include "guide/plan/PlanTasks.h"
+#include "guide/plan/VersionOffers.h"
 #include "health/wording/Wording.h"
 
 #include <QSet>
@@ -43,6 +44,8 @@ struct Preparation
     Plan plan; ///< without `hasUpgradePlan`, it only names the cluster and the running version
     bool hasUpgradePlan = false;
     std::vector<PlanQuestion> questions; ///< including the denied ones
+    std::vector<PlanTask> tasks;
+    std::vector<VersionOffer> versions;
     std::vector<Check> checks;
     Plan::Decision decision = Plan::Decision::Go; ///< of the plan and the checks together
     /// The steps of the first stage, even if the decision is to refuse. Never null.

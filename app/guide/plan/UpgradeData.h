@@ -75,6 +75,10 @@ struct UpgradeNote
     QString after = {};
     QStringList settings = {};
     QString sameAs = {}; ///< id of the note whose change this one brings to another line
+    QString title = {};  ///< a few words; the summary if the file has none
+    QString beforeSql = {};
+    QString afterSql = {};
+    bool isDueWhileMixed = false; ///< `before` is for the time in which two versions run
     bool operator==(const UpgradeNote &) const = default;
 };
 
@@ -90,6 +94,8 @@ struct UpgradeRule
     QString why;
     QString remedy;
     QString source;
+    QString title = {};        ///< `why` if the file has none
+    bool isDueAtStart = false; ///< the remedy is for the first start of the new version
     bool operator==(const UpgradeRule &) const = default;
 };
 

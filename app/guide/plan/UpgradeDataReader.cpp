@@ -45,6 +45,7 @@ public:
             refuse(u"text"_s);
         return text();
     }
+    QString textOr(const QString &usual) const { return isThere() ? neededText() : usual; }
     bool flag() const { return optionalFlag().value_or(false); }
     std::optional<bool> optionalFlag() const
     {
@@ -194,6 +195,10 @@ UpgradeNote readNote(const Field &row)
     note.after = row.at("after"_L1).text();
     note.settings = row.at("settings"_L1).texts();
     note.sameAs = row.at("sameAs"_L1).text();
+    note.title = row.at("title"_L1).textOr(note.summary);
+    note.beforeSql = row.at("beforeSql"_L1).texts().join(u'\n');
+    note.afterSql = row.at("afterSql"_L1).texts().join(u'\n');
+    note.isDueWhileMixed = row.at("due"_L1).choice({u"before"_s, u"mixed"_s}) == 1;
     return note;
 }
 
@@ -207,7 +212,9 @@ UpgradeRule readRule(const Field &row)
             readCondition(row),
             row.at("why"_L1).neededText(),
             row.at("do"_L1).neededText(),
-            row.at("source"_L1).neededText()};
+            row.at("source"_L1).neededText(),
+            row.at("title"_L1).textOr(row.at("why"_L1).text()),
+            row.at("due"_L1).choice({u"before"_s, u"start"_s}) == 1};
 }
 
 Disagreement::Saying readSaying(const Field &row)

@@ -156,6 +156,7 @@ PlanReason reasonOf(const UpgradeData &data, const UpgradeStep &step, const Obst
     if (obstacle.rule) {
         reason.id = obstacle.rule->id;
         reason.source = obstacle.rule->source;
+        reason.values.insert(u"title"_s, obstacle.rule->title);
         reason.values.insert(u"why"_s, obstacle.rule->why);
         reason.values.insert(u"remedy"_s, obstacle.rule->remedy);
         if (obstacle.isAsked)

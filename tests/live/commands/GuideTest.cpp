@@ -39,6 +39,17 @@ TEST(GuideCommand, TheVersionThatRunsIsNothingToDo)
     EXPECT_EQ(program.json().value(u"path"_s), QJsonArray());
 }
 
+TEST(GuideCommand, AsksForTheDatabasesVersionOnlyIfItIsNotKnown)
+{
+    const PingCluster cluster("10.11.15", 2);
+    for (const auto &[file, commands] : {std::pair(u"--demo"_s, 0), {cluster.path(), 1}}) {
+        Program program({u"guide"_s, file, u"upgrade-with-downtime"_s, u"--to"_s, u"11.7.13"_s, u"--json"_s});
+        EXPECT_EQ(program.status(), 1) << program.errors.toStdString();
+        EXPECT_EQ(program.json().value(u"steps"_s)[0][u"commands"_s].toArray().size(), commands);
+        EXPECT_GT(program.json().value(u"minutes"_s).toInt(), 0);
+    }
+}
+
 TEST(GuideCommand, ProductsWithoutRulesAreRefused)
 {
     Program program(

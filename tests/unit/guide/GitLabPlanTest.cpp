@@ -72,8 +72,15 @@ TEST(GitLabPlan, ShowsTheKnownFaultsOfAStep)
     EXPECT_EQ(notesOf(planned(upgrade({u"18.4.1"_s}, u"18.5.1"_s))), QStringList{u"health-404-18-5"_s});
     EXPECT_EQ(notesOf(planned(upgrade({u"18.4.1"_s}, u"18.5.2"_s))), QStringList());
     EXPECT_EQ(notesOf(planned(upgrade({u"18.11.7"_s}, u"19.0.1"_s))),
-              (QStringList{u"mattermost-keys"_s, u"blocked-without-keys"_s}));
-    EXPECT_EQ(notesOf(planned(upgrade({u"18.11.9"_s}, u"19.0.1"_s))), QStringList{u"mattermost-keys"_s});
+              (QStringList{u"mattermost-keys"_s, u"blocked-without-keys"_s, u"old-distributions"_s,
+                           u"registry-s3-driver"_s}));
+    EXPECT_EQ(notesOf(planned(upgrade({u"18.11.9"_s}, u"19.0.1"_s))),
+              (QStringList{u"mattermost-keys"_s, u"old-distributions"_s, u"registry-s3-driver"_s}));
+    EXPECT_EQ(notesOf(planned(upgrade({u"19.4.5"_s}, u"19.6.0"_s))),
+              (QStringList{u"duo-checkpoints"_s, u"service-ping-secret"_s, u"nginx-zero-buffers"_s}));
+    EXPECT_EQ(codes(planned(upgrade({u"19.2.6"_s}, u"19.3.2"_s)).reasons),
+              QStringList{u"plan.audit_streaming_fills_redis"_s});
+    EXPECT_EQ(planned(upgrade({u"19.2.6"_s}, u"19.3.8"_s)).decision, Decision::Go);
 }
 
 TEST(GitLabPlan, OtherSoftwareHasToBeNewEnough)

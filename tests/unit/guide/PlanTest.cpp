@@ -132,6 +132,13 @@ TEST(Plan, TargetsThatTheTableLacksAreSaidToBeUnknown)
     EXPECT_EQ(path(cancelled), (QStringList{u"7.7.4"_s, u"7.8.15"_s}));
 }
 
+TEST(Plan, WarnsOfARunningPatchThatTheTableLacks)
+{
+    EXPECT_EQ(codes(planned(withInterruption(upgrade({u"11.7.15"_s}, u"11.8.5"_s))).reasons),
+              QStringList{u"plan.start_unknown"_s});
+    EXPECT_EQ(planned(withInterruption(upgrade({u"11.7.13"_s}, u"11.8.5"_s))).decision, Decision::Go);
+}
+
 TEST(Plan, VersionsFromBeforeTheTableLackTheirNotes)
 {
     PlanInput input = upgrade({u"5.35.4"_s}, u"5.36.0"_s);
@@ -194,7 +201,8 @@ TEST(Plan, ShowsTheNotesOfExactlyThisPathWithWhatIsToBeDoneFirst)
     EXPECT_TRUE(std::is_sorted(plan.notes.begin(), plan.notes.end(),
                                [](const PlanNote &a, const PlanNote &b) { return a.part < b.part; }));
     for (const PlanNote &row : plan.notes)
-        EXPECT_EQ(row.part == PlanNote::Part::Before, !row.note.before.isEmpty()) << row.note.id.toStdString();
+        EXPECT_EQ(row.part == PlanNote::Part::Before, !row.note.before.isEmpty() && row.note.id != u"translation-state")
+            << row.note.id.toStdString();
     EXPECT_EQ(plan.changelog.size(), 4u);
 }
 

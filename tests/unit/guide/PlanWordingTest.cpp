@@ -58,38 +58,6 @@ TEST(PlanWording, EveryReasonIsAWholeSentence)
         EXPECT_TRUE(isSeen[i]) << "no plan above has the kind " << i;
 }
 
-TEST(PlanWording, ThePageHasEveryNoteInItsPlace)
-{
-    PlanInput input = upgrade({u"10.11.15"_s}, u"11.7.9"_s);
-    input.facts = {{u"SqlSettings.DriverName"_s, u"postgres"_s}};
-    const Plan plan = makePlan(input, mattermost());
-    const QString text = PlanWording().plainText(plan);
-    EXPECT_TRUE(
-        text.startsWith(u"Upgrade of production from 10.11.15 to 11.7.9\nGo, with warnings. Rolling, one node at "
-                        "a time.\nPath: 10.11.15 \u2192 11.7.9\n"_s))
-        << text.toStdString();
-    for (const PlanNote &row : plan.notes)
-        EXPECT_TRUE(text.contains(row.note.summary)) << row.note.id.toStdString();
-    const qsizetype before = text.indexOf(u"Before the upgrade ("_s);
-    const qsizetype final = text.indexOf(u"Cannot be undone ("_s);
-    const qsizetype other = text.indexOf(u"Other changes ("_s);
-    const qsizetype none = text.indexOf(u"Does not concern this cluster ("_s);
-    EXPECT_TRUE(0 < before && before < final && final < other && other < none) << text.toStdString();
-    EXPECT_GT(text.indexOf(u"(Concerns: MySQL database)"_s), none);
-    EXPECT_THAT(text.toStdString(), HasSubstr("Upgrade rules as of 2026-11-16"));
-}
-
-TEST(PlanWording, MarkdownHasBoxesAndNoMarkupOfOthers)
-{
-    PlanInput input = upgrade({u"10.11.15"_s}, u"11.7.9"_s);
-    input.cluster = u"<b>[prod](x)*\n# a"_s;
-    const std::string text = PlanWording().markdown(makePlan(input, mattermost())).toStdString();
-    EXPECT_THAT(text, testing::StartsWith("# Upgrade of \\<b\\>\\[prod\\](x)\\*"));
-    EXPECT_THAT(text, Not(HasSubstr("\n# a")));
-    EXPECT_THAT(text, HasSubstr("\n## Before the upgrade ("));
-    EXPECT_THAT(text, HasSubstr("\n- [ ] Upgrade PostgreSQL first.\n"));
-}
-
 TEST(PlanJson, HasTheFieldsOfTheContract)
 {
     const QJsonObject json = toJson(makePlan(upgrade({u"10.11.17"_s}, u"10.12.4"_s), mattermost()));

@@ -3,7 +3,7 @@
 #include "RolloutBench.h"
 #include "guide/plan/ConfigSource.h"
 #include "guide/plan/PlanJson.h"
-#include "guide/plan/PlanWording.h"
+#include "guide/plan/PlanOutline.h"
 #include "health/state/PlannedWorkJson.h"
 
 #include <gmock/gmock.h>
@@ -28,7 +28,11 @@ protected:
     static bool hasDowntime(const Preparation &made) { return toJson(made.plan)[u"downtime"].toBool(); }
     static std::string announced(const Preparation &made)
     {
-        return PlanWording().announcements(made.plan).join(u' ').toStdString();
+        const PlanOutline outline = outlineOf(made, {});
+        QString text = outline.answers.at(0).text;
+        for (const PlanOutline::Line &line : outline.warnings)
+            text += line.text;
+        return text.toStdString();
     }
     static std::string refusal(const Preparation &made)
     {
@@ -60,7 +64,7 @@ TEST_F(Reconfiguration, ARestartGoesOneNodeAtATimeAndRaisesNoAlarm)
 {
     const Preparation made = change(u"SqlSettings.MaxOpenConns"_s);
     EXPECT_FALSE(hasDowntime(made));
-    EXPECT_EQ(announced(made), "");
+    EXPECT_EQ(announced(made), "No step cuts users off.");
     bench.start(made.steps->value());
     bool haveDiffered = false;
     for (int i = 0; i < 200 && !bench.rollout->state().isOver(); ++i) {

@@ -106,6 +106,14 @@ TEST_F(LaidBeside, OnlyANewerFileWins)
     EXPECT_EQ(load().data.releases.size(), 1u);
 }
 
+TEST_F(LaidBeside, NotesAndRulesNeedNoTitles)
+{
+    write(smallest("2026-12-30", R"(, "rules": [ { "id": "a", "why": "It fails.", "do": "Wait.", "source": "x" } ],
+        "notes": [ { "id": "b", "version": "12.0", "since": "12.0.0", "kind": "x", "summary": "It changes." } ])"));
+    EXPECT_EQ(load().data.rules.at(0).title, u"It fails."_s);
+    EXPECT_EQ(load().data.notes.at(0).title, u"It changes."_s);
+}
+
 TEST_F(LaidBeside, AFileThatCannotBeReadIsNamedAndLeftOut)
 {
     write(smallest("2026-12-30", R"(, "notes": 5)"));

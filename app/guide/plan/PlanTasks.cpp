@@ -1,0 +1,116 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/plan/PlanTasks.h"
+
+#include <algorithm>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+std::vector<PlanTask> tasksIn(const UpgradeNote &note)
+{
+    using enum PlanTask::Due;
+    return {{note.id, note.since, note.isDueWhileMixed ? FirstStart : Before, note.title, note.before, note.beforeSql},
+            {note.id, note.since, After, note.title, note.after, note.afterSql}};
+}
+
+std::vector<PlanTask> tasksIn(const UpgradeRule &rule)
+{
+    using enum PlanTask::Due;
+    return {{rule.id, {}, rule.isDueAtStart ? FirstStart : Before, rule.title, rule.remedy}};
+}
+
+QString journalKey(const PlanTask &task)
+{
+    return u"task:%1:%2:%3"_s.arg(task.id, task.since.toString(),
+                                  task.due == PlanTask::Due::After ? u"after"_s : u"before"_s);
+}
+
+void sortTasks(std::vector<PlanTask> &tasks)
+{
+    std::ranges::stable_sort(tasks, {}, [](const PlanTask &task) {
+        return std::tuple(!task.laterStage.isEmpty(), task.due, !task.condition.isEmpty(), task.since);
+    });
+}
+
+std::vector<PlanTask> rememberedTasks(const ProcedurePlan &steps)
+{
+    std::vector<PlanTask> tasks;
+    const auto take = [&](const auto &row) {
+        for (PlanTask &task : tasksIn(row)) {
+            task.condition = steps.request.values.value(journalKey(task));
+            if (steps.request.values.contains(journalKey(task)) && !task.action.isEmpty())
+                tasks.push_back(std::move(task));
+        }
+    };
+    if (const Result<LoadedUpgradeData> loaded = loadUpgradeData(steps.product)) {
+        std::ranges::for_each(loaded.value().data.notes, take);
+        std::ranges::for_each(loaded.value().data.changelog, take);
+        std::ranges::for_each(loaded.value().data.rules, take);
+    }
+    sortTasks(tasks);
+    return tasks;
+}
+
+} // namespace
+
+std::size_t PlanTask::stepIn(const ProcedurePlan &steps) const
+{
+    if (due != Due::FirstStart)
+        return due == Due::Before ? 0 : steps.steps.size();
+    static const QStringList starts{u"start"_s, u"roll"_s, u"scale-up"_s};
+    const auto first = std::ranges::find_if(steps.steps, [](const auto &step) { return starts.contains(step.name()); });
+    return first == steps.steps.end() ? 0 : static_cast<std::size_t>(first - steps.steps.begin());
+}
+
+std::vector<PlanTask> tasksOf(const Plan &plan, const UpgradeData &data)
+{
+    std::vector<PlanTask> tasks;
+    const auto add = [&tasks](PlanTask task, const QString &condition) {
+        task.condition = condition;
+        if (!task.action.isEmpty() && std::ranges::count(tasks, task.action, &PlanTask::action) == 0)
+            tasks.push_back(std::move(task));
+    };
+    for (const PlanNote &row : allNotes(plan)) {
+        for (PlanTask &task : tasksIn(row.note)) {
+            task.rows = row.rows;
+            task.laterStage = row.stage == plan.path.front() ? QString() : row.stage.toString();
+            if (row.part != PlanNote::Part::NotConcerned &&
+                (task.due != PlanTask::Due::FirstStart || !hasDowntime(plan)))
+                add(task, row.isAsked ? row.note.condition.text : QString());
+        }
+    }
+    for (const PlanReason &reason : plan.reasons) {
+        const auto rule = std::ranges::find(data.rules, reason.id, &UpgradeRule::id);
+        if (rule != data.rules.end() && (rule->isDueAtStart || reason.values.contains(u"condition"_s)))
+            add(tasksIn(*rule).front(), reason.values.value(u"condition"_s));
+    }
+    sortTasks(tasks);
+    return tasks;
+}
+
+void rememberTasks(ProcedureRequest &stage, const std::vector<PlanTask> &tasks)
+{
+    for (const PlanTask &task : tasks) {
+        if (task.laterStage.isEmpty())
+            stage.values.insert(journalKey(task), task.condition);
+    }
+}
+
+std::vector<PlanTask> tasksAt(const ProcedurePlan &steps, std::size_t step)
+{
+    if (!steps.procedure.startsWith("upgrade"_L1))
+        return {};
+    // The window asks every second, and the data is read from a file.
+    thread_local std::pair<ProcedureRequest, std::vector<PlanTask>> last;
+    if (last.first != steps.request)
+        last = {steps.request, rememberedTasks(steps)};
+    std::vector<PlanTask> tasks = last.second;
+    std::erase_if(tasks, [&](const PlanTask &task) { return task.stepIn(steps) != step; });
+    return tasks;
+}
+
+} // namespace rollcall

@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/plan/VersionOffers.h"
+
+#include "health/wording/Phrases.h"
+
+namespace rollcall {
+
+std::vector<VersionOffer> versionOffers(const UpgradeData &data, const Version &running, const QDate &today,
+                                        const Wording &wording)
+{
+    const auto hasEnded = [&today](const Release &each) {
+        return each.supportEnds.isValid() && each.supportEnds < today;
+    };
+    const Release *best = nullptr;
+    for (const Release &each : data.releases) {
+        if (!hasEnded(each) && (running < each.latest || running.isSameRelease(each.minor)) &&
+            (!best || each.isExtended || !best->isExtended))
+            best = &each;
+    }
+    const Phrases phrases(wording.language(), nullptr);
+    std::vector<VersionOffer> offers;
+    for (auto each = data.releases.rbegin(); each != data.releases.rend() && running < each->latest; ++each) {
+        const char *form = !each->supportEnds.isValid()
+                               ? QT_TRANSLATE_NOOP("Wording", "{version}, end of support unknown")
+                           : hasEnded(*each)  ? QT_TRANSLATE_NOOP("Wording", "{version}, support ended {date}")
+                           : each->isExtended ? QT_TRANSLATE_NOOP("Wording", "{version}, extended support until {date}")
+                                              : QT_TRANSLATE_NOOP("Wording", "{version}, supported until {date}");
+        QString text = phrases.say(
+            {form}, {{"version", each->latest.toString()}, {"date", each->supportEnds.toString(Qt::ISODate)}});
+        if (&*each == best)
+            text = phrases.say({QT_TRANSLATE_NOOP("Wording", "{version} (recommended)")}, {{"version", text}});
+        offers.push_back({*each, &*each == best, text});
+    }
+    return offers;
+}
+
+} // namespace rollcall
