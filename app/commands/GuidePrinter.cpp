@@ -4,6 +4,7 @@
 
 #include "base/ShellQuoting.h"
 #include "guide/gates/GateWording.h"
+#include "guide/plan/PlanPage.h"
 #include "guide/plan/PlanWording.h"
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/Rollback.h"
@@ -207,6 +208,8 @@ void GuidePrinter::happened(const RolloutEvent &event)
         showExperience();
         for (const GateOverride &each : state.overrides)
             say(u"  overridden: %1: %2"_s.arg(each.gate, each.reason));
+        for (const QString &line : dueTaskLines(*state.plan, state.plan->steps.size()))
+            say(u"  "_s + line);
         break;
     case Kind::Begun:
     case Kind::Started:
@@ -244,6 +247,8 @@ void GuidePrinter::showStep(const StepOffer &offer)
         say(u"  to send: "_s + step.request.english());
     if (!step.expected.isEmpty())
         say(u"  expected: "_s + step.expected.english());
+    for (const QString &line : dueTaskLines(*m_rollout->state().plan, m_rollout->state().step))
+        say(u"  "_s + line);
     if (!offer.commands.empty() && !offer.isInteractive)
         say(offer.needsSsh() ? u"  Type run to run this over ssh."_s : u"  Type run to run this on this computer."_s);
 }

@@ -105,6 +105,7 @@ public:
             add(commands());
         if (m_isCurrent)
             add(soak());
+        add(tasks(*m_state.plan, static_cast<std::size_t>(&m_step - m_state.plan->steps.data())));
         add(back());
         if (!m_step.source.isEmpty())
             add({.id = u"source"_s,
@@ -425,6 +426,9 @@ std::vector<GuideSection> report(const Rollout &rollout, const QDateTime &utc)
     std::vector<GuideSection> sections{{.id = u"experience"_s, .heading = GuideSections::tr("What users experienced")}};
     for (const GuideText &line : experienceOf(state))
         sections.front().rows.push_back({.text = guide_words::text(line)});
+    if (GuideSection due = tasks(*state.plan, state.plan->steps.size());
+        state.phase == RolloutPhase::Completed && !due.rows.empty())
+        sections.push_back(std::move(due));
     if (state.phase == RolloutPhase::Aborted && state.plan->request.undo.isEmpty()) {
         sections.push_back({.id = u"undo"_s,
                             .heading = GuideSections::tr("Still to be undone, in this order"),
