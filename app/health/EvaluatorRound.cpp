@@ -174,8 +174,11 @@ void Evaluator::Private::fillInput(TimePoint now, const QDateTime &utc)
         if (work.dueAt.isValid() && work.dueAt > utc)
             reviewAt = std::min<TimePoint>(reviewAt, now + Milliseconds(utc.msecsTo(work.dueAt)));
     }
+    const std::vector<TargetId> worked = nodesInForce(plannedWork.works, file, utc);
     for (std::size_t i = 0; i < targets.size(); ++i) {
         TargetInput &target = input.targets[i];
+        targets[i].noteWork(!file.kubernetes && std::ranges::binary_search(worked, target.id), now);
+        target.plannedRestarts = targets[i].plannedRestarts;
         target.row = rows[i] ? &*rows[i] : nullptr;
         const Reachability &reachability = targets[i].facts.reachability;
         const TimePoint graceEnd = reachability.answersSince + settings[i].startupGrace;

@@ -427,9 +427,9 @@ static void ruleRestarting(const RuleInput &input, Findings &findings)
     constexpr std::ptrdiff_t Many = 3;
     const TimePoint begin = input.now - std::chrono::minutes(10);
     for (const TargetInput &target : input.targets) {
-        const std::vector<Restart> &all = target.facts->restarts;
-        const auto count =
-            std::count_if(all.begin(), all.end(), [begin](const Restart &restart) { return restart.at > begin; });
+        const auto count = std::ranges::count_if(target.facts->restarts, [&](const Restart &restart) {
+            return restart.at > begin && std::ranges::count(target.plannedRestarts, restart.at) == 0;
+        });
         if (count >= Many && target.settings->isNode())
             findings.add(Code::NodeRestarting, {target.id}, QJsonObject{{u"restarts"_s, static_cast<qint64>(count)}});
     }

@@ -27,6 +27,7 @@ struct TargetInput
     const Member *row = nullptr;              ///< the target's row in a current list: its own, otherwise a live peer's
     const RequestHistory *requests = nullptr; ///< of the API
     const Climb *climb = nullptr;             ///< a rise in goroutines to report, if any
+    std::span<const TimePoint> plannedRestarts = {};
 
     bool isLive() const { return facts->reachability.isLive(); }
     const MemberView *viewBy(BeliefSource source) const { return source == BeliefSource::Api ? view : gossip; }

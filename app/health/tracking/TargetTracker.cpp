@@ -252,6 +252,19 @@ void TargetTracker::foldSigns(const Observation &observation, const Outcome &out
     }
 }
 
+void TargetTracker::noteWork(bool isWorkedOn, TimePoint now)
+{
+    if (isWorkedOn && m_workEnd != TimePoint::max())
+        m_workBegin = now;
+    m_workEnd = isWorkedOn ? TimePoint::max() : std::min(m_workEnd, now);
+    // A watch in another process may notice the restart only after the work has ended.
+    const std::vector<TimePoint> known = std::exchange(plannedRestarts, {});
+    for (const Restart &restart : facts.restarts) {
+        if ((restart.at > m_workBegin && restart.after < m_workEnd) || std::ranges::count(known, restart.at) > 0)
+            plannedRestarts.push_back(restart.at);
+    }
+}
+
 void TargetTracker::noteOwnRow(const Member &row)
 {
     m_restarts.takeClusterId(row.id, facts.membership->at, facts.outcomes[facts.membership->probe].utc);

@@ -41,8 +41,9 @@ class TargetTracker
 {
 public:
     TargetFacts facts;
-    RequestHistory requests;            ///< of the API; without readings for nodes that do not count them
-    Boxed<GoroutineTracker> goroutines; ///< only for nodes that report them
+    RequestHistory requests;                ///< of the API; without readings for nodes that do not count them
+    Boxed<GoroutineTracker> goroutines;     ///< only for nodes that report them
+    std::vector<TimePoint> plannedRestarts; ///< Restart::at of those during planned work
 
     FoldResult fold(const Observation &observation, const TargetSettings &settings, const FoldSettings &how);
     /// Notes the target's row in its own current member list.
@@ -53,6 +54,8 @@ public:
     void endProbes(const std::function<bool(const QString &probe)> &isEnded);
     /// Makes the current values the reference for detecting later changes.
     void markEvaluated();
+    /// Call before each evaluation, with whether the target is being worked on.
+    void noteWork(bool isWorkedOn, TimePoint now);
 
 private:
     void foldReach(const Observation &observation, const Outcome &outcome, const TargetSettings &settings,
@@ -84,6 +87,7 @@ private:
     void foldSigns(const Observation &observation, const Outcome &outcome, FoldResult &result);
 
     RestartDetector m_restarts;
+    TimePoint m_workBegin = TimePoint::max(), m_workEnd = TimePoint::min(); ///< of the last planned work
     Boxed<Known<QString>> m_refusedOrigin; ///< that of the last WebSocket with one, if it was refused
     TimePoint m_countedAt;                 ///< time of the last counted failure
     std::optional<TimePoint> m_askAgainAt; ///< already requested

@@ -86,6 +86,24 @@ TEST_F(PlannedWorkTest, ANodeThatIsOverdueIsAWarningWithoutAnyNewAnswer)
     EXPECT_FALSE(bench.find(Code::NodeUnreachable)->isPlanned);
 }
 
+TEST_F(PlannedWorkTest, OnlyRestartsThatNobodyOrderedCount)
+{
+    for (int restart = 1; restart <= 6; ++restart) {
+        bench.at(restart * 60);
+        bench.pingAll();
+        bench.ping(0);
+        if (restart <= 3)
+            workOn(u"app1"_s, 600);
+        bench.findings();
+        bench.down(1, NetFailure::Refused);
+        bench.at(restart * 60 + 30);
+        bench.evaluator().expect({});
+        bench.pingAll();
+        bench.findings();
+        EXPECT_EQ(bench.find(Code::NodeRestarting) != nullptr, restart == 6) << restart;
+    }
+}
+
 TEST_F(PlannedWorkTest, OnlyTheNodeInHandIsQuiet)
 {
     bench.pingAll();
