@@ -16,17 +16,28 @@ namespace {
 void addNewPatterns(const LogIndex &index, const LogJudgement &judgement, const ClusterState &state,
                     std::map<QString, LogFact> &facts)
 {
-    const PlannedWork::Upgrade &upgrade = *state.plannedWork.upgrade;
+    const auto &upgrade = state.plannedWork.upgrade;
+    const QDateTime since =
+        upgrade ? upgrade->since
+                : state.plannedWork.reconfiguringUntil.addMSecs(-state.file->rules.upgradeLimit.count());
     std::map<qsizetype, qint64> upgradedAt; // by node of the index
     for (const TargetStatePtr &target : state.targets) {
         const qsizetype node = index.nodes.indexOf(target->settings.name);
-        if (node < 0 || target->version != upgrade.to)
+        const std::vector<Restart> &restarts = target->facts.restarts;
+        const bool isChanged =
+            upgrade ? target->version == upgrade->to : !restarts.empty() && restarts.back().utc >= since;
+        // A node that is down still has the version that last answered.
+        if (node < 0 || !isChanged || !target->facts.reachability.isLive())
             continue;
-        upgradedAt[node] = upgrade.since.toMSecsSinceEpoch();
+        upgradedAt[node] = since.toMSecsSinceEpoch();
         for (const auto &[service, process] : judgement.stories[std::size_t(node)].services) {
             for (const auto &[event, row] : process.moments) {
-                if (event == RunEvent::Starts && !index[row].isOfDependency())
-                    upgradedAt[node] = index[row].at;
+                if (index[row].isOfDependency())
+                    continue;
+                if (event == RunEvent::Starts)
+                    upgradedAt[node] = upgrade ? index[row].at : std::max(index[row].at, since.toMSecsSinceEpoch());
+                else if (event == RunEvent::Exits || event == RunEvent::FailsToStart) // not the process that answers
+                    upgradedAt[node] = std::max(upgradedAt[node], index[row].at + 1000);
             }
         }
     }
@@ -108,7 +119,7 @@ std::map<QString, LogFact> tailFacts(const LogIndex &index, const ClusterState &
             facts[name].findings.append(logged);
         }
     }
-    if (state.plannedWork.upgrade)
+    if (state.plannedWork.upgrade || state.plannedWork.reconfiguringUntil.isValid())
         addNewPatterns(index, judgement, state, facts);
     return facts;
 }

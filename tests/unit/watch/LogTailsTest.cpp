@@ -58,7 +58,21 @@ TEST_F(WatchTest, AnUpgradedNodeShowsTheErrorsThatOnlyItsNewVersionLogs)
     indexer.beginFile(u"log"_s, u"app1"_s);
     indexer.take("error [2026-11-20 19:00:00 Z] Old 1\ninfo [2026-11-20 19:01:00 Z] Server is initializing...\n"
                  "error [2026-11-20 19:02:00 Z] Old 2\nerror [2026-11-20 19:03:00 Z] Fresh 3\n");
-    EXPECT_EQ(tailFacts(*indexer.finish(), state)[u"app1"_s].newPatterns, QStringList{u"Fresh #"_s});
+    const LogIndexPtr index = indexer.finish();
+    const auto patterns = [&] { return tailFacts(*index, state)[u"app1"_s].newPatterns; };
+    EXPECT_EQ(patterns(), QStringList{u"Fresh #"_s});
+
+    const auto node = std::make_shared<TargetState>(*state.targets[0]);
+    state.targets[0] = node;
+    node->facts.reachability.kind = Reachability::Kind::Down;
+    EXPECT_EQ(patterns(), QStringList()) << "another version may have logged them";
+
+    node->facts.reachability.kind = Reachability::Kind::Answers;
+    const QDateTime changedAt = QDateTime::fromString(u"2026-11-20T19:00:30Z"_s, Qt::ISODate);
+    state.plannedWork = {.reconfiguringUntil = changedAt.addMSecs(state.file->rules.upgradeLimit.count())};
+    EXPECT_EQ(patterns(), QStringList());
+    node->facts.restarts = {{{}, {}, changedAt.addSecs(40)}};
+    EXPECT_EQ(patterns(), QStringList{u"Fresh #"_s});
 }
 
 TEST(RecordedFaultyCApp, IsOverOnceTheNodeIsReady)
