@@ -19,9 +19,10 @@ namespace {
 constexpr auto ProxyName = "proxy"_L1;
 
 std::vector<Check> judge(const ClusterState &state, const HostAnswers &answers, const Wording &wording,
-                         unsigned matters, unsigned blocks)
+                         unsigned matters, unsigned blocks, const QString &absent = {})
 {
-    const AuditInput input(state, answers, wording);
+    AuditInput input(state, answers, wording);
+    input.leaveOut(absent);
     const bool hasSettingsAudit = profileOf(input.file().product).hasSettingsAudit;
     std::vector<Check> checks;
     for (const auto rows : {nodeChecks(), clusterChecks(), samenessChecks(), dataChecks(),
@@ -60,7 +61,7 @@ std::vector<Check> auditCluster(const ClusterState &state, const HostAnswers &an
 }
 
 std::vector<Check> preflightOf(const QString &procedure, const ClusterState &state, const HostAnswers &answers,
-                               const Wording &wording)
+                               const Wording &wording, const QString &node)
 {
     static constexpr std::array<std::pair<QLatin1StringView, Procedure>, 9> Procedures{{
         {"upgrade"_L1, Upgrade},
@@ -73,6 +74,14 @@ std::vector<Check> preflightOf(const QString &procedure, const ClusterState &sta
         {"capture"_L1, Capture},
         {"database-failover"_L1, DatabaseFailover},
     }};
+    for (const TargetStatePtr &target : state.targets) {
+        if (procedure != "add-node"_L1 || target->settings.name != node || target->facts.reachability.isLive())
+            continue;
+        ClusterState present = state;
+        std::erase_if(present.findings,
+                      [&target](const Finding &each) { return each.targets == std::vector{target->id}; });
+        return judge(present, answers, wording, AddNode, AddNode, node);
+    }
     for (const auto &[name, flag] : Procedures) {
         if (procedure == name)
             return judge(state, answers, wording, flag, flag);

@@ -19,9 +19,10 @@ std::vector<Check> auditCluster(const ClusterState &state, const HostAnswers &an
                                 const Wording &wording = Wording());
 
 /// Runs the checks that matter before a procedure (`upgrade`, `restart`, …) and sets `isBlocking` for that procedure.
-/// An unknown name gets the full audit, so that a typo never skips a check.
+/// An unknown name gets the full audit, so that a typo never skips a check. `node` is the one that the procedure
+/// names; `add-node` leaves it out until it runs.
 std::vector<Check> preflightOf(const QString &procedure, const ClusterState &state, const HostAnswers &answers,
-                               const Wording &wording = Wording());
+                               const Wording &wording = Wording(), const QString &node = {});
 
 /// A command to run on a host so that unknown checks can be judged; its output goes into HostAnswers.
 struct OpenQuestion

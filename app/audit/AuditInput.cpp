@@ -57,6 +57,12 @@ AuditInput::AuditInput(const ClusterState &state, const HostAnswers &answers, co
         take(true);
 }
 
+void AuditInput::leaveOut(const QString &node)
+{
+    if (m_nodes.size() > 1)
+        std::erase_if(m_nodes, [&node](const TargetState *each) { return each->settings.name == node; });
+}
+
 std::vector<const TargetState *> AuditInput::liveNodes() const
 {
     std::vector<const TargetState *> live;

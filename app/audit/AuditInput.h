@@ -42,6 +42,8 @@ class AuditInput
 public:
     AuditInput(const ClusterState &state, const HostAnswers &answers, const Wording &wording);
 
+    void leaveOut(const QString &node);
+
     const ClusterState &state() const { return m_state; }
     const ClusterFile &file() const { return *m_state.file; }
     const Phrases &phrases() const { return m_phrases; }

@@ -6,6 +6,7 @@
 #include "guide/gates/GateWording.h"
 #include "guide/plan/PlanPage.h"
 #include "guide/plan/PlanWording.h"
+#include "guide/procedure/Script.h"
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
@@ -192,8 +193,8 @@ void GuidePrinter::happened(const RolloutEvent &event)
             break;
         for (const ProcedureStep *step : m_rollout->remainingUndo()) {
             say(u"  to undo: "_s + step->back.text.english());
-            for (const ProcedureCommand &command : step->back.commands)
-                say(u"    %1$ %2"_s.arg(command.host, command.run));
+            for (const QString &line : commandLines(step->back.commands))
+                say(u"    "_s + line);
         }
         if (const std::vector<GuideText> losses = lossesOf(state); !losses.empty()) {
             say(u"What undoing does not bring back:"_s);
@@ -233,8 +234,8 @@ void GuidePrinter::showTitle()
 
 void GuidePrinter::showCommands(const std::vector<ProcedureCommand> &commands)
 {
-    for (const ProcedureCommand &command : commands)
-        say(u"  %1$ %2"_s.arg(command.host, command.run));
+    for (const QString &line : commandLines(commands))
+        say(u"  "_s + line);
 }
 
 void GuidePrinter::showStep(const StepOffer &offer)
@@ -266,6 +267,10 @@ void GuidePrinter::showAdvice(const QString &phase, const StepAdvice &advice)
                                    .reason = sentences.join(u' ')},
                                   m_rollout->state());
     line.insert(u"phase"_s, phase);
+    QJsonArray commands;
+    for (const ProcedureCommand &each : advice.commands)
+        commands.append(QJsonObject{{u"host"_s, each.host}, {u"run"_s, each.run}, {u"title"_s, each.title.english()}});
+    line.insert(u"advice"_s, commands);
     write(line);
 }
 
@@ -327,13 +332,13 @@ void GuidePrinter::update(const StepOffer &offer, bool mayAsk)
         m_prompt.clear();
     }
     if (const std::optional<StepAdvice> stall = stallOf(*m_rollout, m_clock.utc())) {
-        const QString key = step->id + stall->details.back().text;
+        const QString key = step->id + stall->details.back().text + commandLines(stall->commands).join(u' ');
         if (std::exchange(m_stall, key) != key)
             showAdvice(u"stalled"_s, *stall);
     }
     if (const auto seen = migrationOf(*m_rollout); seen && m_migration != std::pair(seen->headline, seen->details)) {
         m_migration = {seen->headline, seen->details};
-        showAdvice(u"migration"_s, *seen);
+        showAdvice(step->id == "schema"_L1 ? step->id : u"migration"_s, *seen);
     }
     if (const auto errors = newErrorsOf(*m_rollout);
         errors && std::exchange(m_newErrors, errors->details) != errors->details)

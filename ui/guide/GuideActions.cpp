@@ -247,12 +247,18 @@ void GuidePage::rollBack()
         text.prepend(guide_words::text(schema));
     if (back.value().hasDowntime())
         text.prepend(PlanWording(words::wording()).reason({PlanReason::Kind::Downtime}));
+    auto sections = withLosses({tr("To be undone, in this order"), lines}, session()->state());
+    std::ranges::reverse(sections); // the steps would push the losses out of view
+    if (const std::optional<StepAdvice> advice = schemaAdvice(session()->state(), *m_clusters.state(m_cluster))) {
+        sections.insert(sections.begin(), {guide_words::text(advice->headline), {}});
+        std::ranges::transform(advice->details, std::back_inserter(sections.front().lines), guide_words::text);
+    }
     m_prompts.confirm(this,
                       {.title = guide_words::text(back.value().title),
                        .text = text.join(u' '),
                        .confirm = tr("&Roll Back"),
                        .typed = {},
-                       .sections = withLosses({tr("To be undone, in this order"), lines}, session()->state())},
+                       .sections = sections},
                       [this, running = QPointer(session())] {
                           if (running)
                               report(m_guide.rollBack(running->cluster()));

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/guide/GuideRowView.h"
-#include "guide/procedure/Script.h"
 #include "health/wording/Wording.h"
 #include "ui/guide/SheetLine.h"
+#include "ui/models/GuideWords.h"
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/CodeBlock.h"
 #include "ui/parts/SegmentedSwitch.h"
@@ -102,11 +102,11 @@ void GuideRowView::addTexts(const GuideRow &row)
         m_column->addWidget(m_details.last());
     }
     int number = 0;
-    for (const ProcedureCommand &script : scriptsOf(row.commands))
+    for (const HostScript &script : scriptsOf(row.commands))
         addScript(script.host.isEmpty() ? tr("On this computer") : tr("On %1").arg(Wording::plain(script.host, 400)),
-                  script.run, tr("Copy command %1").arg(++number));
+                  script, tr("Copy command %1").arg(++number));
     if (!row.message.isEmpty())
-        addScript(tr("Send this to whoever runs the proxy:"), row.message, tr("Copy"));
+        addScript(tr("Send this to whoever runs the proxy:"), {{}, row.message, {{.run = row.message}}}, tr("Copy"));
     if (row.output) {
         m_output = new OutputBox(m_theme, this);
         m_column->addSpacing(m_theme.unit(0.5));
@@ -114,24 +114,32 @@ void GuideRowView::addTexts(const GuideRow &row)
     }
 }
 
-void GuideRowView::addScript(const QString &caption, const QString &text, const QString &copyName)
+void GuideRowView::addScript(const QString &caption, const HostScript &script, const QString &copyName)
 {
     QPushButton *copy = newButton(tr("Copy"), u"copyCommand"_s, ButtonRole::Link, this);
     copy->setAccessibleName(copyName);
-    copy->setAccessibleDescription(caption + u' ' + text);
-    connect(copy, &QPushButton::clicked, this, [this, text] { Q_EMIT copyWanted(text); });
-    auto *code = new CodeBlock(m_theme, text, this);
-    code->setObjectName(u"script"_s);
-    code->setAccessibleName(caption);
-    code->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    code->setFocusPolicy(Qt::StrongFocus);
-    code->setTabChangesFocus(true);
+    copy->setAccessibleDescription(caption + u' ' + script.run);
+    connect(copy, &QPushButton::clicked, this, [this, text = script.run] { Q_EMIT copyWanted(text); });
     auto *head = new QHBoxLayout;
     head->setContentsMargins(0, m_column->count() > 0 ? m_theme.unit() : 0, 0, m_theme.unit(0.25));
     head->addWidget(new Label(m_theme, Label::Role::Muted, caption, this), 1);
     head->addWidget(copy);
     m_column->addLayout(head);
-    m_column->addWidget(code);
+    for (const ProcedureCommand &part : script.parts) {
+        if (!part.title.isEmpty()) {
+            auto *title = new SheetLine(m_theme, Label::Role::Body, this);
+            title->setText(guide_words::text(part.title));
+            m_column->addSpacing(&part == script.parts.data() ? 0 : m_theme.unit(0.75));
+            m_column->addWidget(title);
+        }
+        auto *code = new CodeBlock(m_theme, part.run, this);
+        code->setObjectName(u"script"_s);
+        code->setAccessibleName(caption);
+        code->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+        code->setFocusPolicy(Qt::StrongFocus);
+        code->setTabChangesFocus(true);
+        m_column->addWidget(code);
+    }
 }
 
 void GuideRowView::addControls(const GuideRow &row)

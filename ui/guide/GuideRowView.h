@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "guide/procedure/Script.h"
 #include "ui/models/GuideSheet.h"
 #include "ui/theme/Theme.h"
 #include <QWidget>
@@ -45,7 +46,7 @@ protected:
 
 private:
     void addTexts(const GuideRow &row);
-    void addScript(const QString &caption, const QString &text, const QString &copyName);
+    void addScript(const QString &caption, const HostScript &script, const QString &copyName);
     void addControls(const GuideRow &row);
     void addAnswers(const GuideRow &row);
 

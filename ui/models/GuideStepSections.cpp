@@ -98,7 +98,7 @@ public:
             add(advice(u"outage"_s, GuideMark::Bad, outageOf(m_rollout)));
             add(advice(u"hazard"_s, GuideMark::Bad, hazardOf(m_rollout)));
             add(advice(u"migration"_s, GuideMark::Waiting, migrationOf(m_rollout)));
-            add(advice(u"stall"_s, GuideMark::Warning, stallOf(m_rollout, utc())));
+            add(advice(u"stall"_s, GuideMark::Warning, stallOf(m_rollout, utc(), words::wording())));
             add(advice(u"errors"_s, GuideMark::Warning, newErrorsOf(m_rollout)));
         }
         if (!m_isCurrent || m_rollout.unsafeGates().empty())
@@ -161,10 +161,16 @@ private:
         QStringList sentences;
         for (const GuideText &detail : advice->details)
             sentences << guide_words::text(detail);
-        return {.id = id,
-                .heading = guide_words::text(advice->headline),
-                .rows = {{.mark = mark, .text = sentences.join(u' '), .commands = advice->commands}},
-                .alert = mark};
+        GuideSection section{.id = id,
+                             .heading = guide_words::text(advice->headline),
+                             .rows = {{.mark = mark, .text = sentences.join(u' '), .commands = advice->commands}},
+                             .alert = mark};
+        // Each step of a remedy may depend on the last one's output, so they are not chained.
+        if (id == "stall"_L1 && !advice->commands.empty() && !advice->commands.front().title.isEmpty()) {
+            for (const ProcedureCommand &command : std::exchange(section.rows.front().commands, {}))
+                section.rows.push_back({.commands = {command}});
+        }
+        return section;
     }
 
     GuideSection question() const

@@ -120,7 +120,10 @@ QString stepsMarkdown(const ProcedurePlan &plan)
     for (std::size_t i = 0; i < plan.steps.size(); ++i) {
         const ProcedureStep &step = plan.steps[i];
         markdown += u"- [ ] "_s + copy_text::escaped(QString::number(i + 1) + u". "_s + text(step.title)) + u'\n';
+        GuideText title;
         for (const ProcedureCommand &command : step.commands) {
+            if (!command.title.isEmpty() && std::exchange(title, command.title) != command.title)
+                markdown += u"\n  "_s + copy_text::escaped(text(title)) + u'\n';
             const QString fence = fenceFor(command.run);
             const QString host = command.host.isEmpty() ? GuideWords::tr("On this computer:")
                                                         : GuideWords::tr("On %1:").arg(Wording::plain(command.host));

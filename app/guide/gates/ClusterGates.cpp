@@ -261,10 +261,12 @@ GateResult sameConfiguration(const Judging &judging)
     for (const TargetState *node : judging.nodes) {
         if (!node)
             return judging.eachNode(configurationChanged); // says which one is missing
-        if (!node->facts.reachability.isLive())
-            continue;
         const Known<MembershipFact> *list = judging.fresh(*node, node->facts.membership);
-        if (listsNobody(list) && judging.livePeers(*node).empty())
+        if (!node->facts.reachability.isLive()) {
+            untold = node;
+            continue;
+        }
+        if (judging.nodes.size() == 1 && listsNobody(list) && judging.livePeers(*node).empty())
             return result(Verdict::Holds, QT_TRANSLATE_NOOP("Wording", "No other node answers."), {}, list->at);
         if (!list || !node->configHash || !node->version) {
             untold = untold ? untold : node;
@@ -283,14 +285,15 @@ GateResult sameConfiguration(const Judging &judging)
     }
     if (untold)
         return result(Verdict::Unknown, QT_TRANSLATE_NOOP("Wording", "{node} has not reported its configuration yet."),
-                      {{u"node"_s, nameOf(*untold)}}, {}, isPatienceOver(judging, *untold));
+                      {{u"node"_s, nameOf(*untold)}}, {},
+                      untold->facts.reachability.isLive() && isPatienceOver(judging, *untold));
     if (versions.empty())
         return result(Verdict::Unknown, QT_TRANSLATE_NOOP("Wording", "None of the nodes answers."));
     return result(Verdict::Holds,
-                  doHashesDiffer ? QT_TRANSLATE_NOOP("Wording", "The readable settings differ only in each node's own "
-                                                                "addresses and folders. Secrets cannot be compared.")
-                                 : QT_TRANSLATE_NOOP(
-                                       "Wording", "All nodes of one version that answer have the same configuration."),
+                  doHashesDiffer
+                      ? QT_TRANSLATE_NOOP("Wording", "The readable settings differ only in each node's own "
+                                                     "addresses and folders. Secrets cannot be compared.")
+                      : QT_TRANSLATE_NOOP("Wording", "All nodes of one version have the same configuration."),
                   {}, oldest);
 }
 

@@ -390,6 +390,10 @@ private:
             gate.kind = each.kind;
             if (!isPersons && !isProxys && !isOfDatabase(each.kind)) {
                 gate.nodes = within(each.of, nodes);
+                if (each.kind == GateKind::SameConfiguration && !nodes.isEmpty()) // not those that are started later
+                    gate.nodes.removeIf([&](const QString &node) {
+                        return m_effects[u"work"_s].contains(node) && !nodes.contains(node);
+                    });
                 if (gate.nodes.isEmpty() && each.of == Scope::Peers)
                     fault("procedure.node",
                           u"%1 is the only node with its role, so it cannot be restarted without downtime"_s.arg(
@@ -473,7 +477,7 @@ private:
                     if (node != about.front() && !isOfNode(lines[i]))
                         continue;
                     if (const QString run = filled(lines[i].run, each.isOptional, node); !run.isEmpty())
-                        byLine.insert({i, {hostOf(lines[i].on, node), run}});
+                        byLine.insert({i, {hostOf(lines[i].on, node), run, text(each.title, nodes)}});
                 }
             }
             for (const auto &[line, command] : byLine)

@@ -18,7 +18,8 @@ struct ProcedureCommand
 {
     QString host = {}; ///< a node's name, `proxy` or `database`; empty: this computer
     QString run = {};
-    bool operator==(const ProcedureCommand &) const = default;
+    GuideText title = {}; ///< what it and the untitled ones after it do; not kept in journals
+    bool operator==(const ProcedureCommand &other) const { return host == other.host && run == other.run; }
 };
 
 /// How a step is undone.
@@ -101,6 +102,7 @@ struct ProcedurePlan
     /// Whether no node serves during this step, or during any.
     bool isDowntime(const ProcedureStep &during) const { return during.drained.size() >= nodes.size(); }
     bool hasDowntime() const;
+    QString addedNode() const { return request.procedure == u"add-node" ? request.node : QString(); }
     QJsonObject toJson() const;
     /// Strict and bounded: `plan.malformed`.
     static Result<ProcedurePlan> fromJson(const QJsonObject &object);

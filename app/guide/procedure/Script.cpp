@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/procedure/Script.h"
 
-#include <algorithm>
+#include <span>
 
 namespace rollcall {
 
@@ -45,29 +45,57 @@ QString chainable(const QString &command)
     return isPlain ? command : QString(u"( "_s + command + u" )"_s);
 }
 
+QString chained(std::span<const ProcedureCommand> commands)
+{
+    QStringList links;
+    for (const ProcedureCommand &command : commands)
+        links.append(commands.size() > 1 ? chainable(command.run) : command.run);
+    return brokenIntoLines(links.join(u" && "_s));
+}
+
 } // namespace
 
-std::vector<ProcedureCommand> scriptsOf(const std::vector<ProcedureCommand> &commands)
+std::vector<HostScript> scriptsOf(const std::vector<ProcedureCommand> &commands)
 {
     QStringList hosts;
-    QMap<QString, QStringList> byHost;
+    QMap<QString, std::vector<ProcedureCommand>> byHost;
     for (const ProcedureCommand &command : commands) {
         if (!byHost.contains(command.host))
             hosts.append(command.host);
-        byHost[command.host].append(command.run);
+        byHost[command.host].push_back(command);
     }
-    std::vector<ProcedureCommand> scripts;
+    std::vector<HostScript> scripts;
     for (const QString &host : std::as_const(hosts)) {
-        QStringList &own = byHost[host];
-        if (own.size() > 1)
-            std::ranges::transform(own, own.begin(), chainable);
-        const QString script = brokenIntoLines(own.join(u" && "_s));
-        if (!scripts.empty() && scripts.back().run == script)
+        const std::vector<ProcedureCommand> &own = byHost[host];
+        HostScript script{host, chained(own), {}};
+        for (auto first = own.begin(), end = first; first != own.end(); first = end) {
+            while (end != own.end() && (end->title.isEmpty() || end->title == first->title))
+                ++end;
+            script.parts.push_back({host, chained({first, end}), first->title});
+        }
+        if (!scripts.empty() && scripts.back().run == script.run)
             scripts.back().host += u", "_s + host;
         else
-            scripts.push_back({host, script});
+            scripts.push_back(std::move(script));
     }
     return scripts;
+}
+
+QStringList commandLines(const std::vector<ProcedureCommand> &commands)
+{
+    constexpr qsizetype LongCommand = 200;
+    QStringList lines;
+    GuideText title;
+    for (const ProcedureCommand &command : commands) {
+        if (!command.title.isEmpty() && std::exchange(title, command.title) != command.title)
+            lines.append(u"# "_s + title.english());
+        // A line break within a value must not begin a line of its own.
+        const bool isBroken = !title.isEmpty() && command.run.size() > LongCommand && !command.run.contains(u'\n');
+        QString prompt = command.host + u"$ "_s;
+        for (const QString &line : isBroken ? brokenIntoLines(command.run).split(u'\n') : QStringList{command.run})
+            lines.append(std::exchange(prompt, QString(prompt.size(), u' ')) + line);
+    }
+    return lines;
 }
 
 } // namespace rollcall

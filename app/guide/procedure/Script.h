@@ -6,8 +6,17 @@
 
 namespace rollcall {
 
+struct HostScript
+{
+    QString host;
+    QString run;
+    std::vector<ProcedureCommand> parts; ///< the same commands for reading, one entry for each title
+};
+
 /// One script for each host, in the order in which they are first named. Hosts with the same script share an entry.
 /// Pasted into a shell, a script is read as a whole and stops at its first failure.
-std::vector<ProcedureCommand> scriptsOf(const std::vector<ProcedureCommand> &commands);
+std::vector<HostScript> scriptsOf(const std::vector<ProcedureCommand> &commands);
+/// For the terminal: `host$ command`, with titles as comments. Long commands take several lines.
+QStringList commandLines(const std::vector<ProcedureCommand> &commands);
 
 } // namespace rollcall

@@ -245,6 +245,7 @@ private:
         for (qsizetype i = 0; i < list.size(); ++i) {
             Object each(m_reader, list[i], u"%1[%2]"_s.arg(object.at(key)).arg(i));
             CommandTemplate command;
+            command.title = templateText(each, "title");
             command.operation = each.text("do");
             if (command.operation.isEmpty()) {
                 command.on = each.text("on", true);

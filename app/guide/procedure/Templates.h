@@ -28,6 +28,7 @@ struct CommandTemplate
 {
     QString on; ///< `node`, `source` (a server that has the configuration), `proxy`, `database`, `here`
     QString run;
+    QString title;
     QString operation;               ///< instead of those two: `service.stop`, `proxy.drain`; see Operations
     Scope each = Scope::Own;         ///< once for each of them, where it names something of a node
     QMap<QString, QStringList> when; ///< only where each of these values is one of those

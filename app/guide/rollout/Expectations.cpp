@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/Expectations.h"
 
+#include "guide/rollout/RolloutReport.h"
+
 #include <algorithm>
 
 namespace rollcall {
@@ -27,6 +29,12 @@ QDateTime since(const RolloutState &state, const std::function<bool(const Proced
 /// When the node is overdue; invalid unless the current step starts it.
 QDateTime dueTimeOf(const RolloutState &state, const QString &node, const ClusterFile *file)
 {
+    // A node that failed to start stays overdue in the rollback, until it is back.
+    const QJsonValue inherited = priorAccountOf(*state.plan)[u"dueAt"].toObject().value(node);
+    if (inherited.isString() &&
+        std::ranges::all_of(std::span(state.plan->steps).first(state.step),
+                            [&node](const ProcedureStep &step) { return step.worked.contains(node); }))
+        return QDateTime::fromString(inherited.toString(), Qt::ISODateWithMs);
     const bool isAwaited = std::ranges::any_of(state.current()->exit, [&node](const Gate &gate) {
         return gate.kind == GateKind::Healthy && gate.nodes.contains(node);
     });
@@ -75,6 +83,11 @@ PlannedWork expectationsOf(const RolloutState &state, const ClusterFile *file)
         if (drained.isValid())
             expected.drains.push_back({node, drained.addMSecs(limit)});
     }
+    // A new node is absent until it is installed, and again at the end of a rollback.
+    const bool isAbsent =
+        plan.request.undo.isEmpty() ? state.current()->round == 0 : state.step + 1 == plan.steps.size();
+    if (!plan.addedNode().isEmpty() && isAbsent)
+        expected.works = expected.drains = {{plan.addedNode(), state.startedAt.addMSecs(limit)}};
     if (plan.request.procedure == "database-failover"_L1 && state.step > 0) {
         for (const QString &key : {u"oldPrimary"_s, u"newPrimary"_s}) {
             if (key == "oldPrimary"_L1 || !expected.drains.empty())

@@ -35,10 +35,22 @@ Impact Impact::fromJson(const QJsonObject &object)
             object[u"incidents"].toVariant().toStringList().mid(0, MostIncidents)};
 }
 
-void ImpactMeter::skipWarningsOf(const ClusterState &state)
+void Impact::noteIncident(const QString &message, bool isNew)
+{
+    for (QString &known : incidents) {
+        if (message.startsWith(QString(known.left(known.size() - 1) + u';')))
+            known = message;
+    }
+    if (isNew && incidents.size() < MostIncidents)
+        incidents.append(message);
+    incidents.removeDuplicates();
+}
+
+void ImpactMeter::skipWarningsOf(const ClusterState &state, const QString &addedNode)
 {
     for (const Finding &finding : state.findings) {
-        if (finding.severity != Severity::Critical)
+        if (finding.severity != Severity::Critical ||
+            (finding.targets.size() == 1 && state.file->targetName(finding.targets.front()) == addedNode))
             m_open.emplace_back(finding.code, finding.severity, finding.targets);
     }
 }
@@ -52,12 +64,13 @@ void ImpactMeter::noteIncidents(const ClusterState &state)
             m_open.push_back(key);
     }
     for (const Finding &finding : stableOf(state).findings) {
-        if (finding.severity == Severity::Info || m_impact.incidents.size() >= Impact::MostIncidents)
+        if (finding.severity == Severity::Info)
             continue;
-        if (std::ranges::count(earlier, m_open.emplace_back(finding.code, finding.severity, finding.targets)) == 0)
-            m_impact.incidents.append(Wording().message(*state.file, finding));
+        const bool isNew =
+            std::ranges::count(earlier, m_open.emplace_back(finding.code, finding.severity, finding.targets)) == 0;
+        if (isNew || finding.evidence.contains(u"log"))
+            m_impact.noteIncident(Wording().message(*state.file, finding), isNew);
     }
-    m_impact.incidents.removeDuplicates();
 }
 
 void ImpactMeter::noteOutage(const ClusterState &state)

@@ -19,6 +19,8 @@ struct Impact
 
     /// `0 of 412 requests through the proxy failed.`
     GuideText requestsText() const;
+    /// Replaces an incident that the message only adds a cause to. Otherwise appends it, if `isNew`.
+    void noteIncident(const QString &message, bool isNew = true);
     QJsonObject toJson() const;
     static Impact fromJson(const QJsonObject &object);
 
@@ -38,8 +40,8 @@ class ImpactMeter
 public:
     explicit ImpactMeter(Impact earlier = {}) : m_impact(std::move(earlier)) {}
 
-    /// The warnings of this state are older than the procedure.
-    void skipWarningsOf(const ClusterState &state);
+    /// The warnings of this state are older than the procedure, and so is the absence of a node that it adds.
+    void skipWarningsOf(const ClusterState &state, const QString &addedNode = {});
     void observe(const ClusterState &state);
     const std::optional<Outage> &outage() const { return m_outage; }
     /// Whether harm was seen that `recorded` lacks. A long outage is news each time that its failures have doubled.

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/MigrationProgress.h"
 
-#include "guide/rollout/Rollout.h"
+#include "guide/rollout/Rollback.h"
 #include "health/state/Databases.h"
 #include "health/state/Workload.h"
 
@@ -18,32 +18,46 @@ GuideText progressLine(const char *text, QJsonObject values = {})
     return {.text = QString::fromUtf8(text), .values = std::move(values)};
 }
 
+} // namespace
+
 /// The holder adds 15 s every 7.5 s, so only a change shows that it lives, not a time in the future.
-GuideText lockState(const TargetFacts &primary)
+MigrationLock migrationLockOf(const ClusterState &cluster)
 {
+    const TargetState *server = primaryOf(cluster);
+    if (!server)
+        return {{},
+                progressLine(QT_TRANSLATE_NOOP(
+                    "Wording", "Rollcall cannot read the database, so see in the logs whether a migration runs."))};
+    const TargetFacts &primary = server->facts;
     const DatabaseFact &status = primary.database->value;
     if (!status.lockExpires)
-        return progressLine(QT_TRANSLATE_NOOP(
-            "Wording",
-            "The migration lock cannot be read. The monitoring role needs SELECT on db_lock and db_migrations."));
+        return {
+            {},
+            progressLine(QT_TRANSLATE_NOOP(
+                "Wording",
+                "The migration lock cannot be read. The monitoring role needs SELECT on db_lock and db_migrations."))};
     if (*status.lockExpires <= status.now)
-        return progressLine(QT_TRANSLATE_NOOP("Wording", "No node holds the migration lock."));
+        return {false, progressLine(QT_TRANSLATE_NOOP("Wording", "No node holds the migration lock."))};
     if (primary.database->at - primary.databaseTrail.lockSince > 20s)
-        return progressLine(
-            QT_TRANSLATE_NOOP("Wording", "The migration lock is left over: nobody renews it. Starting nodes wait until "
-                                         "{time} UTC, unless you delete its row from db_lock once no migration runs."),
-            {{u"time"_s, QDateTime::fromSecsSinceEpoch(qint64(*status.lockExpires)).toUTC().toString(u"HH:mm:ss")}});
-    return progressLine(
-        primary.databaseTrail.wasLockRenewed
-            ? QT_TRANSLATE_NOOP("Wording", "A migration is running: its lock is alive. Do not stop the server.")
-            : QT_TRANSLATE_NOOP("Wording", "The migration lock is taken. Do not stop the server."));
+        return {false,
+                progressLine(
+                    QT_TRANSLATE_NOOP("Wording",
+                                      "The migration lock is left over: nobody renews it. Starting nodes wait until "
+                                      "{time} UTC, unless you delete its row from db_lock once no migration runs."),
+                    {{u"time"_s,
+                      QDateTime::fromSecsSinceEpoch(qint64(*status.lockExpires)).toUTC().toString(u"HH:mm:ss")}})};
+    return {true,
+            progressLine(
+                primary.databaseTrail.wasLockRenewed
+                    ? QT_TRANSLATE_NOOP("Wording", "A migration is running: its lock is alive. Do not stop the server.")
+                    : QT_TRANSLATE_NOOP("Wording", "The migration lock is taken. Do not stop the server."))};
 }
-
-} // namespace
 
 std::optional<StepAdvice> migrationOf(const Rollout &rollout)
 {
     const ProcedureStep *step = rollout.state().current();
+    if (step && step->id == "schema"_L1 && rollout.cluster())
+        return schemaAdvice(rollout.state(), *rollout.cluster());
     if (const WorkloadFact *fact = rollout.cluster() ? workloadOf(*rollout.cluster()) : nullptr;
         step && fact && fact->jobLog && !fact->jobLog->isEmpty()) {
         StepAdvice log{progressLine(QT_TRANSLATE_NOOP("Wording", "The update job's log ends with:"))};
@@ -60,7 +74,7 @@ std::optional<StepAdvice> migrationOf(const Rollout &rollout)
         std::ranges::none_of(rollout.cluster()->targets, isClosed))
         return std::nullopt;
     const DatabaseFact &status = *statusOf(primary->facts);
-    StepAdvice advice{lockState(primary->facts)};
+    StepAdvice advice{migrationLockOf(*rollout.cluster()).text};
     if (!status.migration.isEmpty())
         advice.details.push_back(progressLine(QT_TRANSLATE_NOOP("Wording", "Last finished migration: {migration}."),
                                               {{u"migration"_s, status.migration}}));

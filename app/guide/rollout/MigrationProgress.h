@@ -6,7 +6,15 @@
 
 namespace rollcall {
 
-/// What the database shows of the migrations while the step waits for a new version to open its port.
+struct MigrationLock
+{
+    std::optional<bool> isHeld; ///< by a running server; absent: unknown
+    GuideText text;
+};
+MigrationLock migrationLockOf(const ClusterState &cluster);
+
+/// What the database shows of the migrations while the step waits for a new version to open its port. In the first
+/// step of a rollback, schemaAdvice().
 std::optional<StepAdvice> migrationOf(const Rollout &rollout);
 
 } // namespace rollcall

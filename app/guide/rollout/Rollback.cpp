@@ -3,7 +3,10 @@
 #include "guide/rollout/Rollback.h"
 
 #include "base/JournalEnding.h"
+#include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/OwnPlan.h"
+#include "guide/rollout/RolloutReport.h"
+#include "health/activities/ActivityCauses.h"
 #include "health/state/Databases.h"
 
 #include <algorithm>
@@ -17,6 +20,8 @@ namespace {
 /// `same`, `moved` or `unknown`.
 QString schemaSince(const RolloutState &state, const ClusterState &cluster)
 {
+    if (!state.plan->procedure.startsWith("upgrade"_L1))
+        return state.plan->request.values.value(u"schema"_s, u"same"_s);
     bool wasStarted = std::ranges::any_of(
         cluster.targets, [&state](const TargetStatePtr &target) { return target->version == state.plan->to; });
     bool isUnchanged = false;
@@ -40,6 +45,40 @@ QString schemaSince(const RolloutState &state, const ClusterState &cluster)
             return u"moved"_s;
     }
     return !wasStarted || isUnchanged ? u"same"_s : u"unknown"_s;
+}
+
+/// The nodes with the old version, except those that are being worked on.
+struct OldNodes
+{
+    QStringList healthy;
+    QStringList troubled;
+};
+
+OldNodes oldNodesOf(const RolloutState &state, const ClusterState &cluster)
+{
+    OldNodes old;
+    for (const TargetStatePtr &node : cluster.targets) {
+        const QString &name = node->settings.name;
+        if (!node->settings.isNode() || node->version != state.plan->request.from || state.isBeingWorkedOn(name))
+            continue;
+        const auto isTrouble = [&node](const Finding &finding) {
+            const Family family = familyOf(finding.code);
+            return (family == Family::Nodes || family == Family::Components || family == Family::Load) &&
+                   (finding.severity >= Severity::Warning || isOfActivity(finding.code)) &&
+                   (finding.targets.empty() || std::ranges::count(finding.targets, node->id) > 0);
+        };
+        if (std::ranges::any_of(cluster.findings, isTrouble))
+            old.troubled.append(name);
+        else if (evaluateGate({.kind = GateKind::Healthy, .nodes = {name}}, cluster, {}).holds())
+            old.healthy.append(name);
+    }
+    return old;
+}
+
+GuideText aboutOldVersion(const char *text, const RolloutState &state, const QStringList &nodes = {})
+{
+    return {.text = QString::fromUtf8(text),
+            .values = {{u"from"_s, state.plan->request.from}, {u"nodes"_s, namesValue(nodes)}}};
 }
 
 } // namespace
@@ -104,6 +143,7 @@ Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState
             return Error{u"rollback.outdated"_s, u"%1 has been changed to %2 since this journal ended"_s.arg(
                                                      target->settings.name, Wording::plain(*target->version))};
     }
+    request.values.insert(u"priorAccount"_s, accountForRollback(state, cluster));
     // As if it were still under way: a journal that is over opens with any cluster file.
     RolloutState open = state;
     open.phase = RolloutPhase::Entering;
@@ -123,6 +163,41 @@ GuideText schemaNotice(const ProcedurePlan &plan)
                     ? QT_TRANSLATE_NOOP("Wording", "The database schema has moved: the new version applied migrations.")
                     : QT_TRANSLATE_NOOP("Wording", "The database schema may have moved: the new version may have "
                                                    "started, and its migrations were not seen."))};
+}
+
+GuideText oldVersionEvidence(const RolloutState &state, const ClusterState &cluster)
+{
+    const OldNodes old = schemaSince(state, cluster) == u"same" ? OldNodes() : oldNodesOf(state, cluster);
+    if (!old.troubled.isEmpty())
+        return aboutOldVersion(QT_TRANSLATE_NOOP("Wording", "With the current schema, {from} has problems on {nodes}."),
+                               state, old.troubled);
+    if (!old.healthy.isEmpty())
+        return aboutOldVersion(
+            QT_TRANSLATE_NOOP("Wording", "With the current schema, {from} is running and healthy on {nodes}."), state,
+            old.healthy);
+    return {};
+}
+
+std::optional<StepAdvice> schemaAdvice(const RolloutState &state, const ClusterState &cluster)
+{
+    if (schemaSince(state, cluster) == u"same")
+        return std::nullopt;
+    const OldNodes old = oldNodesOf(state, cluster);
+    const MigrationLock lock = migrationLockOf(cluster);
+    const char *headline =
+        lock.isHeld == true ? QT_TRANSLATE_NOOP("Wording", "Recommended: wait for the migration to end.")
+        : !old.troubled.isEmpty()
+            ? QT_TRANSLATE_NOOP("Wording", "Recommended: find the cause first. If it is the schema, restore the dump.")
+        : old.healthy.isEmpty()
+            ? QT_TRANSLATE_NOOP("Wording", "Recommended: check the upgrade notes, and keep the dump ready.")
+        : lock.isHeld.has_value()
+            ? QT_TRANSLATE_NOOP("Wording", "Recommended: keep the database if you roll back.")
+            : QT_TRANSLATE_NOOP("Wording", "Recommended: let any migration end, and keep the database.");
+    GuideText evidence = oldVersionEvidence(state, cluster);
+    if (evidence.isEmpty())
+        evidence = aboutOldVersion(
+            QT_TRANSLATE_NOOP("Wording", "No node shows whether {from} works with the current schema."), state);
+    return StepAdvice{aboutOldVersion(headline, state), {evidence, lock.text}};
 }
 
 QString rollbackJournalOf(const QString &journal)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "guide/rollout/RolloutState.h"
+#include "guide/rollout/StepAdvice.h"
 
 namespace rollcall {
 
@@ -14,6 +14,11 @@ std::vector<GuideText> lossesOf(const RolloutState &state);
 Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState &cluster);
 /// Whether the schema has moved. Empty unless the plan rolls back an upgrade.
 GuideText schemaNotice(const ProcedurePlan &plan);
+/// How the old version does on a schema that has or may have moved. Empty if nothing is known.
+GuideText oldVersionEvidence(const RolloutState &state, const ClusterState &cluster);
+/// Whether to go back without restoring the database, as the headline; then the evidence. For an upgrade or its
+/// rollback. Nothing if the schema has not moved.
+std::optional<StepAdvice> schemaAdvice(const RolloutState &state, const ClusterState &cluster);
 /// Where the rollback of a journal is written: beside it, so that either leads to the other.
 QString rollbackJournalOf(const QString &journal);
 

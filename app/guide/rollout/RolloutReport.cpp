@@ -4,10 +4,12 @@
 
 #include "document/HtmlWriter.h"
 #include "guide/gates/GateWording.h"
+#include "guide/rollout/Expectations.h"
+#include "guide/rollout/StepAdvice.h"
 #include "health/wording/Phrases.h"
 
 #include <QJsonArray>
-#include <functional>
+#include <QJsonDocument>
 
 namespace rollcall {
 
@@ -28,17 +30,24 @@ struct Span
     Milliseconds length{0};
     bool isOver = true;
 };
-Span lengthOf(const RolloutState &state, const QDateTime &utc, const std::function<bool(const ProcedureStep &)> &isSo)
+/// How long a node was stopped, or out of the proxy.
+Span lengthOf(const RolloutState &state, const QDateTime &utc, const QString &node, bool isDown)
 {
-    Span span;
+    const auto isSo = [&](const ProcedureStep &step) { return (isDown ? step.worked : step.drained).contains(node); };
+    const QJsonObject account = priorAccountOf(*state.plan);
+    const QJsonValue prior = account[isDown ? "down"_L1 : "out"_L1][node];
+    const QDateTime awayAt = QDateTime::fromString(prior[u"awayAt"].toString(), Qt::ISODateWithMs);
+    Span span{Milliseconds(prior[u"ms"].toInt())};
     const auto &steps = state.plan->steps;
     for (std::size_t i = 0; i < steps.size(); ++i) {
-        if (!isSo(steps[i]))
+        if (!isSo(steps[i]) || (steps[i].id == "schema"_L1 && !awayAt.isValid()))
             continue;
         const std::size_t first = i;
         while (i + 1 < steps.size() && isSo(steps[i + 1]))
             ++i;
-        const QDateTime from = first == i ? state.times[first].begunAt : state.times[first].doneAt;
+        const QDateTime from = first == 0 && awayAt.isValid() ? awayAt
+                               : first == i                   ? state.times[first].begunAt
+                                                              : state.times[first].doneAt;
         if (!from.isValid())
             continue;
         const QDateTime to = state.times[i].doneAt;
@@ -46,6 +55,18 @@ Span lengthOf(const RolloutState &state, const QDateTime &utc, const std::functi
         span.length += Milliseconds(from.msecsTo(to.isValid() ? to : utc));
     }
     return span;
+}
+
+/// A rollback's, together with that of what it undoes.
+Impact totalImpactOf(const RolloutState &state)
+{
+    Impact total = Impact::fromJson(priorAccountOf(*state.plan)[u"impact"].toObject());
+    total.requests += state.impact.requests;
+    total.failed += state.impact.failed;
+    total.longestGap = std::max(total.longestGap, state.impact.longestGap);
+    for (const QString &incident : state.impact.incidents)
+        total.noteIncident(incident);
+    return total;
 }
 
 const GateOverride *overrideOf(const RolloutState &state, const QString &gate)
@@ -250,23 +271,70 @@ std::vector<NodeAbsence> absencesOf(const RolloutState &state, const QDateTime &
 {
     std::vector<NodeAbsence> absences;
     for (const QString &node : state.plan->nodes) {
-        const Span out =
-            lengthOf(state, utc, [&node](const ProcedureStep &step) { return step.drained.contains(node); });
-        const Span down =
-            lengthOf(state, utc, [&node](const ProcedureStep &step) { return step.worked.contains(node); });
+        const Span out = lengthOf(state, utc, node, false);
+        const Span down = lengthOf(state, utc, node, true);
         if (out.length.count() > 0 || down.length.count() > 0)
             absences.push_back({node, out.length, down.length, out.isOver && down.isOver});
     }
     return absences;
 }
 
+QString accountForRollback(const RolloutState &state, const ClusterState &cluster)
+{
+    QJsonObject account = priorAccountOf(*state.plan);
+    RolloutState open = state;
+    open.phase = RolloutPhase::Working;
+    if (const ProcedureStep *step = open.current(); step && account.isEmpty()) {
+        account[u"step"] = step->title.english();
+        const auto unmet = std::ranges::find_if(
+            step->exit, [&state](const Gate &gate) { return state.gates.contains(gate.id) && !state.isPassed(gate); });
+        if (const std::optional<StepAdvice> failure = failureOf(step->nodes, cluster))
+            account[u"cause"] = failure->headline.values[u"cause"];
+        else if (unmet != step->exit.end())
+            account[u"cause"] = state.gates.at(unmet->id).evidence.english();
+    }
+    account[u"impact"] = totalImpactOf(state).toJson();
+    account[u"interruptions"] = account[u"interruptions"].toInt() + state.interruptions;
+    account[u"overrides"] = account[u"overrides"].toInt() + static_cast<int>(state.overrides.size());
+    for (const bool isDown : {false, true}) {
+        QJsonObject spans;
+        for (const QString &node : state.plan->nodes) {
+            const Span span = lengthOf(state, cluster.utc, node, isDown);
+            spans[node] = QJsonObject{{u"ms"_s, static_cast<qint64>(span.length.count())},
+                                      {u"awayAt"_s, span.isOver ? QJsonValue() : timeValue(cluster.utc)}};
+        }
+        account[isDown ? "down"_L1 : "out"_L1] = spans;
+    }
+    QJsonObject dueAt;
+    for (const PlannedWork::Work &work : expectationsOf(open, cluster.file.get()).works) {
+        if (work.dueAt.isValid() && work.dueAt <= (state.isOver() ? state.endedAt : cluster.utc) &&
+            !evaluateGate({.kind = GateKind::Healthy, .nodes = {work.node}}, cluster, {}).holds())
+            dueAt[work.node] = timeValue(work.dueAt);
+    }
+    account[u"dueAt"] = dueAt;
+    return QString::fromUtf8(QJsonDocument(account).toJson(QJsonDocument::Compact));
+}
+
+QJsonObject priorAccountOf(const ProcedurePlan &plan)
+{
+    return QJsonDocument::fromJson(plan.request.values.value(u"priorAccount"_s).toUtf8()).object();
+}
+
 std::vector<GuideText> experienceOf(const RolloutState &state)
 {
-    const Impact &impact = state.impact;
-    std::vector<GuideText> lines{impact.requestsText()};
+    const QJsonObject prior = priorAccountOf(*state.plan);
+    const Impact impact = totalImpactOf(state);
+    std::vector<GuideText> lines;
     const auto add = [&lines](const char *text, const QJsonValue &value = {}) {
         lines.push_back({.text = QString::fromUtf8(text), .values = {{u"value"_s, value}}});
     };
+    if (prior.contains(u"step"))
+        add(QT_TRANSLATE_NOOP("Wording", "The procedure was abandoned at this step: {value}."), prior[u"step"]);
+    if (const QString cause = prior[u"cause"].toString(); !cause.isEmpty() && impact.incidents.filter(cause).isEmpty())
+        add("{value}", cause);
+    if (!prior.isEmpty())
+        add(QT_TRANSLATE_NOOP("Wording", "These figures cover the procedure and its rollback."));
+    lines.push_back(impact.requestsText());
     if (impact.requests > 0)
         add(impact.longestGap.count() > 0 ? QT_TRANSLATE_NOOP("Wording", "Longest gap without a good answer: {value}.")
                                           : QT_TRANSLATE_NOOP("Wording", "No gap in service was seen."),
@@ -275,8 +343,10 @@ std::vector<GuideText> experienceOf(const RolloutState &state)
         add(QT_TRANSLATE_NOOP("Wording", "No incident began while the guide was watching."));
     for (const QString &incident : impact.incidents)
         add(QT_TRANSLATE_NOOP("Wording", "Incident: {value}"), incident);
-    add(QT_TRANSLATE_NOOP("Wording", "Interruptions of the procedure: {value}."), state.interruptions);
-    add(QT_TRANSLATE_NOOP("Wording", "Overridden conditions: {value}."), static_cast<qint64>(state.overrides.size()));
+    add(QT_TRANSLATE_NOOP("Wording", "Interruptions of the procedure: {value}."),
+        state.interruptions + qint64{prior[u"interruptions"].toInt()});
+    add(QT_TRANSLATE_NOOP("Wording", "Overridden conditions: {value}."),
+        static_cast<qint64>(state.overrides.size()) + prior[u"overrides"].toInt());
     return lines;
 }
 
@@ -354,6 +424,9 @@ QJsonObject reportJson(const RolloutState &state, const QDateTime &utc)
             {u"abortReason"_s, state.abortReason.isEmpty() ? QJsonValue() : QJsonValue(state.abortReason)},
             {u"overrides"_s, overrides},
             {u"impact"_s, state.impact.toJson()},
+            {u"totalImpact"_s, totalImpactOf(state).toJson()},
+            {u"abandonedAt"_s, priorAccountOf(plan).value(u"step")},
+            {u"abandonedBecause"_s, priorAccountOf(plan).value(u"cause")},
             {u"interruptions"_s, state.interruptions},
             {u"nodes"_s, nodes},
             {u"steps"_s, steps}};

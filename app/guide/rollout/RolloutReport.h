@@ -21,7 +21,13 @@ struct NodeAbsence
 /// In the order in which they were worked on. `utc`: now, for those that are still away.
 std::vector<NodeAbsence> absencesOf(const RolloutState &state, const QDateTime &utc);
 
-/// What users experienced, with which every report opens.
+/// What a rollback keeps of the procedure that it undoes, so that its report covers both: the JSON text for
+/// `priorAccount` in its request's values.
+QString accountForRollback(const RolloutState &state, const ClusterState &cluster);
+/// Empty unless the plan is a rollback.
+QJsonObject priorAccountOf(const ProcedurePlan &plan);
+
+/// What users experienced, with which every report opens. A rollback includes what it undoes.
 std::vector<GuideText> experienceOf(const RolloutState &state);
 
 /// Who did what and when: each step's times, the evidence of every gate, what was only said by a person, what was

@@ -5,8 +5,10 @@
 #include "base/ShellQuoting.h"
 #include "cluster/Operations.h"
 #include "cluster/ProductProfile.h"
+#include "diagnosis/checks/Checks.h"
 #include "guide/rollout/Expectations.h"
 #include "guide/rollout/RolloutReport.h"
+#include "health/catalogue/AdviceContext.h"
 #include "health/catalogue/SafeCommands.h"
 #include "health/wording/CauseWording.h"
 
@@ -141,7 +143,55 @@ std::vector<ProcedureCommand> logCommands(const ClusterState &cluster, const QSt
     return commands;
 }
 
+GuideText aboutCause(const char *text, const QString &cause)
+{
+    return {.text = QString::fromUtf8(text), .values = {{u"cause"_s, cause}}};
+}
+
+/// The board's advice for a node that is down, ending with its start.
+std::vector<Step> remedyFor(const Finding &down, const ClusterState &cluster, const Wording &wording)
+{
+    Problem problem;
+    problem.roots = {down};
+    problem.blamed = down.targets;
+    std::vector<Step> steps = adviceFor(cluster, problem, wording);
+    const Phrases phrases(wording.language(), cluster.file.get());
+    const Step retry = AdviceContext(phrases, down)
+                           .step({QT_TRANSLATE_NOOP("Wording", "Once the cause is fixed, start the server."),
+                                  {"{service.retry}", Does::Start},
+                                  Where::Node});
+    const auto starts = [&retry](const Step &step) {
+        return step.does == Does::Start || step.command == retry.command;
+    };
+    if (!down.evidence.contains(u"hostCause") && !down.evidence[u"log"].toObject().contains(u"step") &&
+        std::ranges::none_of(steps, starts))
+        steps.push_back(retry);
+    return steps;
+}
+
 } // namespace
+
+std::optional<StepAdvice> failureOf(const QStringList &nodes, const ClusterState &cluster, const Wording &wording)
+{
+    for (const Finding &finding : cluster.findings) {
+        const std::optional<Finding> logged = loggedCause(*cluster.file, finding.evidence);
+        if ((!logged && !finding.evidence.contains(u"hostCause")) ||
+            !nodes.contains(cluster.file->targetName(logged.value_or(finding).targets.front())))
+            continue;
+        StepAdvice advice{aboutCause(logged ? QT_TRANSLATE_NOOP("Wording", "From the log: {cause}") : "{cause}",
+                                     wording.message(*cluster.file, logged.value_or(finding)))};
+        for (const Step &step : finding.code == Code::NodeUnreachable ? remedyFor(finding, cluster, wording)
+                                                                      : wording.advice(*cluster.file, finding)) {
+            const GuideText text = aboutCause("{cause}", QString(step.text + u' ' + step.results).trimmed());
+            if (step.command.isEmpty())
+                advice.details.push_back(text);
+            else
+                advice.commands.push_back({step.host, step.command, text});
+        }
+        return advice;
+    }
+    return std::nullopt;
+}
 
 std::optional<StepAdvice> hazardOf(const Rollout &rollout)
 {
@@ -254,7 +304,7 @@ GuideText elapsedText(const RolloutState &state, const QDateTime &utc)
     return text;
 }
 
-std::optional<StepAdvice> stallOf(const Rollout &rollout, const QDateTime &utc)
+std::optional<StepAdvice> stallOf(const Rollout &rollout, const QDateTime &utc, const Wording &wording)
 {
     const RolloutState &state = rollout.state();
     const ProcedureStep *step = state.current();
@@ -282,19 +332,15 @@ std::optional<StepAdvice> stallOf(const Rollout &rollout, const QDateTime &utc)
         return advice;
     }
     advice.details.push_back(awaited->result.evidence);
+    if (const auto failure = failureOf(awaited->gate.nodes, *rollout.cluster(), wording);
+        failure && endsWithGate(*step, GateKind::Healthy)) {
+        advice.details.push_back(failure->headline);
+        std::ranges::copy(failure->details, std::back_inserter(advice.details));
+        advice.commands = failure->commands;
+        return advice;
+    }
     advice.details.push_back(
         aboutStep(likelyReason(*awaited, !first && endsWithGate(*step, GateKind::Migrations)), *step));
-    for (const TargetStatePtr &target : rollout.cluster()->targets) {
-        const QJsonObject logged = target->facts.log.findings.at(0).toObject();
-        const std::optional<Finding> cause = loggedCause(file, {{u"log"_s, logged}});
-        if (!cause || !logged.contains(u"role") || !awaited->gate.nodes.contains(target->settings.name))
-            continue;
-        if (logged[u"role"] == "end"_L1)
-            advice.details.pop_back(); // no need to guess
-        advice.details.push_back({.text = QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "From the log: {cause}")),
-                                  .values = {{u"cause"_s, Wording().message(file, *cause)}}});
-        break;
-    }
     if (awaited->gate.kind == GateKind::Restarted || awaited->gate.kind == GateKind::Healthy)
         advice.commands = logCommands(*rollout.cluster(), awaited->gate.nodes);
     return advice;
@@ -304,12 +350,18 @@ std::optional<StepAdvice> newErrorsOf(const Rollout &rollout)
 {
     if (!rollout.cluster())
         return std::nullopt;
+    const QString &version = rollout.state().plan->to;
     std::map<QString, QStringList> patterns;
     for (const TargetStatePtr &target : rollout.cluster()->targets) {
+        if (!target->facts.reachability.isLive() || (!version.isEmpty() && target->version != version))
+            continue; // they are of an earlier process
         for (const QString &pattern : target->facts.log.newPatterns)
             patterns[pattern].append(target->settings.name);
     }
-    StepAdvice advice{{QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "Errors seen only in the new version's log:"))}};
+    StepAdvice advice{
+        {QString::fromUtf8(version.isEmpty() ? QT_TRANSLATE_NOOP("Wording", "Errors logged only since the change:")
+                                             : QT_TRANSLATE_NOOP("Wording", "Errors logged only by {version}:"))}};
+    advice.headline.values.insert(u"version"_s, version);
     for (const auto &[pattern, nodes] : patterns)
         advice.details.push_back({.text = QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "{pattern} (on {nodes}).")),
                                   .values = {{u"pattern"_s, pattern}, {u"nodes"_s, namesValue(nodes)}}});

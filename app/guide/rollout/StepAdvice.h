@@ -21,11 +21,13 @@ std::optional<StepAdvice> hazardOf(const Rollout &rollout);
 /// has the way back of the step that they began to fail after. The current step's commands stay: they may be the cure.
 std::optional<StepAdvice> outageOf(const Rollout &rollout);
 /// Set if the current step takes much longer than it should and is not waiting for an answer.
-std::optional<StepAdvice> stallOf(const Rollout &rollout, const QDateTime &utc);
+std::optional<StepAdvice> stallOf(const Rollout &rollout, const QDateTime &utc, const Wording &wording = {});
+/// Why one of these nodes is not up, by its log or host, as the headline; then the remedy. Nothing if it is not known.
+std::optional<StepAdvice> failureOf(const QStringList &nodes, const ClusterState &cluster, const Wording &wording = {});
 /// How long the current step has taken, and how long the first node took for it.
 GuideText elapsedText(const RolloutState &state, const QDateTime &utc);
 
-/// The errors that the upgraded nodes log and the old version does not, as far as the ends of the logs show.
+/// The errors that the changed nodes log and the unchanged ones do not, as far as the ends of the logs show.
 std::optional<StepAdvice> newErrorsOf(const Rollout &rollout);
 
 } // namespace rollcall

@@ -49,6 +49,13 @@ std::vector<TargetId> overdueNodes(std::vector<PlannedWork::Work> works, const C
     return nodesInForce(works, file, utc);
 }
 
+/// Whether the node already failed to start in the procedure that is being rolled back.
+bool wasOverdueBefore(const PlannedWork &planned, const ClusterFile &file, TargetId node)
+{
+    const auto work = std::ranges::find(planned.works, file.targetName(node), &PlannedWork::Work::node);
+    return planned.isRollback && work->dueAt.msecsTo(work->until) >= file.rules.upgradeLimit.count();
+}
+
 /// Whether it is normal while pods join and leave.
 bool followsPods(Code code)
 {
@@ -122,7 +129,8 @@ void applyPlannedWork(const PlannedWork &expectations, const ClusterFile &file, 
             expect(finding);
         } else if (isOfFailedStart(finding) && isWithin(finding.targets, overdue)) {
             finding.severity = Severity::Warning;
-            finding.evidence.insert(u"stalled"_s, true);
+            if (!wasOverdueBefore(expectations, file, finding.targets.front()))
+                finding.evidence.insert(u"stalled"_s, true);
         } else if (arePodsChanging && followsPods(finding.code) && !each.outlastsChurn) {
             expectOfRollout(finding);
         } else if ((isUpgrading && followsVersion) || (isReconfiguring && followsSettings) ||

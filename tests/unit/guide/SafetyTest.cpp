@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "RolloutBench.h"
+#include "audit/Audit.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
 #include "guide/rollout/StepAdvice.h"
@@ -193,6 +194,87 @@ TEST(Safety, OnlyTheFirstNodeMayBeMigrating)
         EXPECT_EQ(bench.rollout->state().current()->why.english().contains(u"no failure"), node == u"app1");
         EXPECT_EQ(stall.details.front().english().contains(u"app1 took"), node == u"app2");
     }
+}
+
+using testing::HasSubstr;
+
+std::string joined(const std::vector<GuideText> &texts)
+{
+    QString all;
+    for (const GuideText &text : texts)
+        all += text.english() + u'\n';
+    return all.toStdString();
+}
+
+TEST(Rollback, AFailedStartIsOneStoryFromItsRemedyToTheReport)
+{
+    RolloutBench bench(3);
+    const ClusterStatePtr &seen = bench.cluster.last;
+    bench.start(bench.plan(u"upgrade"_s), 15s);
+    EXPECT_TRUE(oldVersionEvidence(bench.rollout->state(), *seen).isEmpty());
+    ASSERT_TRUE(bench.reach(u"app2.start"_s));
+    for (int i = 0; i < 20; ++i)
+        bench.look();
+    EXPECT_TRUE(std::ranges::none_of(bench.rollout->gates(),
+                                     [](const GateStatus &each) { return !each.isEntry && each.passes(); }));
+
+    auto explained = std::make_shared<ClusterState>(*seen);
+    explained->findings.at(0).evidence[u"log"] = QJsonObject{{u"code"_s, u"log.start_failed"_s},
+                                                             {u"node"_s, u"app2"_s},
+                                                             {u"role"_s, u"end"_s},
+                                                             {u"known"_s, u"config-owner"_s},
+                                                             {u"logged"_s, u"denied"_s}};
+    bench.rollout->observe(explained);
+    const StepAdvice stall = stallOf(*bench.rollout, seen->utc).value_or(StepAdvice());
+    EXPECT_THAT(joined(stall.details), HasSubstr("app2 cannot start: the server may not read"));
+    ASSERT_EQ(stall.commands.size(), 2U);
+    EXPECT_THAT(stall.commands[0].run.toStdString(), HasSubstr("chown mattermost /opt/mattermost/config "));
+    EXPECT_THAT(stall.commands[1].run.toStdString(), HasSubstr("systemctl start"));
+
+    const auto advice = [&bench](const ClusterState &cluster) {
+        const StepAdvice given = schemaAdvice(bench.rollout->state(), cluster).value_or(StepAdvice());
+        return joined({given.headline}) + joined(given.details);
+    };
+    EXPECT_THAT(advice(*seen), testing::ContainsRegex("migration end, and keep.*10.11.2 .* healthy on app3"));
+    ClusterState worse = *seen;
+    worse.findings.push_back({Code::ActivitySlow, Severity::Warning, {TargetId{2}}, {}, {}});
+    EXPECT_THAT(advice(worse), testing::ContainsRegex("find the cause.*problems on app3"));
+
+    const QDateTime stoppedAt = bench.rollout->state().gates.at(u"app2.stop.stopped"_s).since;
+    const ProcedurePlan back = planRollback(bench.rollout->state(), *seen).value();
+    bench.path = rollbackJournalOf(bench.path);
+    bench.start(back);
+    bench.rollout->observe(seen);
+    bench.rollout.reset();
+    bench.continueFrom(bench.path);
+    for (int i = 0; i < 20 && !bench.cluster.nodes[1].isRunning; ++i) {
+        bench.turn();
+        EXPECT_EQ(seen->state, State::Warning);
+        EXPECT_FALSE(seen->findings.at(0).evidence.contains(u"stalled"));
+    }
+    const Milliseconds away(stoppedAt.msecsTo(seen->utc));
+    ASSERT_TRUE(bench.run());
+    EXPECT_THAT(
+        joined(experienceOf(bench.rollout->state())),
+        testing::ContainsRegex("abandoned at this step: Start .* on app2.*Incident: app2 is down.*config.json"));
+    EXPECT_EQ(absencesOf(bench.rollout->state(), seen->utc).at(1).down, away + 15s);
+}
+
+TEST(Safety, ANodeThatIsBeingAddedIsLeftOutUntilItStarts)
+{
+    RolloutBench bench(3);
+    bench.cluster.node(u"app2"_s) = {.isRunning = false, .isInProxy = false};
+    bench.cluster.sweep();
+    const ClusterStatePtr before = bench.cluster.sweep();
+    ASSERT_EQ(before->state, State::Critical);
+    for (const Check &check : preflightOf(u"add-node"_s, *before, {}, {}, u"app2"_s))
+        EXPECT_THAT(check.message.toStdString(), testing::Not(HasSubstr("app2")));
+    bench.start(bench.plan(u"add-node"_s), 15s);
+    bench.rollout->observe(bench.cluster.last);
+    bench.look();
+    EXPECT_EQ(bench.cluster.last->state, State::Ok);
+    ASSERT_TRUE(bench.run());
+    EXPECT_EQ(bench.rollout->impact().incidents, QStringList());
 }
 
 TEST(Rollback, BringsAStoppedNodeBackWhileAllOthersAreDown)

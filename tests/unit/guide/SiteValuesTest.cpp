@@ -146,6 +146,19 @@ TEST(ReleaseData, SaysWhatItDoesNotKnow)
     EXPECT_THAT(said(u"gitlab"_s, {19, 3, 0}, {19, 4, 0}, 0), HasSubstr("release_unknown"));
 }
 
+TEST(Script, TitlesAreShownButNotCopied)
+{
+    const QString word(200, u'x');
+    const std::vector<ProcedureCommand> commands{
+        {u"a"_s, u"one"_s, {u"First."_s}}, {u"a"_s, u"two"_s}, {u"a"_s, word + u" && four"_s, {u"Second."_s}}};
+    const HostScript script = scriptsOf(commands).at(0);
+    EXPECT_EQ(script.run, u"one &&\ntwo &&\n%1 &&\nfour"_s.arg(word));
+    ASSERT_EQ(script.parts.size(), 2U);
+    EXPECT_EQ(script.parts[0].run, u"one &&\ntwo"_s);
+    EXPECT_EQ(script.parts[1].title.text, u"Second."_s);
+    EXPECT_EQ(commandLines(commands).join(u'|'), u"# First.|a$ one|a$ two|# Second.|a$ %1 &&|   four"_s.arg(word));
+}
+
 TEST(Script, StopsAtTheFirstFailureAndKeepsQuotedText)
 {
     const auto scripts = scriptsOf({{u"a"_s, u"cd / && echo 'x && y'"_s},
