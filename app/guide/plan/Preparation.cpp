@@ -231,7 +231,7 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         rememberTasks(made.stage, made.tasks);
     }
 
-    made.checks = preflightOf(choices.procedure, state, request.answers, wording);
+    made.checks = preflightOf(choices.procedure, state, request.answers, wording, choices.node);
     if (choices.procedure == "config-repair"_L1)
         std::erase_if(made.checks, isMendedByRepair);
     made.decision = decisionWith(made.plan, made.checks);

@@ -78,7 +78,7 @@ Result<std::unique_ptr<Rollout>> Rollout::start(ProcedurePlan plan, const Cluste
     started.by = rollout->m_options.person;
     started.soak = options.soak;
     started.before = baselineOf(state);
-    rollout->m_meter.skipWarningsOf(state);
+    rollout->m_meter.skipWarningsOf(state, plan.addedNode());
     started.plan = std::make_shared<const ProcedurePlan>(std::move(plan));
     if (const Result<void> recorded = rollout->record(started); !recorded)
         return recorded.error();
