@@ -145,7 +145,7 @@ void ClusterAlerts::turn()
         open(*line);
         if (line->outbox)
             line->outbox->turn(m_state, silences, m_survey.step);
-        else if (line->access)
+        else if (line->access && m_beats)
             beat(*line);
     }
     collectTroubles();

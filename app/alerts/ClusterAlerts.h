@@ -28,6 +28,8 @@ public:
     /// Call when an agreement or a secret may have changed. They are read again from the event loop.
     void refresh();
 
+    /// For a process that must not pass for the standing watch.
+    void omitHeartbeat() { m_beats = false; }
     const AlertMeans &means() const { return m_means; }
     /// One line for each channel that fails, or that depends on the cluster itself.
     const QStringList &troubles() const { return m_troubles; }
@@ -57,6 +59,7 @@ private:
     AlertSurvey m_survey;
     TimePoint m_surveyedAt;
     bool m_isSurveying = false;
+    bool m_beats = true;
     QStringList m_troubles;
     std::optional<QJsonObject> m_ownSilences; ///< once the history is loaded
     std::unique_ptr<Timer> m_timer;

@@ -5,6 +5,7 @@
 #include "guide/rollout/Expectations.h"
 #include "guide/rollout/Journal.h"
 #include "guide/rollout/OngoingWork.h"
+#include "guide/soak/Hold.h"
 #include <QJsonArray>
 
 using namespace Qt::StringLiterals;
@@ -14,11 +15,12 @@ namespace rollcall {
 QJsonObject waitingStepOf(const RolloutState &rollout, const ClusterFile &file, const QDateTime &now)
 {
     const ProcedureStep *step = rollout.current();
-    if (!step || rollout.isOver() || rollout.isPaused)
+    if (!step || rollout.isOver() || rollout.isPaused || !soak::holdOf(rollout).isEmpty())
         return {};
     const QDateTime since = rollout.times[rollout.step].enteredAt;
-    const Milliseconds limit = std::max<Milliseconds>(stallLimitOf(rollout, file), std::chrono::minutes(2)) +
-                               (step->isSoak ? rollout.soak : Milliseconds(0));
+    const Milliseconds limit =
+        std::max<Milliseconds>(stallLimitOf(rollout, file), std::chrono::minutes(2)) +
+        (step->isSoak ? std::max<Milliseconds>(rollout.soak, std::chrono::minutes(2)) : Milliseconds(0));
     if (since.msecsTo(now) < limit.count())
         return {};
     ProblemStory story;

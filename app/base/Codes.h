@@ -62,6 +62,7 @@ enum class Family {
     CODE(Consistency, PluginFailed, "plugin.failed")                                                                   \
     CODE(Consistency, SettingMismatch, "setting.mismatch")                                                             \
     CODE(Consistency, UpgradeMixedVersions, "upgrade.mixed_versions")                                                  \
+    CODE(Consistency, UpgradeHeld, "upgrade.held")                                                                     \
     CODE(Consistency, ClockSkew, "clock.skew")                                                                         \
     CODE(Proxy, ProxyUnreachable, "proxy.unreachable")                                                                 \
     CODE(Proxy, ProxyError, "proxy.error")                                                                             \

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/CommandWatch.h"
 
+#include "alerts/ClusterAlerts.h"
 #include "cluster/PipedClusterFile.h"
+#include "commands/Command.h"
 #include "commands/TrustQuestion.h"
 #include "health/wording/Wording.h"
 #include "history/prometheus/PrometheusSource.h"
@@ -86,6 +88,24 @@ std::vector<Agreement> CommandWatch::awaited(bool isForLogs) const
     if (isForLogs)
         std::ranges::copy(awaitedHostAgreements(m_watch->file(), m_agreements), std::back_inserter(awaited));
     return awaited;
+}
+
+std::unique_ptr<ClusterAlerts> CommandWatch::sendAlerts(Output &errors)
+{
+    auto made = std::make_unique<ClusterAlerts>(alertMeans(), m_path);
+    ClusterAlerts *alerts = made.get();
+    QObject::connect(m_watch.get(), &Watch::stateChanged, alerts, [this, alerts] { alerts->take(m_watch->state()); });
+    QObject::connect(alerts, &ClusterAlerts::troublesChanged, alerts,
+                     [alerts, &errors, printed = QStringList()]() mutable {
+                         for (const QString &trouble : alerts->troubles()) {
+                             if (!printed.contains(trouble))
+                                 complain(errors, trouble);
+                         }
+                         printed = alerts->troubles();
+                         if (printed.isEmpty())
+                             complain(errors, u"the alert channels work again"_s);
+                     });
+    return made;
 }
 
 QStringList CommandWatch::problems() const

@@ -522,6 +522,13 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
         m_watch->watch().setFile(file);
     m_follow = std::make_unique<GuideFollow>(m_watch->watch(), m_clock, m_terminal, std::move(options));
     connect(m_follow.get(), &GuideFollow::finished, this, &GuideCommand::end);
+    connect(&m_watch->watch(), &Watch::stateChanged, this, [this] {
+        if (m_alerts || m_watch->watch().state()->plannedWork.hold.isEmpty())
+            return;
+        m_alerts = m_watch->sendAlerts(m_terminal.errors);
+        m_alerts->omitHeartbeat();
+        m_alerts->take(m_watch->watch().state());
+    });
     m_follow->start();
     m_watch->watch().start();
     return {};

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "alerts/ClusterAlerts.h"
 #include "audit/Check.h"
 #include "audit/HostFetch.h"
 #include "commands/Command.h"
@@ -80,6 +81,7 @@ private:
     std::unique_ptr<TrustQuestion> m_question; ///< null: there was none
     std::unique_ptr<GuideFollow> m_follow;     ///< null before the walk
     std::unique_ptr<const GuideRules> m_rules;
+    std::unique_ptr<ClusterAlerts> m_alerts; ///< from the first hold on
     HostAnswers m_answers;
     std::unique_ptr<HostAccess> m_hosts;
     std::unique_ptr<HostFetch> m_fetch;

@@ -3,6 +3,7 @@
 #include "commands/GuideFollow.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
+#include "guide/soak/Hold.h"
 #include "platform/Streams.h"
 
 #include <QFile>
@@ -147,15 +148,17 @@ void GuideFollow::rollBack()
         m_session->observe();
 }
 
-/// The first sweep ends with the pings. But a journal notes the migrations at its start, and a rollback compares them.
+/// The first sweep ends with the pings. But a journal notes the migrations and the metrics before the change.
 bool GuideFollow::awaitsMigrations()
 {
     const ClusterStatePtr state = m_watch.state();
     m_sweptAt = m_sweptAt.value_or(state->at);
     return std::ranges::any_of(state->targets, [&](const TargetStatePtr &target) {
-        const QString probe = u"schema.version"_s;
-        return target->facts.reachability.isLive() && m_watch.hasProbe(target->id, probe) &&
-               !target->facts.outcomes.contains(probe) && state->at - *m_sweptAt < 2 * target->settings.timeout;
+        const auto isAwaited = [&](const QString &probe) {
+            return m_watch.hasProbe(target->id, probe) && !target->facts.outcomes.contains(probe);
+        };
+        return target->facts.reachability.isLive() && (isAwaited(u"schema.version"_s) || isAwaited(u"metrics"_s)) &&
+               state->at - *m_sweptAt < 2 * target->settings.timeout;
     });
 }
 
@@ -194,8 +197,9 @@ void GuideFollow::follow()
 bool GuideFollow::confirmManual()
 {
     const GateStatus *question = m_rollout->question();
-    if (!question || question->result.isDoubtful || m_rollout->state().isPaused || m_pasted ||
-        m_rollout->isRejected(question->gate.id))
+    if (!question || question->result.isDoubtful ||
+        (question->gate.kind == GateKind::Confirmed && !soak::holdOf(m_rollout->state()).isEmpty()) ||
+        m_rollout->state().isPaused || m_pasted || m_rollout->isRejected(question->gate.id))
         return false;
     const QString gate = question->gate.id;
     const Result<void> confirmed = m_rollout->confirm(gate);
@@ -275,6 +279,8 @@ void GuideFollow::answer(const QString &line)
         m_session->runner().abandon();
     } else if (word == "rollback"_L1) {
         rollBack();
+    } else if (word == "drain"_L1 || word == "halt"_L1) {
+        report(m_rollout->setAside());
     } else if (word == "paste"_L1) {
         m_pasted = QString();
         m_pastedFor = m_printer->asked();
@@ -301,7 +307,8 @@ void GuideFollow::answer(const QString &line)
         m_printer->sayStatus();
     } else {
         m_printer->say(
-            u"yes, paste, run, cancel, status, pause [REASON], resume, rollback, abort [REASON], override CONDITION REASON"_s);
+            u"yes, paste, run, cancel, status, pause [REASON], resume, drain, halt, rollback, abort [REASON], "
+            "override CONDITION REASON"_s);
     }
     follow();
 }

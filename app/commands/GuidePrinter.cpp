@@ -10,6 +10,8 @@
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
+#include "guide/soak/Hold.h"
+#include "guide/soak/SoakWording.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -166,6 +168,7 @@ void GuidePrinter::happened(const RolloutEvent &event)
         say(u"%1   overridden: %2: %3"_s.arg(time, event.gate, event.reason));
         break;
     case Kind::Done:
+        showComparison();
         say(u"%1   done"_s.arg(time));
         // After each server, and not after each of its steps.
         if (const ProcedureStep *step = state.plan->step(event.step); step && step->isSoak) {
@@ -274,6 +277,35 @@ void GuidePrinter::showAdvice(const QString &phase, const StepAdvice &advice)
     write(line);
 }
 
+void GuidePrinter::showComparison()
+{
+    if (!m_rollout->trial() || m_rollout->trial()->rows().empty())
+        return;
+    const QList<QStringList> table = soak::tableOf(*m_rollout->trial(), *m_rollout->state().plan, Wording().language());
+    for (QStringList cells : table) {
+        for (int i = 0; i < (cells.last().isEmpty() ? 2 : 3); ++i)
+            cells[i] = cells[i].leftJustified(
+                2 + std::ranges::max(table, {}, [i](const QStringList &row) { return row[i].size(); }).at(i).size());
+        say(u"  "_s + cells.join(QString()));
+    }
+}
+
+void GuidePrinter::showHold()
+{
+    std::optional<StepAdvice> hold = soak::adviceOnHold(*m_rollout);
+    const GuideText shown = std::exchange(m_hold, hold ? hold->headline : GuideText());
+    if (!hold || shown == m_hold)
+        return;
+    showComparison();
+    hold->headline.text.prepend(u"On hold. "_s);
+    showAdvice(u"held"_s, *hold);
+    if (const Gate *gate = soak::comparingGate(m_rollout->state().current()))
+        say(u"  Type %1rollback, or: override %2 REASON"_s.arg(!m_rollout->canSetAside()                ? u""
+                                                               : m_rollout->cluster()->file->kubernetes ? u"halt, "
+                                                                                                        : u"drain, ",
+                                                               gate->id));
+}
+
 void GuidePrinter::showQuestion()
 {
     const GateStatus *question = m_rollout->question();
@@ -343,6 +375,7 @@ void GuidePrinter::update(const StepOffer &offer, bool mayAsk)
     if (const auto errors = newErrorsOf(*m_rollout);
         errors && std::exchange(m_newErrors, errors->details) != errors->details)
         showAdvice(u"errors"_s, *errors);
+    showHold();
     if (mayAsk)
         showQuestion();
     else
@@ -363,6 +396,8 @@ void GuidePrinter::sayStatus()
     }
     m_hazard = m_stall = m_prompt = QString();
     m_outage.clear();
+    if (std::exchange(m_hold, {}).isEmpty())
+        showComparison();
     say(u"  "_s + elapsedText(state, m_clock.utc()).english());
     if (const std::optional<Milliseconds> left = m_rollout->soakLeft(); left >= std::chrono::seconds(1))
         say(u"  soak time: %1 left"_s.arg(Wording().duration(*left)));

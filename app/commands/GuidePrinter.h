@@ -34,6 +34,8 @@ private:
     void showCommands(const std::vector<ProcedureCommand> &commands);
     void showAdvice(const QString &phase, const StepAdvice &advice);
     void showQuestion();
+    void showComparison();
+    void showHold();
     void showExperience();
 
     Terminal m_terminal;
@@ -43,6 +45,7 @@ private:
     std::function<void()> m_broken;
     QString m_titled; ///< the step whose title was printed last
     QString m_shown;  ///< the step whose commands were printed and not withdrawn
+    GuideText m_hold;
     QString m_hazard;
     QString m_stall;
     std::vector<GuideText> m_outage;

@@ -73,7 +73,7 @@ Result<void> WatchCommand::start()
         complain(m_terminal.errors, u"cannot record for now, but alerts are sent: "_s + prepared.error().message);
     if (Result<void> serving = m_wish.metrics ? serveMetrics() : Result<void>(); !serving)
         return serving;
-    sendAlerts();
+    m_alerts = m_engine->sendAlerts(m_terminal.errors);
     learnFromPrometheus(m_engine->watch(), nullptr);
     connect(&m_engine->watch(), &Watch::stateChanged, this, &WatchCommand::look);
     m_question = TrustQuestion::ask(m_engine->awaited(), m_engine->agreements(), m_invocation, m_terminal,
@@ -95,22 +95,6 @@ Result<void> WatchCommand::serveMetrics()
     if (!m_invocation.isQuiet)
         complain(m_terminal.errors, u"serving metrics at "_s + url.value());
     return {};
-}
-
-void WatchCommand::sendAlerts()
-{
-    m_alerts = std::make_unique<ClusterAlerts>(m_engine->alertMeans(), m_invocation.file);
-    connect(&m_engine->watch(), &Watch::stateChanged, m_alerts.get(),
-            [this] { m_alerts->take(m_engine->watch().state()); });
-    connect(m_alerts.get(), &ClusterAlerts::troublesChanged, this, [this] {
-        const QStringList printed = std::exchange(m_alertTroubles, m_alerts->troubles());
-        for (const QString &trouble : m_alerts->troubles()) {
-            if (!printed.contains(trouble))
-                complain(m_terminal.errors, trouble);
-        }
-        if (m_alertTroubles.isEmpty())
-            complain(m_terminal.errors, u"the alert channels work again"_s);
-    });
 }
 
 void WatchCommand::look()

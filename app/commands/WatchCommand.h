@@ -39,7 +39,6 @@ public:
 
 private:
     Result<void> serveMetrics();
-    void sendAlerts();
     void look();
     void loseOutput();
     void finish();
@@ -55,7 +54,6 @@ private:
     IncidentTracker m_incidents;               ///< only for the metrics
     std::unique_ptr<MetricsServer> m_metrics;
     std::unique_ptr<ClusterAlerts> m_alerts;
-    QStringList m_alertTroubles; ///< already printed
     ChangeLines m_lines;
     bool m_isOutputLost = false;
     bool m_isFinished = false;

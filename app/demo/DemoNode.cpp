@@ -406,11 +406,26 @@ void DemoNode::newLife(Milliseconds age)
     m_life.beginLife(age);
     m_layer.setIncarnation(1);
     m_traffic.restart();
+    followVersion();
+}
+
+void DemoNode::followVersion()
+{
+    for (const Trouble trouble : m_ofNewVersion) {
+        if (version() != m_world.release.version())
+            m_troubles.emplace(trouble, m_world.clock.now());
+        else if (const auto ended = m_troubles.extract(trouble))
+            m_mended[trouble] = {ended.mapped(), m_world.clock.now()};
+    }
 }
 
 void DemoNode::add(Trouble trouble)
 {
     m_traffic.catchUp();
+    if (trouble >= Trouble::VersionBreaksUploads && trouble <= Trouble::VersionLeaks) {
+        m_ofNewVersion.push_back(trouble);
+        return followVersion();
+    }
     if (!m_troubles.emplace(trouble, m_world.clock.now()).second)
         return;
     m_mended.erase(trouble);
@@ -434,6 +449,7 @@ void DemoNode::add(Trouble trouble)
 void DemoNode::remove(Trouble trouble)
 {
     m_traffic.catchUp();
+    std::erase(m_ofNewVersion, trouble);
     if (trouble == Trouble::GossipSuspect)
         m_layer.setIncarnation(m_layer.incarnation());
     const auto ended = m_troubles.extract(trouble);

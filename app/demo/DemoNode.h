@@ -118,6 +118,7 @@ public:
     bool reopenPorts();
 
 private:
+    void followVersion();
     void upgrade(const std::shared_ptr<HttpServer::Exchange> &exchange, bool isThroughProxy);
     /// Whether the answer needs a database or a file store that hangs.
     bool isStuckOn(const HttpQuestion &question) const;
@@ -134,6 +135,7 @@ private:
 
     SharedState &m_world;
     int m_index;
+    std::vector<Trouble> m_ofNewVersion;
     QString m_name;
     QByteArray m_hostname;
     QByteArray m_clusterId;

@@ -25,7 +25,8 @@ constexpr std::array Groups{
     Group{QT_TRANSLATE_NOOP("Faults", "Versions and Settings"), "mismatch|clock|licence|metrics-off|plugin|site-url"},
     Group{QT_TRANSLATE_NOOP("Faults", "Access"), "token|guessing|login|allowed|certificate|rate-|factor"},
     Group{QT_TRANSLATE_NOOP("Faults", "Answers"), "malformed|pages|html|json|endless|requests|^slow"},
-    Group{QT_TRANSLATE_NOOP("Faults", "Upgrade"), "migration|start-fails|version-stays|not-copied|drain-ignored"}};
+    Group{QT_TRANSLATE_NOOP("Faults", "Upgrade"),
+          "migration|new-version|start-fails|version-stays|not-copied|drain-ignored"}};
 
 } // namespace
 

@@ -97,7 +97,8 @@ HttpAnswer NodeMetrics::dump(bool isFull) const
     constexpr int Idle = 60;
     const int total = static_cast<int>(goroutines());
     const int sockets = static_cast<int>(websockets());
-    return goroutineDump({total, sockets, m_leakingSince ? total - 3 * sockets - Idle : 0}, isFull);
+    return goroutineDump(
+        {total, sockets, m_leakingSince || m_node.has(Trouble::VersionLeaks) ? total - 3 * sockets - Idle : 0}, isFull);
 }
 
 double NodeMetrics::goroutines() const
@@ -109,6 +110,8 @@ double NodeMetrics::goroutines() const
     double count = (58 + m_node.index() % 5) * breath + 3 * websockets();
     if (m_node.has(Trouble::VersionMismatch) || m_node.has(Trouble::GoroutinesOverThreshold))
         count *= 4.2;
+    if (const auto since = m_node.since(Trouble::VersionLeaks))
+        count += 8 * std::chrono::duration<double>(m_world.clock.now() - *since).count();
     if (m_leakingSince) {
         // 3.8: over three times its peers whatever both breathe.
         count = count * 3.8 + 1.5 * std::chrono::duration<double>(m_world.clock.now() - *m_leakingSince).count();

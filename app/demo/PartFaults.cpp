@@ -93,6 +93,19 @@ const std::vector<PartFault> &partFaults()
         {Trouble::PasswordGuessing,
          {"password-guessing", QT_TRANSLATE_NOOP("Faults", "Somebody guesses passwords"),
           QT_TRANSLATE_NOOP("Faults", "Most logins fail, but users log in as usual. Nothing is broken.")}},
+        {Trouble::VersionBreaksUploads,
+         {"new-version-breaks-uploads", QT_TRANSLATE_NOOP("Faults", "New version breaks uploads"),
+          QT_TRANSLATE_NOOP("Faults", "Once a node is upgraded, every upload fails on it.")},
+         "",
+         {{"uploadFileStream", Failed, "app.file_info.save.app_error", "Unable to save the file info."}},
+         {{"error", "web/context.go:120", "Unable to save the file info.",
+           R"("path":"/api/v4/files","err_where":"UploadFileX","http_code":500)"}}},
+        {Trouble::VersionSlowsPosts,
+         {"new-version-slows-posts", QT_TRANSLATE_NOOP("Faults", "New version slows posting"),
+          QT_TRANSLATE_NOOP("Faults", "Once a node is upgraded, posting takes five times as long on it.")}},
+        {Trouble::VersionLeaks,
+         {"new-version-leaks", QT_TRANSLATE_NOOP("Faults", "New version leaks goroutines"),
+          QT_TRANSLATE_NOOP("Faults", "Once a node is upgraded, its goroutines rise steadily.")}},
     };
     return faults;
 }

@@ -81,6 +81,9 @@ enum class Trouble {
     PluginSlow,
     Flood,
     PasswordGuessing,
+    VersionBreaksUploads, ///< these three sleep while the node runs the version that it began with
+    VersionSlowsPosts,
+    VersionLeaks,
     OtherPart, ///< and those after it: their rows say all about them
 };
 

@@ -48,6 +48,7 @@ RequestEffect effectOn(const DemoNode &node, const QByteArray &handler, bool isP
         {Trouble::FilestoreSlow, {"uploadFileStream"}, 0, 0, 9},
         {Trouble::FilestoreSlow, {"getFile"}, 0, 0, 6},
         {Trouble::PluginSlow, {"createPost", "incomingWebhook"}, 0, 0, 3, Hook},
+        {Trouble::VersionSlowsPosts, {"createPost"}, 0, 0, 4 * 0.041, Store},
         {Trouble::Flood, {"getPostsForChannel"}, 0, 0, 4, Store, 11},
         {Trouble::Flood, {}, 0, 0, 3, Store},
         {Trouble::PasswordGuessing, {"login"}, 401, 0.9, 0, None, 10},

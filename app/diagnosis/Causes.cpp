@@ -3,6 +3,7 @@
 #include "diagnosis/Causes.h"
 #include "diagnosis/Blame.h"
 #include "health/catalogue/Entry.h"
+#include "health/catalogue/Regression.h"
 #include "health/parts/LoggedParts.h"
 #include "health/parts/PartSubject.h"
 #include <QJsonArray>
@@ -222,6 +223,8 @@ bool Causes::followsByCatalogue(const Finding &effect, const Finding &cause) con
 
 bool Causes::follows(const Finding &effect, const Finding &cause) const
 {
+    if (cause.code == Code::UpgradeHeld || effect.code == Code::UpgradeHeld)
+        return effect.code != Code::UpgradeHeld && Regression::explains(cause, effect);
     // Each setting of the proxy says what it explains; one of them is about a single node.
     if (const QJsonValue node = cause.evidence[u"instance"]; cause.code == Code::ProxyMisconfigured)
         return cause.evidence[u"explains"].toArray().contains(codeName(effect.code)) &&

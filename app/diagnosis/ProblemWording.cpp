@@ -103,7 +103,7 @@ qsizetype longestHeadline(const Wording &wording)
 QString headlineWithLoss(const Phrases &phrases, const Problem &problem, qsizetype longest)
 {
     const Finding *loss = leadingLoss({&problem.roots, &problem.effects});
-    if (!loss)
+    if (!loss || problem.cause().code == Code::UpgradeHeld)
         return {};
     const Finding &cause = problem.cause();
     const bool isOnlySymptom = isOfActivity(cause.code) || cause.code == Code::ErrorsHigh;

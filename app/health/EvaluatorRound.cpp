@@ -6,6 +6,7 @@
 #include "health/tracking/DatabaseRechecks.h"
 #include "health/tracking/WorkInProgress.h"
 
+#include "health/catalogue/Regression.h"
 #include "health/rules/ActivityRules.h"
 #include "health/rules/PartRules.h"
 
@@ -324,6 +325,8 @@ std::vector<ProposedFinding> Evaluator::Private::runRules(bool &offline)
         }
     }
     applyPlannedWork(plannedWork, file, input.utc, findings.proposed);
+    if (!plannedWork.hold.isEmpty())
+        findings.add(Code::UpgradeHeld, Regression::nodesOf(plannedWork.hold, file), plannedWork.hold);
     return std::move(findings.proposed);
 }
 

@@ -155,6 +155,18 @@ void troubles(const MakeStage &make)
     delete guide.window->findChild<QDialog *>(u"confirmation"_s);
 }
 
+void holds(const MakeStage &make)
+{
+    GuideStage guide(make, 3);
+    guide.cluster.bench.cluster.breakUploadsByVersion();
+    guide.cluster.start();
+    guide.cluster.runTo(u"app1.soak"_s);
+    for (int i = 0; i < 5; ++i)
+        guide.cluster.sweep();
+    guide.show();
+    guide.take(u"guide-held"_s);
+}
+
 void corners(const MakeStage &make)
 {
     {
@@ -190,6 +202,7 @@ void guidePages(const MakeStage &make)
     plans(make);
     troubles(make);
     progress(make);
+    holds(make);
     corners(make);
 }
 

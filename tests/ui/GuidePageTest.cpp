@@ -114,6 +114,22 @@ TEST_F(GuidePageTest, WithoutAClusterItOffersToOpenOne)
     EXPECT_FALSE(find<QPushButton>(u"guideStart"_s)->isVisibleTo(&window()));
 }
 
+TEST_F(GuidePageTest, AHeldNodeIsShownBesideTheOthersAndCanBeDrained)
+{
+    cluster.bench.cluster.breakUploadsByVersion();
+    cluster.start();
+    ASSERT_TRUE(cluster.runTo(u"app1.soak"_s));
+    for (int i = 0; i < 5; ++i)
+        cluster.sweep();
+    open();
+    EXPECT_TRUE(shows(u"30 of 30 failed"_s));
+    EXPECT_TRUE(shows(u"10.11.2 on app2"_s));
+    EXPECT_EQ(find<QPushButton>(u"guidePrimary"_s)->text(), u"Drain app1…"_s);
+    click(u"guidePrimary"_s);
+    EXPECT_EQ(cluster.step(), u"hold1.app1.drain"_s);
+    EXPECT_TRUE(shows(u"Uploads fail on app1"_s));
+}
+
 TEST_F(GuidePageTest, AProductionClustersNameIsTypedBeforeTheStart)
 {
     open();

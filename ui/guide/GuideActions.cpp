@@ -96,6 +96,8 @@ void GuidePage::act(const QString &action, const QString &row)
         runStep(action);
     else if (action == "cancel"_L1 || action == "abandon"_L1)
         stopRun(action == "abandon"_L1);
+    else if (action == "drain"_L1)
+        report(session()->rollout().setAside());
     else if (action == "current"_L1)
         m_steps->setCurrentIndex(m_stepsModel->currentCell());
     else if (action == "resume"_L1 || action == "deny"_L1)

@@ -43,6 +43,8 @@ GuideRowView::GuideRowView(const Theme &theme, const GuideRow &row, bool isCondi
     addControls(row);
     if (row.answer)
         addAnswers(row);
+    if (!row.cells.isEmpty())
+        addCells(row, *line);
     setRow(row);
 }
 
@@ -51,6 +53,7 @@ GuideRow GuideRowView::frameOf(GuideRow row)
     row.mark = row.mark == GuideMark::None ? GuideMark::None : GuideMark::Good;
     row.text = row.text.isEmpty() ? QString() : u"-"_s;
     row.details.fill({});
+    row.cells.fill({});
     if (row.tick)
         row.tick = false;
     if (row.output)
@@ -77,12 +80,18 @@ void GuideRowView::setRow(const GuideRow &row)
         m_answer->setCurrentIndex(static_cast<int>(row.answer.value_or(GuideAnswer::Unknown)));
     for (qsizetype i = 0; i < m_details.size(); ++i)
         m_details[i]->setText(row.details[i]);
+    for (qsizetype i = 0; i < m_cells.size(); ++i)
+        m_cells[i]->setText(row.cells[i]);
+    if (!m_cells.isEmpty()) {
+        m_isWorse = row.mark == GuideMark::Bad;
+        update();
+    }
     if (!m_text)
         return;
     m_text->setText(row.text);
     // A row is heard as one line: its mark, its text and its details.
     QWidget *line = m_tick ? static_cast<QWidget *>(m_tick) : m_text;
-    const QString name = speech::sentences(QStringList{guideMarkWord(row.mark), row.text} + row.details);
+    const QString name = speech::sentences(QStringList{guideMarkWord(row.mark), row.text} + row.cells + row.details);
     if (line->accessibleName() != name)
         line->setAccessibleName(name);
 }
@@ -185,8 +194,32 @@ void GuideRowView::addAnswers(const GuideRow &row)
     layout()->addWidget(m_answer);
 }
 
+void GuideRowView::addCells(const GuideRow &row, QBoxLayout &line)
+{
+    line.setContentsMargins(m_theme.unit(), m_theme.unit(0.75), m_theme.unit(), m_theme.unit(0.75));
+    if (!m_text) { // the headings keep the room of a mark and a text
+        auto *blank = new GuideMarkView(m_theme, this);
+        blank->setMark(GuideMark::None);
+        line.insertWidget(0, blank);
+        m_column->addWidget(new QWidget(this));
+    }
+    line.setStretchFactor(m_column, 4);
+    m_column->itemAt(0)->widget()->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    while (m_cells.size() < row.cells.size()) {
+        const bool isRemark = m_cells.size() + 1 == row.cells.size();
+        m_cells << new SheetLine(m_theme, m_text && !isRemark ? Label::Role::Body : Label::Role::Muted, this);
+        m_cells.last()->setProperty(IsReadWithRow, m_text != nullptr || isRemark);
+        m_cells.last()->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+        line.addWidget(m_cells.last(), isRemark ? 4 : 7);
+    }
+}
+
 void GuideRowView::paintEvent(QPaintEvent *)
 {
+    if (m_isWorse)
+        QPainter(this).fillRect(rect(), m_theme.colours().criticalSoft);
+    if (!m_cells.isEmpty())
+        QPainter(this).fillRect(0, height() - 1, width(), 1, m_theme.colours().line);
     if (m_answer)
         QPainter(this).fillRect(0, 0, width(), 1, m_theme.colours().line);
 }

@@ -7,6 +7,7 @@
 #include "ui/theme/Theme.h"
 #include <QWidget>
 
+class QBoxLayout;
 class QCheckBox;
 class QVBoxLayout;
 
@@ -48,6 +49,7 @@ private:
     void addTexts(const GuideRow &row);
     void addScript(const QString &caption, const HostScript &script, const QString &copyName);
     void addControls(const GuideRow &row);
+    void addCells(const GuideRow &row, QBoxLayout &line);
     void addAnswers(const GuideRow &row);
 
     const Theme &m_theme;
@@ -57,6 +59,8 @@ private:
     QCheckBox *m_tick = nullptr;
     SheetLine *m_text = nullptr;
     QList<SheetLine *> m_details;
+    QList<SheetLine *> m_cells;
+    bool m_isWorse = false;
     OutputBox *m_output = nullptr;
     SegmentedSwitch *m_answer = nullptr;
 };

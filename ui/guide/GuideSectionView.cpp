@@ -77,7 +77,7 @@ void GuideSectionView::addRows()
     auto *rows = new QWidget(m_body->parentWidget()); // shown as a whole, or each row would be laid out by itself
     auto *column = new QVBoxLayout(rows);
     column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(m_theme.unit());
+    column->setSpacing(m_section.rows.front().cells.isEmpty() ? m_theme.unit() : 0);
     for (const GuideRow &row : m_section.rows) {
         m_rows.push_back(new GuideRowView(m_theme, row, m_section.isCondition, rows));
         column->addWidget(m_rows.back());

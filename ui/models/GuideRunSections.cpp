@@ -84,6 +84,12 @@ std::vector<GuideAction> actions(const GuideSession &session, bool canRehearse)
         next.push_back({u"cancel"_s, {}, GuideRuns::tr("Stop the command…")});
     if (state.openRun() && (runner.isCancelling() || !runner.trouble().isEmpty()))
         next.push_back({u"abandon"_s, {}, GuideRuns::tr("Stop waiting…")});
+    if (rollout.canSetAside())
+        next.push_back({u"drain"_s,
+                        {},
+                        state.current()->nodes.isEmpty()
+                            ? GuideRuns::tr("Pause the rollout…")
+                            : GuideRuns::tr("Drain %1…").arg(Wording::plain(state.current()->nodes.join(u", "), 24))});
     if (const StepOffer offer = runner.offer(); !offer.commands.empty()) {
         const QString &host = offer.commands.front().host;
         const bool isOneHost =

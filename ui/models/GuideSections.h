@@ -23,11 +23,13 @@ GuideSection interrupted(const GuideSessions::Interrupted &interrupted);
 /// One step of a procedure in progress, past or future ones included. `now` is for ages.
 std::vector<GuideSection> step(const Rollout &rollout, std::size_t step, TimePoint now);
 
+/// Adds to the sections of the current step how the new compares with the old, and why it is on hold.
+void addComparison(std::vector<GuideSection> &sections, const Rollout &rollout);
 /// Adds to the sections of step() what has run over ssh.
 void addRuns(std::vector<GuideSection> &sections, const GuideSession &session, std::size_t step);
 
 /// What can be done now; the first is the primary action. `resume`, `run`, `rerun`, `terminal`, `cancel`, `abandon`,
-/// `rehearse`; on gates `prove`, `confirm`, `deny`, `override`.
+/// `rehearse`, `drain`; on gates `prove`, `confirm`, `deny`, `override`.
 std::vector<GuideAction> actions(const GuideSession &session, bool canRehearse);
 
 /// After the end: what is left to be undone, what was not proven, and how long each node was away.

@@ -46,6 +46,7 @@ struct GuideRow
     std::optional<QString> output = {};     ///< of commands, in a box that follows its end; absent: no box
     QString message = {};                   ///< to send to somebody, with a button that copies it
     std::optional<GuideAnswer> answer = {}; ///< absent: it is no such question
+    QStringList cells = {};                 ///< further columns beside the text; without a text, their headings
     bool operator==(const GuideRow &) const = default;
 };
 

@@ -405,6 +405,8 @@ GuideSection interrupted(const GuideSessions::Interrupted &interrupted)
 std::vector<GuideSection> step(const Rollout &rollout, std::size_t step, TimePoint now)
 {
     std::vector<GuideSection> sections = StepSections(rollout, step, now).make();
+    if (step == rollout.state().step && rollout.state().current())
+        addComparison(sections, rollout);
     if (!rollout.state().overrides.empty())
         sections.push_back(overrides(rollout.state()));
     return sections;

@@ -3,6 +3,7 @@
 #include "guide/gates/Gate.h"
 
 #include "guide/gates/Judging.h"
+#include "guide/soak/Hold.h"
 #include "health/state/Databases.h"
 
 #include <QCoreApplication>
@@ -21,7 +22,7 @@ struct Row
     GateKind kind;
     QLatin1StringView name;
 };
-constexpr std::array<Row, 25> rows{{
+constexpr std::array<Row, 26> rows{{
     {GateKind::Stopped, "stopped"_L1},
     {GateKind::Restarted, "restarted"_L1},
     {GateKind::Healthy, "healthy"_L1},
@@ -47,6 +48,7 @@ constexpr std::array<Row, 25> rows{{
     {GateKind::NoOtherPrimary, "no-other-primary"_L1},
     {GateKind::Promoted, "promoted"_L1},
     {GateKind::RolledOut, "rolled-out"_L1},
+    {GateKind::NoWorse, "no-worse"_L1},
 }};
 
 GateResult judged(const gates::Judging &judging)
@@ -56,6 +58,11 @@ GateResult judged(const gates::Judging &judging)
         return judging.state.file->kubernetes ? gates::ofWorkload(judging) : judging.eachNode(gates::stopped);
     case GateKind::RolledOut:
         return gates::ofWorkload(judging);
+    case GateKind::NoWorse:
+        return judging.context.trial
+                   ? soak::resultOf(*judging.context.trial)
+                   : gates::result(Verdict::Unknown,
+                                   QT_TRANSLATE_NOOP("Wording", "Too few requests were seen to compare any activity."));
     case GateKind::Restarted:
         return judging.eachNode(gates::restarted);
     case GateKind::Healthy:
@@ -159,7 +166,8 @@ GateResult evaluateGate(const Gate &gate, const ClusterState &state, const GateC
 {
     const Gate present = gates::withPresentPods(gate, state);
     const gates::Judging judging(present, state, context);
-    if (isOfPerson(gate.kind))
+    if (isOfPerson(gate.kind) || gate.kind == GateKind::NoWorse) // a gap in watching ends no hold
+
         return judged(judging);
     if (state.isPaused)
         return gates::result(Verdict::Unknown, QT_TRANSLATE_NOOP("Wording", "The watch is paused."));
@@ -255,6 +263,7 @@ std::vector<WantedAnswer> wantedFor(const Gate &gate, const ClusterState &state,
         for (const TargetStatePtr &server : databasesOf(state))
             wanted.push_back({Kind::Health, server->id});
         break;
+    case GateKind::NoWorse:
     case GateKind::Confirmed:
     case GateKind::Proved:
         break;

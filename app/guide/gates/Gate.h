@@ -12,6 +12,10 @@
 
 namespace rollcall {
 
+namespace soak {
+class Trial;
+}
+
 /// What a gate asks of the cluster, or of a person.
 enum class GateKind {
     Stopped,              ///< the nodes' ports refuse; a timeout is not a clean stop
@@ -41,6 +45,7 @@ enum class GateKind {
     /// Only ready pods are left: of the version `expected`, or made `after TIME`, or `stable` for the operator. Or just
     /// `image TAG` is set.
     RolledOut,
+    NoWorse, ///< than the unchanged nodes or the time before; see soak::Trial
 };
 inline constexpr QLatin1StringView SynchronousPrefix("synchronous: ");
 inline bool isOfDatabase(GateKind kind)
@@ -115,6 +120,7 @@ struct GateContext
     const std::map<QString, std::vector<RequestSample>> *requests = nullptr;
     /// The only node that this computer reached through the proxy before the procedure; see gates::stickyNodeOf().
     QString stickyNode = {};
+    const soak::Trial *trial = nullptr;
 };
 
 struct GateResult

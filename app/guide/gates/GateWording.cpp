@@ -55,6 +55,8 @@ const char *conditionName(const Gate &gate)
         return QT_TRANSLATE_NOOP("Wording", "{server} takes no writes");
     case GateKind::NoOtherPrimary:
         return QT_TRANSLATE_NOOP("Wording", "No primary besides {server}");
+    case GateKind::NoWorse:
+        return QT_TRANSLATE_NOOP("Wording", "No sign of getting worse");
     case GateKind::RolledOut:
         return QT_TRANSLATE_NOOP("Wording", "Kubernetes has finished the change");
     case GateKind::Promoted:

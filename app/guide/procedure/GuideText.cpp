@@ -3,6 +3,7 @@
 #include "guide/procedure/GuideText.h"
 
 #include "base/JsonReading.h"
+#include "health/catalogue/Regression.h"
 #include "health/wording/Phrases.h"
 
 #include <QJsonArray>
@@ -32,6 +33,8 @@ QString valueText(const QJsonValue &value, const Phrases &phrases)
             names.append(Wording::plain(name.toString(), 64));
         return phrases.list(names);
     }
+    if (value[u"worse"].isString())
+        return Regression::reason(phrases, value.toObject());
     if (value.isObject()) {
         const double ms = value.toObject().value("ms"_L1).toDouble();
         return phrases.duration(Milliseconds(static_cast<qint64>(std::clamp(ms, 0.0, LongestDuration))));

@@ -5,6 +5,7 @@
 #include "base/JsonReading.h"
 #include "guide/procedure/PlanValues.h"
 #include "guide/procedure/Templates.h"
+#include "guide/soak/Aside.h"
 
 #include <QDir>
 #include <QFile>
@@ -472,7 +473,7 @@ Result<ProcedurePlan> ProcedureBook::plan(const ClusterFile &file, const Procedu
                                                                                                        : u"hosts"_s;
     for (const auto &each : d->book.procedures) {
         if (each.id == request.procedure && each.site == site)
-            return procedures::fillIn(d->book, each, file, request);
+            return soak::withAsides(procedures::fillIn(d->book, each, file, request), file);
     }
     if (file.kubernetes)
         return Error{u"procedure.install"_s, u"on Kubernetes, only upgrades and restarts are guided"_s};
@@ -493,7 +494,7 @@ Result<ProcedurePlan> ProcedureBook::plan(const ClusterFile &file, const Procedu
     }
     for (const auto &each : d->book.procedures) {
         if (each.id == request.procedure && each.strategy == resolved.strategy && each.site.isEmpty())
-            return procedures::fillIn(d->book, each, file, resolved);
+            return soak::withAsides(procedures::fillIn(d->book, each, file, resolved), file);
     }
     return Error{u"procedure.strategy"_s,
                  u"%1 cannot be done as %2, but as %3"_s.arg(request.procedure, Wording::plain(resolved.strategy),

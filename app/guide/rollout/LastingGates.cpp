@@ -37,6 +37,7 @@ bool isLasting(GateKind kind)
     case GateKind::NoOtherPrimary:
     case GateKind::Promoted:
     case GateKind::RolledOut:
+    case GateKind::NoWorse:
     case GateKind::Confirmed:
     case GateKind::Proved:
         return false;

@@ -238,6 +238,8 @@ PlannedWork OngoingWork::read(const ClusterFile &file, const QString &folder)
         all.isRollback = all.isRollback || told.isRollback;
         if (told.reconfiguringUntil.isValid())
             all.reconfiguringUntil = told.reconfiguringUntil;
+        if (all.hold.isEmpty())
+            all.hold = told.hold;
         if (!all.upgrade)
             all.upgrade = told.upgrade;
     }

@@ -7,6 +7,7 @@
 #include "guide/gates/Stickiness.h"
 #include "guide/rollout/OwnPlan.h"
 #include "guide/rollout/Statements.h"
+#include "guide/soak/Hold.h"
 #include "platform/Process.h"
 
 #include <QCoreApplication>
@@ -141,9 +142,12 @@ Result<void> Rollout::record(const RolloutEvent &event)
     m_state = std::move(next).value();
     if (event.kind == Kind::Begun && m_state.times[m_state.step].begunAt == event.utc)
         m_begun.insert_or_assign(event.step, m_clock.now());
-    if (event.kind == Kind::Done)
+    const bool isOtherStep = event.kind == Kind::Done || event.plan;
+    if (isOtherStep)
         m_enteredAt = m_clock.now();
     Q_EMIT happened(event);
+    if (isOtherStep)
+        m_trial.reset();
     return {};
 }
 
@@ -190,6 +194,7 @@ GateContext Rollout::contextOf(const Gate &gate, bool isEntry, const std::map<QS
         context.since = std::max(context.since.value_or(m_enteredAt), m_takenAt);
     context.before = &m_state.before;
     context.stopped = &stopped;
+    context.trial = trial();
     context.requests = &m_requests;
     context.statement = statementFor(m_state, gate);
     if (!m_hasProxySpread)
@@ -244,9 +249,32 @@ void Rollout::observe(const ClusterStatePtr &state)
     Q_EMIT changed();
 }
 
+void Rollout::compare()
+{
+    if (!soak::comparingGate(m_state.current()) || m_state.phase == Phase::Entering)
+        return;
+    if (!m_trial)
+        m_trial = std::make_unique<soak::Trial>(
+            m_state.figuresBefore,
+            std::clamp<Milliseconds>(m_state.soak, std::chrono::minutes(5), std::chrono::minutes(30)));
+    m_trial->observe(*m_cluster, soak::sidesOf(m_state, *m_cluster), soak::holdOf(m_state));
+}
+
+bool Rollout::begin()
+{
+    const std::vector<ProcedureStep> &steps = m_state.plan->steps;
+    RolloutEvent begun = newEvent(Kind::Begun);
+    if (std::ranges::find_if(steps, soak::beginsChange) - steps.begin() == std::ptrdiff_t(m_state.step) &&
+        !m_state.times[m_state.step].begunAt.isValid() &&
+        std::ranges::any_of(steps, [](const ProcedureStep &step) { return soak::comparingGate(&step) != nullptr; }))
+        begun.figures = soak::figuresBefore(*m_cluster);
+    return record(begun).ok();
+}
+
 bool Rollout::judge()
 {
     m_gates.clear();
+    compare();
     const ProcedureStep *step = m_state.current();
     if (!step)
         return !m_state.isOver() && judgeLasting();
@@ -280,7 +308,10 @@ bool Rollout::judge()
                     memory->second.isProven != status.result.isProven ||
                     ((isOfDatabase(gate.kind) || status.result.isDoubtful) &&
                      memory->second.evidence.text != status.result.evidence.text) ||
-                    (gate.kind == GateKind::RolledOut && memory->second.evidence != status.result.evidence);
+                    ((gate.kind == GateKind::RolledOut ||
+                      (gate.kind == GateKind::NoWorse &&
+                       (!status.result.holds() || soakLeft().value_or(Milliseconds(0)) < m_cluster->file->interval))) &&
+                     memory->second.evidence != status.result.evidence);
                 if (isNews) {
                     RolloutEvent news = newEvent(Kind::Gate);
                     news.gate = gate.id;
@@ -358,7 +389,7 @@ bool Rollout::advance()
     };
     switch (m_state.phase) {
     case Phase::Entering:
-        return arePassed(step->entry) && record(newEvent(Kind::Begun)).ok();
+        return arePassed(step->entry) && begin();
     case Phase::Working:
         if (!arePassed(step->exit))
             return false;
@@ -402,7 +433,7 @@ bool Rollout::advanceSoak()
         disturbedBy(QT_TRANSLATE_NOOP("Wording", "The cluster was not watched for a while."));
     if (disturbance) {
         m_calmSince.reset();
-        if (!std::exchange(m_wasDisturbed, true)) {
+        if (!std::exchange(m_wasDisturbed, true) && soak::holdOf(m_state).isEmpty()) {
             RolloutEvent disturbed = newEvent(Kind::Disturbed);
             disturbed.evidence = *disturbance;
             std::ignore = record(disturbed);
@@ -413,7 +444,7 @@ bool Rollout::advanceSoak()
     if (!m_calmSince)
         m_calmSince = m_clock.now();
     const auto calm = std::chrono::duration_cast<Milliseconds>(m_clock.now() - *m_calmSince);
-    if (calm < m_state.soak)
+    if (calm < m_state.soak || (m_trial && m_trial->needsTime()))
         return false;
     RolloutEvent done = newEvent(Kind::Done);
     done.calm = calm;

@@ -82,6 +82,9 @@ public:
     /// Lets a gate of the current step count as holding until the step is over. `rollout.reason`: a reason of at least
     /// ten letters is needed.
     Result<void> overrideGate(const QString &gate, const QString &reason);
+    /// On hold: inserts the steps that keep users from the changed nodes.
+    Result<void> setAside();
+    bool canSetAside() const;
     /// For gates that ask a person.
     Result<void> confirm(const QString &gate);
     /// Output for a gate that wants a proof; the result says what is wrong with it. Good or not, it is in the journal.
@@ -101,6 +104,8 @@ public:
     Result<void> proveByRun(const QString &gate, const ProofResult &proof);
     /// As last observed; null before.
     const ClusterStatePtr &cluster() const { return m_cluster; }
+    /// Null unless the current step compares new with old.
+    const soak::Trial *trial() const { return m_trial.get(); }
     const Impact &impact() const { return m_meter.impact(); }
     /// Set while requests through the proxy fail.
     const std::optional<Outage> &outage() const { return m_meter.outage(); }
@@ -138,6 +143,8 @@ private:
     /// Whether another step or phase was reached.
     bool advance();
     bool advanceSoak();
+    bool begin();
+    void compare();
     void count(const ClusterState &state);
     /// Those that were proven to be stopped, and when.
     std::map<QString, TimePoint> stoppedNodes() const;
@@ -170,6 +177,7 @@ private:
     std::map<QString, OwnRequests> m_own;
     QString m_trouble;
     ImpactMeter m_meter;
+    std::unique_ptr<soak::Trial> m_trial;
 };
 
 } // namespace rollcall

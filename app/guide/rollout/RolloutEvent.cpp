@@ -119,6 +119,8 @@ QJsonObject RolloutEvent::toJson() const
     add(u"reason"_s, reason);
     if (impact)
         object.insert(u"impact"_s, impact->toJson());
+    if (!figures.isEmpty())
+        object.insert(u"figures"_s, figures);
     if (!evidence.isEmpty())
         object.insert(u"evidence"_s, evidence.toJson());
     switch (kind) {
@@ -147,6 +149,7 @@ QJsonObject RolloutEvent::toJson() const
     case Kind::Run:
         object.insert(u"run"_s, run.toJson());
         break;
+    case Kind::Noticed:
     case Kind::TakenOver:
         if (plan)
             object.insert(u"plan"_s, plan->toJson());
@@ -155,7 +158,7 @@ QJsonObject RolloutEvent::toJson() const
     case Kind::Overridden:
     case Kind::Soaking:
     case Kind::Disturbed:
-    case Kind::Noticed:
+
     case Kind::Paused:
     case Kind::Resumed:
     case Kind::Aborted:
@@ -193,7 +196,9 @@ Result<RolloutEvent> RolloutEvent::fromJson(const QJsonObject &object)
     event.by = Wording::plain(object.value("by"_L1).toString(), LongestText);
     event.reason = Wording::plain(object.value("reason"_L1).toString(), LongestText);
     event.evidence = GuideText::fromJson(object.value("evidence"_L1).toObject());
-    if (event.kind == Kind::Started || (event.kind == Kind::TakenOver && object.contains("plan"_L1))) {
+    event.figures = object.value("figures"_L1).toObject();
+    if (event.kind == Kind::Started ||
+        ((event.kind == Kind::TakenOver || event.kind == Kind::Noticed) && object.contains("plan"_L1))) {
         if (event.kind == Kind::Started && object.value("schema"_L1) != Schema)
             return malformed(u"its schema"_s);
         Result<ProcedurePlan> plan = ProcedurePlan::fromJson(object.value("plan"_L1).toObject());
@@ -232,7 +237,7 @@ bool RolloutEvent::operator==(const RolloutEvent &other) const
            verdict == other.verdict && isProven == other.isProven && evidence == other.evidence &&
            seenAt == other.seenAt && statement == other.statement && by == other.by && reason == other.reason &&
            isSamePlan(plan, other.plan) && before == other.before && soak == other.soak && calm == other.calm &&
-           run == other.run && impact == other.impact;
+           run == other.run && figures == other.figures && impact == other.impact;
 }
 
 bool RolloutState::operator==(const RolloutState &other) const
@@ -242,7 +247,7 @@ bool RolloutState::operator==(const RolloutState &other) const
            startedAt == other.startedAt && endedAt == other.endedAt && calmSince == other.calmSince &&
            abortReason == other.abortReason && people == other.people && times == other.times && gates == other.gates &&
            statements == other.statements && overrides == other.overrides && runs == other.runs &&
-           changedAt == other.changedAt && impact == other.impact;
+           figuresBefore == other.figuresBefore && changedAt == other.changedAt && impact == other.impact;
 }
 
 } // namespace rollcall

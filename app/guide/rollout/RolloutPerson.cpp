@@ -4,6 +4,8 @@
 #include "guide/rollout/Expectations.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/Rollout.h"
+#include "guide/soak/Aside.h"
+#include "guide/soak/Hold.h"
 #include "redaction/Redaction.h"
 
 #include <QJsonArray>
@@ -111,6 +113,23 @@ Result<void> Rollout::overrideGate(const QString &gate, const QString &reason)
     return recordAct(std::move(overridden));
 }
 
+bool Rollout::canSetAside() const
+{
+    const QJsonObject hold = soak::holdOf(m_state);
+    return m_trial && !hold.isEmpty() && !hold.contains(u"ofOld") && !m_state.openRun() &&
+           (!m_cluster->file->kubernetes || !m_trial->sides().unchanged.isEmpty()) &&
+           soak::canSetAside(*m_state.plan, *m_state.current());
+}
+
+Result<void> Rollout::setAside()
+{
+    if (!canSetAside())
+        return Error{u"rollout.not_allowed"_s, u"this needs a step that is on hold, and other nodes that can serve"_s};
+    RolloutEvent added = newEvent(Kind::Noticed);
+    added.plan = std::make_shared<const ProcedurePlan>(soak::withAside(*m_state.plan, added.step, *m_cluster->file));
+    return recordAct(std::move(added));
+}
+
 Result<void> Rollout::confirm(const QString &gate)
 {
     const GateStatus *of = status(gate);
@@ -196,7 +215,9 @@ Result<void> Rollout::proveByRun(const QString &gate, const ProofResult &proof)
 
 PlannedWork Rollout::expectations() const
 {
-    return expectationsOf(m_state, m_cluster ? m_cluster->file.get() : nullptr);
+    PlannedWork work = expectationsOf(m_state, m_cluster ? m_cluster->file.get() : nullptr);
+    work.hold = soak::holdOf(m_state);
+    return work;
 }
 
 std::vector<WantedAnswer> Rollout::wanted() const

@@ -196,6 +196,7 @@ std::optional<Error> RolloutState::objection(const RolloutEvent &event) const
         return step < plan->steps.size() ? std::optional(notAllowed(u"there are steps left"_s)) : std::nullopt;
     case Kind::Resumed:
         return isPaused ? std::nullopt : std::optional(notAllowed(u"the rollout is not paused"_s));
+    case Kind::Noticed:
     case Kind::TakenOver:
         for (std::size_t i = 0; event.plan && i < step; ++i) {
             if (i >= event.plan->steps.size() || event.plan->steps[i].id != plan->steps[i].id)
@@ -204,7 +205,6 @@ std::optional<Error> RolloutState::objection(const RolloutEvent &event) const
         return {};
     case Kind::Started:
     case Kind::Disturbed:
-    case Kind::Noticed:
     case Kind::Paused:
     case Kind::Aborted:
         return {};
@@ -286,7 +286,8 @@ void RolloutState::goOnWith(const RolloutEvent &takenOver)
     const ProcedureStep was = current() ? *current() : ProcedureStep();
     const StepTimes wasTimes = current() ? times[step] : StepTimes();
     adopt(takenOver.plan);
-    changedAt = step;
+    if (takenOver.kind == Kind::TakenOver)
+        changedAt = step;
     if (openRun() && current() && isSameWork(was, *current()))
         return; // its command is still awaited; StepRunner checks the entry gates before it offers another
     if (openRun())
@@ -316,6 +317,8 @@ GuideText changedStepsNotice()
 void RolloutState::take(const RolloutEvent &event)
 {
     impact = event.impact.value_or(impact);
+    if (!event.figures.isEmpty())
+        figuresBefore = event.figures;
     if (event.kind == Kind::Paused || event.kind == Kind::TakenOver)
         ++interruptions;
     switch (event.kind) {
@@ -370,12 +373,12 @@ void RolloutState::take(const RolloutEvent &event)
     case Kind::Completed:
         endedAt = event.utc;
         break;
+    case Kind::Noticed:
     case Kind::TakenOver:
         if (event.plan)
             goOnWith(event);
         break;
     case Kind::Started:
-    case Kind::Noticed:
         break;
     }
 }

@@ -37,7 +37,7 @@ struct RolloutEvent
         Disturbed,  ///< something was red: the quiet time begins anew
         Done,       ///< the step is over
         Run,        ///< a command is about to be sent to its host, printed something, or ended
-        Noticed,    ///< only carries the impact, which would be lost if the process ended before the next event
+        Noticed,    ///< only carries added steps, or an impact that must not wait for the next event
         Paused,
         Resumed,
         TakenOver, ///< another process goes on with the journal, here or elsewhere
@@ -55,12 +55,13 @@ struct RolloutEvent
     Statement statement = {};                                   ///< Stated
     QString by = {};                                            ///< who; empty: the program
     QString reason = {};                                        ///< Overridden, Paused, Aborted
-    std::shared_ptr<const ProcedurePlan> plan = {};             ///< Started; TakenOver, if the steps have changed
-    Baseline before = {};                                       ///< Started
-    Milliseconds soak{0};                                       ///< Started: how long it is to be quiet
-    Milliseconds calm{0};                                       ///< Done: how long it was, by a clock nobody sets
-    CommandRun run = {};                                        ///< Run
-    std::optional<Impact> impact = {};                          ///< so far; with any kind, if it has changed
+    std::shared_ptr<const ProcedurePlan> plan = {}; ///< Started; TakenOver and Noticed, if the steps have changed
+    Baseline before = {};                           ///< Started
+    Milliseconds soak{0};                           ///< Started: how long it is to be quiet
+    Milliseconds calm{0};                           ///< Done: how long it was, by a clock nobody sets
+    CommandRun run = {};                            ///< Run
+    std::optional<Impact> impact = {};              ///< so far; with any kind, if it has changed
+    QJsonObject figures = {};                       ///< Begun, once: see soak::figuresBefore()
 
     QJsonObject toJson() const;
     /// Strict: `journal.malformed`.
@@ -100,6 +101,7 @@ struct RolloutState
     QString pauseReason;
     Milliseconds soak{0};
     Baseline before;
+    QJsonObject figuresBefore;
     QDateTime startedAt;
     QDateTime endedAt;   ///< invalid: it goes on
     QDateTime calmSince; ///< Soaking: nothing was red since

@@ -8,6 +8,7 @@
 #include "diagnosis/checks/Checks.h"
 #include "guide/rollout/Expectations.h"
 #include "guide/rollout/RolloutReport.h"
+#include "guide/soak/Hold.h"
 #include "health/catalogue/AdviceContext.h"
 #include "health/catalogue/SafeCommands.h"
 #include "health/wording/CauseWording.h"
@@ -310,7 +311,7 @@ std::optional<StepAdvice> stallOf(const Rollout &rollout, const QDateTime &utc, 
     const ProcedureStep *step = state.current();
     const auto awaited = std::ranges::find_if_not(rollout.gates(), &GateStatus::passes);
     if (!step || state.isPaused || !step->request.isEmpty() || awaited == rollout.gates().end() ||
-        &*awaited == rollout.question() || hazardOf(rollout))
+        &*awaited == rollout.question() || !soak::holdOf(state).isEmpty() || hazardOf(rollout))
         return std::nullopt;
     const std::optional<std::size_t> first = firstOfItsKind(state);
     const bool isOnlyRunning = state.openRun() && awaited->gate.nodes.isEmpty();

@@ -5,6 +5,7 @@
 #include "health/catalogue/Groups.h"
 #include "health/catalogue/MixedVersions.h"
 #include "health/catalogue/Reasons.h"
+#include "health/catalogue/Regression.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -553,6 +554,17 @@ public:
          .sentence = MixedVersions::sentence,
          .brief = MixedVersions::brief,
          .advice = MixedVersions::advice},
+        {.code = Code::UpgradeHeld,
+         .severity = Severity::Warning,
+         .scope = Scope::Cluster,
+         .rank = Rank::Overload,
+         .hold = Hold::None,
+         .charts = Shown::Requests,
+         .traits = Trait::Uncounted,
+         .sentence = Regression::sentence,
+         .brief = QT_TR_NOOP("worse since the change"),
+         .advice = Regression::advice,
+         .more = Regression::figures},
         {.code = Code::ClockSkew,
          .severity = Severity::Warning,
          .scope = Scope::Cluster,

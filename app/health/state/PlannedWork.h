@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QDateTime>
+#include <QJsonObject>
 #include <QString>
 #include <optional>
 #include <vector>
@@ -45,8 +46,13 @@ struct PlannedWork
     bool isRolling = false; ///< users are to be served throughout, so nothing excuses a failing proxy
     /// Until then the configurations may differ, because they change one node at a time. Invalid: they may not.
     QDateTime reconfiguringUntil = {};
+    /// The evidence of `upgrade.held`; see Regression. Empty: the procedure is not on hold.
+    QJsonObject hold = {};
 
-    bool isEmpty() const { return !upgrade && works.empty() && drains.empty() && !reconfiguringUntil.isValid(); }
+    bool isEmpty() const
+    {
+        return !upgrade && works.empty() && drains.empty() && !reconfiguringUntil.isValid() && hold.isEmpty();
+    }
     bool operator==(const PlannedWork &) const = default;
 };
 

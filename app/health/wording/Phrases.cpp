@@ -116,8 +116,8 @@ QString Phrases::sentence(const QStringList &clauses) const
     const auto isFirst = [&text](const auto &named) {
         return text.startsWith(QStringView(named.name).left(1)) && text.startsWith(Wording::plain(named.name, 64));
     };
-    const bool beginsWithName =
-        std::ranges::any_of(m_file->nodes, isFirst) || std::ranges::any_of(m_file->database.servers, isFirst);
+    const bool beginsWithName = m_file && (std::ranges::any_of(m_file->nodes, isFirst) ||
+                                           std::ranges::any_of(m_file->database.servers, isFirst));
     if (!beginsWithName && !text.isEmpty())
         text[0] = text[0].toUpper();
     if (text.endsWith(u'=')) // a key to be copied: a full stop would come along

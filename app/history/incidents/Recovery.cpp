@@ -165,7 +165,7 @@ Recovery::Proof Recovery::check(TargetFault &fault) const
         fault.sources.removeDuplicates();
         return *present;
     }
-    if (entryOf(fault.code).scope == Scope::Computer)
+    if (entryOf(fault.code).scope == Scope::Computer || fault.code == Code::UpgradeHeld)
         return Proof::Well;
     if (fault.target.isEmpty()) {
         const auto shows = [&fault](const TargetStatePtr &each) { return !evidenceFor(fault, *each).isEmpty(); };

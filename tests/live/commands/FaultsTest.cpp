@@ -252,7 +252,8 @@ TEST(Faults, TheTableHasThemAll)
     // Those of the canary need it: CanaryTest.cpp has them.
     tested += {u"delivery-lost"_s, u"delivery-slow"_s, u"file-not-shared"_s, u"websocket-refused"_s};
     // Those of an upgrade need one: RehearsalTest.cpp.
-    tested += {u"old-version-stays"_s, u"migrations-slow"_s, u"drain-ignored"_s};
+    tested += {u"old-version-stays"_s,          u"migrations-slow"_s,         u"drain-ignored"_s,
+               u"new-version-breaks-uploads"_s, u"new-version-slows-posts"_s, u"new-version-leaks"_s};
     // Those that a bundle meets: live/bundle/BundleTest.cpp.
     tested += {u"web-pages"_s, u"endless-log"_s};
     // Those of the parts: PartFaultsTest.cpp in live/faults and unit/demo.

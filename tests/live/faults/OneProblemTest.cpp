@@ -16,9 +16,10 @@ namespace rollcall::test {
 namespace {
 
 /// Nothing is wrong with these, or only while the guide is at work.
-constexpr QLatin1StringView Harmless[] = {"inner-addresses"_L1,   "endless-log"_L1,     "token-of-viewer"_L1,
-                                          "old-version-stays"_L1, "migrations-slow"_L1, "drain-ignored"_L1,
-                                          "password-guessing"_L1};
+constexpr QLatin1StringView Harmless[] = {
+    "inner-addresses"_L1,         "endless-log"_L1,      "token-of-viewer"_L1,   "old-version-stays"_L1,
+    "migrations-slow"_L1,         "drain-ignored"_L1,    "password-guessing"_L1, "new-version-breaks-uploads"_L1,
+    "new-version-slows-posts"_L1, "new-version-leaks"_L1};
 
 bool areIndependent(const FaultRow &a, const FaultRow &b, int nodes)
 {

@@ -103,6 +103,7 @@ public:
 
     const ClusterState &state() const { return stableOf(*m_watch->state()); }
 
+    Watch &watch() { return *m_watch; }
     ClusterStatePtr snapshot() const { return m_watch->state(); }
 
     /// Whether the condition came true within so much virtual time.

@@ -238,6 +238,21 @@ class Scenes(Stage):
         guide.walk(f'Flux would revert.*\\s+.*edition:{NEW}')
         self.assertNotIn('set image', guide.text)
 
+    def test_a_bad_version_is_held_paused_and_rolled_back(self):
+        self.open(2, options=('--fault', 'new-version-breaks-uploads'))
+        self.kubelet.change(OLD, minReadySeconds=500)
+        guide = self.guide('upgrade', '--to', NEW)
+        guide.walk('On hold. Uploads fail on chat-')
+        self.expect('upgrade is on hold', 'warning')
+        guide.type('halt')
+        guide.walk('Have you fixed the cause')
+        self.assertTrue(self.plane.call('GET', f'{self.kubelet.deployments}/chat')['spec']['paused'])
+        self.kubelet.change(NEW, minReadySeconds=0)
+        guide.type('rollback')
+        guide.see('aborted')
+        guide.walk()
+        self.expect(f'Both nodes.* healthy.*{OLD}', 'ok')
+
     def test_an_operator_with_a_job_server_that_never_reports_stable(self):
         self.open(2, has_operator=True)
         self.kubelet.finds_ingress = False

@@ -143,6 +143,7 @@ void withhold(RolloutBench &bench, const Gate &gate)
     case GateKind::PrimaryStopped:
     case GateKind::NoOtherPrimary:
     case GateKind::Promoted:
+    case GateKind::NoWorse:
     case GateKind::RolledOut:
         FAIL() << "the simulated cluster has no database servers";
     }
@@ -174,8 +175,9 @@ TEST_P(WholeRolloutTest, NeverPassesAConditionThatIsWithheld)
                                                   }) < 2;
                 const bool isIncomparable =
                     gate.kind == GateKind::SameConfiguration && !comparable(bench.cluster, gate);
-                // What was said cannot be taken back.
-                if (isAlone || isIncomparable || bench.rollout->state().statements.contains(gate.id))
+                // What was said cannot be taken back. A comparison needs traffic; see HoldTest.cpp.
+                if (isAlone || isIncomparable || gate.kind == GateKind::NoWorse ||
+                    bench.rollout->state().statements.contains(gate.id))
                     continue;
                 const auto nodes = bench.cluster.nodes;
                 const bool isProxyRunning = bench.cluster.isProxyRunning;

@@ -38,6 +38,8 @@ public:
         int clockOffsetMs = 0;
         int starts = 1;
         double userRequests = 0;
+        AttemptsByWay attempts = {};
+        std::optional<PluginsFact> plugins = {};
     };
 
     explicit SimulatedCluster(int count) : bench(count, true), nodes(static_cast<std::size_t>(count))
@@ -57,6 +59,16 @@ public:
     int users = 0;                   ///< requests per sweep to each node that is in the proxy
     std::optional<int> healthChecks; ///< pings per sweep to each node; absent: the nodes do not count by handler
     std::set<int> tokenless;         ///< nodes that list nobody
+
+    /// Each sweep, every node in the proxy gets 20 reads and these uploads. Empty: nothing is counted.
+    std::function<Attempts(const SimulatedNode &)> uploads;
+
+    void breakUploadsByVersion()
+    {
+        uploads = [](const SimulatedNode &node) {
+            return node.version == u"10.11.2" ? Attempts{.worked = 6, .seconds = 0.3} : Attempts{.broken = 6};
+        };
+    }
 
     SimulatedNode &node(const QString &name) { return nodes[static_cast<std::size_t>(name.mid(3).toInt() - 1)]; }
 
@@ -137,6 +149,15 @@ private:
         if (healthChecks)
             metrics.monitorRequests = node.requests - node.userRequests;
         metrics.websockets = 12;
+        if (uploads && node.isInProxy) {
+            AttemptsByWay way;
+            countAttempts(way, "uploadData", "200", RequestFigure::Count, 1);
+            node.attempts[way.firstKey()] += uploads(node);
+            countAttempts(node.attempts, "getPost", "200", RequestFigure::Count, 20);
+        }
+        metrics.attempts = node.attempts;
+        if (node.plugins)
+            bench.answer(number, u"plugins.statuses"_s, {*node.plugins});
         if (!node.hasMetrics)
             bench.fail(number, NetFailure::Refused, u"metrics"_s);
         else

@@ -1,0 +1,76 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/soak/Hold.h"
+
+#include "guide/gates/Judging.h"
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall::soak {
+
+const Gate *comparingGate(const ProcedureStep *step)
+{
+    if (!step)
+        return nullptr;
+    const auto gate = std::ranges::find(step->exit, GateKind::NoWorse, &Gate::kind);
+    return gate == step->exit.end() ? nullptr : &*gate;
+}
+
+bool beginsChange(const ProcedureStep &step)
+{
+    return step.isMixed || !step.drained.isEmpty() || step.name() == "set-config"_L1;
+}
+
+Sides sidesOf(const RolloutState &state, const ClusterState &cluster)
+{
+    const ProcedurePlan &plan = *state.plan;
+    const QStringList &own = comparingGate(state.current())->nodes;
+    const bool isShared = plan.step(u"set-config"_s) != nullptr; // from the database, every node has it at once
+    QStringList later;
+    for (const ProcedureStep &step : std::span(plan.steps).subspan(state.step + 1))
+        later += comparingGate(&step) && !isShared ? step.nodes : QStringList();
+    Sides sides{.version = plan.keys.isEmpty() ? plan.to : QString()};
+    for (const TargetStatePtr &target : cluster.targets) {
+        const QString &name = target->settings.name;
+        if (!target->settings.isNode())
+            continue;
+        if (target->settings.isPod() ? target->version == plan.to : own.contains(name))
+            sides.changed << name;
+        else if (target->settings.isPod() ? target->version == plan.from : later.contains(name))
+            sides.unchanged << name;
+        const SchemaFact *schema = current(target->facts.schema);
+        const auto was = state.before.find(name);
+        sides.hasMigrated |= schema && was != state.before.end() && !was->second.migrations.empty() &&
+                             schema->migrations.size() > was->second.migrations.size();
+    }
+    return sides;
+}
+
+GateResult resultOf(const Trial &trial)
+{
+    if (const QJsonObject worse = trial.regression(); !worse.isEmpty())
+        return gates::result(GateResult::Verdict::NotYet, "{hold}", {{u"hold"_s, worse}});
+    const auto compared =
+        std::ranges::count_if(trial.rows(), [](const Row &row) { return row.activity && row.level != Level::TooFew; });
+    return gates::result(
+        GateResult::Verdict::Holds,
+        compared == 0
+            ? QT_TRANSLATE_NOOP("Wording", "Too few requests were seen to compare any activity.")
+            : QT_TRANSLATE_NOOP("Wording",
+                                "Nothing is clearly worse. Activities with enough requests to compare: {count}."),
+        {{u"count"_s, qint64(compared)}});
+}
+
+QJsonObject holdOf(const RolloutState &state)
+{
+    // While its nodes are set aside, the step that is held is not the current one.
+    for (std::size_t i = state.step; state.current() && i < state.plan->steps.size(); ++i) {
+        if (const Gate *gate = comparingGate(&state.plan->steps[i]))
+            return state.gates.contains(gate->id) && !state.isPassed(*gate)
+                       ? state.gates.at(gate->id).evidence.values[u"hold"].toObject()
+                       : QJsonObject();
+    }
+    return {};
+}
+
+} // namespace rollcall::soak

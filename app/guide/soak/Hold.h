@@ -1,0 +1,21 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "guide/rollout/RolloutState.h"
+#include "guide/soak/Trial.h"
+
+// How a trial and a procedure bear on each other.
+namespace rollcall::soak {
+
+/// The step's gate that compares; null if it has none.
+const Gate *comparingGate(const ProcedureStep *step);
+/// Whether users may meet the change once this step has begun.
+bool beginsChange(const ProcedureStep &step);
+Sides sidesOf(const RolloutState &state, const ClusterState &cluster);
+GateResult resultOf(const Trial &trial);
+
+/// The evidence of `upgrade.held`; empty if the procedure is not on hold.
+QJsonObject holdOf(const RolloutState &state);
+
+} // namespace rollcall::soak

@@ -1,0 +1,105 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/soak/SoakWording.h"
+
+#include "guide/rollout/Rollback.h"
+#include "guide/soak/Hold.h"
+#include "health/wording/Phrases.h"
+
+#include <cmath>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall::soak {
+
+namespace {
+
+QString cellOf(const Phrases &phrases, const Row &row, const Attempts &side)
+{
+    if (!row.activity)
+        return side.worked == 0 && row.level == Level::TooFew ? u"–"_s : phrases.figure(side.worked);
+    if (side.count() == 0)
+        return phrases.text({QT_TRANSLATE_NOOP("Wording", "no requests")});
+    QString cell = phrases.say({QT_TRANSLATE_NOOP("Wording", "{failed} of {attempts} failed")},
+                               {{"failed", phrases.figure(side.failed())}, {"attempts", phrases.figure(side.count())}});
+    if (side.meanSeconds() > 0)
+        cell +=
+            u" · "_s + phrases.duration(Milliseconds(std::llround(1000 * std::clamp(side.meanSeconds(), 0.001, 1e6))));
+    return cell;
+}
+
+const char *remarkOn(const Row &row)
+{
+    switch (row.level) {
+    case Level::TooFew:
+        return row.activity ? QT_TRANSLATE_NOOP("Wording", "too few to tell")
+                            : QT_TRANSLATE_NOOP("Wording", "not known yet");
+    case Level::Same:
+        return nullptr;
+    case Level::Unclear:
+        return QT_TRANSLATE_NOOP("Wording", "may be worse");
+    case Level::Shared:
+    case Level::Worse:
+        break;
+    }
+    return row.level == Level::Shared || row.evidence.contains(u"ofOld")
+               ? QT_TRANSLATE_NOOP("Wording", "the old nodes got worse")
+               : QT_TRANSLATE_NOOP("Wording", "worse");
+}
+
+} // namespace
+
+QList<QStringList> tableOf(const Trial &trial, const ProcedurePlan &plan, const Wording::Language &language)
+{
+    const Phrases phrases(language, nullptr);
+    const Sides &sides = trial.sides();
+    const auto heading = [&](const char *ofSettings, const QString &version, const QStringList &nodes) {
+        return Wording::plain(
+            phrases.say({sides.version.isEmpty() ? ofSettings : QT_TRANSLATE_NOOP("Wording", "{version} on {nodes}")},
+                        {{"version", version}, {"nodes", phrases.list(nodes, 3)}}));
+    };
+    QList<QStringList> table{
+        {QString(), heading(QT_TRANSLATE_NOOP("Wording", "New settings on {nodes}"), plan.to, sides.changed),
+         sides.unchanged.isEmpty()
+             ? phrases.text({QT_TRANSLATE_NOOP("Wording", "Before the change")})
+             : heading(QT_TRANSLATE_NOOP("Wording", "Old settings on {nodes}"), plan.from, sides.unchanged),
+         QString()}};
+    for (const Row &row : trial.rows()) {
+        const char *title = row.activity ? row.activity->title.constData()
+                            : row.kind == Row::Kind::Plugins
+                                ? QT_TRANSLATE_NOOP("Wording", "Running plugins")
+                                : QT_TRANSLATE_NOOP("Wording", "Goroutines besides WebSockets");
+        const char *remark = remarkOn(row);
+        table.append({phrases.text({title}), cellOf(phrases, row, row.fresh), cellOf(phrases, row, row.usual),
+                      remark ? phrases.text({remark}) : QString()});
+    }
+    return table;
+}
+
+std::optional<StepAdvice> adviceOnHold(const Rollout &rollout)
+{
+    const QJsonObject hold = holdOf(rollout.state());
+    if (hold.isEmpty() || !rollout.cluster())
+        return std::nullopt;
+    StepAdvice advice{{.text = u"{hold}"_s, .values = {{u"hold"_s, hold}}}};
+    const auto add = [&](const char *text) {
+        advice.details.push_back({.text = QString::fromUtf8(text), .values = {{u"nodes"_s, hold[u"on"]}}});
+    };
+    if (hold.contains(u"ofOld")) {
+        add(QT_TRANSLATE_NOOP("Wording", "These nodes still run the old version, and rolling back does not undo the "
+                                         "migration. If the new version works, override this and upgrade them."));
+        return advice;
+    }
+    if (rollout.canSetAside())
+        add(rollout.cluster()->file->kubernetes
+                ? QT_TRANSLATE_NOOP("Wording", "Pause the rollout, or Kubernetes replaces the remaining pods.")
+                : QT_TRANSLATE_NOOP("Wording",
+                                    "Take {nodes} out of the proxy, so that users reach only the other nodes."));
+    add(QT_TRANSLATE_NOOP("Wording", "Fix the cause, or roll back. The guide goes on once it sees that this works "
+                                     "again. If it is intended, override it."));
+    if (GuideText old = oldVersionEvidence(rollout.state(), *rollout.cluster()); !old.isEmpty())
+        advice.details.push_back(std::move(old));
+    return advice;
+}
+
+} // namespace rollcall::soak

@@ -1,0 +1,231 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/soak/Trial.h"
+
+#include <QJsonArray>
+
+#include <cmath>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall::soak {
+
+/// Whether the node has given new metrics.
+bool Trial::read(const TargetState &target)
+{
+    const QString &name = target.settings.name;
+    const bool isChanged = m_sides.changed.contains(name);
+    const MetricsFact *metrics = current(target.facts.metrics);
+    if (!metrics || (!isChanged && !m_sides.unchanged.contains(name)))
+        return false;
+    const auto [place, isFirst] = m_nodes.try_emplace(name);
+    if (!isFirst && place->second.last.at == target.facts.metrics->at)
+        return false;
+    const Node was =
+        std::exchange(place->second, {{target.facts.metrics->at, Figures::of(target)}, metrics->startTime});
+    const Figures &now = place->second.last.figures;
+    const bool isRestarted = !isFirst && std::abs(was.startTime.value_or(0) - metrics->startTime.value_or(0)) > 3;
+    if (isChanged && (!m_begunAt || isRestarted)) {
+        m_begunAt = m_now;
+        m_changed.clear();
+        m_unchanged.clear();
+    }
+    Figures added{.goroutines = now.goroutines};
+    for (const auto &[way, each] : now.attempts.asKeyValueRange())
+        added.attempts[way] = isFirst || isRestarted ? Attempts() : each - was.last.figures.attempts.value(way);
+    // The nodes are read in turn, and none may seem to be the highest only because it was read last.
+    for (const QString &other : isChanged ? m_sides.changed : QStringList()) {
+        if (m_nodes.contains(other))
+            added.goroutines = std::max(added.goroutines, m_nodes[other].last.figures.goroutines);
+    }
+    Readings &readings = isChanged ? m_changed : m_unchanged;
+    if (readings.empty() || m_now - readings.back().at >= target.settings.interval * 3 / 4)
+        readings.push_back({m_now, {}});
+    readings.back().figures.add(added);
+    return true;
+}
+
+void Trial::observe(const ClusterState &state, const Sides &sides, const QJsonObject &held)
+{
+    const bool wasPatient = age() < Patience;
+    m_now = state.at;
+    bool isNews = sides != m_sides || held != m_held || !m_begunAt || (wasPatient && age() >= Patience);
+    m_sides = sides;
+    m_held = held;
+    for (const TargetStatePtr &target : state.targets)
+        isNews |= read(*target);
+    if (!isNews)
+        return;
+    for (Readings *readings : {&m_changed, &m_unchanged})
+        std::erase_if(*readings, [this](const Reading &each) { return m_now - each.at > m_window; });
+    Figures unchanged;
+    for (const TargetStatePtr &target : state.targets) {
+        if (sides.unchanged.contains(target->settings.name))
+            unchanged.add(Figures::of(*target));
+    }
+    m_rows.clear();
+    compareActivities();
+    comparePlugins(state, unchanged);
+    compareGoroutines(unchanged);
+    std::stable_partition(m_rows.begin(), m_rows.end(), [](const Row &row) { return row.level == Level::Worse; });
+}
+
+std::size_t Trial::thirdOf(TimePoint at) const
+{
+    return 3 * (m_now - at) <= span() ? 2 : 3 * (m_now - at) <= 2 * span() ? 1 : 0;
+}
+
+/// A new pod has no past, so all the old ones stand in for it.
+Figures Trial::before(const QStringList &nodes) const
+{
+    const QJsonObject known = m_before[u"nodes"].toObject();
+    Figures figures;
+    for (const QString &name : known.contains(nodes.value(0)) ? nodes : known.keys())
+        figures.add(Figures::fromJson(known[name]));
+    return figures;
+}
+
+Sample Trial::sampleOf(const Readings &readings, int way) const
+{
+    Sample sample{.sum = {.isPresent = true}, .age = age()};
+    for (const Reading &each : readings) {
+        const Tally added = each.figures.tally(way);
+        sample.sum.attempts += added.attempts;
+        sample.sum.allWorked += added.allWorked;
+        if (added.attempts.count() > 0)
+            sample.readings[thirdOf(each.at)].push_back(added.attempts);
+    }
+    return sample;
+}
+
+Row Trial::weigh(int way, const Sample &sample, const std::vector<Tally> &usual, bool isOfOld) const
+{
+    const Activity &activity = *activityWays()[std::size_t(way)].activity;
+    const QString held = m_held[u"way"] == nameOfWay(way) && m_held.contains(u"ofOld") == isOfOld
+                             ? m_held[u"worse"].toString()
+                             : QString();
+    const Level failures = weighFailures(
+        sample, usual,
+        held == u"failures" ? m_held[u"failed"].toDouble() / std::max(1.0, m_held[u"attempts"].toDouble()) : 0);
+    Row row{.activity = &activity, .level = std::max(failures, weighTime(sample, usual, activity, held == u"time"))};
+    if (row.level != Level::Worse)
+        return row;
+    const Attempts &own = sample.sum.attempts;
+    const Attempts theirs = std::ranges::max(usual, {}, [](const Tally &each) {
+                                return std::min(each.attempts.count(), EnoughAttempts);
+                            }).attempts;
+    if (failures == Level::Worse)
+        row.evidence = {{u"worse"_s, u"failures"_s},          {u"failed"_s, own.failed()},
+                        {u"attempts"_s, own.count()},         {u"usualFailed"_s, theirs.failed()},
+                        {u"usualAttempts"_s, theirs.count()}, {u"most"_s, own.failed() > own.worked}};
+    else
+        row.evidence = {{u"worse"_s, u"time"_s},
+                        {u"ms"_s, std::round(1000 * sample.typicalSeconds())},
+                        {u"usualMs"_s, std::round(1000 * theirs.meanSeconds())}};
+    row.evidence.insert(u"activity", activity.id);
+    row.evidence.insert(u"way", nameOfWay(way));
+    if (isOfOld)
+        row.evidence.insert(u"ofOld", true);
+    return row;
+}
+
+void Trial::compareActivities()
+{
+    const Figures ownPast = before(m_sides.changed), theirPast = before(m_sides.unchanged);
+    const Figures recent = Figures::fromJson(m_before.value(u"recent"));
+    for (int way = 0; way < std::ssize(activityWays()); ++way) {
+        if (activityWays()[std::size_t(way)].isUnproven)
+            continue;
+        const Sample fresh = sampleOf(m_changed, way), old = sampleOf(m_unchanged, way);
+        const Tally lately{recent.attempts.value(way), 1e12}; // its ways span different times, so they have no mix
+        Row row = weigh(way, fresh, {old.sum, ownPast.tally(way), lately}, false);
+        if (Row ofOld = weigh(way, old, {theirPast.tally(way), lately}, true);
+            !m_sides.unchanged.isEmpty() && ofOld.level > Level::Same) {
+            if (!m_sides.hasMigrated)
+                ofOld = {.activity = row.activity,
+                         .level = ofOld.level == Level::Worse ? Level::Shared : Level::TooFew};
+            row = std::ranges::max(row, ofOld, {}, &Row::level);
+        }
+        const Attempts usual = m_sides.unchanged.isEmpty() ? ownPast.attempts.value(way) : old.sum.attempts;
+        if (row.level != Level::Worse && fresh.sum.attempts.count() + usual.count() == 0 &&
+            !theirPast.attempts.contains(way))
+            continue;
+        if (m_rows.empty() || m_rows.back().activity != row.activity)
+            m_rows.push_back({.activity = row.activity});
+        Row &whole = m_rows.back();
+        whole.fresh += fresh.sum.attempts;
+        whole.usual += usual;
+        if (std::exchange(whole.level, std::max(whole.level, row.level)) < row.level)
+            whole.evidence = row.evidence;
+    }
+}
+
+void Trial::comparePlugins(const ClusterState &state, Figures unchanged)
+{
+    Figures changed;
+    bool isSettled = true;
+    for (const TargetStatePtr &target : state.targets) {
+        if (!m_sides.changed.contains(target->settings.name) || !target->facts.plugins)
+            continue;
+        const auto uptime = target->facts.plugins->at - target->facts.reachability.answersSince;
+        if (uptime.count() >= 0)
+            changed.add(Figures::of(*target));
+        isSettled = isSettled && uptime >= std::chrono::seconds(30); // plugins start after the server
+    }
+    unchanged.add(before(m_sides.changed));
+    const QStringList expected = unchanged.plugins.value_or(QStringList()),
+                      running = changed.plugins.value_or(QStringList());
+    const bool isHeld = m_held.value(u"worse") == "plugins"_L1;
+    if (expected.isEmpty() && !isHeld)
+        return;
+    const auto lost = std::ranges::find_if(expected, [&running](const QString &id) { return !running.contains(id); });
+    Row row{.kind = Row::Kind::Plugins, .fresh = {double(running.size())}, .usual = {double(expected.size())}};
+    if (changed.plugins && lost == expected.end())
+        row.level = Level::Same;
+    else if (isHeld || changed.plugins)
+        row.level = isHeld || isSettled ? Level::Worse : Level::Unclear;
+    row.evidence = {{u"worse"_s, u"plugins"_s}, {u"plugin"_s, lost == expected.end() ? QString() : lost->left(190)}};
+    m_rows.push_back(row);
+}
+
+void Trial::compareGoroutines(const Figures &unchanged)
+{
+    const bool isHeld = m_held.value(u"worse") == "goroutines"_L1;
+    const double now = m_changed.empty() ? 0 : m_changed.back().figures.goroutines;
+    if (now == 0 && !isHeld)
+        return;
+    Thirds<double> counts;
+    for (const Reading &each : m_changed)
+        counts[thirdOf(each.at)].push_back(each.figures.goroutines);
+    const double usual = unchanged.goroutines > 0 ? unchanged.goroutines : before({}).goroutines;
+    m_rows.push_back({.kind = Row::Kind::Goroutines,
+                      .level = weighGoroutines(counts, usual, age(), isHeld),
+                      .fresh = {now},
+                      .usual = {usual},
+                      .evidence = {{u"worse"_s, u"goroutines"_s}, {u"count"_s, now}, {u"usual"_s, usual}}});
+}
+
+QJsonObject Trial::regression() const
+{
+    const auto isHeld = [this](const Row &row) {
+        return row.level == Level::Worse &&
+               (row.activity ? m_held[u"activity"] == row.activity->id : row.evidence[u"worse"] == m_held[u"worse"]);
+    };
+    if (std::ranges::any_of(m_rows, isHeld))
+        return m_held;
+    if (m_rows.empty() || m_rows.front().level != Level::Worse)
+        return {};
+    QJsonObject evidence = m_rows.front().evidence;
+    evidence.insert(u"on",
+                    QJsonArray::fromStringList(evidence.contains(u"ofOld") ? m_sides.unchanged : m_sides.changed));
+    if (!m_sides.version.isEmpty())
+        evidence.insert(u"version", m_sides.version);
+    return evidence;
+}
+
+bool Trial::needsTime() const
+{
+    return age() < Patience && std::ranges::count(m_rows, Level::Unclear, &Row::level) > 0;
+}
+
+} // namespace rollcall::soak

@@ -1,0 +1,85 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "guide/soak/Figures.h"
+
+#include <deque>
+
+namespace rollcall::soak {
+
+/// Who is compared with whom.
+struct Sides
+{
+    QStringList changed = {};
+    QStringList unchanged = {}; ///< empty: the time before stands in for them
+    QString version = {};       ///< the new one; empty: the configuration changes
+    bool hasMigrated = false;
+    bool operator==(const Sides &) const = default;
+};
+
+struct Row
+{
+    enum class Kind { Activity, Plugins, Goroutines };
+    Kind kind = Kind::Activity;
+    const Activity *activity = nullptr;
+    Level level = Level::TooFew;
+    Attempts fresh = {}, usual = {}; ///< other kinds have their number in `worked`
+    QJsonObject evidence = {};       ///< of `upgrade.held`, if it is worse
+};
+
+/// Compares the changed nodes with the others and with the time before, during one step.
+class Trial
+{
+public:
+    /// `before` is from figuresBefore(). Readings count for as long as `window`.
+    Trial(QJsonObject before, Milliseconds window) : m_before(std::move(before)), m_window(window) {}
+
+    /// `held` is what was found to be worse earlier. It stays so until it is seen to be good.
+    void observe(const ClusterState &state, const Sides &sides, const QJsonObject &held);
+
+    const Sides &sides() const { return m_sides; }
+    /// Those that are worse come first.
+    const std::vector<Row> &rows() const { return m_rows; }
+    /// Empty if nothing is clearly worse.
+    QJsonObject regression() const;
+    /// Whether a little more time should decide.
+    bool needsTime() const;
+    /// The time that the rows cover.
+    Milliseconds span() const { return std::min(m_window, Milliseconds(qint64(1000 * age()))); }
+
+private:
+    struct Reading
+    {
+        TimePoint at;
+        Figures figures;
+    };
+    using Readings = std::deque<Reading>;
+    struct Node
+    {
+        Reading last;
+        std::optional<double> startTime;
+    };
+
+    bool read(const TargetState &target);
+    double age() const { return std::chrono::duration<double>(m_now - m_begunAt.value_or(m_now)).count(); }
+    std::size_t thirdOf(TimePoint at) const;
+    Figures before(const QStringList &nodes) const;
+    Sample sampleOf(const Readings &readings, int way) const;
+    Row weigh(int way, const Sample &sample, const std::vector<Tally> &usual, bool isOfOld) const;
+    void compareActivities();
+    void comparePlugins(const ClusterState &state, Figures unchanged);
+    void compareGoroutines(const Figures &unchanged);
+
+    QJsonObject m_before;
+    Milliseconds m_window;
+    Sides m_sides;
+    QJsonObject m_held;
+    std::optional<TimePoint> m_begunAt; ///< the first reading of a changed node
+    TimePoint m_now;
+    std::map<QString, Node> m_nodes;
+    Readings m_changed, m_unchanged; ///< the attempts that each round added
+    std::vector<Row> m_rows;
+};
+
+} // namespace rollcall::soak

@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/catalogue/Regression.h"
+
+#include "cluster/ClusterFile.h"
+#include "health/activities/ActivityCauses.h"
+#include "health/activities/ActivityWording.h"
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+static QString whatIsWorse(const FindingText &finding)
+{
+    const QString worse = finding.word(u"worse");
+    const Finding symptom{
+        worse == u"time" ? Code::ActivitySlow : Code::ActivityFailing, Severity::Warning, {}, finding.evidence(), {}};
+    const QString loss =
+        worse == u"plugins"      ? finding.say({QT_TRANSLATE_NOOP("Wording", "plugin {plugin} does not run")})
+        : worse == u"goroutines" ? finding.say({QT_TRANSLATE_NOOP("Wording", "goroutines keep rising")})
+                                 : activityBrief(FindingText(finding.phrases(), symptom, symptom.targets));
+    return finding.say({finding.has(u"ofOld") ? QT_TRANSLATE_NOOP("Wording", "{loss} on {nodes} since the migration")
+                                              : QT_TRANSLATE_NOOP("Wording", "{loss} on {nodes}")},
+                       {{"loss", loss}, {"nodes", finding.phrases().list(finding.names(u"on"), 3)}});
+}
+
+std::vector<TargetId> Regression::nodesOf(const QJsonObject &evidence, const ClusterFile &file)
+{
+    const QJsonArray names = evidence[u"on"].toArray();
+    std::vector<TargetId> nodes;
+    for (TargetId id{0}; file.isNode(id); ++id.value) {
+        if (names.contains(file.targetName(id)))
+            nodes.push_back(id);
+    }
+    return nodes;
+}
+
+bool Regression::explains(const Finding &held, const Finding &other)
+{
+    if (other.targets.empty() || !std::ranges::includes(held.targets, other.targets))
+        return false;
+    const QString worse = held.evidence[u"worse"].toString();
+    if (worse == u"plugins")
+        return other.evidence[u"plugin"] == held.evidence[u"plugin"];
+    if (worse == u"goroutines")
+        return other.code == Code::GoroutinesRising || other.code == Code::GoroutinesAbovePeers;
+    return isOfActivity(other.code) ||
+           (worse == u"failures" && (other.code == Code::ErrorsHigh || other.code == Code::ErrorsAbovePeers));
+}
+
+QString Regression::reason(const Phrases &phrases, const QJsonObject &evidence)
+{
+    const Finding held{Code::UpgradeHeld, Severity::Warning, {}, evidence, {}};
+    const FindingText text(phrases, held, held.targets);
+    return phrases.sentence({text.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")},
+                                      {{"clause", whatIsWorse(text)}, {"why", figures(text)}})});
+}
+
+QString Regression::sentence(const FindingText &finding)
+{
+    return finding.say({finding.has(u"version")
+                            ? QT_TRANSLATE_NOOP("Wording", "the upgrade is on hold: {why}")
+                            : QT_TRANSLATE_NOOP("Wording", "the configuration change is on hold: {why}")},
+                       {{"why", whatIsWorse(finding)}});
+}
+
+QString Regression::figures(const FindingText &finding)
+{
+    const QString worse = finding.word(u"worse");
+    return finding.say({worse == u"plugins" ? QT_TRANSLATE_NOOP("Wording", "it ran before the change")
+                        : worse == u"goroutines"
+                            ? QT_TRANSLATE_NOOP("Wording", "there are {count}, against {usual} without the change")
+                        : worse == u"time"
+                            ? QT_TRANSLATE_NOOP("Wording", "it takes {ms}, against {usualMs} without the change")
+                            : QT_TRANSLATE_NOOP("Wording", "{failed} of {attempts} attempts failed, against "
+                                                           "{usualFailed} of {usualAttempts} without the change")});
+}
+
+Steps Regression::advice(const AdviceContext &)
+{
+    static constexpr StepText steps[] = {
+        {QT_TRANSLATE_NOOP("Wording", "Go to the window or terminal in which the guide runs. It shows the comparison, "
+                                      "and how to go on or roll back.")}};
+    return steps;
+}
+
+} // namespace rollcall

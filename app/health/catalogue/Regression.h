@@ -1,0 +1,24 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "health/catalogue/Entry.h"
+
+namespace rollcall {
+
+/// What holds a guided change, as the evidence of `upgrade.held`. resources/help/soak.md has its keys.
+struct Regression
+{
+    static std::vector<TargetId> nodesOf(const QJsonObject &evidence, const ClusterFile &file);
+    /// Whether the other finding shows the same trouble.
+    static bool explains(const Finding &held, const Finding &other);
+    /// A sentence with what is worse and by how much.
+    static QString reason(const Phrases &phrases, const QJsonObject &evidence);
+
+    // For the catalogue.
+    static QString sentence(const FindingText &finding);
+    static QString figures(const FindingText &finding);
+    static Steps advice(const AdviceContext &situation);
+};
+
+} // namespace rollcall

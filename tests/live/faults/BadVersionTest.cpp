@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A rehearsed upgrade to a version with a flaw.
+#include "WatchedDemo.h"
+#include "commands/GuideFollow.h"
+#include "diagnosis/ProblemWording.h"
+
+#include <QTemporaryDir>
+#include <gmock/gmock.h>
+
+namespace rollcall::test {
+namespace {
+
+using BadVersion = testing::TestWithParam<std::pair<std::string, std::string>>;
+
+TEST_P(BadVersion, IsHeldAtTheFirstNode)
+{
+    using namespace Qt::StringLiterals;
+    using enum demo::NodeTask;
+    WatchedDemo watched(3, false, u"mattermost"_s, true);
+    ASSERT_TRUE(watched.demo.inject(QString::fromStdString("new-version-" + GetParam().first)).ok());
+    const QTemporaryDir folder;
+    QFile printed(folder.filePath(u"printed"_s));
+    ASSERT_TRUE(printed.open(QFile::ReadWrite));
+    Output out(printed.handle());
+    GuideFollow::Options options{.confirmsManual = true, .readsAnswers = false};
+    options.session.journal = folder.filePath(u"journal"_s);
+    options.session.workFolder = folder.path();
+    options.session.plan =
+        ProcedureBook::builtIn(u"mattermost"_s)
+            .value()
+            .plan(watched.watch().file(),
+                  {.procedure = u"upgrade"_s, .from = DemoCluster::releases().first(), .to = u"11.7.9"_s})
+            .value();
+    options.perform = [&watched](const ProcedurePlan &plan, const ProcedureStep &step) {
+        const QMap<QString, DemoCluster::NodeTask> tasks{
+            {u"drain"_s, Drain}, {u"stop"_s, Stop}, {u"start"_s, Start}, {u"undrain"_s, Undrain}};
+        if (step.name() == u"replace") {
+            EXPECT_TRUE(watched.demo.upgrade(step.nodes.first(), plan.to).ok());
+        } else if (tasks.contains(step.name())) {
+            EXPECT_TRUE(watched.demo.perform(tasks[step.name()], step.nodes.first()).ok());
+        }
+    };
+    GuideFollow guide(watched.watch(), watched.clock, {out, out}, options);
+    guide.start();
+    EXPECT_TRUE(watched.runUntil(std::chrono::minutes(8), [&watched] {
+        return std::ranges::count(watched.state().findings, Code::UpgradeHeld, &Finding::code) > 0;
+    }));
+    EXPECT_EQ(headlineOf(watched.state(), Wording()).toStdString(),
+              "The upgrade is on hold: " + GetParam().second + " on node1");
+    EXPECT_EQ(diagnosisOf(watched.state())->problems.size(), 1U);
+    printed.seek(0);
+    EXPECT_THAT(printed.readAll().toStdString(),
+                testing::HasSubstr("Type drain, rollback, or: override node1.soak.no-worse"));
+
+    guide.answer(u"drain"_s);
+    EXPECT_TRUE(watched.runUntil(std::chrono::minutes(3), [&guide] { return guide.rollout()->question() != nullptr; }));
+    EXPECT_TRUE(watched.demo.nodeStates().front().isDrained);
+}
+
+INSTANTIATE_TEST_SUITE_P(Guide, BadVersion,
+                         testing::Values(std::pair("breaks-uploads", "uploads fail"),
+                                         std::pair("slows-posts", "posting is slow"),
+                                         std::pair("leaks", "goroutines keep rising")));
+
+} // namespace
+} // namespace rollcall::test

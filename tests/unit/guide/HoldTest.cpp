@@ -1,0 +1,167 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A procedure is held when the change makes things worse, and only then.
+#include "guide/soak/Hold.h"
+#include "RolloutBench.h"
+#include "guide/rollout/Rollback.h"
+#include "guide/soak/SoakWording.h"
+
+namespace rollcall::test {
+namespace {
+
+class OnHold : public testing::Test, public RolloutBench
+{
+protected:
+    using Server = SimulatedCluster::SimulatedNode;
+
+    void failUploadsIf(const std::function<bool(const Server &)> &fails, const Attempts &bad = {.broken = 6})
+    {
+        cluster.uploads = [=](const Server &node) { return fails(node) ? bad : Attempts{.worked = 6, .seconds = 0.3}; };
+        for (int i = 0; i < 10; ++i)
+            cluster.sweep();
+    }
+    static bool isUpgraded(const Server &node) { return node.version != u"10.11.2"; }
+    bool isHeld() const { return !soak::holdOf(rollout->state()).isEmpty(); }
+    /// The step and the reason; empty if the procedure came to its end.
+    std::string walk()
+    {
+        for (int i = 0; i < 200 && !rollout->state().isOver() && !isHeld(); ++i)
+            turn();
+        if (rollout->state().isOver())
+            return {};
+        return QString(rollout->state().current()->id + u": "_s +
+                       soak::adviceOnHold(*rollout).value_or(StepAdvice()).headline.english())
+            .toStdString();
+    }
+    void holdUpgrade()
+    {
+        failUploadsIf(isUpgraded);
+        start(plan(u"upgrade"_s));
+        EXPECT_EQ(walk(),
+                  "app1.soak: Uploads fail on app1: 18 of 18 attempts failed, against 0 of 18 without the change.");
+    }
+    void reopen()
+    {
+        rollout.reset();
+        continueFrom(path);
+        EXPECT_FALSE(rollout->state().changedAt);
+    }
+};
+
+TEST_F(OnHold, OutlastsSilenceAndANewProcessUntilItWorksAgain)
+{
+    holdUpgrade();
+    cluster.node(u"app1"_s).isInProxy = false;
+    EXPECT_FALSE(run(30));
+    reopen();
+    EXPECT_FALSE(run(10));
+    EXPECT_TRUE(isHeld());
+    EXPECT_FALSE(stallOf(*rollout, cluster.clock.utc()));
+    EXPECT_EQ(std::ranges::count(cluster.last->findings, Code::UpgradeHeld, &Finding::code), 1);
+    cluster.node(u"app1"_s).isInProxy = true;
+    failUploadsIf([](const Server &) { return false; });
+    EXPECT_TRUE(run());
+}
+
+TEST_F(OnHold, TheNodeIsDrainedAndPutBackByProvenSteps)
+{
+    holdUpgrade();
+    ASSERT_TRUE(rollout->setAside());
+    withheld = {GateKind::Confirmed};
+    EXPECT_FALSE(run(15));
+    EXPECT_FALSE(cluster.node(u"app1"_s).isInProxy);
+    reopen();
+    EXPECT_EQ(rollout->state().current()->id, u"hold1.app1.undrain"_s);
+    EXPECT_TRUE(isHeld());
+    EXPECT_FALSE(rollout->setAside());
+    failUploadsIf([](const Server &) { return false; });
+    withheld.clear();
+    EXPECT_TRUE(run());
+}
+
+TEST_F(OnHold, TheWayBackPutsNoBrokenNodeIntoTheProxy)
+{
+    holdUpgrade();
+    ASSERT_TRUE(rollout->setAside());
+    withheld = {GateKind::Confirmed};
+    run(15);
+    const Result<ProcedurePlan> back = planRollback(rollout->state(), *cluster.last);
+    ASSERT_TRUE(back);
+    withheld.clear();
+    path += u"-back"_s;
+    start(back.value());
+    onEvent = [this](const RolloutEvent &) {
+        EXPECT_FALSE(cluster.nodes[0].isInProxy && isUpgraded(cluster.nodes[0]));
+    };
+    EXPECT_TRUE(run());
+}
+
+TEST_F(OnHold, AnOverrideCountsForOneNodeAndTheLastIsComparedWithThePast)
+{
+    holdUpgrade();
+    ASSERT_TRUE(rollout->overrideGate(u"app1.soak.no-worse"_s, u"nobody needs uploads"_s));
+    reopen();
+    EXPECT_TRUE(walk().starts_with("app2.soak: Uploads fail on app2"));
+}
+
+TEST_F(OnHold, AfterDowntimeThereIsNothingToDrain)
+{
+    failUploadsIf(isUpgraded);
+    start(plan(u"upgrade-with-downtime"_s));
+    EXPECT_TRUE(walk().starts_with("all.soak: Uploads fail on app1 and app2"));
+    EXPECT_FALSE(rollout->canSetAside());
+}
+
+TEST_F(OnHold, OldNodesThatSufferFromTheMigrationCount)
+{
+    failUploadsIf([](const Server &node) { return !isUpgraded(node) && node.migrations.size() > 3; });
+    start(plan(u"upgrade"_s));
+    EXPECT_TRUE(walk().starts_with("app1.soak: Uploads fail on app2 since the migration"));
+    EXPECT_FALSE(rollout->canSetAside());
+}
+
+TEST_F(OnHold, WhatFailedBeforeIsNotBlamedOnTheChange)
+{
+    failUploadsIf(isUpgraded);
+    failUploadsIf([](const Server &) { return true; });
+    start(plan(u"upgrade"_s));
+    EXPECT_EQ(walk(), "");
+}
+
+TEST_F(OnHold, TooFewRequestsBlockNothing)
+{
+    start(plan(u"upgrade"_s));
+    EXPECT_EQ(walk(), "");
+    EXPECT_EQ(rollout->state().gates.at(u"app1.soak.no-worse"_s).evidence.english(),
+              u"Too few requests were seen to compare any activity."_s);
+}
+
+TEST_F(OnHold, APluginThatNoLongerRunsHoldsIt)
+{
+    for (Server &node : cluster.nodes)
+        node.plugins = PluginsFact{{{u"zoom"_s, {}, u"1.0"_s, 2}}};
+    start(plan(u"upgrade"_s));
+    ASSERT_TRUE(reach(u"app1.start"_s));
+    cluster.nodes[0].plugins = PluginsFact{{{u"zoom"_s, {}, u"1.0"_s, 3}}};
+    EXPECT_EQ(walk(), "app1.soak: Plugin zoom does not run on app1: it ran before the change.");
+}
+
+class SettingOnHold : public OnHold, public testing::WithParamInterface<std::pair<std::string, std::string>>
+{};
+
+TEST_P(SettingOnHold, AFeatureThatIsSwitchedOffHoldsIt)
+{
+    failUploadsIf([](const Server &node) { return node.configHash == u"h1"; }, {.begun = 6});
+    start(plan(u"config-change"_s, QString::fromStdString(GetParam().first)));
+    const std::string held = walk();
+    EXPECT_TRUE(held.starts_with(GetParam().second + ": Uploads fail")) << held;
+}
+
+INSTANTIATE_TEST_SUITE_P(Guide, SettingOnHold,
+                         testing::Values(std::pair("one-at-a-time", "app1.soak"), std::pair("reload", "app2.soak"),
+                                         std::pair("restart", "app2.soak"), std::pair("reload-in-database", "soak"),
+                                         std::pair("restart-in-database", "app1.soak"),
+                                         std::pair("interruption", "soak")));
+
+} // namespace
+} // namespace rollcall::test
