@@ -43,7 +43,7 @@ bool Regression::explains(const Finding &held, const Finding &other)
     if (worse == u"plugins")
         return other.evidence[u"plugin"] == held.evidence[u"plugin"];
     if (worse == u"goroutines")
-        return other.code == Code::GoroutinesRising || other.code == Code::GoroutinesAbovePeers;
+        return hasTrait(other.code, Trait::OfGoroutines) || other.code == Code::GoroutinesWaiting;
     return isOfActivity(other.code) ||
            (worse == u"failures" && (other.code == Code::ErrorsHigh || other.code == Code::ErrorsAbovePeers));
 }
