@@ -156,7 +156,9 @@ void GuideForm::connectControls()
     connect(m_typing, &QTimer::timeout, this, [this] {
         static const QRegularExpression separators(u"[\\s,;]+"_s);
         // An item's text says more than its version.
-        const QString version = m_version->currentText().section(u", "_s, 0, 0);
+        const int item = m_version->findText(m_version->currentText());
+        const QString version =
+            item < 0 ? m_version->currentText().section(u", "_s, 0, 0) : m_version->itemData(item).toString();
         const QStringList keys = m_keys->text().split(separators, Qt::SkipEmptyParts);
         if (m_draft.isUpgrade() && version.trimmed() != m_draft.request().to)
             m_draft.setVersion(version);
