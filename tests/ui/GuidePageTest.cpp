@@ -205,6 +205,16 @@ TEST_F(GuidePageTest, TheFirstStepListsItsTasksAfterARestartOfTheProgram)
     EXPECT_FALSE(shows(u"then vacuum"_s));
 }
 
+TEST_F(GuidePageTest, TheLastPageListsTheTasksForAfterwards)
+{
+    ProcedurePlan plan = cluster.bench.plan(u"upgrade"_s);
+    rememberTasks(plan.request, {{u"threadmemberships-cleanup"_s, {11, 7, 6}, PlanTask::Due::After, {}, {}}});
+    ASSERT_TRUE(cluster.guide->start(cluster.key, plan, 1s));
+    ASSERT_TRUE(cluster.runTo());
+    open();
+    EXPECT_TRUE(shows(u"After the upgrade"_s) && shows(u"then vacuum"_s));
+}
+
 TEST_F(GuidePageTest, QuestionsAreConfirmedAndOutputIsChecked)
 {
     cluster.start();

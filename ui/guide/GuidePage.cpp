@@ -311,7 +311,7 @@ void GuidePage::showPlan()
     if (!objection.isEmpty())
         setSummary(m_draft.decision() == Plan::Decision::Refuse ? GuideMark::Bad : GuideMark::Unknown, objection);
     else if (m_draft.plan())
-        setSummary(markOf(m_draft.decision()), decision);
+        setSummary(markOf(m_draft.decision()), tr("%1: %2").arg(wording.title(*m_draft.plan()), decision));
     else
         setSummary(markOf(m_draft.decision()), tr("%1: %2").arg(guide_words::text(m_draft.steps()->title), decision));
 
