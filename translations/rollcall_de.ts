@@ -1867,10 +1867,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Alle Dateien (*)</translation>
     </message>
     <message>
-        <source>Type the name to continue</source>
-        <translation>Zum Fortfahren den Namen eintippen</translation>
-    </message>
-    <message>
         <source>Details</source>
         <translation>Einzelheiten</translation>
     </message>
@@ -1889,6 +1885,14 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Cluster files, recordings, bundles and logs (%1)</source>
         <translation>Clusterdateien, Aufzeichnungen, Bundles und Logs (%1)</translation>
+    </message>
+    <message>
+        <source>Type %1 to confirm</source>
+        <translation>Geben Sie zur Bestätigung %1 ein</translation>
+    </message>
+    <message>
+        <source>Type %1 to start</source>
+        <translation>Geben Sie zum Starten %1 ein</translation>
     </message>
 </context>
 <context>
@@ -2768,6 +2772,30 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Most logins fail, but users log in as usual. Nothing is broken.</source>
         <translation>Die meisten Anmeldeversuche scheitern, aber die Benutzer melden sich wie gewohnt an. Nichts ist defekt.</translation>
     </message>
+    <message>
+        <source>New version breaks uploads</source>
+        <translation>Neue Version lässt Uploads scheitern</translation>
+    </message>
+    <message>
+        <source>Once a node is upgraded, every upload fails on it.</source>
+        <translation>Nach dem Upgrade eines Knotens schlägt dort jeder Upload fehl.</translation>
+    </message>
+    <message>
+        <source>New version slows posting</source>
+        <translation>Neue Version bremst das Senden</translation>
+    </message>
+    <message>
+        <source>Once a node is upgraded, posting takes five times as long on it.</source>
+        <translation>Nach dem Upgrade eines Knotens dauert das Senden dort fünfmal so lang.</translation>
+    </message>
+    <message>
+        <source>New version leaks goroutines</source>
+        <translation>Neue Version hat ein Goroutinen-Leck</translation>
+    </message>
+    <message>
+        <source>Once a node is upgraded, its goroutines rise steadily.</source>
+        <translation>Nach dem Upgrade eines Knotens steigt die Zahl seiner Goroutinen stetig.</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -2839,28 +2867,20 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Waiting</source>
         <translation>Wartet</translation>
     </message>
+    <message>
+        <source>Pause the rollout…</source>
+        <translation>Rollout anhalten…</translation>
+    </message>
+    <message>
+        <source>Drain %1…</source>
+        <translation>%1 herausnehmen…</translation>
+    </message>
 </context>
 <context>
     <name>GuideSections</name>
     <message>
         <source>See %1</source>
         <translation>Siehe %1</translation>
-    </message>
-    <message>
-        <source>Other changes (%1)</source>
-        <translation>Weitere Änderungen (%1)</translation>
-    </message>
-    <message>
-        <source>Mentioned only in the changelogs (%1)</source>
-        <translation>Nur in den Changelogs erwähnt (%1)</translation>
-    </message>
-    <message>
-        <source>Does not concern this cluster (%1)</source>
-        <translation>Betrifft diesen Cluster nicht (%1)</translation>
-    </message>
-    <message>
-        <source>Good to know</source>
-        <translation>Gut zu wissen</translation>
     </message>
     <message>
         <source>%1 (newest patch)</source>
@@ -2880,22 +2900,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
             <numerusform>Weg in %n Etappe</numerusform>
             <numerusform>Weg in %n Etappen</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Since %1. Concerns: %2</source>
-        <translation>Seit %1. Betrifft: %2</translation>
-    </message>
-    <message>
-        <source>Since %1</source>
-        <translation>Seit %1</translation>
-    </message>
-    <message>
-        <source>Before the upgrade (%1)</source>
-        <translation>Vor dem Upgrade (%1)</translation>
-    </message>
-    <message>
-        <source>After the upgrade (%1)</source>
-        <translation>Nach dem Upgrade (%1)</translation>
     </message>
     <message>
         <source>Checks that passed (%1)</source>
@@ -2920,10 +2924,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Steps (%1)</source>
         <translation>Schritte (%1)</translation>
-    </message>
-    <message>
-        <source>Upgrade rules as of %1, from %2</source>
-        <translation>Upgrade-Regeln, Stand %1, aus %2</translation>
     </message>
     <message>
         <source>Proven</source>
@@ -3082,10 +3082,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Auswirkung auf die Benutzer</translation>
     </message>
     <message>
-        <source>Estimated rows here: %1</source>
-        <translation>Geschätzte Zeilen hier: %1</translation>
-    </message>
-    <message>
         <source>What undoing does not bring back</source>
         <translation>Was sich nicht wiederherstellen lässt</translation>
     </message>
@@ -3094,24 +3090,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Was geschehen wird</translation>
     </message>
     <message numerus="yes">
-        <source>%n step(s)</source>
-        <translation>
-            <numerusform>%n Schritt</numerusform>
-            <numerusform>%n Schritte</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 of %n check(s) passed</source>
         <translation>
             <numerusform>%1 von %n Prüfung bestanden</numerusform>
             <numerusform>%1 von %n Prüfungen bestanden</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n change(s) cannot be undone</source>
-        <translation>
-            <numerusform>%n Änderung lässt sich nicht rückgängig machen</numerusform>
-            <numerusform>%n Änderungen lassen sich nicht rückgängig machen</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -3180,16 +3162,39 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Konnte nicht geprüft werden (%1)</translation>
     </message>
     <message>
-        <source>Release notes</source>
-        <translation>Versionshinweise</translation>
-    </message>
-    <message>
         <source>How this was proven</source>
         <translation>So wurde es nachgewiesen</translation>
     </message>
     <message>
         <source>How to undo this step</source>
         <translation>So machen Sie diesen Schritt rückgängig</translation>
+    </message>
+    <message>
+        <source>It decides what can be undone.</source>
+        <translation>Davon hängt ab, was sich rückgängig machen lässt.</translation>
+    </message>
+</context>
+<context>
+    <name>GuideSoak</name>
+    <message>
+        <source>Are the new settings as good as the old?</source>
+        <translation>Sind die neuen Einstellungen so gut wie die alten?</translation>
+    </message>
+    <message>
+        <source>Is the new version as good as the old?</source>
+        <translation>Ist die neue Version so gut wie die alte?</translation>
+    </message>
+    <message>
+        <source>Requests of the last %1</source>
+        <translation>Anfragen der letzten %1</translation>
+    </message>
+    <message>
+        <source>Something may be worse, so the soak goes on for up to three minutes in all.</source>
+        <translation>Etwas könnte schlechter laufen. Die Wartezeit verlängert sich deshalb auf bis zu drei Minuten.</translation>
+    </message>
+    <message>
+        <source>On hold</source>
+        <translation>Angehalten</translation>
     </message>
 </context>
 <context>
@@ -7908,10 +7913,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
         <translation>Keiner der Knoten antwortet.</translation>
     </message>
     <message>
-        <source>All nodes of one version that answer have the same configuration.</source>
-        <translation>Alle antwortenden Knoten mit derselben Version haben dieselbe Konfiguration.</translation>
-    </message>
-    <message>
         <source>{node} has not reported its migrations yet.</source>
         <translation>{node} hat nicht gemeldet, welche Migrationen ausgeführt sind.</translation>
     </message>
@@ -8283,32 +8284,8 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
         <translation>{decision}. {way}.</translation>
     </message>
     <message>
-        <source>Reasons</source>
-        <translation>Gründe</translation>
-    </message>
-    <message>
-        <source>Cannot be undone ({count})</source>
-        <translation>Nicht rückgängig zu machen ({count})</translation>
-    </message>
-    <message>
-        <source>Other changes ({count})</source>
-        <translation>Weitere Änderungen ({count})</translation>
-    </message>
-    <message>
-        <source>Only in the changelogs ({count})</source>
-        <translation>Nur in den Changelogs ({count})</translation>
-    </message>
-    <message>
-        <source>Does not concern this cluster ({count})</source>
-        <translation>Betrifft diesen Cluster nicht ({count})</translation>
-    </message>
-    <message>
         <source>Good to know</source>
         <translation>Gut zu wissen</translation>
-    </message>
-    <message>
-        <source>Upgrade rules as of {date}, from {source}</source>
-        <translation>Upgrade-Regeln, Stand {date}, aus {source}</translation>
     </message>
     <message>
         <source>{release} (newest patch)</source>
@@ -8317,30 +8294,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
     <message>
         <source>Path: {stages}</source>
         <translation>Weg: {stages}</translation>
-    </message>
-    <message>
-        <source>{reason} [{source}]</source>
-        <translation>{reason} [{source}]</translation>
-    </message>
-    <message>
-        <source>{version}: {summary}</source>
-        <translation>{version}: {summary}</translation>
-    </message>
-    <message>
-        <source>{version}: {summary} (Concerns: {condition})</source>
-        <translation>{version}: {summary} (Betrifft: {condition})</translation>
-    </message>
-    <message>
-        <source>{version}: {summary} (Does this apply? {condition})</source>
-        <translation>{version}: {summary} (Trifft das zu? {condition})</translation>
-    </message>
-    <message>
-        <source>Before the upgrade ({count})</source>
-        <translation>Vor dem Upgrade ({count})</translation>
-    </message>
-    <message>
-        <source>After the upgrade ({count})</source>
-        <translation>Nach dem Upgrade ({count})</translation>
     </message>
     <message>
         <source>Every node already runs {to}.</source>
@@ -8405,10 +8358,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
     <message>
         <source>The documents disagree on {about}. {says}. This plan goes by: {used}.</source>
         <translation>Die Dokumentation widerspricht sich in diesem Punkt: {about}. {says}. Dieser Plan richtet sich nach: {used}.</translation>
-    </message>
-    <message>
-        <source>{release} needs {software} {version} or later. Check which version you run: it cannot be seen from outside.</source>
-        <translation>{release} braucht {software} {version} oder neuer. Prüfen Sie, welche Version bei Ihnen läuft: Von außen ist das nicht zu sehen.</translation>
     </message>
     <message>
         <source>Check whether this applies ({condition}). While old and new nodes run together: {summary} {before}</source>
@@ -8831,10 +8780,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
         <translation>Einen Server nach dem anderen neu starten</translation>
     </message>
     <message>
-        <source>Rows that irreversible migrations deleted. Passwords that were changed under version 11 or later cannot be read by version 10.</source>
-        <translation>Zeilen, die unumkehrbare Migrationen gelöscht haben. Passwörter, die unter Version 11 oder später geändert wurden, kann Version 10 nicht lesen.</translation>
-    </message>
-    <message>
         <source>Running servers do not read the file by themselves. These settings change: {keys}.</source>
         <translation>Laufende Server lesen die Datei nicht von selbst. Diese Einstellungen ändern sich: {keys}.</translation>
     </message>
@@ -8845,10 +8790,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
     <message>
         <source>Some faults show only under load. If anything turns critical, the waiting time starts again.</source>
         <translation>Manche Fehler zeigen sich erst unter Last. Wird etwas rot, dann beginnt diese Zeit von vorn.</translation>
-    </message>
-    <message>
-        <source>Some releases need a setting, a plugin or a newer PostgreSQL before the first server is upgraded. The version of the database cannot be seen from outside.</source>
-        <translation>Manche Versionen brauchen eine Einstellung, ein Plugin oder ein neueres PostgreSQL, bevor der erste Server aktualisiert wird. Die Version der Datenbank ist von außen nicht zu sehen.</translation>
     </message>
     <message>
         <source>Start Mattermost on {nodes}</source>
@@ -9028,10 +8969,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
     <message>
         <source>Stop {nodes} and put the old configuration back. The old version runs on the new schema if every upgrade note says so, back to the previous extended support release.</source>
         <translation>Stoppen Sie {nodes} und spielen Sie die alte Konfiguration zurück. Die alte Version läuft auf dem neuen Schema, wenn alle Upgrade-Hinweise das sagen, zurück bis zum vorigen Extended Support Release.</translation>
-    </message>
-    <message>
-        <source>The old files are copied first, then removed, so that nothing of the old version stays behind. Nothing is removed before the copy is whole. Configuration, data, logs and plugins stay.</source>
-        <translation>Die alten Dateien werden erst kopiert, dann entfernt, damit nichts von der alten Version zurückbleibt. Nichts wird entfernt, bevor die Kopie vollständig ist. Konfiguration, Daten, Logs und Plugins bleiben.</translation>
     </message>
     <message>
         <source>This is done only when Rollcall has seen it: every server healthy, with the new configuration, seen by the others, and reached by users.</source>
@@ -10378,10 +10315,6 @@ Keine Verbindung: starten Sie ihn; DOWN: seine Prüfung des Knotens schlägt feh
         <translation>Ist alles erledigt, was die Upgrade-Hinweise für {to} vorab verlangen, und ist MySQL neu genug?</translation>
     </message>
     <message>
-        <source>Is no migration still running, and can {from} run on the schema of {to}?</source>
-        <translation>Läuft keine Migration mehr, und kann {from} mit dem Schema von {to} laufen?</translation>
-    </message>
-    <message>
         <source>It cannot be seen where the proxy leads. Did it stop sending users to {nodes}?</source>
         <translation>Wohin der Proxy führt, ist nicht zu sehen. Hat er aufgehört, Benutzer zu {nodes} zu schicken?</translation>
     </message>
@@ -10502,10 +10435,6 @@ Keine Verbindung: starten Sie ihn; DOWN: seine Prüfung des Knotens schlägt feh
         <translation>Bitten Sie den Betreiber des Proxys, Benutzer wieder zu {nodes} zu leiten.</translation>
     </message>
     <message>
-        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop all servers and restore the dump, which loses everything written since. Rows that irreversible migrations deleted do not come back. Version 10 rejects passwords that version 11 or later has stored; reset those with mmctl.</source>
-        <translation>Der Rückweg lässt die Datenbank unverändert. Die alte Version läuft mit einem neueren Schema, wenn jeder Upgrade-Hinweis das sagt, zurück bis zum vorigen Extended Support Release. Sonst brechen Sie ab, stoppen alle Server und spielen den Dump ein; alles seither Geschriebene geht verloren. Zeilen, die unumkehrbare Migrationen gelöscht haben, kehren nicht zurück. Version 10 lehnt Passwörter ab, die Version 11 oder neuer gespeichert hat; setzen Sie diese mit mmctl zurück.</translation>
-    </message>
-    <message>
         <source>From the log: {cause}</source>
         <translation>Aus dem Log: {cause}</translation>
     </message>
@@ -10610,10 +10539,6 @@ Keine Verbindung: starten Sie ihn; DOWN: seine Prüfung des Knotens schlägt feh
     <message>
         <source>Check that this server version supports the database in MM_CONFIG, including its SQL mode.</source>
         <translation>Prüfen Sie, ob diese Serverversion die Datenbank in MM_CONFIG samt ihrem SQL-Modus unterstützt.</translation>
-    </message>
-    <message>
-        <source>Check the owner of config.json and of its folder: it must be the service&apos;s user.</source>
-        <translation>Prüfen Sie den Besitzer von config.json und ihrem Ordner: Es muss der Benutzer des Dienstes sein.</translation>
     </message>
     <message>
         <source>Check the proxy&apos;s limits for body size and time.</source>
@@ -10868,10 +10793,6 @@ Keine Verbindung: starten Sie ihn; DOWN: seine Prüfung des Knotens schlägt feh
         <translation>{1} von {2} lizenzierten Plätzen sind belegt</translation>
     </message>
     <message>
-        <source>Errors seen only in the new version&apos;s log:</source>
-        <translation>Fehler, die nur im Log der neuen Version stehen:</translation>
-    </message>
-    <message>
         <source>{pattern} (on {nodes}).</source>
         <translation>{pattern} (auf {nodes}).</translation>
     </message>
@@ -11054,10 +10975,6 @@ Keine Verbindung: starten Sie ihn; DOWN: seine Prüfung des Knotens schlägt feh
     <message>
         <source>The server was shut down cleanly.</source>
         <translation>Der Server wurde sauber beendet.</translation>
-    </message>
-    <message>
-        <source>{summary} Estimated rows here: {rows}.</source>
-        <translation>{summary} Geschätzte Zeilen hier: {rows}.</translation>
     </message>
     <message>
         <source>{release} needs {software} {version} or later, but the server runs {seen}. Upgrade it first.</source>
@@ -11919,10 +11836,6 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
     <message>
         <source>What blocks it</source>
         <translation>Was den Plan blockiert</translation>
-    </message>
-    <message>
-        <source>Warnings</source>
-        <translation>Warnungen</translation>
     </message>
     <message>
         <source>Another procedure is running on this cluster. Finish or abort it in its window or terminal first.</source>
@@ -14745,6 +14658,490 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>the HTTPS listener could not open its port</source>
         <translation>der HTTPS-Listener konnte seinen Port nicht öffnen</translation>
     </message>
+    <message>
+        <source>Any users who reach {nodes} may be affected.</source>
+        <translation>Benutzer, die auf {nodes} landen, können betroffen sein.</translation>
+    </message>
+    <message>
+        <source>All nodes of one version have the same configuration.</source>
+        <translation>Alle Knoten derselben Version haben die gleiche Konfiguration.</translation>
+    </message>
+    <message>
+        <source>Too few requests were seen to compare any activity.</source>
+        <translation>Es gab zu wenige Anfragen, um eine Aktivität zu vergleichen.</translation>
+    </message>
+    <message>
+        <source>No sign of getting worse</source>
+        <translation>Keine Anzeichen einer Verschlechterung</translation>
+    </message>
+    <message>
+        <source>Estimated rows here: {value}.</source>
+        <translation>Geschätzte Zeilen hier: {value}.</translation>
+    </message>
+    <message>
+        <source>Only for: {value}.</source>
+        <translation>Nur für: {value}.</translation>
+    </message>
+    <message>
+        <source>Without steps, it is unknown whether users are cut off.</source>
+        <translation>Ohne Schritte lässt sich nicht sagen, ob es einen Ausfall gibt.</translation>
+    </message>
+    <message>
+        <source>No step cuts users off.</source>
+        <translation>Kein Schritt unterbricht den Dienst.</translation>
+    </message>
+    <message>
+        <source>It is unknown how long it takes.</source>
+        <translation>Die Dauer ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>The first stage takes about {value}.</source>
+        <translation>Die erste Etappe dauert etwa {value}.</translation>
+    </message>
+    <message>
+        <source>It takes about {value}.</source>
+        <translation>Es dauert etwa {value}.</translation>
+    </message>
+    <message>
+        <source>That is a minute a step, plus soak time.</source>
+        <translation>Gerechnet ist eine Minute je Schritt plus Wartezeit.</translation>
+    </message>
+    <message>
+        <source>A large database takes longer.</source>
+        <translation>Eine große Datenbank braucht länger.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether it can be undone.</source>
+        <translation>Ob es sich rückgängig machen lässt, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>It cannot be undone once the replica is promoted.</source>
+        <translation>Sobald das Replikat hochgestuft ist, gibt es kein Zurück.</translation>
+    </message>
+    <message>
+        <source>A restart leaves nothing to undo.</source>
+        <translation>Nach einem Neustart ist nichts rückgängig zu machen.</translation>
+    </message>
+    <message>
+        <source>It can be rolled back step by step.</source>
+        <translation>Es lässt sich Schritt für Schritt zurückrollen.</translation>
+    </message>
+    <message>
+        <source>It can be rolled back, but undoing migrations may need the database backup.</source>
+        <translation>Es lässt sich zurückrollen, für die Migrationen kann aber die Datenbanksicherung nötig sein.</translation>
+    </message>
+    <message>
+        <source>It can be rolled back, but a rollback does not undo this:</source>
+        <translation>Es lässt sich zurückrollen, doch Folgendes bleibt:</translation>
+    </message>
+    <message>
+        <source>The vendor&apos;s documents disagree on whether these two versions may run together.</source>
+        <translation>Die Dokumente des Herstellers widersprechen sich darin, ob diese beiden Versionen zusammen laufen dürfen.</translation>
+    </message>
+    <message>
+        <source>The vendor&apos;s documents disagree on {value}.</source>
+        <translation>Die Dokumente des Herstellers widersprechen sich hierin: {value}.</translation>
+    </message>
+    <message>
+        <source>For the later stage {value}</source>
+        <translation>Für die spätere Etappe {value}</translation>
+    </message>
+    <message>
+        <source>After the upgrade</source>
+        <translation>Nach dem Upgrade</translation>
+    </message>
+    <message>
+        <source>Before the upgrade</source>
+        <translation>Vor dem Upgrade</translation>
+    </message>
+    <message>
+        <source>At step {value}, when the new version first starts</source>
+        <translation>In Schritt {value}, beim ersten Start der neuen Version</translation>
+    </message>
+    <message>
+        <source>Since {value}.</source>
+        <translation>Seit {value}.</translation>
+    </message>
+    <message>
+        <source>Duration: {value}.</source>
+        <translation>Dauer: {value}.</translation>
+    </message>
+    <message>
+        <source>Does not concern this cluster</source>
+        <translation>Betrifft diesen Cluster nicht</translation>
+    </message>
+    <message>
+        <source>The changes in detail</source>
+        <translation>Die Änderungen im Einzelnen</translation>
+    </message>
+    <message>
+        <source>Background and sources</source>
+        <translation>Hintergrund und Quellen</translation>
+    </message>
+    <message>
+        <source>See {value}</source>
+        <translation>Siehe {value}</translation>
+    </message>
+    <message>
+        <source>The upgrade rules date from {value}.</source>
+        <translation>Stand der Upgrade-Regeln: {value}.</translation>
+    </message>
+    <message>
+        <source>Tasks for this step</source>
+        <translation>Aufgaben in diesem Schritt</translation>
+    </message>
+    <message>
+        <source>Newest patches</source>
+        <translation>Neueste Patches</translation>
+    </message>
+    <message>
+        <source>The running {from} is newer than the release data. A patch can bring migrations that block an upgrade, so read its upgrade notes.</source>
+        <translation>Die laufende Version {from} ist neuer als die Release-Daten. Ein Patch kann Migrationen enthalten, die ein Upgrade verhindern. Lesen Sie daher seine Upgrade-Hinweise.</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {version} or later. Check which version you run.</source>
+        <translation>{release} braucht {software} {version} oder neuer. Prüfen Sie, welche Version bei Ihnen läuft.</translation>
+    </message>
+    <message>
+        <source>{version}, end of support unknown</source>
+        <translation>{version}, Support-Ende unbekannt</translation>
+    </message>
+    <message>
+        <source>{version}, support ended {date}</source>
+        <translation>{version}, Support endete am {date}</translation>
+    </message>
+    <message>
+        <source>{version}, extended support until {date}</source>
+        <translation>{version}, Extended Support bis {date}</translation>
+    </message>
+    <message>
+        <source>{version}, supported until {date}</source>
+        <translation>{version}, Support bis {date}</translation>
+    </message>
+    <message>
+        <source>{version} (recommended)</source>
+        <translation>{version} (empfohlen)</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot read the database, so see in the logs whether a migration runs.</source>
+        <translation>Rollcall kann die Datenbank nicht lesen. Sehen Sie in den Logs nach, ob eine Migration läuft.</translation>
+    </message>
+    <message>
+        <source>With the current schema, {from} has problems on {nodes}.</source>
+        <translation>Mit dem aktuellen Schema hat {from} auf {nodes} Probleme.</translation>
+    </message>
+    <message>
+        <source>With the current schema, {from} is running and healthy on {nodes}.</source>
+        <translation>Mit dem aktuellen Schema läuft {from} auf {nodes} ohne Befund.</translation>
+    </message>
+    <message>
+        <source>Recommended: wait for the migration to end.</source>
+        <translation>Empfehlung: Warten Sie das Ende der Migration ab.</translation>
+    </message>
+    <message>
+        <source>Recommended: find the cause first. If it is the schema, restore the dump.</source>
+        <translation>Empfehlung: Suchen Sie zuerst die Ursache. Liegt es am Schema, spielen Sie den Dump ein.</translation>
+    </message>
+    <message>
+        <source>Recommended: check the upgrade notes, and keep the dump ready.</source>
+        <translation>Empfehlung: Lesen Sie die Upgrade-Hinweise und halten Sie den Dump bereit.</translation>
+    </message>
+    <message>
+        <source>Recommended: keep the database if you roll back.</source>
+        <translation>Empfehlung: Behalten Sie die Datenbank, wenn Sie zurückrollen.</translation>
+    </message>
+    <message>
+        <source>Recommended: let any migration end, and keep the database.</source>
+        <translation>Empfehlung: Warten Sie laufende Migrationen ab und behalten Sie die Datenbank.</translation>
+    </message>
+    <message>
+        <source>No node shows whether {from} works with the current schema.</source>
+        <translation>An keinem Knoten ist zu sehen, ob {from} mit dem aktuellen Schema läuft.</translation>
+    </message>
+    <message>
+        <source>The procedure was abandoned at this step: {value}.</source>
+        <translation>Der Ablauf wurde in diesem Schritt abgebrochen: {value}.</translation>
+    </message>
+    <message>
+        <source>These figures cover the procedure and its rollback.</source>
+        <translation>Diese Zahlen umfassen den Ablauf und das Zurückrollen.</translation>
+    </message>
+    <message>
+        <source>Errors logged only since the change:</source>
+        <translation>Fehler, die erst seit der Änderung im Log stehen:</translation>
+    </message>
+    <message>
+        <source>Errors logged only by {version}:</source>
+        <translation>Fehler, die nur {version} protokolliert:</translation>
+    </message>
+    <message>
+        <source>Pause the rollout</source>
+        <translation>Rollout anhalten</translation>
+    </message>
+    <message>
+        <source>Resume the rollout</source>
+        <translation>Rollout fortsetzen</translation>
+    </message>
+    <message>
+        <source>Have you fixed the cause? If you cannot, roll back.</source>
+        <translation>Haben Sie die Ursache behoben? Wenn das nicht geht, rollen Sie zurück.</translation>
+    </message>
+    <message>
+        <source>Nothing is clearly worse. Activities with enough requests to compare: {count}.</source>
+        <translation>Nichts ist deutlich schlechter. Aktivitäten mit genug Anfragen für einen Vergleich: {count}.</translation>
+    </message>
+    <message>
+        <source>no requests</source>
+        <translation>keine Anfragen</translation>
+    </message>
+    <message>
+        <source>{failed} of {attempts} failed</source>
+        <translation>{failed} von {attempts} fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>too few to tell</source>
+        <translation>zu wenige Anfragen</translation>
+    </message>
+    <message>
+        <source>not known yet</source>
+        <translation>noch unbekannt</translation>
+    </message>
+    <message>
+        <source>may be worse</source>
+        <translation>vielleicht schlechter</translation>
+    </message>
+    <message>
+        <source>the old nodes got worse</source>
+        <translation>die alten Knoten wurden schlechter</translation>
+    </message>
+    <message>
+        <source>worse</source>
+        <translation>schlechter</translation>
+    </message>
+    <message>
+        <source>{version} on {nodes}</source>
+        <translation>{version} auf {nodes}</translation>
+    </message>
+    <message>
+        <source>New settings on {nodes}</source>
+        <translation>Neue Einstellungen auf {nodes}</translation>
+    </message>
+    <message>
+        <source>Before the change</source>
+        <translation>Vor der Änderung</translation>
+    </message>
+    <message>
+        <source>Old settings on {nodes}</source>
+        <translation>Alte Einstellungen auf {nodes}</translation>
+    </message>
+    <message>
+        <source>Running plugins</source>
+        <translation>Laufende Plugins</translation>
+    </message>
+    <message>
+        <source>Goroutines besides WebSockets</source>
+        <translation>Goroutinen ohne WebSockets</translation>
+    </message>
+    <message>
+        <source>These nodes still run the old version, and rolling back does not undo the migration. If the new version works, override this and upgrade them.</source>
+        <translation>Auf diesen Knoten läuft noch die alte Version, und Zurückrollen macht die Migration nicht rückgängig. Wenn die neue Version funktioniert, übergehen Sie die Bedingung und aktualisieren Sie die Knoten.</translation>
+    </message>
+    <message>
+        <source>Pause the rollout, or Kubernetes replaces the remaining pods.</source>
+        <translation>Halten Sie den Rollout an, sonst ersetzt Kubernetes die übrigen Pods.</translation>
+    </message>
+    <message>
+        <source>Take {nodes} out of the proxy, so that users reach only the other nodes.</source>
+        <translation>Nehmen Sie {nodes} aus dem Proxy, damit Benutzer nur die anderen Knoten erreichen.</translation>
+    </message>
+    <message>
+        <source>Fix the cause, or roll back. The guide goes on once it sees that this works again. If it is intended, override it.</source>
+        <translation>Beheben Sie die Ursache oder rollen Sie zurück. Die Anleitung fährt fort, sobald es nachweislich wieder funktioniert. Ist es gewollt, übergehen Sie die Bedingung.</translation>
+    </message>
+    <message>
+        <source>worse since the change</source>
+        <translation>schlechter seit der Änderung</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} does not run</source>
+        <translation>das Plugin {plugin} läuft nicht</translation>
+    </message>
+    <message>
+        <source>goroutines keep rising</source>
+        <translation>die Zahl der Goroutinen steigt stetig</translation>
+    </message>
+    <message>
+        <source>{loss} on {nodes} since the migration</source>
+        <translation>{loss} (auf {nodes}, seit der Migration)</translation>
+    </message>
+    <message>
+        <source>the upgrade is on hold: {why}</source>
+        <translation>das Upgrade ist angehalten: {why}</translation>
+    </message>
+    <message>
+        <source>the configuration change is on hold: {why}</source>
+        <translation>die Konfigurationsänderung ist angehalten: {why}</translation>
+    </message>
+    <message>
+        <source>it ran before the change</source>
+        <translation>vor der Änderung lief es</translation>
+    </message>
+    <message>
+        <source>there are {count}, against {usual} without the change</source>
+        <translation>es sind {count}, ohne die Änderung {usual}</translation>
+    </message>
+    <message>
+        <source>it takes {ms}, against {usualMs} without the change</source>
+        <translation>es dauert {ms}, ohne die Änderung {usualMs}</translation>
+    </message>
+    <message>
+        <source>{failed} of {attempts} attempts failed, against {usualFailed} of {usualAttempts} without the change</source>
+        <translation>{failed} von {attempts} Versuchen schlugen fehl, ohne die Änderung {usualFailed} von {usualAttempts}</translation>
+    </message>
+    <message>
+        <source>Go to the window or terminal in which the guide runs. It shows the comparison, and how to go on or roll back.</source>
+        <translation>Wechseln Sie zu dem Fenster oder Terminal, in dem die Anleitung läuft. Dort sehen Sie den Vergleich und wie Sie fortfahren oder zurückrollen.</translation>
+    </message>
+    <message>
+        <source>Change the setting, but only if enough replicas stream.</source>
+        <translation>Einstellung ändern, sofern genug Replikate streamen.</translation>
+    </message>
+    <message>
+        <source>Check that the dump can be read.</source>
+        <translation>Prüfen, ob der Dump lesbar ist.</translation>
+    </message>
+    <message>
+        <source>Check that the new program runs on this machine.</source>
+        <translation>Prüfen, ob das neue Programm auf diesem Rechner läuft.</translation>
+    </message>
+    <message>
+        <source>Copy the configuration.</source>
+        <translation>Konfiguration kopieren.</translation>
+    </message>
+    <message>
+        <source>Copy the new primary&apos;s data beside the old data.</source>
+        <translation>Daten des neuen Primärservers neben die alten kopieren.</translation>
+    </message>
+    <message>
+        <source>Download the release.</source>
+        <translation>Release herunterladen.</translation>
+    </message>
+    <message>
+        <source>Dump the database.</source>
+        <translation>Dump der Datenbank erstellen.</translation>
+    </message>
+    <message>
+        <source>Give the replica the same setting.</source>
+        <translation>Das Replikat ebenso einstellen.</translation>
+    </message>
+    <message>
+        <source>Go back to {from} and leave the database as it is?</source>
+        <translation>Zu {from} zurückkehren und die Datenbank unverändert lassen?</translation>
+    </message>
+    <message>
+        <source>Install the package and hold it at this version.</source>
+        <translation>Paket installieren und auf dieser Version halten.</translation>
+    </message>
+    <message>
+        <source>Is everything done that the upgrade notes for {to} ask for beforehand?</source>
+        <translation>Ist alles erledigt, was die Upgrade-Hinweise für {to} vorab verlangen?</translation>
+    </message>
+    <message>
+        <source>Keep a copy of the old version, unless a complete one exists.</source>
+        <translation>Alte Version sichern, falls es noch keine vollständige Kopie gibt.</translation>
+    </message>
+    <message>
+        <source>Make the service&apos;s user the owner of config.json and of its folder.</source>
+        <translation>Machen Sie den Benutzer des Dienstes zum Eigentümer von config.json und des zugehörigen Ordners.</translation>
+    </message>
+    <message>
+        <source>Mark the server as a standby and stop it.</source>
+        <translation>Server als Standby markieren und stoppen.</translation>
+    </message>
+    <message>
+        <source>Merge it with the node&apos;s own settings, in a new file.</source>
+        <translation>In einer neuen Datei mit den eigenen Einstellungen des Knotens zusammenführen.</translation>
+    </message>
+    <message>
+        <source>Put the configuration in place.</source>
+        <translation>Konfiguration einspielen.</translation>
+    </message>
+    <message>
+        <source>Put the old files back, if they were copied.</source>
+        <translation>Alte Dateien zurückholen, falls sie kopiert wurden.</translation>
+    </message>
+    <message>
+        <source>Replace the old files, but only if the copy and the download are there.</source>
+        <translation>Alte Dateien ersetzen, sofern Kopie und Download vorhanden sind.</translation>
+    </message>
+    <message>
+        <source>Rows that irreversible migrations deleted. Version 10 rejects every password that was used to log in, or was set, on version 11 or later; reset those with mmctl.</source>
+        <translation>Zeilen, die unumkehrbare Migrationen gelöscht haben. Version 10 lehnt jedes Passwort ab, das unter Version 11 oder neuer zur Anmeldung benutzt oder gesetzt wurde; setzen Sie diese mit mmctl zurück.</translation>
+    </message>
+    <message>
+        <source>Search the running server&apos;s environment.</source>
+        <translation>Umgebung des laufenden Servers durchsuchen.</translation>
+    </message>
+    <message>
+        <source>Search the service&apos;s files.</source>
+        <translation>Dateien des Dienstes durchsuchen.</translation>
+    </message>
+    <message>
+        <source>Send the configuration to the node.</source>
+        <translation>Konfiguration an den Knoten senden.</translation>
+    </message>
+    <message>
+        <source>Set the owner and permissions.</source>
+        <translation>Eigentümer und Rechte setzen.</translation>
+    </message>
+    <message>
+        <source>Set up the service and its user.</source>
+        <translation>Dienst und seinen Benutzer einrichten.</translation>
+    </message>
+    <message>
+        <source>Show its state and last checkpoint.</source>
+        <translation>Zustand und letzten Checkpoint anzeigen.</translation>
+    </message>
+    <message>
+        <source>Show the configuration&apos;s checksum.</source>
+        <translation>Prüfsumme der Konfiguration anzeigen.</translation>
+    </message>
+    <message>
+        <source>Show the free space and the size of the installation.</source>
+        <translation>Freien Platz und Größe der Installation anzeigen.</translation>
+    </message>
+    <message>
+        <source>Show the installed version.</source>
+        <translation>Installierte Version anzeigen.</translation>
+    </message>
+    <message>
+        <source>Swap the folders and start the server.</source>
+        <translation>Ordner tauschen und Server starten.</translation>
+    </message>
+    <message>
+        <source>The database runs PostgreSQL {databaseVersion}, which is new enough for {to}.</source>
+        <translation>Die Datenbank läuft mit PostgreSQL {databaseVersion}; das genügt für {to}.</translation>
+    </message>
+    <message>
+        <source>The database runs PostgreSQL {databaseVersion}.</source>
+        <translation>Die Datenbank läuft mit PostgreSQL {databaseVersion}.</translation>
+    </message>
+    <message>
+        <source>The old files are kept for a rollback. Configuration, data, logs and plugins stay.</source>
+        <translation>Die alten Dateien werden zum Zurückrollen aufbewahrt. Konfiguration, Daten, Logs und Plugins bleiben.</translation>
+    </message>
+    <message>
+        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop all servers and restore the dump, which loses everything written since. Rows that irreversible migrations deleted do not come back. Version 10 rejects every password that was used to log in, or was set, on version 11 or later; reset those with mmctl.</source>
+        <translation>Der Rückweg lässt die Datenbank unverändert. Die alte Version läuft mit einem neueren Schema, wenn jeder Upgrade-Hinweis das sagt, zurück bis zum vorigen Extended Support Release. Sonst brechen Sie ab, stoppen alle Server und spielen den Dump ein; alles seither Geschriebene geht verloren. Zeilen, die unumkehrbare Migrationen gelöscht haben, kehren nicht zurück. Version 10 lehnt jedes Passwort ab, das unter Version 11 oder neuer zur Anmeldung benutzt oder gesetzt wurde; setzen Sie diese mit mmctl zurück.</translation>
+    </message>
+    <message>
+        <source>Unpack it.</source>
+        <translation>Entpacken.</translation>
+    </message>
+    <message>
+        <source>Verify the download.</source>
+        <translation>Download prüfen.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -17342,10 +17739,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
 <context>
     <name>rollcall::GuideDraft</name>
     <message>
-        <source>%1 (extended support)</source>
-        <translation>%1 (Extended Support)</translation>
-    </message>
-    <message>
         <source>There are no steps for %1 yet; the plan is for doing it by hand.</source>
         <translation>Für %1 gibt es noch keine Schritte; mit dem Plan gehen Sie von Hand vor.</translation>
     </message>
@@ -17700,10 +18093,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>This is production. Type %1 to confirm.</source>
-        <translation>Dies ist die Produktion. Geben Sie zur Bestätigung %1 ein.</translation>
-    </message>
-    <message>
         <source>Stop waiting</source>
         <translation>Nicht mehr warten</translation>
     </message>
@@ -17782,6 +18171,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>&amp;Export Plan…</source>
         <translation>Plan e&amp;xportieren…</translation>
+    </message>
+    <message>
+        <source>This is production.</source>
+        <translation>Dies ist die Produktionsumgebung.</translation>
     </message>
 </context>
 <context>

@@ -42,24 +42,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n step(s)</source>
-        <translation>
-            <numerusform>%n step</numerusform>
-            <numerusform>%n steps</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 of %n check(s) passed</source>
         <translation>
             <numerusform>%1 of %n check passed</numerusform>
             <numerusform>%1 of %n checks passed</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n change(s) cannot be undone</source>
-        <translation>
-            <numerusform>%n change cannot be undone</numerusform>
-            <numerusform>%n changes cannot be undone</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -1879,16 +1879,20 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Archivos %1 (*.%2)</translation>
     </message>
     <message>
-        <source>Type the name to continue</source>
-        <translation>Escriba el nombre para continuar</translation>
-    </message>
-    <message>
         <source>Copy</source>
         <translation>Copiar</translation>
     </message>
     <message>
         <source>Cluster files, recordings, bundles and logs (%1)</source>
         <translation>Archivos de clúster, grabaciones, paquetes y registros (%1)</translation>
+    </message>
+    <message>
+        <source>Type %1 to confirm</source>
+        <translation>Escriba %1 para confirmar</translation>
+    </message>
+    <message>
+        <source>Type %1 to start</source>
+        <translation>Escriba %1 para empezar</translation>
     </message>
 </context>
 <context>
@@ -2768,6 +2772,30 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Most logins fail, but users log in as usual. Nothing is broken.</source>
         <translation>La mayoría de los intentos fallan, pero los usuarios inician sesión con normalidad. No hay ninguna avería.</translation>
     </message>
+    <message>
+        <source>New version breaks uploads</source>
+        <translation>La nueva versión impide subir archivos</translation>
+    </message>
+    <message>
+        <source>Once a node is upgraded, every upload fails on it.</source>
+        <translation>Al actualizar un nodo, todas las subidas fallan en él.</translation>
+    </message>
+    <message>
+        <source>New version slows posting</source>
+        <translation>La nueva versión ralentiza la publicación</translation>
+    </message>
+    <message>
+        <source>Once a node is upgraded, posting takes five times as long on it.</source>
+        <translation>Al actualizar un nodo, publicar tarda en él cinco veces más.</translation>
+    </message>
+    <message>
+        <source>New version leaks goroutines</source>
+        <translation>La nueva versión tiene una fuga de goroutines</translation>
+    </message>
+    <message>
+        <source>Once a node is upgraded, its goroutines rise steadily.</source>
+        <translation>Al actualizar un nodo, sus goroutines no dejan de aumentar.</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -2839,28 +2867,20 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Waiting</source>
         <translation>En espera</translation>
     </message>
+    <message>
+        <source>Pause the rollout…</source>
+        <translation>Pausar el despliegue…</translation>
+    </message>
+    <message>
+        <source>Drain %1…</source>
+        <translation>Retirar %1…</translation>
+    </message>
 </context>
 <context>
     <name>GuideSections</name>
     <message>
         <source>See %1</source>
         <translation>Consulte %1</translation>
-    </message>
-    <message>
-        <source>Other changes (%1)</source>
-        <translation>Otros cambios (%1)</translation>
-    </message>
-    <message>
-        <source>Mentioned only in the changelogs (%1)</source>
-        <translation>Solo se menciona en las listas de cambios (%1)</translation>
-    </message>
-    <message>
-        <source>Does not concern this cluster (%1)</source>
-        <translation>No afecta a este clúster (%1)</translation>
-    </message>
-    <message>
-        <source>Good to know</source>
-        <translation>Conviene saber</translation>
     </message>
     <message>
         <source>%1 (newest patch)</source>
@@ -2880,22 +2900,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
             <numerusform>Ruta en %n etapa</numerusform>
             <numerusform>Ruta en %n etapas</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Since %1. Concerns: %2</source>
-        <translation>Desde %1. Afecta a: %2</translation>
-    </message>
-    <message>
-        <source>Since %1</source>
-        <translation>Desde %1</translation>
-    </message>
-    <message>
-        <source>Before the upgrade (%1)</source>
-        <translation>Antes de actualizar (%1)</translation>
-    </message>
-    <message>
-        <source>After the upgrade (%1)</source>
-        <translation>Después de actualizar (%1)</translation>
     </message>
     <message>
         <source>Checks that passed (%1)</source>
@@ -2920,10 +2924,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Steps (%1)</source>
         <translation>Pasos (%1)</translation>
-    </message>
-    <message>
-        <source>Upgrade rules as of %1, from %2</source>
-        <translation>Reglas de actualización con fecha %1, de %2</translation>
     </message>
     <message>
         <source>Proven</source>
@@ -3082,10 +3082,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Lo que notaron los usuarios</translation>
     </message>
     <message>
-        <source>Estimated rows here: %1</source>
-        <translation>Filas estimadas aquí: %1</translation>
-    </message>
-    <message>
         <source>What undoing does not bring back</source>
         <translation>Lo que no se recupera al deshacer</translation>
     </message>
@@ -3094,24 +3090,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Qué va a ocurrir</translation>
     </message>
     <message numerus="yes">
-        <source>%n step(s)</source>
-        <translation>
-            <numerusform>%n paso</numerusform>
-            <numerusform>%n pasos</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 of %n check(s) passed</source>
         <translation>
             <numerusform>%1 de %n comprobación superada</numerusform>
             <numerusform>%1 de %n comprobaciones superadas</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n change(s) cannot be undone</source>
-        <translation>
-            <numerusform>%n cambio no se puede deshacer</numerusform>
-            <numerusform>%n cambios no se pueden deshacer</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -3180,16 +3162,39 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>No se pudo comprobar (%1)</translation>
     </message>
     <message>
-        <source>Release notes</source>
-        <translation>Notas de la versión</translation>
-    </message>
-    <message>
         <source>How this was proven</source>
         <translation>Cómo se ha demostrado</translation>
     </message>
     <message>
         <source>How to undo this step</source>
         <translation>Cómo deshacer este paso</translation>
+    </message>
+    <message>
+        <source>It decides what can be undone.</source>
+        <translation>De ello depende qué se puede deshacer.</translation>
+    </message>
+</context>
+<context>
+    <name>GuideSoak</name>
+    <message>
+        <source>Are the new settings as good as the old?</source>
+        <translation>¿Funcionan los nuevos ajustes tan bien como los anteriores?</translation>
+    </message>
+    <message>
+        <source>Is the new version as good as the old?</source>
+        <translation>¿Funciona la nueva versión tan bien como la anterior?</translation>
+    </message>
+    <message>
+        <source>Requests of the last %1</source>
+        <translation>Solicitudes desde hace %1</translation>
+    </message>
+    <message>
+        <source>Something may be worse, so the soak goes on for up to three minutes in all.</source>
+        <translation>Algo puede haber empeorado, así que la observación sigue hasta un total de tres minutos.</translation>
+    </message>
+    <message>
+        <source>On hold</source>
+        <translation>En espera</translation>
     </message>
 </context>
 <context>
@@ -5330,10 +5335,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Ninguno de los nodos responde.</translation>
     </message>
     <message>
-        <source>All nodes of one version that answer have the same configuration.</source>
-        <translation>Todos los nodos de una misma versión que responden tienen la misma configuración.</translation>
-    </message>
-    <message>
         <source>{node} has not reported its migrations yet.</source>
         <translation>{node} aún no ha comunicado sus migraciones.</translation>
     </message>
@@ -5705,32 +5706,8 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>{decision}. {way}.</translation>
     </message>
     <message>
-        <source>Reasons</source>
-        <translation>Motivos</translation>
-    </message>
-    <message>
-        <source>Cannot be undone ({count})</source>
-        <translation>No se puede deshacer ({count})</translation>
-    </message>
-    <message>
-        <source>Other changes ({count})</source>
-        <translation>Otros cambios ({count})</translation>
-    </message>
-    <message>
-        <source>Only in the changelogs ({count})</source>
-        <translation>Solo en las listas de cambios ({count})</translation>
-    </message>
-    <message>
-        <source>Does not concern this cluster ({count})</source>
-        <translation>No afecta a este clúster ({count})</translation>
-    </message>
-    <message>
         <source>Good to know</source>
         <translation>Conviene saber</translation>
-    </message>
-    <message>
-        <source>Upgrade rules as of {date}, from {source}</source>
-        <translation>Reglas de actualización con fecha {date}, de {source}</translation>
     </message>
     <message>
         <source>{release} (newest patch)</source>
@@ -5739,30 +5716,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Path: {stages}</source>
         <translation>Ruta: {stages}</translation>
-    </message>
-    <message>
-        <source>{reason} [{source}]</source>
-        <translation>{reason} [{source}]</translation>
-    </message>
-    <message>
-        <source>{version}: {summary}</source>
-        <translation>{version}: {summary}</translation>
-    </message>
-    <message>
-        <source>{version}: {summary} (Concerns: {condition})</source>
-        <translation>{version}: {summary} (Afecta a: {condition})</translation>
-    </message>
-    <message>
-        <source>{version}: {summary} (Does this apply? {condition})</source>
-        <translation>{version}: {summary} (¿Es su caso? {condition})</translation>
-    </message>
-    <message>
-        <source>Before the upgrade ({count})</source>
-        <translation>Antes de actualizar ({count})</translation>
-    </message>
-    <message>
-        <source>After the upgrade ({count})</source>
-        <translation>Después de actualizar ({count})</translation>
     </message>
     <message>
         <source>Every node already runs {to}.</source>
@@ -5827,10 +5780,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>The documents disagree on {about}. {says}. This plan goes by: {used}.</source>
         <translation>La documentación se contradice sobre {about}. {says}. Este plan se basa en: {used}.</translation>
-    </message>
-    <message>
-        <source>{release} needs {software} {version} or later. Check which version you run: it cannot be seen from outside.</source>
-        <translation>{release} requiere {software} {version} o posterior. Compruebe qué versión usa: no se puede ver desde fuera.</translation>
     </message>
     <message>
         <source>Check whether this applies ({condition}). While old and new nodes run together: {summary} {before}</source>
@@ -9372,10 +9321,6 @@ Sin filas: no es un bloqueo.</translation>
         <translation>Reiniciar los servidores uno por uno</translation>
     </message>
     <message>
-        <source>Rows that irreversible migrations deleted. Passwords that were changed under version 11 or later cannot be read by version 10.</source>
-        <translation>Las filas eliminadas por migraciones irreversibles. La versión 10 no puede leer las contraseñas cambiadas en la versión 11 o posterior.</translation>
-    </message>
-    <message>
         <source>Running servers do not read the file by themselves. These settings change: {keys}.</source>
         <translation>Los servidores en ejecución no leen el archivo automáticamente. Cambian estos ajustes: {keys}.</translation>
     </message>
@@ -9390,10 +9335,6 @@ Sin filas: no es un bloqueo.</translation>
     <message>
         <source>Some faults show only under load. If anything turns critical, the waiting time starts again.</source>
         <translation>Algunos fallos solo aparecen con carga. Si algo pasa a crítico, la espera vuelve a empezar.</translation>
-    </message>
-    <message>
-        <source>Some releases need a setting, a plugin or a newer PostgreSQL before the first server is upgraded. The version of the database cannot be seen from outside.</source>
-        <translation>Algunas versiones necesitan un ajuste, un plugin o un PostgreSQL más reciente antes de actualizar el primer servidor. La versión de la base de datos no se puede ver desde fuera.</translation>
     </message>
     <message>
         <source>Start Mattermost on {nodes}</source>
@@ -9458,10 +9399,6 @@ Sin filas: no es un bloqueo.</translation>
     <message>
         <source>The logs are overwritten with time.</source>
         <translation>Los logs se sobrescriben con el tiempo.</translation>
-    </message>
-    <message>
-        <source>The old files are copied first, then removed, so that nothing of the old version stays behind. Nothing is removed before the copy is whole. Configuration, data, logs and plugins stay.</source>
-        <translation>Los archivos antiguos se copian y luego se eliminan, para que no quede nada de la versión anterior. No se elimina nada hasta completar la copia. Se conservan la configuración, los datos, los logs y los plugins.</translation>
     </message>
     <message>
         <source>The server does not list its migrations. Does its log say that they were applied without an error?</source>
@@ -10378,10 +10315,6 @@ Sin conexión: inícielo; DOWN: falla su comprobación del nodo; MAINT o DRAIN: 
         <translation>¿Está hecho todo lo que piden antes las notas de {to}, y es MySQL lo bastante reciente?</translation>
     </message>
     <message>
-        <source>Is no migration still running, and can {from} run on the schema of {to}?</source>
-        <translation>¿Han terminado las migraciones, y puede {from} funcionar con el esquema de {to}?</translation>
-    </message>
-    <message>
         <source>It cannot be seen where the proxy leads. Did it stop sending users to {nodes}?</source>
         <translation>No se ve adónde lleva el proxy. ¿Ha dejado de enviar usuarios a {nodes}?</translation>
     </message>
@@ -10502,10 +10435,6 @@ Sin conexión: inícielo; DOWN: falla su comprobación del nodo; MAINT o DRAIN: 
         <translation>Pida al responsable del proxy que vuelva a enviar usuarios a {nodes}.</translation>
     </message>
     <message>
-        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop all servers and restore the dump, which loses everything written since. Rows that irreversible migrations deleted do not come back. Version 10 rejects passwords that version 11 or later has stored; reset those with mmctl.</source>
-        <translation>La reversión no toca la base de datos. La versión anterior funciona con un esquema más nuevo si todas las notas lo indican, hasta la anterior versión de soporte extendido. Si no, cancele, detenga todos los servidores y restaure el volcado, con lo que se pierde todo lo escrito desde entonces. Las filas borradas por migraciones irreversibles no vuelven. La versión 10 rechaza las contraseñas guardadas por la versión 11 o posterior; restablézcalas con mmctl.</translation>
-    </message>
-    <message>
         <source>From the log: {cause}</source>
         <translation>Según el registro: {cause}</translation>
     </message>
@@ -10610,10 +10539,6 @@ Sin conexión: inícielo; DOWN: falla su comprobación del nodo; MAINT o DRAIN: 
     <message>
         <source>Check that this server version supports the database in MM_CONFIG, including its SQL mode.</source>
         <translation>Compruebe que esta versión admite la base de datos de MM_CONFIG y su modo SQL.</translation>
-    </message>
-    <message>
-        <source>Check the owner of config.json and of its folder: it must be the service&apos;s user.</source>
-        <translation>Compruebe el propietario de config.json y de su carpeta: debe ser el usuario del servicio.</translation>
     </message>
     <message>
         <source>Check the proxy&apos;s limits for body size and time.</source>
@@ -10868,10 +10793,6 @@ Sin conexión: inícielo; DOWN: falla su comprobación del nodo; MAINT o DRAIN: 
         <translation>se usan {1} de {2} puestos con licencia</translation>
     </message>
     <message>
-        <source>Errors seen only in the new version&apos;s log:</source>
-        <translation>Errores vistos solo en el registro de la versión nueva:</translation>
-    </message>
-    <message>
         <source>{pattern} (on {nodes}).</source>
         <translation>{pattern} (en {nodes}).</translation>
     </message>
@@ -11054,10 +10975,6 @@ Sin conexión: inícielo; DOWN: falla su comprobación del nodo; MAINT o DRAIN: 
     <message>
         <source>The server was shut down cleanly.</source>
         <translation>El servidor se apagó limpiamente.</translation>
-    </message>
-    <message>
-        <source>{summary} Estimated rows here: {rows}.</source>
-        <translation>{summary} Filas estimadas aquí: {rows}.</translation>
     </message>
     <message>
         <source>{release} needs {software} {version} or later, but the server runs {seen}. Upgrade it first.</source>
@@ -11919,10 +11836,6 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
     <message>
         <source>What blocks it</source>
         <translation>Qué lo impide</translation>
-    </message>
-    <message>
-        <source>Warnings</source>
-        <translation>Advertencias</translation>
     </message>
     <message>
         <source>Another procedure is running on this cluster. Finish or abort it in its window or terminal first.</source>
@@ -14745,6 +14658,490 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>the HTTPS listener could not open its port</source>
         <translation>el receptor HTTPS no pudo abrir su puerto</translation>
     </message>
+    <message>
+        <source>Any users who reach {nodes} may be affected.</source>
+        <translation>Los usuarios que lleguen a {nodes} pueden verse afectados.</translation>
+    </message>
+    <message>
+        <source>All nodes of one version have the same configuration.</source>
+        <translation>Todos los nodos de una misma versión tienen la misma configuración.</translation>
+    </message>
+    <message>
+        <source>Too few requests were seen to compare any activity.</source>
+        <translation>No se vieron suficientes solicitudes para comparar ninguna actividad.</translation>
+    </message>
+    <message>
+        <source>No sign of getting worse</source>
+        <translation>Sin indicios de empeoramiento</translation>
+    </message>
+    <message>
+        <source>Estimated rows here: {value}.</source>
+        <translation>Filas estimadas aquí: {value}.</translation>
+    </message>
+    <message>
+        <source>Only for: {value}.</source>
+        <translation>Solo para: {value}.</translation>
+    </message>
+    <message>
+        <source>Without steps, it is unknown whether users are cut off.</source>
+        <translation>Al no haber pasos, no se sabe si se interrumpirá el servicio.</translation>
+    </message>
+    <message>
+        <source>No step cuts users off.</source>
+        <translation>Ningún paso interrumpe el servicio.</translation>
+    </message>
+    <message>
+        <source>It is unknown how long it takes.</source>
+        <translation>No se sabe cuánto tardará.</translation>
+    </message>
+    <message>
+        <source>The first stage takes about {value}.</source>
+        <translation>La primera etapa tarda aproximadamente {value}.</translation>
+    </message>
+    <message>
+        <source>It takes about {value}.</source>
+        <translation>Tarda aproximadamente {value}.</translation>
+    </message>
+    <message>
+        <source>That is a minute a step, plus soak time.</source>
+        <translation>Se calcula un minuto por paso, más el tiempo de observación.</translation>
+    </message>
+    <message>
+        <source>A large database takes longer.</source>
+        <translation>Una base de datos grande tarda más.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether it can be undone.</source>
+        <translation>No se sabe si se puede deshacer.</translation>
+    </message>
+    <message>
+        <source>It cannot be undone once the replica is promoted.</source>
+        <translation>Una vez promovida la réplica, no se puede deshacer.</translation>
+    </message>
+    <message>
+        <source>A restart leaves nothing to undo.</source>
+        <translation>Un reinicio no deja nada que deshacer.</translation>
+    </message>
+    <message>
+        <source>It can be rolled back step by step.</source>
+        <translation>Se puede revertir paso a paso.</translation>
+    </message>
+    <message>
+        <source>It can be rolled back, but undoing migrations may need the database backup.</source>
+        <translation>Se puede revertir, pero deshacer las migraciones puede requerir la copia de la base de datos.</translation>
+    </message>
+    <message>
+        <source>It can be rolled back, but a rollback does not undo this:</source>
+        <translation>Se puede revertir, pero esto no se deshace:</translation>
+    </message>
+    <message>
+        <source>The vendor&apos;s documents disagree on whether these two versions may run together.</source>
+        <translation>Los documentos del fabricante discrepan sobre si estas dos versiones pueden convivir.</translation>
+    </message>
+    <message>
+        <source>The vendor&apos;s documents disagree on {value}.</source>
+        <translation>Los documentos del fabricante discrepan en esto: {value}.</translation>
+    </message>
+    <message>
+        <source>For the later stage {value}</source>
+        <translation>Para la etapa posterior {value}</translation>
+    </message>
+    <message>
+        <source>After the upgrade</source>
+        <translation>Después de actualizar</translation>
+    </message>
+    <message>
+        <source>Before the upgrade</source>
+        <translation>Antes de actualizar</translation>
+    </message>
+    <message>
+        <source>At step {value}, when the new version first starts</source>
+        <translation>En el paso {value}, con el primer arranque de la nueva versión</translation>
+    </message>
+    <message>
+        <source>Since {value}.</source>
+        <translation>Desde {value}.</translation>
+    </message>
+    <message>
+        <source>Duration: {value}.</source>
+        <translation>Duración: {value}.</translation>
+    </message>
+    <message>
+        <source>Does not concern this cluster</source>
+        <translation>No afecta a este clúster</translation>
+    </message>
+    <message>
+        <source>The changes in detail</source>
+        <translation>Los cambios en detalle</translation>
+    </message>
+    <message>
+        <source>Background and sources</source>
+        <translation>Contexto y fuentes</translation>
+    </message>
+    <message>
+        <source>See {value}</source>
+        <translation>Consulte {value}</translation>
+    </message>
+    <message>
+        <source>The upgrade rules date from {value}.</source>
+        <translation>Las reglas de actualización son del {value}.</translation>
+    </message>
+    <message>
+        <source>Tasks for this step</source>
+        <translation>Tareas de este paso</translation>
+    </message>
+    <message>
+        <source>Newest patches</source>
+        <translation>Últimos parches</translation>
+    </message>
+    <message>
+        <source>The running {from} is newer than the release data. A patch can bring migrations that block an upgrade, so read its upgrade notes.</source>
+        <translation>La versión {from} en uso es más reciente que los datos de versiones. Un parche puede traer migraciones que impidan actualizar, así que lea sus notas.</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {version} or later. Check which version you run.</source>
+        <translation>{release} necesita {software} {version} o posterior. Compruebe qué versión usa.</translation>
+    </message>
+    <message>
+        <source>{version}, end of support unknown</source>
+        <translation>{version}, fin del soporte desconocido</translation>
+    </message>
+    <message>
+        <source>{version}, support ended {date}</source>
+        <translation>{version}, sin soporte desde el {date}</translation>
+    </message>
+    <message>
+        <source>{version}, extended support until {date}</source>
+        <translation>{version}, soporte extendido hasta el {date}</translation>
+    </message>
+    <message>
+        <source>{version}, supported until {date}</source>
+        <translation>{version}, soporte hasta el {date}</translation>
+    </message>
+    <message>
+        <source>{version} (recommended)</source>
+        <translation>{version} (recomendada)</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot read the database, so see in the logs whether a migration runs.</source>
+        <translation>Rollcall no puede leer la base de datos; mire en los logs si hay una migración en curso.</translation>
+    </message>
+    <message>
+        <source>With the current schema, {from} has problems on {nodes}.</source>
+        <translation>Con el esquema actual, {from} tiene problemas en {nodes}.</translation>
+    </message>
+    <message>
+        <source>With the current schema, {from} is running and healthy on {nodes}.</source>
+        <translation>Con el esquema actual, {from} funciona con normalidad en {nodes}.</translation>
+    </message>
+    <message>
+        <source>Recommended: wait for the migration to end.</source>
+        <translation>Recomendación: espere a que termine la migración.</translation>
+    </message>
+    <message>
+        <source>Recommended: find the cause first. If it is the schema, restore the dump.</source>
+        <translation>Recomendación: busque primero la causa. Si es el esquema, restaure el volcado.</translation>
+    </message>
+    <message>
+        <source>Recommended: check the upgrade notes, and keep the dump ready.</source>
+        <translation>Recomendación: lea las notas de actualización y tenga el volcado a mano.</translation>
+    </message>
+    <message>
+        <source>Recommended: keep the database if you roll back.</source>
+        <translation>Recomendación: conserve la base de datos si revierte.</translation>
+    </message>
+    <message>
+        <source>Recommended: let any migration end, and keep the database.</source>
+        <translation>Recomendación: deje terminar cualquier migración y conserve la base de datos.</translation>
+    </message>
+    <message>
+        <source>No node shows whether {from} works with the current schema.</source>
+        <translation>Ningún nodo permite saber si {from} funciona con el esquema actual.</translation>
+    </message>
+    <message>
+        <source>The procedure was abandoned at this step: {value}.</source>
+        <translation>El procedimiento se abandonó en este paso: {value}.</translation>
+    </message>
+    <message>
+        <source>These figures cover the procedure and its rollback.</source>
+        <translation>Estas cifras abarcan el procedimiento y su reversión.</translation>
+    </message>
+    <message>
+        <source>Errors logged only since the change:</source>
+        <translation>Errores registrados solo desde el cambio:</translation>
+    </message>
+    <message>
+        <source>Errors logged only by {version}:</source>
+        <translation>Errores que solo registra {version}:</translation>
+    </message>
+    <message>
+        <source>Pause the rollout</source>
+        <translation>Pausar el despliegue</translation>
+    </message>
+    <message>
+        <source>Resume the rollout</source>
+        <translation>Reanudar el despliegue</translation>
+    </message>
+    <message>
+        <source>Have you fixed the cause? If you cannot, roll back.</source>
+        <translation>¿Ha corregido la causa? Si no puede, revierta.</translation>
+    </message>
+    <message>
+        <source>Nothing is clearly worse. Activities with enough requests to compare: {count}.</source>
+        <translation>Nada ha empeorado claramente. Actividades con suficientes solicitudes para comparar: {count}.</translation>
+    </message>
+    <message>
+        <source>no requests</source>
+        <translation>sin solicitudes</translation>
+    </message>
+    <message>
+        <source>{failed} of {attempts} failed</source>
+        <translation>{failed} de {attempts} con error</translation>
+    </message>
+    <message>
+        <source>too few to tell</source>
+        <translation>muy pocas para juzgar</translation>
+    </message>
+    <message>
+        <source>not known yet</source>
+        <translation>aún no se sabe</translation>
+    </message>
+    <message>
+        <source>may be worse</source>
+        <translation>quizá peor</translation>
+    </message>
+    <message>
+        <source>the old nodes got worse</source>
+        <translation>los nodos antiguos empeoraron</translation>
+    </message>
+    <message>
+        <source>worse</source>
+        <translation>peor</translation>
+    </message>
+    <message>
+        <source>{version} on {nodes}</source>
+        <translation>{version} en {nodes}</translation>
+    </message>
+    <message>
+        <source>New settings on {nodes}</source>
+        <translation>Ajustes nuevos en {nodes}</translation>
+    </message>
+    <message>
+        <source>Before the change</source>
+        <translation>Antes del cambio</translation>
+    </message>
+    <message>
+        <source>Old settings on {nodes}</source>
+        <translation>Ajustes anteriores en {nodes}</translation>
+    </message>
+    <message>
+        <source>Running plugins</source>
+        <translation>Plugins en ejecución</translation>
+    </message>
+    <message>
+        <source>Goroutines besides WebSockets</source>
+        <translation>Goroutines sin contar WebSockets</translation>
+    </message>
+    <message>
+        <source>These nodes still run the old version, and rolling back does not undo the migration. If the new version works, override this and upgrade them.</source>
+        <translation>Estos nodos aún ejecutan la versión anterior, y revertir no deshace la migración. Si la nueva versión funciona, omita la condición y actualícelos.</translation>
+    </message>
+    <message>
+        <source>Pause the rollout, or Kubernetes replaces the remaining pods.</source>
+        <translation>Pause el despliegue, o Kubernetes reemplazará los pods restantes.</translation>
+    </message>
+    <message>
+        <source>Take {nodes} out of the proxy, so that users reach only the other nodes.</source>
+        <translation>Saque {nodes} del proxy para que los usuarios solo lleguen a los demás nodos.</translation>
+    </message>
+    <message>
+        <source>Fix the cause, or roll back. The guide goes on once it sees that this works again. If it is intended, override it.</source>
+        <translation>Corrija la causa o revierta. La guía continúa en cuanto ve que vuelve a funcionar. Si es intencionado, omita la condición.</translation>
+    </message>
+    <message>
+        <source>worse since the change</source>
+        <translation>peor desde el cambio</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} does not run</source>
+        <translation>el plugin {plugin} no se ejecuta</translation>
+    </message>
+    <message>
+        <source>goroutines keep rising</source>
+        <translation>las goroutines no dejan de aumentar</translation>
+    </message>
+    <message>
+        <source>{loss} on {nodes} since the migration</source>
+        <translation>{loss} en {nodes} desde la migración</translation>
+    </message>
+    <message>
+        <source>the upgrade is on hold: {why}</source>
+        <translation>la actualización está en espera: {why}</translation>
+    </message>
+    <message>
+        <source>the configuration change is on hold: {why}</source>
+        <translation>el cambio de configuración está en espera: {why}</translation>
+    </message>
+    <message>
+        <source>it ran before the change</source>
+        <translation>se ejecutaba antes del cambio</translation>
+    </message>
+    <message>
+        <source>there are {count}, against {usual} without the change</source>
+        <translation>hay {count}, frente a {usual} sin el cambio</translation>
+    </message>
+    <message>
+        <source>it takes {ms}, against {usualMs} without the change</source>
+        <translation>tarda {ms}, frente a {usualMs} sin el cambio</translation>
+    </message>
+    <message>
+        <source>{failed} of {attempts} attempts failed, against {usualFailed} of {usualAttempts} without the change</source>
+        <translation>fallaron {failed} de {attempts} intentos, frente a {usualFailed} de {usualAttempts} sin el cambio</translation>
+    </message>
+    <message>
+        <source>Go to the window or terminal in which the guide runs. It shows the comparison, and how to go on or roll back.</source>
+        <translation>Vaya a la ventana o al terminal donde se ejecuta la guía. Allí verá la comparación y cómo continuar o revertir.</translation>
+    </message>
+    <message>
+        <source>Change the setting, but only if enough replicas stream.</source>
+        <translation>Cambiar el ajuste, solo si hay suficientes réplicas en streaming.</translation>
+    </message>
+    <message>
+        <source>Check that the dump can be read.</source>
+        <translation>Comprobar que el volcado se puede leer.</translation>
+    </message>
+    <message>
+        <source>Check that the new program runs on this machine.</source>
+        <translation>Comprobar que el nuevo programa funciona en esta máquina.</translation>
+    </message>
+    <message>
+        <source>Copy the configuration.</source>
+        <translation>Copiar la configuración.</translation>
+    </message>
+    <message>
+        <source>Copy the new primary&apos;s data beside the old data.</source>
+        <translation>Copiar los datos del nuevo primario junto a los anteriores.</translation>
+    </message>
+    <message>
+        <source>Download the release.</source>
+        <translation>Descargar la versión.</translation>
+    </message>
+    <message>
+        <source>Dump the database.</source>
+        <translation>Volcar la base de datos.</translation>
+    </message>
+    <message>
+        <source>Give the replica the same setting.</source>
+        <translation>Aplicar el mismo ajuste a la réplica.</translation>
+    </message>
+    <message>
+        <source>Go back to {from} and leave the database as it is?</source>
+        <translation>¿Volver a {from} y dejar la base de datos como está?</translation>
+    </message>
+    <message>
+        <source>Install the package and hold it at this version.</source>
+        <translation>Instalar el paquete y fijarlo en esta versión.</translation>
+    </message>
+    <message>
+        <source>Is everything done that the upgrade notes for {to} ask for beforehand?</source>
+        <translation>¿Está hecho todo lo que las notas de {to} piden antes de actualizar?</translation>
+    </message>
+    <message>
+        <source>Keep a copy of the old version, unless a complete one exists.</source>
+        <translation>Guardar una copia de la versión anterior, salvo que ya haya una completa.</translation>
+    </message>
+    <message>
+        <source>Make the service&apos;s user the owner of config.json and of its folder.</source>
+        <translation>Haga al usuario del servicio propietario de config.json y de su carpeta.</translation>
+    </message>
+    <message>
+        <source>Mark the server as a standby and stop it.</source>
+        <translation>Marcar el servidor como standby y detenerlo.</translation>
+    </message>
+    <message>
+        <source>Merge it with the node&apos;s own settings, in a new file.</source>
+        <translation>Combinarla con los ajustes propios del nodo en un archivo nuevo.</translation>
+    </message>
+    <message>
+        <source>Put the configuration in place.</source>
+        <translation>Instalar la configuración.</translation>
+    </message>
+    <message>
+        <source>Put the old files back, if they were copied.</source>
+        <translation>Restaurar los archivos antiguos, si se copiaron.</translation>
+    </message>
+    <message>
+        <source>Replace the old files, but only if the copy and the download are there.</source>
+        <translation>Reemplazar los archivos antiguos, solo si existen la copia y la descarga.</translation>
+    </message>
+    <message>
+        <source>Rows that irreversible migrations deleted. Version 10 rejects every password that was used to log in, or was set, on version 11 or later; reset those with mmctl.</source>
+        <translation>Las filas eliminadas por migraciones irreversibles. La versión 10 rechaza las contraseñas usadas para iniciar sesión o definidas en la versión 11 o posterior; restablézcalas con mmctl.</translation>
+    </message>
+    <message>
+        <source>Search the running server&apos;s environment.</source>
+        <translation>Buscar en el entorno del servidor en ejecución.</translation>
+    </message>
+    <message>
+        <source>Search the service&apos;s files.</source>
+        <translation>Buscar en los archivos del servicio.</translation>
+    </message>
+    <message>
+        <source>Send the configuration to the node.</source>
+        <translation>Enviar la configuración al nodo.</translation>
+    </message>
+    <message>
+        <source>Set the owner and permissions.</source>
+        <translation>Establecer el propietario y los permisos.</translation>
+    </message>
+    <message>
+        <source>Set up the service and its user.</source>
+        <translation>Crear el servicio y su usuario.</translation>
+    </message>
+    <message>
+        <source>Show its state and last checkpoint.</source>
+        <translation>Mostrar su estado y su último checkpoint.</translation>
+    </message>
+    <message>
+        <source>Show the configuration&apos;s checksum.</source>
+        <translation>Mostrar la suma de comprobación de la configuración.</translation>
+    </message>
+    <message>
+        <source>Show the free space and the size of the installation.</source>
+        <translation>Mostrar el espacio libre y el tamaño de la instalación.</translation>
+    </message>
+    <message>
+        <source>Show the installed version.</source>
+        <translation>Mostrar la versión instalada.</translation>
+    </message>
+    <message>
+        <source>Swap the folders and start the server.</source>
+        <translation>Intercambiar las carpetas e iniciar el servidor.</translation>
+    </message>
+    <message>
+        <source>The database runs PostgreSQL {databaseVersion}, which is new enough for {to}.</source>
+        <translation>La base de datos usa PostgreSQL {databaseVersion}, que basta para {to}.</translation>
+    </message>
+    <message>
+        <source>The database runs PostgreSQL {databaseVersion}.</source>
+        <translation>La base de datos usa PostgreSQL {databaseVersion}.</translation>
+    </message>
+    <message>
+        <source>The old files are kept for a rollback. Configuration, data, logs and plugins stay.</source>
+        <translation>Los archivos antiguos se guardan para poder revertir. Se conservan la configuración, los datos, los logs y los plugins.</translation>
+    </message>
+    <message>
+        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop all servers and restore the dump, which loses everything written since. Rows that irreversible migrations deleted do not come back. Version 10 rejects every password that was used to log in, or was set, on version 11 or later; reset those with mmctl.</source>
+        <translation>La reversión no toca la base de datos. La versión anterior funciona con un esquema más nuevo si todas las notas lo indican, hasta la anterior versión de soporte extendido. Si no, cancele, detenga todos los servidores y restaure el volcado, con lo que se pierde todo lo escrito desde entonces. Las filas borradas por migraciones irreversibles no vuelven. La versión 10 rechaza las contraseñas usadas para iniciar sesión o definidas en la versión 11 o posterior; restablézcalas con mmctl.</translation>
+    </message>
+    <message>
+        <source>Unpack it.</source>
+        <translation>Descomprimirla.</translation>
+    </message>
+    <message>
+        <source>Verify the download.</source>
+        <translation>Verificar la descarga.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -17342,10 +17739,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
 <context>
     <name>rollcall::GuideDraft</name>
     <message>
-        <source>%1 (extended support)</source>
-        <translation>%1 (soporte extendido)</translation>
-    </message>
-    <message>
         <source>There are no steps for %1 yet; the plan is for doing it by hand.</source>
         <translation>Aún no hay pasos para %1; el plan sirve para hacerlo a mano.</translation>
     </message>
@@ -17700,10 +18093,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Cancelar</translation>
     </message>
     <message>
-        <source>This is production. Type %1 to confirm.</source>
-        <translation>Esto es producción. Escriba %1 para confirmar.</translation>
-    </message>
-    <message>
         <source>Stop waiting</source>
         <translation>Dejar de esperar</translation>
     </message>
@@ -17782,6 +18171,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>&amp;Export Plan…</source>
         <translation>&amp;Exportar plan…</translation>
+    </message>
+    <message>
+        <source>This is production.</source>
+        <translation>Este es el entorno de producción.</translation>
     </message>
 </context>
 <context>

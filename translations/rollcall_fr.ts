@@ -1879,16 +1879,20 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Fichiers %1 (*.%2)</translation>
     </message>
     <message>
-        <source>Type the name to continue</source>
-        <translation>Saisissez le nom pour continuer</translation>
-    </message>
-    <message>
         <source>Copy</source>
         <translation>Copier</translation>
     </message>
     <message>
         <source>Cluster files, recordings, bundles and logs (%1)</source>
         <translation>Fichiers de cluster, enregistrements, diagnostics et journaux (%1)</translation>
+    </message>
+    <message>
+        <source>Type %1 to confirm</source>
+        <translation>Saisissez %1 pour confirmer</translation>
+    </message>
+    <message>
+        <source>Type %1 to start</source>
+        <translation>Saisissez %1 pour démarrer</translation>
     </message>
 </context>
 <context>
@@ -2768,6 +2772,30 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Most logins fail, but users log in as usual. Nothing is broken.</source>
         <translation>La plupart des tentatives échouent, mais les utilisateurs se connectent normalement. Rien n’est en panne.</translation>
     </message>
+    <message>
+        <source>New version breaks uploads</source>
+        <translation>La nouvelle version fait échouer les envois de fichiers</translation>
+    </message>
+    <message>
+        <source>Once a node is upgraded, every upload fails on it.</source>
+        <translation>Dès qu’un nœud est mis à niveau, tout envoi de fichier y échoue.</translation>
+    </message>
+    <message>
+        <source>New version slows posting</source>
+        <translation>La nouvelle version ralentit la publication</translation>
+    </message>
+    <message>
+        <source>Once a node is upgraded, posting takes five times as long on it.</source>
+        <translation>Dès qu’un nœud est mis à niveau, publier y prend cinq fois plus de temps.</translation>
+    </message>
+    <message>
+        <source>New version leaks goroutines</source>
+        <translation>La nouvelle version a une fuite de goroutines</translation>
+    </message>
+    <message>
+        <source>Once a node is upgraded, its goroutines rise steadily.</source>
+        <translation>Dès qu’un nœud est mis à niveau, ses goroutines augmentent sans cesse.</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -2839,28 +2867,20 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Waiting</source>
         <translation>En attente</translation>
     </message>
+    <message>
+        <source>Pause the rollout…</source>
+        <translation>Suspendre le déploiement…</translation>
+    </message>
+    <message>
+        <source>Drain %1…</source>
+        <translation>Retirer %1…</translation>
+    </message>
 </context>
 <context>
     <name>GuideSections</name>
     <message>
         <source>See %1</source>
         <translation>Voir %1</translation>
-    </message>
-    <message>
-        <source>Other changes (%1)</source>
-        <translation>Autres changements (%1)</translation>
-    </message>
-    <message>
-        <source>Mentioned only in the changelogs (%1)</source>
-        <translation>Cités seulement dans les changelogs (%1)</translation>
-    </message>
-    <message>
-        <source>Does not concern this cluster (%1)</source>
-        <translation>Ne concerne pas ce cluster (%1)</translation>
-    </message>
-    <message>
-        <source>Good to know</source>
-        <translation>Bon à savoir</translation>
     </message>
     <message>
         <source>%1 (newest patch)</source>
@@ -2880,22 +2900,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
             <numerusform>Parcours en %n palier</numerusform>
             <numerusform>Parcours en %n paliers</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Since %1. Concerns: %2</source>
-        <translation>Depuis %1. Concerne&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>Since %1</source>
-        <translation>Depuis %1</translation>
-    </message>
-    <message>
-        <source>Before the upgrade (%1)</source>
-        <translation>Avant la mise à niveau (%1)</translation>
-    </message>
-    <message>
-        <source>After the upgrade (%1)</source>
-        <translation>Après la mise à niveau (%1)</translation>
     </message>
     <message>
         <source>Checks that passed (%1)</source>
@@ -2920,10 +2924,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Steps (%1)</source>
         <translation>Étapes (%1)</translation>
-    </message>
-    <message>
-        <source>Upgrade rules as of %1, from %2</source>
-        <translation>Règles de mise à niveau au %1, d’après %2</translation>
     </message>
     <message>
         <source>Proven</source>
@@ -3082,10 +3082,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Ce que les utilisateurs ont vécu</translation>
     </message>
     <message>
-        <source>Estimated rows here: %1</source>
-        <translation>Lignes estimées ici : %1</translation>
-    </message>
-    <message>
         <source>What undoing does not bring back</source>
         <translation>Ce que le retour arrière ne restaure pas</translation>
     </message>
@@ -3094,24 +3090,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Ce qui va se passer</translation>
     </message>
     <message numerus="yes">
-        <source>%n step(s)</source>
-        <translation>
-            <numerusform>%n étape</numerusform>
-            <numerusform>%n étapes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 of %n check(s) passed</source>
         <translation>
             <numerusform>Vérification réussie : %1 sur %n</numerusform>
             <numerusform>Vérifications réussies : %1 sur %n</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n change(s) cannot be undone</source>
-        <translation>
-            <numerusform>%n modification est irréversible</numerusform>
-            <numerusform>%n modifications sont irréversibles</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -3180,16 +3162,39 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Impossible à vérifier (%1)</translation>
     </message>
     <message>
-        <source>Release notes</source>
-        <translation>Notes de version</translation>
-    </message>
-    <message>
         <source>How this was proven</source>
         <translation>Comment cela a été prouvé</translation>
     </message>
     <message>
         <source>How to undo this step</source>
         <translation>Comment annuler cette étape</translation>
+    </message>
+    <message>
+        <source>It decides what can be undone.</source>
+        <translation>La réponse détermine ce qui peut être annulé.</translation>
+    </message>
+</context>
+<context>
+    <name>GuideSoak</name>
+    <message>
+        <source>Are the new settings as good as the old?</source>
+        <translation>Les nouveaux paramètres valent-ils les anciens&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Is the new version as good as the old?</source>
+        <translation>La nouvelle version vaut-elle l’ancienne&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Requests of the last %1</source>
+        <translation>Requêtes depuis %1</translation>
+    </message>
+    <message>
+        <source>Something may be worse, so the soak goes on for up to three minutes in all.</source>
+        <translation>Une dégradation est possible&#xa0;: l’observation se poursuit, trois minutes au plus en tout.</translation>
+    </message>
+    <message>
+        <source>On hold</source>
+        <translation>En suspens</translation>
     </message>
 </context>
 <context>
@@ -5330,10 +5335,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Aucun des nœuds ne répond.</translation>
     </message>
     <message>
-        <source>All nodes of one version that answer have the same configuration.</source>
-        <translation>À version égale, tous les nœuds qui répondent ont la même configuration.</translation>
-    </message>
-    <message>
         <source>{node} has not reported its migrations yet.</source>
         <translation>{node} n’a pas encore communiqué ses migrations.</translation>
     </message>
@@ -5705,32 +5706,8 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>{decision}. {way}.</translation>
     </message>
     <message>
-        <source>Reasons</source>
-        <translation>Motifs</translation>
-    </message>
-    <message>
-        <source>Cannot be undone ({count})</source>
-        <translation>Irréversible ({count})</translation>
-    </message>
-    <message>
-        <source>Other changes ({count})</source>
-        <translation>Autres changements ({count})</translation>
-    </message>
-    <message>
-        <source>Only in the changelogs ({count})</source>
-        <translation>Seulement dans les changelogs ({count})</translation>
-    </message>
-    <message>
-        <source>Does not concern this cluster ({count})</source>
-        <translation>Ne concerne pas ce cluster ({count})</translation>
-    </message>
-    <message>
         <source>Good to know</source>
         <translation>Bon à savoir</translation>
-    </message>
-    <message>
-        <source>Upgrade rules as of {date}, from {source}</source>
-        <translation>Règles de mise à niveau au {date}, d’après {source}</translation>
     </message>
     <message>
         <source>{release} (newest patch)</source>
@@ -5739,30 +5716,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Path: {stages}</source>
         <translation>Parcours&#xa0;: {stages}</translation>
-    </message>
-    <message>
-        <source>{reason} [{source}]</source>
-        <translation>{reason} [{source}]</translation>
-    </message>
-    <message>
-        <source>{version}: {summary}</source>
-        <translation>{version}&#xa0;: {summary}</translation>
-    </message>
-    <message>
-        <source>{version}: {summary} (Concerns: {condition})</source>
-        <translation>{version}&#xa0;: {summary} (Concerne&#xa0;: {condition})</translation>
-    </message>
-    <message>
-        <source>{version}: {summary} (Does this apply? {condition})</source>
-        <translation>{version}&#xa0;: {summary} (Est-ce votre cas&#xa0;? {condition})</translation>
-    </message>
-    <message>
-        <source>Before the upgrade ({count})</source>
-        <translation>Avant la mise à niveau ({count})</translation>
-    </message>
-    <message>
-        <source>After the upgrade ({count})</source>
-        <translation>Après la mise à niveau ({count})</translation>
     </message>
     <message>
         <source>Every node already runs {to}.</source>
@@ -5827,10 +5780,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>The documents disagree on {about}. {says}. This plan goes by: {used}.</source>
         <translation>La documentation se contredit sur ce point&#xa0;: {about}. {says}. Ce plan retient&#xa0;: {used}.</translation>
-    </message>
-    <message>
-        <source>{release} needs {software} {version} or later. Check which version you run: it cannot be seen from outside.</source>
-        <translation>La version {release} exige au moins {software} {version}. Vérifiez votre version&#xa0;: elle n’est pas visible de l’extérieur.</translation>
     </message>
     <message>
         <source>Check whether this applies ({condition}). While old and new nodes run together: {summary} {before}</source>
@@ -9372,10 +9321,6 @@ Aucune ligne&#xa0;: ce n’est pas un verrou.</translation>
         <translation>Redémarrer les serveurs un à un</translation>
     </message>
     <message>
-        <source>Rows that irreversible migrations deleted. Passwords that were changed under version 11 or later cannot be read by version 10.</source>
-        <translation>Les lignes supprimées par des migrations irréversibles. Les mots de passe modifiés en version 11 ou ultérieure sont illisibles pour la version 10.</translation>
-    </message>
-    <message>
         <source>Running servers do not read the file by themselves. These settings change: {keys}.</source>
         <translation>Les serveurs en marche ne relisent pas le fichier d’eux-mêmes. Paramètres modifiés&#xa0;: {keys}.</translation>
     </message>
@@ -9390,10 +9335,6 @@ Aucune ligne&#xa0;: ce n’est pas un verrou.</translation>
     <message>
         <source>Some faults show only under load. If anything turns critical, the waiting time starts again.</source>
         <translation>Certaines pannes n’apparaissent qu’en charge. Tout passage à l’état critique relance le décompte.</translation>
-    </message>
-    <message>
-        <source>Some releases need a setting, a plugin or a newer PostgreSQL before the first server is upgraded. The version of the database cannot be seen from outside.</source>
-        <translation>Certaines versions exigent un paramètre, un plugin ou un PostgreSQL plus récent avant la mise à niveau du premier serveur. La version de la base n’est pas visible de l’extérieur.</translation>
     </message>
     <message>
         <source>Start Mattermost on {nodes}</source>
@@ -9458,10 +9399,6 @@ Aucune ligne&#xa0;: ce n’est pas un verrou.</translation>
     <message>
         <source>The logs are overwritten with time.</source>
         <translation>Les logs finissent par être écrasés.</translation>
-    </message>
-    <message>
-        <source>The old files are copied first, then removed, so that nothing of the old version stays behind. Nothing is removed before the copy is whole. Configuration, data, logs and plugins stay.</source>
-        <translation>Les anciens fichiers sont copiés, puis supprimés, pour qu’il ne reste rien de l’ancienne version. Rien n’est supprimé avant la fin de la copie. Configuration, données, logs et plugins sont conservés.</translation>
     </message>
     <message>
         <source>The server does not list its migrations. Does its log say that they were applied without an error?</source>
@@ -10378,10 +10315,6 @@ Pas de connexion : démarrez-le ; DOWN : son test du nœud échoue ; MAINT ou DR
         <translation>Tout ce que les notes de {to} demandent au préalable est-il fait, et MySQL est-il assez récent ?</translation>
     </message>
     <message>
-        <source>Is no migration still running, and can {from} run on the schema of {to}?</source>
-        <translation>Les migrations sont-elles terminées, et {from} peut-il utiliser le schéma de {to} ?</translation>
-    </message>
-    <message>
         <source>It cannot be seen where the proxy leads. Did it stop sending users to {nodes}?</source>
         <translation>On ne voit pas où mène le proxy. A-t-il cessé d’envoyer des utilisateurs à {nodes} ?</translation>
     </message>
@@ -10502,10 +10435,6 @@ Pas de connexion : démarrez-le ; DOWN : son test du nœud échoue ; MAINT ou DR
         <translation>Demandez au responsable du proxy de renvoyer les utilisateurs vers {nodes}.</translation>
     </message>
     <message>
-        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop all servers and restore the dump, which loses everything written since. Rows that irreversible migrations deleted do not come back. Version 10 rejects passwords that version 11 or later has stored; reset those with mmctl.</source>
-        <translation>Le retour en arrière ne touche pas à la base. L’ancienne version fonctionne sur un schéma plus récent si chaque note l’indique, jusqu’à la précédente version à support étendu. Sinon, abandonnez, arrêtez tous les serveurs et restaurez le dump, ce qui perd tout ce qui a été écrit depuis. Les lignes supprimées par des migrations irréversibles ne reviennent pas. La version 10 refuse les mots de passe enregistrés par la version 11 ou ultérieure ; réinitialisez-les avec mmctl.</translation>
-    </message>
-    <message>
         <source>From the log: {cause}</source>
         <translation>D&apos;après le journal : {cause}</translation>
     </message>
@@ -10610,10 +10539,6 @@ Pas de connexion : démarrez-le ; DOWN : son test du nœud échoue ; MAINT ou DR
     <message>
         <source>Check that this server version supports the database in MM_CONFIG, including its SQL mode.</source>
         <translation>Vérifiez que cette version prend en charge la base de MM_CONFIG et son mode SQL.</translation>
-    </message>
-    <message>
-        <source>Check the owner of config.json and of its folder: it must be the service&apos;s user.</source>
-        <translation>Vérifiez le propriétaire de config.json et de son dossier : ce doit être l&apos;utilisateur du service.</translation>
     </message>
     <message>
         <source>Check the proxy&apos;s limits for body size and time.</source>
@@ -10868,10 +10793,6 @@ Pas de connexion : démarrez-le ; DOWN : son test du nœud échoue ; MAINT ou DR
         <translation>{1} places sous licence sur {2} sont utilisées</translation>
     </message>
     <message>
-        <source>Errors seen only in the new version&apos;s log:</source>
-        <translation>Erreurs vues seulement dans le journal de la nouvelle version :</translation>
-    </message>
-    <message>
         <source>{pattern} (on {nodes}).</source>
         <translation>{pattern} (sur {nodes}).</translation>
     </message>
@@ -11054,10 +10975,6 @@ Pas de connexion : démarrez-le ; DOWN : son test du nœud échoue ; MAINT ou DR
     <message>
         <source>The server was shut down cleanly.</source>
         <translation>Le serveur a été arrêté proprement.</translation>
-    </message>
-    <message>
-        <source>{summary} Estimated rows here: {rows}.</source>
-        <translation>{summary} Lignes estimées ici : {rows}.</translation>
     </message>
     <message>
         <source>{release} needs {software} {version} or later, but the server runs {seen}. Upgrade it first.</source>
@@ -11919,10 +11836,6 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
     <message>
         <source>What blocks it</source>
         <translation>Ce qui bloque</translation>
-    </message>
-    <message>
-        <source>Warnings</source>
-        <translation>Avertissements</translation>
     </message>
     <message>
         <source>Another procedure is running on this cluster. Finish or abort it in its window or terminal first.</source>
@@ -14745,6 +14658,490 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>the HTTPS listener could not open its port</source>
         <translation>l’écouteur HTTPS n’a pas pu ouvrir son port</translation>
     </message>
+    <message>
+        <source>Any users who reach {nodes} may be affected.</source>
+        <translation>Les utilisateurs dirigés vers {nodes} peuvent être touchés.</translation>
+    </message>
+    <message>
+        <source>All nodes of one version have the same configuration.</source>
+        <translation>Tous les nœuds d’une même version ont la même configuration.</translation>
+    </message>
+    <message>
+        <source>Too few requests were seen to compare any activity.</source>
+        <translation>Trop peu de requêtes ont été vues pour comparer une activité.</translation>
+    </message>
+    <message>
+        <source>No sign of getting worse</source>
+        <translation>Aucun signe de dégradation</translation>
+    </message>
+    <message>
+        <source>Estimated rows here: {value}.</source>
+        <translation>Nombre de lignes estimé ici&#xa0;: {value}.</translation>
+    </message>
+    <message>
+        <source>Only for: {value}.</source>
+        <translation>Seulement pour&#xa0;: {value}.</translation>
+    </message>
+    <message>
+        <source>Without steps, it is unknown whether users are cut off.</source>
+        <translation>Faute d’étapes, on ne sait pas si le service sera interrompu.</translation>
+    </message>
+    <message>
+        <source>No step cuts users off.</source>
+        <translation>Aucune étape n’interrompt le service.</translation>
+    </message>
+    <message>
+        <source>It is unknown how long it takes.</source>
+        <translation>La durée est inconnue.</translation>
+    </message>
+    <message>
+        <source>The first stage takes about {value}.</source>
+        <translation>Le premier palier prend environ {value}.</translation>
+    </message>
+    <message>
+        <source>It takes about {value}.</source>
+        <translation>Comptez environ {value}.</translation>
+    </message>
+    <message>
+        <source>That is a minute a step, plus soak time.</source>
+        <translation>Soit une minute par étape, plus le temps d’observation.</translation>
+    </message>
+    <message>
+        <source>A large database takes longer.</source>
+        <translation>Une grande base demande plus de temps.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether it can be undone.</source>
+        <translation>On ne sait pas si un retour en arrière est possible.</translation>
+    </message>
+    <message>
+        <source>It cannot be undone once the replica is promoted.</source>
+        <translation>Une fois la réplique promue, aucun retour n’est possible.</translation>
+    </message>
+    <message>
+        <source>A restart leaves nothing to undo.</source>
+        <translation>Un redémarrage ne laisse rien à annuler.</translation>
+    </message>
+    <message>
+        <source>It can be rolled back step by step.</source>
+        <translation>Un retour en arrière est possible, étape par étape.</translation>
+    </message>
+    <message>
+        <source>It can be rolled back, but undoing migrations may need the database backup.</source>
+        <translation>Un retour en arrière est possible, mais annuler les migrations peut exiger la sauvegarde de la base.</translation>
+    </message>
+    <message>
+        <source>It can be rolled back, but a rollback does not undo this:</source>
+        <translation>Un retour en arrière est possible, mais il n’annule pas ceci&#xa0;:</translation>
+    </message>
+    <message>
+        <source>The vendor&apos;s documents disagree on whether these two versions may run together.</source>
+        <translation>Les documents de l’éditeur se contredisent sur la cohabitation de ces deux versions.</translation>
+    </message>
+    <message>
+        <source>The vendor&apos;s documents disagree on {value}.</source>
+        <translation>Les documents de l’éditeur se contredisent sur ce point&#xa0;: {value}.</translation>
+    </message>
+    <message>
+        <source>For the later stage {value}</source>
+        <translation>Pour le palier ultérieur {value}</translation>
+    </message>
+    <message>
+        <source>After the upgrade</source>
+        <translation>Après la mise à niveau</translation>
+    </message>
+    <message>
+        <source>Before the upgrade</source>
+        <translation>Avant la mise à niveau</translation>
+    </message>
+    <message>
+        <source>At step {value}, when the new version first starts</source>
+        <translation>À l’étape {value}, au premier démarrage de la nouvelle version</translation>
+    </message>
+    <message>
+        <source>Since {value}.</source>
+        <translation>Depuis {value}.</translation>
+    </message>
+    <message>
+        <source>Duration: {value}.</source>
+        <translation>Durée&#xa0;: {value}.</translation>
+    </message>
+    <message>
+        <source>Does not concern this cluster</source>
+        <translation>Ne concerne pas ce cluster</translation>
+    </message>
+    <message>
+        <source>The changes in detail</source>
+        <translation>Les changements en détail</translation>
+    </message>
+    <message>
+        <source>Background and sources</source>
+        <translation>Contexte et sources</translation>
+    </message>
+    <message>
+        <source>See {value}</source>
+        <translation>Voir {value}</translation>
+    </message>
+    <message>
+        <source>The upgrade rules date from {value}.</source>
+        <translation>Les règles de mise à niveau datent du {value}.</translation>
+    </message>
+    <message>
+        <source>Tasks for this step</source>
+        <translation>Tâches de cette étape</translation>
+    </message>
+    <message>
+        <source>Newest patches</source>
+        <translation>Derniers correctifs</translation>
+    </message>
+    <message>
+        <source>The running {from} is newer than the release data. A patch can bring migrations that block an upgrade, so read its upgrade notes.</source>
+        <translation>La version {from} en service est plus récente que les données de versions. Un correctif peut apporter des migrations qui bloquent une mise à niveau&#xa0;: lisez ses notes.</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {version} or later. Check which version you run.</source>
+        <translation>{release} exige {software} {version} ou plus récent. Vérifiez votre version.</translation>
+    </message>
+    <message>
+        <source>{version}, end of support unknown</source>
+        <translation>{version}, fin du support inconnue</translation>
+    </message>
+    <message>
+        <source>{version}, support ended {date}</source>
+        <translation>{version}, support terminé le {date}</translation>
+    </message>
+    <message>
+        <source>{version}, extended support until {date}</source>
+        <translation>{version}, support étendu jusqu’au {date}</translation>
+    </message>
+    <message>
+        <source>{version}, supported until {date}</source>
+        <translation>{version}, support jusqu’au {date}</translation>
+    </message>
+    <message>
+        <source>{version} (recommended)</source>
+        <translation>{version} (recommandée)</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot read the database, so see in the logs whether a migration runs.</source>
+        <translation>Rollcall ne peut pas lire la base&#xa0;: vérifiez dans les logs si une migration est en cours.</translation>
+    </message>
+    <message>
+        <source>With the current schema, {from} has problems on {nodes}.</source>
+        <translation>Avec le schéma actuel, {from} a des problèmes sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>With the current schema, {from} is running and healthy on {nodes}.</source>
+        <translation>Avec le schéma actuel, {from} fonctionne normalement sur {nodes}.</translation>
+    </message>
+    <message>
+        <source>Recommended: wait for the migration to end.</source>
+        <translation>Conseil&#xa0;: attendez la fin de la migration.</translation>
+    </message>
+    <message>
+        <source>Recommended: find the cause first. If it is the schema, restore the dump.</source>
+        <translation>Conseil&#xa0;: cherchez d’abord la cause. Si c’est le schéma, restaurez le dump.</translation>
+    </message>
+    <message>
+        <source>Recommended: check the upgrade notes, and keep the dump ready.</source>
+        <translation>Conseil&#xa0;: lisez les notes de mise à niveau et gardez le dump à portée de main.</translation>
+    </message>
+    <message>
+        <source>Recommended: keep the database if you roll back.</source>
+        <translation>Conseil&#xa0;: gardez la base telle quelle si vous revenez en arrière.</translation>
+    </message>
+    <message>
+        <source>Recommended: let any migration end, and keep the database.</source>
+        <translation>Conseil&#xa0;: laissez finir toute migration et gardez la base telle quelle.</translation>
+    </message>
+    <message>
+        <source>No node shows whether {from} works with the current schema.</source>
+        <translation>Aucun nœud ne permet de savoir si {from} fonctionne avec le schéma actuel.</translation>
+    </message>
+    <message>
+        <source>The procedure was abandoned at this step: {value}.</source>
+        <translation>La procédure a été abandonnée à cette étape&#xa0;: {value}.</translation>
+    </message>
+    <message>
+        <source>These figures cover the procedure and its rollback.</source>
+        <translation>Ces chiffres couvrent la procédure et le retour en arrière.</translation>
+    </message>
+    <message>
+        <source>Errors logged only since the change:</source>
+        <translation>Erreurs apparues dans les logs depuis le changement&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Errors logged only by {version}:</source>
+        <translation>Erreurs journalisées uniquement par {version}&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Pause the rollout</source>
+        <translation>Suspendre le déploiement</translation>
+    </message>
+    <message>
+        <source>Resume the rollout</source>
+        <translation>Reprendre le déploiement</translation>
+    </message>
+    <message>
+        <source>Have you fixed the cause? If you cannot, roll back.</source>
+        <translation>Avez-vous corrigé la cause&#xa0;? Si c’est impossible, revenez en arrière.</translation>
+    </message>
+    <message>
+        <source>Nothing is clearly worse. Activities with enough requests to compare: {count}.</source>
+        <translation>Aucune dégradation nette. Activités ayant assez de requêtes pour comparer&#xa0;: {count}.</translation>
+    </message>
+    <message>
+        <source>no requests</source>
+        <translation>aucune requête</translation>
+    </message>
+    <message>
+        <source>{failed} of {attempts} failed</source>
+        <translation>{failed} sur {attempts} en échec</translation>
+    </message>
+    <message>
+        <source>too few to tell</source>
+        <translation>trop peu pour juger</translation>
+    </message>
+    <message>
+        <source>not known yet</source>
+        <translation>pas encore connu</translation>
+    </message>
+    <message>
+        <source>may be worse</source>
+        <translation>peut-être dégradé</translation>
+    </message>
+    <message>
+        <source>the old nodes got worse</source>
+        <translation>les anciens nœuds se sont dégradés</translation>
+    </message>
+    <message>
+        <source>worse</source>
+        <translation>dégradé</translation>
+    </message>
+    <message>
+        <source>{version} on {nodes}</source>
+        <translation>{version} sur {nodes}</translation>
+    </message>
+    <message>
+        <source>New settings on {nodes}</source>
+        <translation>Nouveaux paramètres sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Before the change</source>
+        <translation>Avant le changement</translation>
+    </message>
+    <message>
+        <source>Old settings on {nodes}</source>
+        <translation>Anciens paramètres sur {nodes}</translation>
+    </message>
+    <message>
+        <source>Running plugins</source>
+        <translation>Plugins actifs</translation>
+    </message>
+    <message>
+        <source>Goroutines besides WebSockets</source>
+        <translation>Goroutines hors WebSockets</translation>
+    </message>
+    <message>
+        <source>These nodes still run the old version, and rolling back does not undo the migration. If the new version works, override this and upgrade them.</source>
+        <translation>Ces nœuds exécutent encore l’ancienne version, et revenir en arrière n’annule pas la migration. Si la nouvelle version fonctionne, passez outre et mettez-les à niveau.</translation>
+    </message>
+    <message>
+        <source>Pause the rollout, or Kubernetes replaces the remaining pods.</source>
+        <translation>Suspendez le déploiement, sinon Kubernetes remplacera les pods restants.</translation>
+    </message>
+    <message>
+        <source>Take {nodes} out of the proxy, so that users reach only the other nodes.</source>
+        <translation>Retirez {nodes} du proxy pour que les utilisateurs n’atteignent que les autres nœuds.</translation>
+    </message>
+    <message>
+        <source>Fix the cause, or roll back. The guide goes on once it sees that this works again. If it is intended, override it.</source>
+        <translation>Corrigez la cause ou revenez en arrière. Le guide reprend dès qu’il constate le retour à la normale. Si c’est voulu, passez outre.</translation>
+    </message>
+    <message>
+        <source>worse since the change</source>
+        <translation>dégradé depuis le changement</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} does not run</source>
+        <translation>le plugin {plugin} ne tourne pas</translation>
+    </message>
+    <message>
+        <source>goroutines keep rising</source>
+        <translation>les goroutines ne cessent d’augmenter</translation>
+    </message>
+    <message>
+        <source>{loss} on {nodes} since the migration</source>
+        <translation>{loss} sur {nodes} depuis la migration</translation>
+    </message>
+    <message>
+        <source>the upgrade is on hold: {why}</source>
+        <translation>la mise à niveau est en suspens&#xa0;: {why}</translation>
+    </message>
+    <message>
+        <source>the configuration change is on hold: {why}</source>
+        <translation>le changement de configuration est en suspens&#xa0;: {why}</translation>
+    </message>
+    <message>
+        <source>it ran before the change</source>
+        <translation>il tournait avant le changement</translation>
+    </message>
+    <message>
+        <source>there are {count}, against {usual} without the change</source>
+        <translation>il y en a {count}, contre {usual} sans le changement</translation>
+    </message>
+    <message>
+        <source>it takes {ms}, against {usualMs} without the change</source>
+        <translation>cela prend {ms}, contre {usualMs} sans le changement</translation>
+    </message>
+    <message>
+        <source>{failed} of {attempts} attempts failed, against {usualFailed} of {usualAttempts} without the change</source>
+        <translation>{failed} tentatives sur {attempts} ont échoué, contre {usualFailed} sur {usualAttempts} sans le changement</translation>
+    </message>
+    <message>
+        <source>Go to the window or terminal in which the guide runs. It shows the comparison, and how to go on or roll back.</source>
+        <translation>Allez dans la fenêtre ou le terminal où tourne le guide. Il montre la comparaison, et comment continuer ou revenir en arrière.</translation>
+    </message>
+    <message>
+        <source>Change the setting, but only if enough replicas stream.</source>
+        <translation>Modifier le paramètre, si assez de répliques reçoivent le flux.</translation>
+    </message>
+    <message>
+        <source>Check that the dump can be read.</source>
+        <translation>Vérifier que le dump est lisible.</translation>
+    </message>
+    <message>
+        <source>Check that the new program runs on this machine.</source>
+        <translation>Vérifier que le nouveau programme tourne sur cette machine.</translation>
+    </message>
+    <message>
+        <source>Copy the configuration.</source>
+        <translation>Copier la configuration.</translation>
+    </message>
+    <message>
+        <source>Copy the new primary&apos;s data beside the old data.</source>
+        <translation>Copier les données du nouveau primaire à côté des anciennes.</translation>
+    </message>
+    <message>
+        <source>Download the release.</source>
+        <translation>Télécharger la version.</translation>
+    </message>
+    <message>
+        <source>Dump the database.</source>
+        <translation>Faire un dump de la base.</translation>
+    </message>
+    <message>
+        <source>Give the replica the same setting.</source>
+        <translation>Donner le même paramètre à la réplique.</translation>
+    </message>
+    <message>
+        <source>Go back to {from} and leave the database as it is?</source>
+        <translation>Revenir à {from} en laissant la base telle quelle&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Install the package and hold it at this version.</source>
+        <translation>Installer le paquet et le figer à cette version.</translation>
+    </message>
+    <message>
+        <source>Is everything done that the upgrade notes for {to} ask for beforehand?</source>
+        <translation>Tous les préalables des notes de mise à niveau de {to} sont-ils remplis&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Keep a copy of the old version, unless a complete one exists.</source>
+        <translation>Garder une copie de l’ancienne version, sauf s’il en existe une complète.</translation>
+    </message>
+    <message>
+        <source>Make the service&apos;s user the owner of config.json and of its folder.</source>
+        <translation>Rendez l’utilisateur du service propriétaire de config.json et de son dossier.</translation>
+    </message>
+    <message>
+        <source>Mark the server as a standby and stop it.</source>
+        <translation>Marquer le serveur comme standby et l’arrêter.</translation>
+    </message>
+    <message>
+        <source>Merge it with the node&apos;s own settings, in a new file.</source>
+        <translation>La fusionner avec les paramètres propres au nœud, dans un nouveau fichier.</translation>
+    </message>
+    <message>
+        <source>Put the configuration in place.</source>
+        <translation>Mettre la configuration en place.</translation>
+    </message>
+    <message>
+        <source>Put the old files back, if they were copied.</source>
+        <translation>Remettre les anciens fichiers, s’ils ont été copiés.</translation>
+    </message>
+    <message>
+        <source>Replace the old files, but only if the copy and the download are there.</source>
+        <translation>Remplacer les anciens fichiers, si la copie et le téléchargement sont là.</translation>
+    </message>
+    <message>
+        <source>Rows that irreversible migrations deleted. Version 10 rejects every password that was used to log in, or was set, on version 11 or later; reset those with mmctl.</source>
+        <translation>Les lignes supprimées par des migrations irréversibles. La version 10 refuse tout mot de passe utilisé pour se connecter ou défini en version 11 ou ultérieure&#xa0;; réinitialisez-les avec mmctl.</translation>
+    </message>
+    <message>
+        <source>Search the running server&apos;s environment.</source>
+        <translation>Chercher dans l’environnement du serveur en marche.</translation>
+    </message>
+    <message>
+        <source>Search the service&apos;s files.</source>
+        <translation>Chercher dans les fichiers du service.</translation>
+    </message>
+    <message>
+        <source>Send the configuration to the node.</source>
+        <translation>Envoyer la configuration au nœud.</translation>
+    </message>
+    <message>
+        <source>Set the owner and permissions.</source>
+        <translation>Définir le propriétaire et les droits.</translation>
+    </message>
+    <message>
+        <source>Set up the service and its user.</source>
+        <translation>Créer le service et son utilisateur.</translation>
+    </message>
+    <message>
+        <source>Show its state and last checkpoint.</source>
+        <translation>Afficher son état et son dernier checkpoint.</translation>
+    </message>
+    <message>
+        <source>Show the configuration&apos;s checksum.</source>
+        <translation>Afficher la somme de contrôle de la configuration.</translation>
+    </message>
+    <message>
+        <source>Show the free space and the size of the installation.</source>
+        <translation>Afficher l’espace libre et la taille de l’installation.</translation>
+    </message>
+    <message>
+        <source>Show the installed version.</source>
+        <translation>Afficher la version installée.</translation>
+    </message>
+    <message>
+        <source>Swap the folders and start the server.</source>
+        <translation>Échanger les dossiers et démarrer le serveur.</translation>
+    </message>
+    <message>
+        <source>The database runs PostgreSQL {databaseVersion}, which is new enough for {to}.</source>
+        <translation>La base utilise PostgreSQL {databaseVersion}, ce qui suffit pour {to}.</translation>
+    </message>
+    <message>
+        <source>The database runs PostgreSQL {databaseVersion}.</source>
+        <translation>La base utilise PostgreSQL {databaseVersion}.</translation>
+    </message>
+    <message>
+        <source>The old files are kept for a rollback. Configuration, data, logs and plugins stay.</source>
+        <translation>Les anciens fichiers sont gardés pour un retour en arrière. Configuration, données, logs et plugins sont conservés.</translation>
+    </message>
+    <message>
+        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop all servers and restore the dump, which loses everything written since. Rows that irreversible migrations deleted do not come back. Version 10 rejects every password that was used to log in, or was set, on version 11 or later; reset those with mmctl.</source>
+        <translation>Le retour en arrière ne touche pas à la base. L’ancienne version fonctionne sur un schéma plus récent si chaque note l’indique, jusqu’à la précédente version à support étendu. Sinon, abandonnez, arrêtez tous les serveurs et restaurez le dump, ce qui perd tout ce qui a été écrit depuis. Les lignes supprimées par des migrations irréversibles ne reviennent pas. La version 10 refuse tout mot de passe utilisé pour se connecter ou défini en version 11 ou ultérieure&#xa0;; réinitialisez-les avec mmctl.</translation>
+    </message>
+    <message>
+        <source>Unpack it.</source>
+        <translation>La décompresser.</translation>
+    </message>
+    <message>
+        <source>Verify the download.</source>
+        <translation>Vérifier le téléchargement.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -17342,10 +17739,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
 <context>
     <name>rollcall::GuideDraft</name>
     <message>
-        <source>%1 (extended support)</source>
-        <translation>%1 (support étendu)</translation>
-    </message>
-    <message>
         <source>There are no steps for %1 yet; the plan is for doing it by hand.</source>
         <translation>Il n’y a pas encore d’étapes pour %1&#xa0;; le plan est à suivre à la main.</translation>
     </message>
@@ -17700,10 +18093,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Annuler</translation>
     </message>
     <message>
-        <source>This is production. Type %1 to confirm.</source>
-        <translation>Il s’agit de la production. Saisissez %1 pour confirmer.</translation>
-    </message>
-    <message>
         <source>Stop waiting</source>
         <translation>Ne plus attendre</translation>
     </message>
@@ -17782,6 +18171,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>&amp;Export Plan…</source>
         <translation>E&amp;xporter le plan…</translation>
+    </message>
+    <message>
+        <source>This is production.</source>
+        <translation>Il s’agit de la production.</translation>
     </message>
 </context>
 <context>

@@ -1875,16 +1875,20 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>%1ファイル (*.%2)</translation>
     </message>
     <message>
-        <source>Type the name to continue</source>
-        <translation>続行するには名前を入力してください</translation>
-    </message>
-    <message>
         <source>Copy</source>
         <translation>コピー</translation>
     </message>
     <message>
         <source>Cluster files, recordings, bundles and logs (%1)</source>
         <translation>クラスターファイル、記録、バンドル、ログ (%1)</translation>
+    </message>
+    <message>
+        <source>Type %1 to confirm</source>
+        <translation>確認のため %1 と入力してください</translation>
+    </message>
+    <message>
+        <source>Type %1 to start</source>
+        <translation>開始するには %1 と入力してください</translation>
     </message>
 </context>
 <context>
@@ -2764,6 +2768,30 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Most logins fail, but users log in as usual. Nothing is broken.</source>
         <translation>ログイン試行の大半は失敗しますが、ユーザーは通常どおりログインできます。障害はありません。</translation>
     </message>
+    <message>
+        <source>New version breaks uploads</source>
+        <translation>新バージョンでアップロードが失敗</translation>
+    </message>
+    <message>
+        <source>Once a node is upgraded, every upload fails on it.</source>
+        <translation>アップグレードしたノードでは、すべてのアップロードが失敗します。</translation>
+    </message>
+    <message>
+        <source>New version slows posting</source>
+        <translation>新バージョンで投稿が遅延</translation>
+    </message>
+    <message>
+        <source>Once a node is upgraded, posting takes five times as long on it.</source>
+        <translation>アップグレードしたノードでは、投稿に5倍の時間がかかります。</translation>
+    </message>
+    <message>
+        <source>New version leaks goroutines</source>
+        <translation>新バージョンでgoroutineがリーク</translation>
+    </message>
+    <message>
+        <source>Once a node is upgraded, its goroutines rise steadily.</source>
+        <translation>アップグレードしたノードでは、goroutine数が増え続けます。</translation>
+    </message>
 </context>
 <context>
     <name>GuideRuns</name>
@@ -2835,28 +2863,20 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Waiting</source>
         <translation>待機中</translation>
     </message>
+    <message>
+        <source>Pause the rollout…</source>
+        <translation>ロールアウトを一時停止…</translation>
+    </message>
+    <message>
+        <source>Drain %1…</source>
+        <translation>%1を切り離す…</translation>
+    </message>
 </context>
 <context>
     <name>GuideSections</name>
     <message>
         <source>See %1</source>
         <translation>参照: %1</translation>
-    </message>
-    <message>
-        <source>Other changes (%1)</source>
-        <translation>その他の変更（%1）</translation>
-    </message>
-    <message>
-        <source>Mentioned only in the changelogs (%1)</source>
-        <translation>変更履歴にのみ記載（%1）</translation>
-    </message>
-    <message>
-        <source>Does not concern this cluster (%1)</source>
-        <translation>このクラスターは対象外（%1）</translation>
-    </message>
-    <message>
-        <source>Good to know</source>
-        <translation>参考情報</translation>
     </message>
     <message>
         <source>%1 (newest patch)</source>
@@ -2875,22 +2895,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>
             <numerusform>%n段階のアップグレードパス</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Since %1. Concerns: %2</source>
-        <translation>%1以降。対象: %2</translation>
-    </message>
-    <message>
-        <source>Since %1</source>
-        <translation>%1以降</translation>
-    </message>
-    <message>
-        <source>Before the upgrade (%1)</source>
-        <translation>アップグレード前（%1）</translation>
-    </message>
-    <message>
-        <source>After the upgrade (%1)</source>
-        <translation>アップグレード後（%1）</translation>
     </message>
     <message>
         <source>Checks that passed (%1)</source>
@@ -2915,10 +2919,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Steps (%1)</source>
         <translation>ステップ（%1）</translation>
-    </message>
-    <message>
-        <source>Upgrade rules as of %1, from %2</source>
-        <translation>%1時点のアップグレードルール（出典: %2）</translation>
     </message>
     <message>
         <source>Proven</source>
@@ -3077,10 +3077,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>ユーザーへの影響</translation>
     </message>
     <message>
-        <source>Estimated rows here: %1</source>
-        <translation>この環境の推定行数: %1</translation>
-    </message>
-    <message>
         <source>What undoing does not bring back</source>
         <translation>切り戻しても元に戻らないもの</translation>
     </message>
@@ -3089,21 +3085,9 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>実行される内容</translation>
     </message>
     <message numerus="yes">
-        <source>%n step(s)</source>
-        <translation>
-            <numerusform>%n ステップ</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 of %n check(s) passed</source>
         <translation>
             <numerusform>%n 件中 %1 件のチェックに合格</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n change(s) cannot be undone</source>
-        <translation>
-            <numerusform>%n 件の変更は元に戻せません</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -3169,16 +3153,39 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>チェックできなかった項目 (%1)</translation>
     </message>
     <message>
-        <source>Release notes</source>
-        <translation>リリースノート</translation>
-    </message>
-    <message>
         <source>How this was proven</source>
         <translation>確認の根拠</translation>
     </message>
     <message>
         <source>How to undo this step</source>
         <translation>このステップを元に戻す方法</translation>
+    </message>
+    <message>
+        <source>It decides what can be undone.</source>
+        <translation>元に戻せる範囲がこれで決まります。</translation>
+    </message>
+</context>
+<context>
+    <name>GuideSoak</name>
+    <message>
+        <source>Are the new settings as good as the old?</source>
+        <translation>新しい設定は以前と同等に動作していますか？</translation>
+    </message>
+    <message>
+        <source>Is the new version as good as the old?</source>
+        <translation>新バージョンは旧バージョンと同等に動作していますか？</translation>
+    </message>
+    <message>
+        <source>Requests of the last %1</source>
+        <translation>直近%1のリクエスト</translation>
+    </message>
+    <message>
+        <source>Something may be worse, so the soak goes on for up to three minutes in all.</source>
+        <translation>悪化の可能性があるため、経過観察を合計3分まで延長します。</translation>
+    </message>
+    <message>
+        <source>On hold</source>
+        <translation>保留中</translation>
     </message>
 </context>
 <context>
@@ -5289,10 +5296,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>どのノードも応答しません。</translation>
     </message>
     <message>
-        <source>All nodes of one version that answer have the same configuration.</source>
-        <translation>応答のある同一バージョンのノードは、すべて設定が一致しています。</translation>
-    </message>
-    <message>
         <source>{node} has not reported its migrations yet.</source>
         <translation>{node}はまだマイグレーションを報告していません。</translation>
     </message>
@@ -5635,32 +5638,8 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>{decision}。{way}。</translation>
     </message>
     <message>
-        <source>Reasons</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Cannot be undone ({count})</source>
-        <translation>元に戻せない変更（{count}）</translation>
-    </message>
-    <message>
-        <source>Other changes ({count})</source>
-        <translation>その他の変更（{count}）</translation>
-    </message>
-    <message>
-        <source>Only in the changelogs ({count})</source>
-        <translation>変更履歴にのみ記載（{count}）</translation>
-    </message>
-    <message>
-        <source>Does not concern this cluster ({count})</source>
-        <translation>このクラスターは対象外（{count}）</translation>
-    </message>
-    <message>
         <source>Good to know</source>
         <translation>参考情報</translation>
-    </message>
-    <message>
-        <source>Upgrade rules as of {date}, from {source}</source>
-        <translation>{date}時点のアップグレードルール（出典: {source}）</translation>
     </message>
     <message>
         <source>{release} (newest patch)</source>
@@ -5669,30 +5648,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Path: {stages}</source>
         <translation>アップグレードパス: {stages}</translation>
-    </message>
-    <message>
-        <source>{reason} [{source}]</source>
-        <translation>{reason} [{source}]</translation>
-    </message>
-    <message>
-        <source>{version}: {summary}</source>
-        <translation>{version}: {summary}</translation>
-    </message>
-    <message>
-        <source>{version}: {summary} (Concerns: {condition})</source>
-        <translation>{version}: {summary}（対象: {condition}）</translation>
-    </message>
-    <message>
-        <source>{version}: {summary} (Does this apply? {condition})</source>
-        <translation>{version}: {summary}（該当するか要確認: {condition}）</translation>
-    </message>
-    <message>
-        <source>Before the upgrade ({count})</source>
-        <translation>アップグレード前（{count}）</translation>
-    </message>
-    <message>
-        <source>After the upgrade ({count})</source>
-        <translation>アップグレード後（{count}）</translation>
     </message>
     <message>
         <source>Every node already runs {to}.</source>
@@ -5757,10 +5712,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>The documents disagree on {about}. {says}. This plan goes by: {used}.</source>
         <translation>{about}について、ドキュメント間で記述が異なります。{says}。この計画での採用: {used}。</translation>
-    </message>
-    <message>
-        <source>{release} needs {software} {version} or later. Check which version you run: it cannot be seen from outside.</source>
-        <translation>{release}には{software} {version}以降が必要です。外部からは判別できないため、使用中のバージョンを確認してください。</translation>
     </message>
     <message>
         <source>Check whether this applies ({condition}). While old and new nodes run together: {summary} {before}</source>
@@ -9183,10 +9134,6 @@ No rows: no lock is involved.</source>
         <translation>サーバーを1台ずつ再起動</translation>
     </message>
     <message>
-        <source>Rows that irreversible migrations deleted. Passwords that were changed under version 11 or later cannot be read by version 10.</source>
-        <translation>不可逆なマイグレーションで削除された行。バージョン11以降で変更したパスワードは、バージョン10では読み取れません。</translation>
-    </message>
-    <message>
         <source>Running servers do not read the file by themselves. These settings change: {keys}.</source>
         <translation>稼働中のサーバーはファイルを自動では読み込みません。変更する設定項目: {keys}。</translation>
     </message>
@@ -9201,10 +9148,6 @@ No rows: no lock is involved.</source>
     <message>
         <source>Some faults show only under load. If anything turns critical, the waiting time starts again.</source>
         <translation>負荷がかかって初めて現れる障害もあります。重大な問題が起きると、経過観察を最初からやり直します。</translation>
-    </message>
-    <message>
-        <source>Some releases need a setting, a plugin or a newer PostgreSQL before the first server is upgraded. The version of the database cannot be seen from outside.</source>
-        <translation>リリースによっては、最初のサーバーをアップグレードする前に、設定、プラグイン、または新しいPostgreSQLが必要です。データベースのバージョンは外部からは判別できません。</translation>
     </message>
     <message>
         <source>Start Mattermost on {nodes}</source>
@@ -9269,10 +9212,6 @@ No rows: no lock is involved.</source>
     <message>
         <source>The logs are overwritten with time.</source>
         <translation>ログは時間がたつと上書きされます。</translation>
-    </message>
-    <message>
-        <source>The old files are copied first, then removed, so that nothing of the old version stays behind. Nothing is removed before the copy is whole. Configuration, data, logs and plugins stay.</source>
-        <translation>旧バージョンが残らないよう、古いファイルをコピーしてから削除します。コピーが完了するまでは何も削除しません。設定、データ、ログ、プラグインは残ります。</translation>
     </message>
     <message>
         <source>The server does not list its migrations. Does its log say that they were applied without an error?</source>
@@ -10181,10 +10120,6 @@ No connection: start it; DOWN: its check of that node fails; MAINT or DRAIN: the
         <translation>{to} の注意事項にある事前作業はすべて完了し、MySQL は十分に新しいですか?</translation>
     </message>
     <message>
-        <source>Is no migration still running, and can {from} run on the schema of {to}?</source>
-        <translation>実行中のマイグレーションはなく、{from} は {to} のスキーマで動作できますか?</translation>
-    </message>
-    <message>
         <source>It cannot be seen where the proxy leads. Did it stop sending users to {nodes}?</source>
         <translation>プロキシの転送先を確認できません。{nodes} への転送は止まりましたか?</translation>
     </message>
@@ -10305,10 +10240,6 @@ No connection: start it; DOWN: its check of that node fails; MAINT or DRAIN: the
         <translation>プロキシの管理者に、ユーザーを再び {nodes} へ送るよう依頼してください。</translation>
     </message>
     <message>
-        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop all servers and restore the dump, which loses everything written since. Rows that irreversible migrations deleted do not come back. Version 10 rejects passwords that version 11 or later has stored; reset those with mmctl.</source>
-        <translation>ロールバックはデータベースを変更しません。すべての注意事項で認められていれば、直前の延長サポートリリースまでの旧バージョンは新しいスキーマで動作します。そうでない場合は中止し、全サーバーを停止してダンプを復元してください。以降の書き込みは失われます。不可逆なマイグレーションで削除された行は戻りません。バージョン 11 以降が保存したパスワードはバージョン 10 では使えないため、mmctl でリセットしてください。</translation>
-    </message>
-    <message>
         <source>From the log: {cause}</source>
         <translation>ログより: {cause}</translation>
     </message>
@@ -10411,10 +10342,6 @@ No connection: start it; DOWN: its check of that node fails; MAINT or DRAIN: the
     <message>
         <source>Check that this server version supports the database in MM_CONFIG, including its SQL mode.</source>
         <translation>このバージョンが MM_CONFIG のデータベースとその SQL モードに対応しているか確認してください。</translation>
-    </message>
-    <message>
-        <source>Check the owner of config.json and of its folder: it must be the service&apos;s user.</source>
-        <translation>config.json とそのフォルダーの所有者がサービスのユーザーであることを確認してください。</translation>
     </message>
     <message>
         <source>Check the proxy&apos;s limits for body size and time.</source>
@@ -10669,10 +10596,6 @@ No connection: start it; DOWN: its check of that node fails; MAINT or DRAIN: the
         <translation>ライセンス{2}席中{1}席を使用しています</translation>
     </message>
     <message>
-        <source>Errors seen only in the new version&apos;s log:</source>
-        <translation>新バージョンのログにのみ見られるエラー:</translation>
-    </message>
-    <message>
         <source>{pattern} (on {nodes}).</source>
         <translation>{pattern} ({nodes})。</translation>
     </message>
@@ -10855,10 +10778,6 @@ No connection: start it; DOWN: its check of that node fails; MAINT or DRAIN: the
     <message>
         <source>The server was shut down cleanly.</source>
         <translation>サーバーは正常に終了しました。</translation>
-    </message>
-    <message>
-        <source>{summary} Estimated rows here: {rows}.</source>
-        <translation>{summary} この環境の推定行数: {rows}。</translation>
     </message>
     <message>
         <source>{release} needs {software} {version} or later, but the server runs {seen}. Upgrade it first.</source>
@@ -11717,10 +11636,6 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
     <message>
         <source>What blocks it</source>
         <translation>実行できない理由</translation>
-    </message>
-    <message>
-        <source>Warnings</source>
-        <translation>警告</translation>
     </message>
     <message>
         <source>Another procedure is running on this cluster. Finish or abort it in its window or terminal first.</source>
@@ -14534,6 +14449,490 @@ No output: nothing since the last boot points to memory.</source>
         <source>the HTTPS listener could not open its port</source>
         <translation>HTTPS リスナーがポートを開けませんでした</translation>
     </message>
+    <message>
+        <source>Any users who reach {nodes} may be affected.</source>
+        <translation>{nodes}に接続するユーザーに影響する可能性があります。</translation>
+    </message>
+    <message>
+        <source>All nodes of one version have the same configuration.</source>
+        <translation>同じバージョンのノードはすべて同じ設定です。</translation>
+    </message>
+    <message>
+        <source>Too few requests were seen to compare any activity.</source>
+        <translation>リクエストが少なく、どの操作も比較できません。</translation>
+    </message>
+    <message>
+        <source>No sign of getting worse</source>
+        <translation>悪化の兆候なし</translation>
+    </message>
+    <message>
+        <source>Estimated rows here: {value}.</source>
+        <translation>この環境の推定行数: {value}。</translation>
+    </message>
+    <message>
+        <source>Only for: {value}.</source>
+        <translation>対象: {value}。</translation>
+    </message>
+    <message>
+        <source>Without steps, it is unknown whether users are cut off.</source>
+        <translation>ステップがないため、サービスが止まるかどうかは不明です。</translation>
+    </message>
+    <message>
+        <source>No step cuts users off.</source>
+        <translation>サービスが止まるステップはありません。</translation>
+    </message>
+    <message>
+        <source>It is unknown how long it takes.</source>
+        <translation>所要時間は不明です。</translation>
+    </message>
+    <message>
+        <source>The first stage takes about {value}.</source>
+        <translation>最初の段階の所要時間は約{value}です。</translation>
+    </message>
+    <message>
+        <source>It takes about {value}.</source>
+        <translation>所要時間は約{value}です。</translation>
+    </message>
+    <message>
+        <source>That is a minute a step, plus soak time.</source>
+        <translation>1ステップを1分とし、経過観察の時間を加えた目安です。</translation>
+    </message>
+    <message>
+        <source>A large database takes longer.</source>
+        <translation>データベースが大きいとさらにかかります。</translation>
+    </message>
+    <message>
+        <source>It is unknown whether it can be undone.</source>
+        <translation>元に戻せるかどうかは不明です。</translation>
+    </message>
+    <message>
+        <source>It cannot be undone once the replica is promoted.</source>
+        <translation>レプリカの昇格後は元に戻せません。</translation>
+    </message>
+    <message>
+        <source>A restart leaves nothing to undo.</source>
+        <translation>再起動では元に戻すものはありません。</translation>
+    </message>
+    <message>
+        <source>It can be rolled back step by step.</source>
+        <translation>1ステップずつロールバックできます。</translation>
+    </message>
+    <message>
+        <source>It can be rolled back, but undoing migrations may need the database backup.</source>
+        <translation>ロールバックできますが、マイグレーションの取り消しにはデータベースのバックアップが必要な場合があります。</translation>
+    </message>
+    <message>
+        <source>It can be rolled back, but a rollback does not undo this:</source>
+        <translation>ロールバックできますが、次の変更は元に戻りません:</translation>
+    </message>
+    <message>
+        <source>The vendor&apos;s documents disagree on whether these two versions may run together.</source>
+        <translation>この2つのバージョンを混在できるかどうか、ベンダーの文書間で記述が異なります。</translation>
+    </message>
+    <message>
+        <source>The vendor&apos;s documents disagree on {value}.</source>
+        <translation>ベンダーの文書間で記述が異なります: {value}。</translation>
+    </message>
+    <message>
+        <source>For the later stage {value}</source>
+        <translation>後の段階（{value}）で行う作業</translation>
+    </message>
+    <message>
+        <source>After the upgrade</source>
+        <translation>アップグレード後</translation>
+    </message>
+    <message>
+        <source>Before the upgrade</source>
+        <translation>アップグレード前</translation>
+    </message>
+    <message>
+        <source>At step {value}, when the new version first starts</source>
+        <translation>ステップ{value}（新バージョンの初回起動時）</translation>
+    </message>
+    <message>
+        <source>Since {value}.</source>
+        <translation>{value}以降。</translation>
+    </message>
+    <message>
+        <source>Duration: {value}.</source>
+        <translation>所要時間: {value}。</translation>
+    </message>
+    <message>
+        <source>Does not concern this cluster</source>
+        <translation>このクラスターには該当しない項目</translation>
+    </message>
+    <message>
+        <source>The changes in detail</source>
+        <translation>変更の詳細</translation>
+    </message>
+    <message>
+        <source>Background and sources</source>
+        <translation>背景と出典</translation>
+    </message>
+    <message>
+        <source>See {value}</source>
+        <translation>参照: {value}</translation>
+    </message>
+    <message>
+        <source>The upgrade rules date from {value}.</source>
+        <translation>アップグレードのルールは{value}時点のものです。</translation>
+    </message>
+    <message>
+        <source>Tasks for this step</source>
+        <translation>このステップの作業</translation>
+    </message>
+    <message>
+        <source>Newest patches</source>
+        <translation>最新のパッチ</translation>
+    </message>
+    <message>
+        <source>The running {from} is newer than the release data. A patch can bring migrations that block an upgrade, so read its upgrade notes.</source>
+        <translation>稼働中の{from}はリリースデータより新しいバージョンです。パッチのマイグレーションがアップグレードを妨げることがあるため、注意事項を確認してください。</translation>
+    </message>
+    <message>
+        <source>{release} needs {software} {version} or later. Check which version you run.</source>
+        <translation>{release}には{software} {version}以降が必要です。使用中のバージョンを確認してください。</translation>
+    </message>
+    <message>
+        <source>{version}, end of support unknown</source>
+        <translation>{version}, サポート終了日不明</translation>
+    </message>
+    <message>
+        <source>{version}, support ended {date}</source>
+        <translation>{version}, {date}にサポート終了</translation>
+    </message>
+    <message>
+        <source>{version}, extended support until {date}</source>
+        <translation>{version}, {date}まで延長サポート</translation>
+    </message>
+    <message>
+        <source>{version}, supported until {date}</source>
+        <translation>{version}, {date}までサポート</translation>
+    </message>
+    <message>
+        <source>{version} (recommended)</source>
+        <translation>{version}（推奨）</translation>
+    </message>
+    <message>
+        <source>Rollcall cannot read the database, so see in the logs whether a migration runs.</source>
+        <translation>Rollcallはデータベースを読み取れません。マイグレーションが実行中かどうかはログで確認してください。</translation>
+    </message>
+    <message>
+        <source>With the current schema, {from} has problems on {nodes}.</source>
+        <translation>現在のスキーマでは、{nodes}の{from}に問題があります。</translation>
+    </message>
+    <message>
+        <source>With the current schema, {from} is running and healthy on {nodes}.</source>
+        <translation>現在のスキーマで、{nodes}の{from}は正常に稼働しています。</translation>
+    </message>
+    <message>
+        <source>Recommended: wait for the migration to end.</source>
+        <translation>推奨: マイグレーションの終了を待ってください。</translation>
+    </message>
+    <message>
+        <source>Recommended: find the cause first. If it is the schema, restore the dump.</source>
+        <translation>推奨: まず原因を調べ、スキーマが原因ならダンプを復元してください。</translation>
+    </message>
+    <message>
+        <source>Recommended: check the upgrade notes, and keep the dump ready.</source>
+        <translation>推奨: アップグレードの注意事項を確認し、ダンプを用意しておいてください。</translation>
+    </message>
+    <message>
+        <source>Recommended: keep the database if you roll back.</source>
+        <translation>推奨: ロールバックする場合も、データベースはそのままにしてください。</translation>
+    </message>
+    <message>
+        <source>Recommended: let any migration end, and keep the database.</source>
+        <translation>推奨: 実行中のマイグレーションがあれば終了を待ち、データベースはそのままにしてください。</translation>
+    </message>
+    <message>
+        <source>No node shows whether {from} works with the current schema.</source>
+        <translation>{from}が現在のスキーマで動作するかを確認できるノードがありません。</translation>
+    </message>
+    <message>
+        <source>The procedure was abandoned at this step: {value}.</source>
+        <translation>手順は次のステップで中止されました: {value}。</translation>
+    </message>
+    <message>
+        <source>These figures cover the procedure and its rollback.</source>
+        <translation>以下の数値は、手順とそのロールバックの合計です。</translation>
+    </message>
+    <message>
+        <source>Errors logged only since the change:</source>
+        <translation>変更後にのみ記録されたエラー:</translation>
+    </message>
+    <message>
+        <source>Errors logged only by {version}:</source>
+        <translation>{version}でのみ記録されたエラー:</translation>
+    </message>
+    <message>
+        <source>Pause the rollout</source>
+        <translation>ロールアウトを一時停止</translation>
+    </message>
+    <message>
+        <source>Resume the rollout</source>
+        <translation>ロールアウトを再開</translation>
+    </message>
+    <message>
+        <source>Have you fixed the cause? If you cannot, roll back.</source>
+        <translation>原因は解消しましたか？解消できない場合はロールバックしてください。</translation>
+    </message>
+    <message>
+        <source>Nothing is clearly worse. Activities with enough requests to compare: {count}.</source>
+        <translation>明らかな悪化はありません。比較に十分なリクエストがあった操作の数: {count}。</translation>
+    </message>
+    <message>
+        <source>no requests</source>
+        <translation>リクエストなし</translation>
+    </message>
+    <message>
+        <source>{failed} of {attempts} failed</source>
+        <translation>{attempts}件中{failed}件失敗</translation>
+    </message>
+    <message>
+        <source>too few to tell</source>
+        <translation>件数不足</translation>
+    </message>
+    <message>
+        <source>not known yet</source>
+        <translation>未確認</translation>
+    </message>
+    <message>
+        <source>may be worse</source>
+        <translation>悪化の可能性</translation>
+    </message>
+    <message>
+        <source>the old nodes got worse</source>
+        <translation>旧ノードが悪化</translation>
+    </message>
+    <message>
+        <source>worse</source>
+        <translation>悪化</translation>
+    </message>
+    <message>
+        <source>{version} on {nodes}</source>
+        <translation>{nodes}の{version}</translation>
+    </message>
+    <message>
+        <source>New settings on {nodes}</source>
+        <translation>{nodes}の新しい設定</translation>
+    </message>
+    <message>
+        <source>Before the change</source>
+        <translation>変更前</translation>
+    </message>
+    <message>
+        <source>Old settings on {nodes}</source>
+        <translation>{nodes}の以前の設定</translation>
+    </message>
+    <message>
+        <source>Running plugins</source>
+        <translation>実行中のプラグイン</translation>
+    </message>
+    <message>
+        <source>Goroutines besides WebSockets</source>
+        <translation>WebSocket以外のgoroutine数</translation>
+    </message>
+    <message>
+        <source>These nodes still run the old version, and rolling back does not undo the migration. If the new version works, override this and upgrade them.</source>
+        <translation>これらのノードは旧バージョンのままで、ロールバックしてもマイグレーションは戻りません。新バージョンが正常なら、この条件をスキップしてアップグレードしてください。</translation>
+    </message>
+    <message>
+        <source>Pause the rollout, or Kubernetes replaces the remaining pods.</source>
+        <translation>ロールアウトを一時停止しないと、Kubernetesが残りのPodを置き換えます。</translation>
+    </message>
+    <message>
+        <source>Take {nodes} out of the proxy, so that users reach only the other nodes.</source>
+        <translation>ユーザーが他のノードだけに接続するよう、{nodes}をプロキシから切り離します。</translation>
+    </message>
+    <message>
+        <source>Fix the cause, or roll back. The guide goes on once it sees that this works again. If it is intended, override it.</source>
+        <translation>原因を解消するか、ロールバックしてください。回復を確認するとガイドは先に進みます。意図した変化であれば、条件をスキップしてください。</translation>
+    </message>
+    <message>
+        <source>worse since the change</source>
+        <translation>変更後に悪化</translation>
+    </message>
+    <message>
+        <source>plugin {plugin} does not run</source>
+        <translation>プラグイン{plugin}が動作していません</translation>
+    </message>
+    <message>
+        <source>goroutines keep rising</source>
+        <translation>goroutine数が増え続けています</translation>
+    </message>
+    <message>
+        <source>{loss} on {nodes} since the migration</source>
+        <translation>マイグレーション以降、{nodes} で{loss}</translation>
+    </message>
+    <message>
+        <source>the upgrade is on hold: {why}</source>
+        <translation>アップグレードは保留中です: {why}</translation>
+    </message>
+    <message>
+        <source>the configuration change is on hold: {why}</source>
+        <translation>設定変更は保留中です: {why}</translation>
+    </message>
+    <message>
+        <source>it ran before the change</source>
+        <translation>変更前は動作していました</translation>
+    </message>
+    <message>
+        <source>there are {count}, against {usual} without the change</source>
+        <translation>変更なしの{usual}に対して{count}あります</translation>
+    </message>
+    <message>
+        <source>it takes {ms}, against {usualMs} without the change</source>
+        <translation>変更なしの{usualMs}に対して{ms}かかります</translation>
+    </message>
+    <message>
+        <source>{failed} of {attempts} attempts failed, against {usualFailed} of {usualAttempts} without the change</source>
+        <translation>{attempts}件中{failed}件が失敗しました（変更なしでは{usualAttempts}件中{usualFailed}件）</translation>
+    </message>
+    <message>
+        <source>Go to the window or terminal in which the guide runs. It shows the comparison, and how to go on or roll back.</source>
+        <translation>ガイドを実行中のウィンドウまたはターミナルを開いてください。比較結果と、続行またはロールバックの方法が表示されます。</translation>
+    </message>
+    <message>
+        <source>Change the setting, but only if enough replicas stream.</source>
+        <translation>十分な数のレプリカがストリーミング中の場合のみ、設定を変更します。</translation>
+    </message>
+    <message>
+        <source>Check that the dump can be read.</source>
+        <translation>ダンプを読み取れることを確認します。</translation>
+    </message>
+    <message>
+        <source>Check that the new program runs on this machine.</source>
+        <translation>新しいプログラムがこのマシンで動作することを確認します。</translation>
+    </message>
+    <message>
+        <source>Copy the configuration.</source>
+        <translation>設定をコピーします。</translation>
+    </message>
+    <message>
+        <source>Copy the new primary&apos;s data beside the old data.</source>
+        <translation>新しいプライマリのデータを、古いデータの隣にコピーします。</translation>
+    </message>
+    <message>
+        <source>Download the release.</source>
+        <translation>リリースをダウンロードします。</translation>
+    </message>
+    <message>
+        <source>Dump the database.</source>
+        <translation>データベースをダンプします。</translation>
+    </message>
+    <message>
+        <source>Give the replica the same setting.</source>
+        <translation>レプリカにも同じ設定を適用します。</translation>
+    </message>
+    <message>
+        <source>Go back to {from} and leave the database as it is?</source>
+        <translation>データベースはそのままで{from}に戻しますか？</translation>
+    </message>
+    <message>
+        <source>Install the package and hold it at this version.</source>
+        <translation>パッケージをインストールし、このバージョンに固定します。</translation>
+    </message>
+    <message>
+        <source>Is everything done that the upgrade notes for {to} ask for beforehand?</source>
+        <translation>{to}の注意事項にある事前作業はすべて完了しましたか？</translation>
+    </message>
+    <message>
+        <source>Keep a copy of the old version, unless a complete one exists.</source>
+        <translation>完全なコピーがまだなければ、旧バージョンをコピーして残します。</translation>
+    </message>
+    <message>
+        <source>Make the service&apos;s user the owner of config.json and of its folder.</source>
+        <translation>config.jsonとそのフォルダーの所有者をサービスのユーザーにします。</translation>
+    </message>
+    <message>
+        <source>Mark the server as a standby and stop it.</source>
+        <translation>サーバーをスタンバイに指定して停止します。</translation>
+    </message>
+    <message>
+        <source>Merge it with the node&apos;s own settings, in a new file.</source>
+        <translation>ノード固有の設定とマージし、新しいファイルに保存します。</translation>
+    </message>
+    <message>
+        <source>Put the configuration in place.</source>
+        <translation>設定を配置します。</translation>
+    </message>
+    <message>
+        <source>Put the old files back, if they were copied.</source>
+        <translation>コピーがあれば、古いファイルを戻します。</translation>
+    </message>
+    <message>
+        <source>Replace the old files, but only if the copy and the download are there.</source>
+        <translation>コピーとダウンロードがそろっている場合のみ、古いファイルを置き換えます。</translation>
+    </message>
+    <message>
+        <source>Rows that irreversible migrations deleted. Version 10 rejects every password that was used to log in, or was set, on version 11 or later; reset those with mmctl.</source>
+        <translation>不可逆なマイグレーションで削除された行。バージョン11以降でログインに使用または設定したパスワードはバージョン10では使えないため、mmctlでリセットしてください。</translation>
+    </message>
+    <message>
+        <source>Search the running server&apos;s environment.</source>
+        <translation>稼働中のサーバーの環境変数を検索します。</translation>
+    </message>
+    <message>
+        <source>Search the service&apos;s files.</source>
+        <translation>サービスのファイルを検索します。</translation>
+    </message>
+    <message>
+        <source>Send the configuration to the node.</source>
+        <translation>設定をノードに送ります。</translation>
+    </message>
+    <message>
+        <source>Set the owner and permissions.</source>
+        <translation>所有者と権限を設定します。</translation>
+    </message>
+    <message>
+        <source>Set up the service and its user.</source>
+        <translation>サービスとそのユーザーを作成します。</translation>
+    </message>
+    <message>
+        <source>Show its state and last checkpoint.</source>
+        <translation>状態と最後のチェックポイントを表示します。</translation>
+    </message>
+    <message>
+        <source>Show the configuration&apos;s checksum.</source>
+        <translation>設定のチェックサムを表示します。</translation>
+    </message>
+    <message>
+        <source>Show the free space and the size of the installation.</source>
+        <translation>空き容量とインストールのサイズを表示します。</translation>
+    </message>
+    <message>
+        <source>Show the installed version.</source>
+        <translation>インストール済みのバージョンを表示します。</translation>
+    </message>
+    <message>
+        <source>Swap the folders and start the server.</source>
+        <translation>フォルダーを入れ替えてサーバーを起動します。</translation>
+    </message>
+    <message>
+        <source>The database runs PostgreSQL {databaseVersion}, which is new enough for {to}.</source>
+        <translation>データベースはPostgreSQL {databaseVersion}で、{to}の要件を満たしています。</translation>
+    </message>
+    <message>
+        <source>The database runs PostgreSQL {databaseVersion}.</source>
+        <translation>データベースはPostgreSQL {databaseVersion}です。</translation>
+    </message>
+    <message>
+        <source>The old files are kept for a rollback. Configuration, data, logs and plugins stay.</source>
+        <translation>古いファイルはロールバック用に保管します。設定、データ、ログ、プラグインは残ります。</translation>
+    </message>
+    <message>
+        <source>The way back leaves the database as it is. The old version runs on a newer schema if every upgrade note says so, back to the previous extended support release. Otherwise abort, stop all servers and restore the dump, which loses everything written since. Rows that irreversible migrations deleted do not come back. Version 10 rejects every password that was used to log in, or was set, on version 11 or later; reset those with mmctl.</source>
+        <translation>ロールバックはデータベースを変更しません。すべての注意事項で認められていれば、直前の延長サポートリリースまでの旧バージョンは新しいスキーマで動作します。そうでない場合は中止し、全サーバーを停止してダンプを復元してください。以降の書き込みは失われます。不可逆なマイグレーションで削除された行は戻りません。バージョン11以降でログインに使用または設定したパスワードはバージョン10では使えないため、mmctlでリセットしてください。</translation>
+    </message>
+    <message>
+        <source>Unpack it.</source>
+        <translation>展開します。</translation>
+    </message>
+    <message>
+        <source>Verify the download.</source>
+        <translation>ダウンロードを検証します。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -17120,10 +17519,6 @@ No output: nothing since the last boot points to memory.</source>
 <context>
     <name>rollcall::GuideDraft</name>
     <message>
-        <source>%1 (extended support)</source>
-        <translation>%1（延長サポート）</translation>
-    </message>
-    <message>
         <source>There are no steps for %1 yet; the plan is for doing it by hand.</source>
         <translation>%1用のステップはまだありません。この計画は手作業で実施するためのものです。</translation>
     </message>
@@ -17475,10 +17870,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>キャンセル</translation>
     </message>
     <message>
-        <source>This is production. Type %1 to confirm.</source>
-        <translation>本番環境です。確認のため %1 と入力してください。</translation>
-    </message>
-    <message>
         <source>Stop waiting</source>
         <translation>待機をやめる</translation>
     </message>
@@ -17557,6 +17948,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>&amp;Export Plan…</source>
         <translation>計画をエクスポート(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>This is production.</source>
+        <translation>これは本番環境です。</translation>
     </message>
 </context>
 <context>
