@@ -8,10 +8,12 @@
 #include "guide/plan/PlanJson.h"
 #include "guide/plan/PlanPage.h"
 #include "guide/procedure/Rehearsal.h"
+#include "guide/procedure/Script.h"
 #include "guide/rollout/JournalFolder.h"
 #include "guide/rollout/OtherProcedure.h"
 #include "guide/rollout/RehearsalSender.h"
 #include "host/SshAccess.h"
+#include "platform/Streams.h"
 #include "trust/HostAgreement.h"
 
 #include <QJsonArray>
@@ -119,8 +121,10 @@ QString preflightText(const std::vector<Check> &preflight, const std::vector<Che
                              : u"\nPre-flight: %1 of %2 checks passed\n"_s.arg(passed).arg(preflight.size()) + text;
 }
 
-QString stepsText(const ProcedurePlan &plan, bool showsCommands)
+QString stepsText(const ProcedurePlan &plan, bool isDetailed, bool isOnScreen)
 {
+    // On a screen, the commands would push the plan out of sight. Scripts read them, one to a line.
+    const bool showsCommands = isDetailed || !isOnScreen;
     QString text = u"\nSteps\n"_s;
     int number = 0;
     bool usesAws = false;
@@ -128,9 +132,11 @@ QString stepsText(const ProcedurePlan &plan, bool showsCommands)
         text += u"%1. %2\n"_s.arg(++number, 3).arg(step.title.english());
         for (const ProcedureCommand &command : step.commands) {
             usesAws = usesAws || command.run.startsWith("aws "_L1);
-            if (showsCommands)
+            if (showsCommands && !isDetailed)
                 text += u"       %1$ %2\n"_s.arg(command.host, command.run);
         }
+        for (const QString &line : isDetailed ? commandLines(step.commands) : QStringList())
+            text += u"       %1\n"_s.arg(line);
         if (showsCommands && !step.request.isEmpty())
             text += u"     to send: %1\n"_s.arg(step.request.english());
     }
@@ -478,8 +484,9 @@ void GuideCommand::print(const Preparation &prepared, const ProcedurePlan *steps
         m_terminal.out.write(
             planPage(prepared, outline, steps ? steps->title.english() : m_wish.procedure,
                      isDetailed ? PlanForm::Detailed : PlanForm::Brief) +
-            preflightText(prepared.checks, outline.checks) + (steps ? stepsText(*steps, isDetailed) : QString()) +
-            (isDetailed || m_wish.follows ? QString() : u"\n--details adds commands, background and sources.\n"_s));
+            preflightText(prepared.checks, outline.checks) +
+            (steps ? stepsText(*steps, isDetailed, streams::isTerminal(streams::Out)) : QString()) +
+            (isDetailed || m_wish.follows ? QString() : u"\n--details shows commands, background and sources.\n"_s));
     }
 }
 
