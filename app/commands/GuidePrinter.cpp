@@ -151,6 +151,8 @@ void GuidePrinter::happened(const RolloutEvent &event)
     switch (event.kind) {
 
     case Kind::Gate:
+        if (event.evidence.values.contains(u"hold"))
+            break; // showHold() says it
         say(u"%1   %2  %3"_s.arg(time,
                                  event.verdict == GateResult::Verdict::Holds    ? u"holds  "_s
                                  : event.verdict == GateResult::Verdict::NotYet ? u"not yet"_s

@@ -78,6 +78,10 @@ public:
         if (doWrongAnswersReachUsers())
             return say(ImpactLevel::Degraded,
                        QT_TRANSLATE_NOOP("Wording", "Some test requests to the users' address get a wrong answer."));
+        if (const Finding *held = find(Code::UpgradeHeld); held && !held->targets.empty())
+            return {ImpactLevel::Unknown, share(),
+                    FindingText(m_phrases, *held, held->targets, 3)
+                        .say({QT_TRANSLATE_NOOP("Wording", "Any users who reach {nodes} may be affected.")})};
         return withoutFailures();
     }
 

@@ -6,9 +6,11 @@
 #include "guide/rollout/MigrationProgress.h"
 #include "guide/rollout/OwnPlan.h"
 #include "guide/rollout/RolloutReport.h"
+#include "guide/soak/Hold.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/state/Databases.h"
 
+#include <QJsonArray>
 #include <algorithm>
 
 namespace rollcall {
@@ -56,6 +58,9 @@ struct OldNodes
 
 OldNodes oldNodesOf(const RolloutState &state, const ClusterState &cluster)
 {
+    QJsonObject hold = soak::holdOf(state);
+    if (hold.isEmpty())
+        hold = priorAccountOf(*state.plan).value(u"hold").toObject();
     OldNodes old;
     for (const TargetStatePtr &node : cluster.targets) {
         const QString &name = node->settings.name;
@@ -67,7 +72,8 @@ OldNodes oldNodesOf(const RolloutState &state, const ClusterState &cluster)
                    (finding.severity >= Severity::Warning || isOfActivity(finding.code)) &&
                    (finding.targets.empty() || std::ranges::count(finding.targets, node->id) > 0);
         };
-        if (std::ranges::any_of(cluster.findings, isTrouble))
+        if (std::ranges::any_of(cluster.findings, isTrouble) ||
+            (hold.contains(u"ofOld") && hold.value(u"on").toArray().contains(name)))
             old.troubled.append(name);
         else if (evaluateGate({.kind = GateKind::Healthy, .nodes = {name}}, cluster, {}).holds())
             old.healthy.append(name);

@@ -6,6 +6,7 @@
 #include "guide/gates/GateWording.h"
 #include "guide/rollout/Expectations.h"
 #include "guide/rollout/StepAdvice.h"
+#include "guide/soak/Hold.h"
 #include "health/wording/Phrases.h"
 
 #include <QJsonArray>
@@ -288,7 +289,11 @@ QString accountForRollback(const RolloutState &state, const ClusterState &cluste
         account[u"step"] = step->title.english();
         const auto unmet = std::ranges::find_if(
             step->exit, [&state](const Gate &gate) { return state.gates.contains(gate.id) && !state.isPassed(gate); });
-        if (const std::optional<StepAdvice> failure = failureOf(step->nodes, cluster))
+        const QJsonObject hold = soak::holdOf(open);
+        account[u"hold"] = hold;
+        if (!hold.isEmpty())
+            account[u"cause"] = GuideText{.text = u"{hold}"_s, .values = {{u"hold"_s, hold}}}.english();
+        else if (const std::optional<StepAdvice> failure = failureOf(step->nodes, cluster))
             account[u"cause"] = failure->headline.values[u"cause"];
         else if (unmet != step->exit.end())
             account[u"cause"] = state.gates.at(unmet->id).evidence.english();

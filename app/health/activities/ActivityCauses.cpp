@@ -66,6 +66,8 @@ std::optional<bool> symptomExplains(const Finding &symptom, const Finding &effec
 
 const Activity *activityOf(const Finding &finding)
 {
+    if (finding.code == Code::UpgradeHeld) // its figures are those of the moment when it began
+        return nullptr;
     if (finding.evidence.contains(u"activity"))
         return activityNamed(finding.evidence[u"activity"].toString());
     if (isOver(finding) || finding.severity < Severity::Warning)

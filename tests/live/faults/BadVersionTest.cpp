@@ -4,6 +4,7 @@
 #include "WatchedDemo.h"
 #include "commands/GuideFollow.h"
 #include "diagnosis/ProblemWording.h"
+#include "diagnosis/UserImpact.h"
 
 #include <QTemporaryDir>
 #include <gmock/gmock.h>
@@ -49,6 +50,9 @@ TEST_P(BadVersion, IsHeldAtTheFirstNode)
     EXPECT_EQ(headlineOf(watched.state(), Wording()).toStdString(),
               "The upgrade is on hold: " + GetParam().second + " on node1");
     EXPECT_EQ(diagnosisOf(watched.state())->problems.size(), 1U);
+    const UserImpact impact = userImpactOf(watched.state(), Wording());
+    EXPECT_THAT(impact.level, testing::AnyOf(UserImpact::Level::Unknown, UserImpact::Level::Degraded));
+    EXPECT_EQ(impact.text.contains(u"fail"), GetParam().first == "breaks-uploads") << impact.text.toStdString();
     printed.seek(0);
     EXPECT_THAT(printed.readAll().toStdString(),
                 testing::HasSubstr("Type drain, rollback, or: override node1.soak.no-worse"));

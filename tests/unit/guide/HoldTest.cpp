@@ -4,6 +4,7 @@
 #include "guide/soak/Hold.h"
 #include "RolloutBench.h"
 #include "guide/rollout/Rollback.h"
+#include "guide/rollout/RolloutReport.h"
 #include "guide/soak/SoakWording.h"
 
 namespace rollcall::test {
@@ -118,6 +119,8 @@ TEST_F(OnHold, OldNodesThatSufferFromTheMigrationCount)
     start(plan(u"upgrade"_s));
     EXPECT_TRUE(walk().starts_with("app1.soak: Uploads fail on app2 since the migration"));
     EXPECT_FALSE(rollout->canSetAside());
+    EXPECT_TRUE(oldVersionEvidence(rollout->state(), *rollout->cluster()).english().endsWith(u"problems on app2."));
+    EXPECT_TRUE(accountForRollback(rollout->state(), *rollout->cluster()).contains(uR"("cause":"Uploads fail)"));
 }
 
 TEST_F(OnHold, WhatFailedBeforeIsNotBlamedOnTheChange)
