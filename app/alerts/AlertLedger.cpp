@@ -82,6 +82,12 @@ QJsonObject AlertLedger::stored() const
     return m_state ? withoutPeople(json, *m_state) : json;
 }
 
+bool AlertLedger::hasOpenAlerts() const
+{
+    return !m_step.isEmpty() ||
+           std::ranges::count(m_cases, AlertCase::Status::Resolved, &AlertCase::status) < std::ssize(m_cases);
+}
+
 bool AlertLedger::takeChange()
 {
     return std::ranges::count_if(m_cases, [](AlertCase &known) { return known.takeChange(); }) > 0;

@@ -27,6 +27,7 @@ public:
     QJsonObject stored() const;
     /// Whether stored() has changed without a message since the last call.
     bool takeChange();
+    bool hasOpenAlerts() const;
     /// The receiver is another one. It gets an update on each open problem that none of `waiting` is about.
     void introduce(const QJsonArray &waiting);
 

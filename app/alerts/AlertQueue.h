@@ -26,6 +26,7 @@ public:
     /// For when the reason of the failures is gone.
     void retryNow();
 
+    bool isEmpty() const { return m_waiting.isEmpty() && m_unconfirmed.empty(); }
     bool hasFailed() const { return m_failures > 0; }
     /// Why messages keep failing; empty if they do not.
     QString trouble() const { return m_failures > 1 ? m_answer : QString(); }

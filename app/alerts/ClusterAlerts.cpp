@@ -77,6 +77,11 @@ QString ClusterAlerts::ownClusterWarning()
     return tr("This channel is on the cluster that it reports on, so it cannot report an outage. Add one elsewhere.");
 }
 
+bool ClusterAlerts::owesMessages() const
+{
+    return std::ranges::any_of(m_lines, [](const auto &line) { return line->outbox && line->outbox->owesMessages(); });
+}
+
 void ClusterAlerts::take(const ClusterStatePtr &state)
 {
     const ClusterStatePtr before = std::exchange(m_state, state);

@@ -33,6 +33,8 @@ public:
     const AlertMeans &means() const { return m_means; }
     /// One line for each channel that fails, or that depends on the cluster itself.
     const QStringList &troubles() const { return m_troubles; }
+    /// Whether this process has a message to deliver, or an alert to end.
+    bool owesMessages() const;
     static QString ownClusterWarning();
 
 Q_SIGNALS:

@@ -25,6 +25,7 @@ public:
     /// Why messages do not arrive or are not safe, whichever process sends them; empty if all is well.
     QString trouble() const { return m_queue.trouble().isEmpty() ? m_storeTrouble : m_queue.trouble(); }
     bool hasFailed() const { return m_queue.hasFailed(); }
+    bool owesMessages() const { return m_ledger && (m_ledger->hasOpenAlerts() || !m_queue.isEmpty()); }
     bool isWaitingForDisk() const { return m_visit.isRunning(); }
 
 private:

@@ -360,6 +360,8 @@ void GuideCommand::begin()
 
 void GuideCommand::interrupt()
 {
+    if (m_lingering)
+        return end(m_status);
     if (m_follow) {
         m_follow->interrupt();
         return;
@@ -377,10 +379,31 @@ void GuideCommand::fail(const Error &error)
     end(ExitUnknown);
 }
 
+/// An alert ends only after a calm time, which may outlast the last step.
+void GuideCommand::endAfterAlerts(int status)
+{
+    using namespace std::chrono_literals;
+    const Rollout *rollout = m_follow->rollout();
+    if (!m_alerts || !m_alerts->owesMessages() || !rollout || rollout->state().phase != RolloutPhase::Completed)
+        return end(status);
+    complain(m_terminal.errors, u"waiting up to 3 minutes to send the end of the alerts; Ctrl+C skips that"_s);
+    m_status = status;
+    m_lingering = m_clock.makeTimer([this, deadline = m_clock.now() + 3min] {
+        if (m_alerts->owesMessages() && m_clock.now() < deadline)
+            m_lingering->startAt(m_clock.now() + 1s);
+        else
+            end(m_status);
+    });
+    m_lingering->startAt(m_clock.now());
+}
+
 void GuideCommand::end(int status)
 {
-    if (!std::exchange(m_isFinished, true))
-        Q_EMIT finished(status);
+    if (std::exchange(m_isFinished, true))
+        return;
+    if (m_alerts && m_alerts->owesMessages())
+        complain(m_terminal.errors, u"an alert is still open; rollcall watch or the window will send its end"_s);
+    Q_EMIT finished(status);
 }
 
 void GuideCommand::fetchFromHosts()
@@ -528,7 +551,7 @@ Result<void> GuideCommand::follow(std::optional<ProcedurePlan> plan, const Clust
     if (file.nodes.size() != m_watch->watch().file().nodes.size())
         m_watch->watch().setFile(file);
     m_follow = std::make_unique<GuideFollow>(m_watch->watch(), m_clock, m_terminal, std::move(options));
-    connect(m_follow.get(), &GuideFollow::finished, this, &GuideCommand::end);
+    connect(m_follow.get(), &GuideFollow::finished, this, &GuideCommand::endAfterAlerts);
     connect(&m_watch->watch(), &Watch::stateChanged, this, [this] {
         if (m_alerts || m_watch->watch().state()->plannedWork.hold.isEmpty())
             return;

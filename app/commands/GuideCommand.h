@@ -70,6 +70,7 @@ private:
     Result<void> follow(std::optional<ProcedurePlan> plan, const ClusterFile &file);
     void perform(const ProcedurePlan &plan, const ProcedureStep &step);
     void fail(const Error &error);
+    void endAfterAlerts(int status);
     void end(int status);
 
     Invocation m_invocation;
@@ -82,6 +83,8 @@ private:
     std::unique_ptr<GuideFollow> m_follow;     ///< null before the walk
     std::unique_ptr<const GuideRules> m_rules;
     std::unique_ptr<ClusterAlerts> m_alerts; ///< from the first hold on
+    std::unique_ptr<Timer> m_lingering;      ///< while only alerts delay the exit
+    int m_status = 0;                        ///< of that exit
     HostAnswers m_answers;
     std::unique_ptr<HostAccess> m_hosts;
     std::unique_ptr<HostFetch> m_fetch;

@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Rollcall authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The guide in a terminal, with real sshd, sudo, nginx, HAProxy, PostgreSQL, MariaDB and apt."""
+import http.server
 import json
 import re
 import shutil
@@ -77,6 +78,39 @@ class Scenes:
         guide.see(r' 0 of \S+ test requests through the proxy failed')
         self.assertEqual({node['version'] for node in self.check()['nodes']}, {version})
         print(f'{guide.answers} answers, {len(self.user.results)} requests', end=' ', flush=True)
+
+    def test_a_held_node_is_drained_and_its_alert_is_ended(self):
+        self.open(start_nginx)
+        alerts = []
+
+        class Receiver(http.server.BaseHTTPRequestHandler):
+            def do_POST(self):
+                alerts.append(json.loads(self.rfile.read(int(self.headers['Content-Length']))))
+                self.send_response_only(204)
+                self.end_headers()
+
+        server = self.enterContext(http.server.HTTPServer(('127.0.0.1', 0), Receiver))
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        self.addCleanup(server.shutdown)
+        url = self.desktop.home / 'hook.url'
+        url.touch(0o600)
+        url.write_text(f'http://127.0.0.1:{server.server_port}/')
+        self.site.configure(notify=[{'kind': 'webhook', 'url': {'file': str(url)}}])
+        self.site.tell('fault new-version-breaks-uploads')
+        guide = self.upgrade()
+        guide.walk('On hold. Uploads fail on node1')
+        wait_for(lambda: alerts, 'the alert')
+        guide.type('drain')
+        guide.walk('Have you fixed the cause')
+        guide.process.kill()
+        guide = Guide(self.site, '--resume', self.journal)
+        guide.see('Have you fixed the cause')
+        guide.type('rollback')
+        guide.see('aborted')
+        guide.walk()
+        self.assertEqual(guide.process.wait(), 2)
+        self.assertNotRegex(guide.text, 'still open|Incident: .*(schemas|the other two)')
+        self.assertEqual((alerts[0]['problem']['code'], alerts[-1]['event']), ('upgrade.held', 'resolved'))
 
     def test_behind_nginx(self):
         self.open(start_nginx)
