@@ -3189,12 +3189,12 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Anfragen der letzten %1</translation>
     </message>
     <message>
-        <source>Something may be worse, so the soak goes on for up to three minutes in all.</source>
-        <translation>Etwas könnte schlechter laufen. Die Wartezeit verlängert sich deshalb auf bis zu drei Minuten.</translation>
-    </message>
-    <message>
         <source>On hold</source>
         <translation>Angehalten</translation>
+    </message>
+    <message>
+        <source>Something may be worse. Finding out takes up to three minutes.</source>
+        <translation>Etwas könnte schlechter laufen. Die Klärung dauert bis zu drei Minuten.</translation>
     </message>
 </context>
 <context>
@@ -14671,10 +14671,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Es gab zu wenige Anfragen, um eine Aktivität zu vergleichen.</translation>
     </message>
     <message>
-        <source>No sign of getting worse</source>
-        <translation>Keine Anzeichen einer Verschlechterung</translation>
-    </message>
-    <message>
         <source>Estimated rows here: {value}.</source>
         <translation>Geschätzte Zeilen hier: {value}.</translation>
     </message>
@@ -14939,10 +14935,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Laufende Plugins</translation>
     </message>
     <message>
-        <source>Goroutines besides WebSockets</source>
-        <translation>Goroutinen ohne WebSockets</translation>
-    </message>
-    <message>
         <source>These nodes still run the old version, and rolling back does not undo the migration. If the new version works, override this and upgrade them.</source>
         <translation>Auf diesen Knoten läuft noch die alte Version, und Zurückrollen macht die Migration nicht rückgängig. Wenn die neue Version funktioniert, übergehen Sie die Bedingung und aktualisieren Sie die Knoten.</translation>
     </message>
@@ -15141,6 +15133,30 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Verify the download.</source>
         <translation>Download prüfen.</translation>
+    </message>
+    <message>
+        <source>Not clearly worse</source>
+        <translation>Nicht deutlich schlechter</translation>
+    </message>
+    <message>
+        <source>No step cuts users off, but some requests can fail while two versions run.</source>
+        <translation>Kein Schritt unterbricht den Dienst, doch solange zwei Versionen laufen, können Anfragen fehlschlagen.</translation>
+    </message>
+    <message>
+        <source>Something may be worse, but not clearly.</source>
+        <translation>Etwas könnte schlechter laufen, eindeutig ist es aber nicht.</translation>
+    </message>
+    <message>
+        <source>{count} besides WebSockets</source>
+        <translation>{count} ohne WebSockets</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutinen</translation>
+    </message>
+    <message>
+        <source>Keep in mind for the old nodes: {note}</source>
+        <translation>Beachten Sie für die alten Knoten: {note}</translation>
     </message>
 </context>
 <context>

@@ -3189,12 +3189,12 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Solicitudes desde hace %1</translation>
     </message>
     <message>
-        <source>Something may be worse, so the soak goes on for up to three minutes in all.</source>
-        <translation>Algo puede haber empeorado, así que la observación sigue hasta un total de tres minutos.</translation>
-    </message>
-    <message>
         <source>On hold</source>
         <translation>En espera</translation>
+    </message>
+    <message>
+        <source>Something may be worse. Finding out takes up to three minutes.</source>
+        <translation>Algo puede haber empeorado. Averiguarlo lleva hasta tres minutos.</translation>
     </message>
 </context>
 <context>
@@ -14671,10 +14671,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>No se vieron suficientes solicitudes para comparar ninguna actividad.</translation>
     </message>
     <message>
-        <source>No sign of getting worse</source>
-        <translation>Sin indicios de empeoramiento</translation>
-    </message>
-    <message>
         <source>Estimated rows here: {value}.</source>
         <translation>Filas estimadas aquí: {value}.</translation>
     </message>
@@ -14939,10 +14935,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Plugins en ejecución</translation>
     </message>
     <message>
-        <source>Goroutines besides WebSockets</source>
-        <translation>Goroutines sin contar WebSockets</translation>
-    </message>
-    <message>
         <source>These nodes still run the old version, and rolling back does not undo the migration. If the new version works, override this and upgrade them.</source>
         <translation>Estos nodos aún ejecutan la versión anterior, y revertir no deshace la migración. Si la nueva versión funciona, omita la condición y actualícelos.</translation>
     </message>
@@ -15141,6 +15133,30 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Verify the download.</source>
         <translation>Verificar la descarga.</translation>
+    </message>
+    <message>
+        <source>Not clearly worse</source>
+        <translation>Sin empeoramiento claro</translation>
+    </message>
+    <message>
+        <source>No step cuts users off, but some requests can fail while two versions run.</source>
+        <translation>Ningún paso interrumpe el servicio, pero algunas solicitudes pueden fallar mientras convivan dos versiones.</translation>
+    </message>
+    <message>
+        <source>Something may be worse, but not clearly.</source>
+        <translation>Algo puede haber empeorado, pero no está claro.</translation>
+    </message>
+    <message>
+        <source>{count} besides WebSockets</source>
+        <translation>{count} sin contar WebSockets</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutines</translation>
+    </message>
+    <message>
+        <source>Keep in mind for the old nodes: {note}</source>
+        <translation>Tenga en cuenta para los nodos antiguos: {note}</translation>
     </message>
 </context>
 <context>

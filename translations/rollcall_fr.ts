@@ -3189,12 +3189,12 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Requêtes depuis %1</translation>
     </message>
     <message>
-        <source>Something may be worse, so the soak goes on for up to three minutes in all.</source>
-        <translation>Une dégradation est possible&#xa0;: l’observation se poursuit, trois minutes au plus en tout.</translation>
-    </message>
-    <message>
         <source>On hold</source>
         <translation>En suspens</translation>
+    </message>
+    <message>
+        <source>Something may be worse. Finding out takes up to three minutes.</source>
+        <translation>Une dégradation est possible. Il faut jusqu’à trois minutes pour le savoir.</translation>
     </message>
 </context>
 <context>
@@ -14671,10 +14671,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Trop peu de requêtes ont été vues pour comparer une activité.</translation>
     </message>
     <message>
-        <source>No sign of getting worse</source>
-        <translation>Aucun signe de dégradation</translation>
-    </message>
-    <message>
         <source>Estimated rows here: {value}.</source>
         <translation>Nombre de lignes estimé ici&#xa0;: {value}.</translation>
     </message>
@@ -14939,10 +14935,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Plugins actifs</translation>
     </message>
     <message>
-        <source>Goroutines besides WebSockets</source>
-        <translation>Goroutines hors WebSockets</translation>
-    </message>
-    <message>
         <source>These nodes still run the old version, and rolling back does not undo the migration. If the new version works, override this and upgrade them.</source>
         <translation>Ces nœuds exécutent encore l’ancienne version, et revenir en arrière n’annule pas la migration. Si la nouvelle version fonctionne, passez outre et mettez-les à niveau.</translation>
     </message>
@@ -15141,6 +15133,30 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Verify the download.</source>
         <translation>Vérifier le téléchargement.</translation>
+    </message>
+    <message>
+        <source>Not clearly worse</source>
+        <translation>Pas de dégradation nette</translation>
+    </message>
+    <message>
+        <source>No step cuts users off, but some requests can fail while two versions run.</source>
+        <translation>Aucune étape n’interrompt le service, mais des requêtes peuvent échouer tant que deux versions cohabitent.</translation>
+    </message>
+    <message>
+        <source>Something may be worse, but not clearly.</source>
+        <translation>Une dégradation est possible, mais elle n’est pas nette.</translation>
+    </message>
+    <message>
+        <source>{count} besides WebSockets</source>
+        <translation>{count} hors WebSockets</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>Goroutines</translation>
+    </message>
+    <message>
+        <source>Keep in mind for the old nodes: {note}</source>
+        <translation>À garder en tête pour les anciens nœuds : {note}</translation>
     </message>
 </context>
 <context>

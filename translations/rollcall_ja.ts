@@ -3180,12 +3180,12 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>直近%1のリクエスト</translation>
     </message>
     <message>
-        <source>Something may be worse, so the soak goes on for up to three minutes in all.</source>
-        <translation>悪化の可能性があるため、経過観察を合計3分まで延長します。</translation>
-    </message>
-    <message>
         <source>On hold</source>
         <translation>保留中</translation>
+    </message>
+    <message>
+        <source>Something may be worse. Finding out takes up to three minutes.</source>
+        <translation>悪化の可能性があります。判定には最大3分かかります。</translation>
     </message>
 </context>
 <context>
@@ -14462,10 +14462,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>リクエストが少なく、どの操作も比較できません。</translation>
     </message>
     <message>
-        <source>No sign of getting worse</source>
-        <translation>悪化の兆候なし</translation>
-    </message>
-    <message>
         <source>Estimated rows here: {value}.</source>
         <translation>この環境の推定行数: {value}。</translation>
     </message>
@@ -14730,10 +14726,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>実行中のプラグイン</translation>
     </message>
     <message>
-        <source>Goroutines besides WebSockets</source>
-        <translation>WebSocket以外のgoroutine数</translation>
-    </message>
-    <message>
         <source>These nodes still run the old version, and rolling back does not undo the migration. If the new version works, override this and upgrade them.</source>
         <translation>これらのノードは旧バージョンのままで、ロールバックしてもマイグレーションは戻りません。新バージョンが正常なら、この条件をスキップしてアップグレードしてください。</translation>
     </message>
@@ -14932,6 +14924,30 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Verify the download.</source>
         <translation>ダウンロードを検証します。</translation>
+    </message>
+    <message>
+        <source>Not clearly worse</source>
+        <translation>明らかな悪化なし</translation>
+    </message>
+    <message>
+        <source>No step cuts users off, but some requests can fail while two versions run.</source>
+        <translation>サービスが止まるステップはありませんが、バージョンの混在中は一部のリクエストが失敗することがあります。</translation>
+    </message>
+    <message>
+        <source>Something may be worse, but not clearly.</source>
+        <translation>悪化の可能性がありますが、明確ではありません。</translation>
+    </message>
+    <message>
+        <source>{count} besides WebSockets</source>
+        <translation>{count}（WebSocketを除く）</translation>
+    </message>
+    <message>
+        <source>Goroutines</source>
+        <translation>goroutine数</translation>
+    </message>
+    <message>
+        <source>Keep in mind for the old nodes: {note}</source>
+        <translation>旧ノードについての注意: {note}</translation>
     </message>
 </context>
 <context>

@@ -57,7 +57,7 @@ QString DemoCommand::moreHelp()
     text += u"\nFaults:\n"_s;
     const QList<DemoCluster::Fault> faults = DemoCluster::faultsOf(u"mattermost"_s);
     for (const DemoCluster::Fault &fault : faults)
-        text += u"  "_s + fault.name.leftJustified(26) + fault.effect + u'\n';
+        text += u"  "_s + fault.name.leftJustified(28) + fault.effect + u'\n';
     return text;
 }
 

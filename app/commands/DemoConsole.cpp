@@ -157,7 +157,7 @@ QString DemoConsole::faults() const
     QString text;
     const QList<DemoCluster::Fault> all = m_cluster.faults();
     for (const DemoCluster::Fault &fault : all)
-        text += fault.name.leftJustified(26) + fault.effect + u'\n';
+        text += fault.name.leftJustified(28) + fault.effect + u'\n';
     text.chop(1);
     return text;
 }

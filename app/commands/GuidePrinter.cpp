@@ -294,18 +294,28 @@ void GuidePrinter::showComparison()
 
 void GuidePrinter::showHold()
 {
-    std::optional<StepAdvice> hold = soak::adviceOnHold(*m_rollout);
+    const ProcedureStep *step = m_rollout->state().current();
+    std::optional<StepAdvice> hold = soak::comparingGate(step) ? soak::adviceOnHold(*m_rollout) : std::nullopt;
+    if (!hold && m_rollout->trial() && m_rollout->trial()->needsTime() && m_rollout->soakLeft() == Milliseconds(0) &&
+        std::exchange(m_prolonged, step->id) != step->id) {
+        showComparison();
+        say(u"  To find out, the soak goes on for up to three minutes in all."_s);
+    }
     const GuideText shown = std::exchange(m_hold, hold ? hold->headline : GuideText());
     if (!hold || shown == m_hold)
         return;
     showComparison();
     hold->headline.text.prepend(u"On hold. "_s);
     showAdvice(u"held"_s, *hold);
-    if (const Gate *gate = soak::comparingGate(m_rollout->state().current()))
-        say(u"  Type %1rollback, or: override %2 REASON"_s.arg(!m_rollout->canSetAside()                ? u""
-                                                               : m_rollout->cluster()->file->kubernetes ? u"halt, "
-                                                                                                        : u"drain, ",
-                                                               gate->id));
+    m_stall.clear();
+    say(u"  Type %1rollback, or: override %2 REASON"_s.arg(!m_rollout->canSetAside()                ? u""
+                                                           : m_rollout->cluster()->file->kubernetes ? u"halt, "
+                                                                                                    : u"drain, ",
+                                                           soak::comparingGate(step)->id));
+    for (const GateStatus &each : m_rollout->gates()) {
+        if (step->isSoak && !each.passes() && each.gate.kind != GateKind::NoWorse)
+            say(u"  The step also waits for %1."_s.arg(each.gate.id));
+    }
 }
 
 void GuidePrinter::showQuestion()
@@ -360,7 +370,7 @@ void GuidePrinter::update(const StepOffer &offer, bool mayAsk)
             say(u"  This step's own commands are withdrawn."_s);
     }
     if (!hazard && state.phase != RolloutPhase::Entering && std::exchange(m_shown, step->id) != step->id) {
-        if (before.startsWith(step->id))
+        if (before.startsWith(step->id) && soak::holdOf(state).isEmpty())
             say(u"  It is safe to go on."_s);
         showStep(offer);
         m_prompt.clear();

@@ -43,8 +43,9 @@ private:
     const Rollout *m_rollout;
     Clock &m_clock;
     std::function<void()> m_broken;
-    QString m_titled; ///< the step whose title was printed last
-    QString m_shown;  ///< the step whose commands were printed and not withdrawn
+    QString m_titled;    ///< the step whose title was printed last
+    QString m_shown;     ///< the step whose commands were printed and not withdrawn
+    QString m_prolonged; ///< the step whose soak was said to take longer
     GuideText m_hold;
     QString m_hazard;
     QString m_stall;

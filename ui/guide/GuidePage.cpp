@@ -5,6 +5,7 @@
 #include "guide/plan/ConfigSource.h"
 #include "guide/plan/PlanWording.h"
 #include "guide/rollout/Rollback.h"
+#include "guide/rollout/RolloutReport.h"
 #include "guide/rollout/StepAdvice.h"
 #include "ui/guide/GuideActionButton.h"
 #include "ui/guide/GuideForm.h"
@@ -352,9 +353,7 @@ void GuidePage::showProgress(GuideSession &session)
     const auto serving = std::ranges::count_if(cluster->targets, [&state](const TargetStatePtr &target) {
         const QString &name = target->settings.name;
         const Known<HealthFact> *health = newestHealth(target->facts);
-        // The first step that a node is away for only takes it out.
-        const bool isAway = state.step > 0 && state.current() && state.current()->drained.contains(name) &&
-                            state.plan->steps[state.step - 1].drained.contains(name);
+        const bool isAway = isOutOfProxy(state, name);
         const bool isLeftOut = std::ranges::any_of(target->findings, [](const Finding &finding) {
             return finding.code == Code::ProxyNodeNotReached && finding.severity != Severity::Info;
         });

@@ -44,34 +44,42 @@ GuideSection comparisonOf(const soak::Trial &trial, const ProcedurePlan &plan)
 void addComparison(std::vector<GuideSection> &sections, const Rollout &rollout)
 {
     const std::optional<StepAdvice> hold = soak::adviceOnHold(rollout);
+    const Gate *gate = soak::comparingGate(rollout.state().current());
     if (const soak::Trial *trial = rollout.trial();
         trial && !trial->rows().empty() && !trial->sides().changed.isEmpty()) {
         sections.insert(sections.begin() + 1, comparisonOf(*trial, *rollout.state().plan));
         if (rollout.state().current()->isSoak)
             sections.erase(sections.begin());
-        if (!hold && trial->needsTime() && rollout.soakLeft() == Milliseconds(0))
-            sections.push_back(
-                {.id = u"longer"_s,
-                 .rows = {{.mark = GuideMark::Waiting,
-                           .text = GuideSoak::tr(
-                               "Something may be worse, so the soak goes on for up to three minutes in all.")}}});
-        for (GuideSection &section : sections)
+        for (GuideSection &section : sections) {
             section.isCondition |= section.id == "errors"_L1;
+            const auto row = gate ? std::ranges::find(section.rows, gate->id, &GuideRow::id) : section.rows.end();
+            if (row == section.rows.end() || !trial->needsTime())
+                continue;
+            row->mark = GuideMark::Waiting;
+            row->details = {GuideSoak::tr("Something may be worse. Finding out takes up to three minutes.")};
+            std::rotate(section.rows.begin(), row, row + 1);
+        }
     }
     if (!hold)
         return;
     std::erase_if(sections, [](const GuideSection &each) { return each.id == "soak"_L1; });
-    if (const Gate *gate = soak::comparingGate(rollout.state().current())) {
+    if (gate) {
         for (GuideSection &section : sections)
-            std::erase_if(section.rows, [gate](const GuideRow &row) { return row.id == gate->id; });
+            std::erase_if(section.rows, [&](const GuideRow &row) {
+                return row.id == gate->id || (section.isCondition && row.mark == GuideMark::Good);
+            });
+        std::erase_if(sections, [](const GuideSection &each) { return each.isCondition && each.rows.empty(); });
     }
     GuideSection section{.id = u"hold"_s,
                          .heading = GuideSoak::tr("On hold"),
                          .rows = {{.mark = GuideMark::Bad, .text = guide_words::text(hold->headline)}},
                          .isCondition = true};
+    if (const auto hazard = hazardOf(rollout); hazard && std::ranges::count(hazard->details, hold->headline) > 0)
+        section.rows.clear();
     for (const GuideText &detail : hold->details)
         section.rows.push_back({.text = guide_words::text(detail)});
-    sections.insert(sections.begin(), std::move(section));
+    if (!section.rows.empty())
+        sections.insert(sections.begin(), std::move(section));
 }
 
 } // namespace rollcall::guide_sections

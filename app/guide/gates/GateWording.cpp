@@ -56,7 +56,7 @@ const char *conditionName(const Gate &gate)
     case GateKind::NoOtherPrimary:
         return QT_TRANSLATE_NOOP("Wording", "No primary besides {server}");
     case GateKind::NoWorse:
-        return QT_TRANSLATE_NOOP("Wording", "No sign of getting worse");
+        return QT_TRANSLATE_NOOP("Wording", "Not clearly worse");
     case GateKind::RolledOut:
         return QT_TRANSLATE_NOOP("Wording", "Kubernetes has finished the change");
     case GateKind::Promoted:

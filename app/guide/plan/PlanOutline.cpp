@@ -103,6 +103,11 @@ private:
             return {say(QT_TRANSLATE_NOOP("Wording", "Without steps, it is unknown whether users are cut off.")),
                     {},
                     Tone::Unknown};
+        if (std::ranges::count(plan.reasons, Kind::RollingFault, &PlanReason::kind) > 0)
+            return {say(QT_TRANSLATE_NOOP(
+                        "Wording", "No step cuts users off, but some requests can fail while two versions run.")),
+                    {},
+                    Tone::Warning};
         return {say(QT_TRANSLATE_NOOP("Wording", "No step cuts users off.")), {}, Tone::Good};
     }
 

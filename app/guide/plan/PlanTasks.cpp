@@ -100,7 +100,7 @@ void rememberTasks(ProcedureRequest &stage, const std::vector<PlanTask> &tasks)
     }
 }
 
-std::vector<PlanTask> tasksAt(const ProcedurePlan &steps, std::size_t step)
+static std::vector<PlanTask> cachedTasks(const ProcedurePlan &steps)
 {
     if (!steps.procedure.startsWith("upgrade"_L1))
         return {};
@@ -108,9 +108,24 @@ std::vector<PlanTask> tasksAt(const ProcedurePlan &steps, std::size_t step)
     thread_local std::pair<ProcedureRequest, std::vector<PlanTask>> last;
     if (last.first != steps.request)
         last = {steps.request, rememberedTasks(steps)};
-    std::vector<PlanTask> tasks = last.second;
+    return last.second;
+}
+
+std::vector<PlanTask> tasksAt(const ProcedurePlan &steps, std::size_t step)
+{
+    std::vector<PlanTask> tasks = cachedTasks(steps);
     std::erase_if(tasks, [&](const PlanTask &task) { return task.stepIn(steps) != step; });
     return tasks;
+}
+
+QStringList faultsWhileMixed(const ProcedurePlan &steps)
+{
+    QStringList titles;
+    for (const PlanTask &task : cachedTasks(steps)) {
+        if (task.due == PlanTask::Due::FirstStart && task.since != Version()) // a rule's is about the start itself
+            titles << task.title;
+    }
+    return titles;
 }
 
 } // namespace rollcall

@@ -33,5 +33,7 @@ std::vector<PlanTask> tasksOf(const Plan &plan, const UpgradeData &data);
 void rememberTasks(ProcedureRequest &stage, const std::vector<PlanTask> &tasks);
 /// The remembered tasks of a step. Texts and SQL come from the upgrade data, because a journal could forge them.
 std::vector<PlanTask> tasksAt(const ProcedurePlan &steps, std::size_t step);
+/// The titles of the remembered notes on what fails while two versions run.
+QStringList faultsWhileMixed(const ProcedurePlan &steps);
 
 } // namespace rollcall

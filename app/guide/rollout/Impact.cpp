@@ -5,6 +5,8 @@
 #include "guide/gates/Gate.h"
 
 #include <QJsonArray>
+#include <QRegularExpression>
+#include <QSet>
 #include <algorithm>
 
 namespace rollcall {
@@ -37,8 +39,17 @@ Impact Impact::fromJson(const QJsonObject &object)
 
 void Impact::noteIncident(const QString &message, bool isNew)
 {
+    const auto clausesOf = [](QString text) {
+        static const QRegularExpression figures(uR"((?<!\S)\d+(\.\d)?(?=\s)|\.$)"_s,
+                                                QRegularExpression::UseUnicodePropertiesOption);
+        const QStringList clauses = text.remove(figures).split(u"; "_s);
+        return QSet(clauses.begin(), clauses.end());
+    };
+    const QSet<QString> said = clausesOf(message);
     for (QString &known : incidents) {
-        if (message.startsWith(QString(known.left(known.size() - 1) + u';')))
+        if (clausesOf(known).contains(said))
+            return;
+        if (said.contains(clausesOf(known)))
             known = message;
     }
     if (isNew && incidents.size() < MostIncidents)
@@ -96,9 +107,10 @@ bool ImpactMeter::hasNewsSince(const Impact &recorded) const
     return areFailuresNews || m_impact.incidents != recorded.incidents;
 }
 
-void ImpactMeter::observe(const ClusterState &state)
+void ImpactMeter::observe(const ClusterState &state, bool knowsWork)
 {
-    noteIncidents(state);
+    if (knowsWork)
+        noteIncidents(state);
     noteOutage(state);
     if (!state.file->hasProxy())
         return;

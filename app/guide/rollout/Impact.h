@@ -19,7 +19,8 @@ struct Impact
 
     /// `0 of 412 requests through the proxy failed.`
     GuideText requestsText() const;
-    /// Replaces an incident that the message only adds a cause to. Otherwise appends it, if `isNew`.
+    /// Replaces an incident that the message only adds a cause to. Otherwise appends it, if `isNew` and more than its
+    /// figures differ.
     void noteIncident(const QString &message, bool isNew = true);
     QJsonObject toJson() const;
     static Impact fromJson(const QJsonObject &object);
@@ -42,7 +43,8 @@ public:
 
     /// The warnings of this state are older than the procedure, and so is the absence of a node that it adds.
     void skipWarningsOf(const ClusterState &state, const QString &addedNode = {});
-    void observe(const ClusterState &state);
+    /// `knowsWork` is false if the watch has yet to learn what is planned, and so takes that for faults.
+    void observe(const ClusterState &state, bool knowsWork = true);
     const std::optional<Outage> &outage() const { return m_outage; }
     /// Whether harm was seen that `recorded` lacks. A long outage is news each time that its failures have doubled.
     bool hasNewsSince(const Impact &recorded) const;

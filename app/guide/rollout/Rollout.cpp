@@ -241,7 +241,7 @@ void Rollout::observe(const ClusterStatePtr &state)
     m_cluster = state;
     count(*state);
     m_hasProxySpread = m_hasProxySpread || gates::isProxySpreading(*state);
-    m_meter.observe(*state);
+    m_meter.observe(*state, m_state.interruptions == 0 || !state->plannedWork.isEmpty() || expectations().isEmpty());
     while (judge() && advance()) {
     }
     if (!m_state.isOver() && m_meter.hasNewsSince(m_state.impact))

@@ -44,7 +44,8 @@ Span lengthOf(const RolloutState &state, const QDateTime &utc, const QString &no
         if (!isSo(steps[i]) || (steps[i].id == "schema"_L1 && !awayAt.isValid()))
             continue;
         const std::size_t first = i;
-        while (i + 1 < steps.size() && isSo(steps[i + 1]))
+        while (i + 1 < steps.size() && isSo(steps[i + 1]) &&
+               (isDown || steps[i].name() != "undrain"_L1 || !steps[i].nodes.contains(node)))
             ++i;
         const QDateTime from = first == 0 && awayAt.isValid() ? awayAt
                                : first == i                   ? state.times[first].begunAt
@@ -280,6 +281,12 @@ std::vector<NodeAbsence> absencesOf(const RolloutState &state, const QDateTime &
     return absences;
 }
 
+bool isOutOfProxy(const RolloutState &state, const QString &node)
+{
+    return state.current() && state.current()->drained.contains(node) &&
+           !lengthOf(state, state.startedAt, node, false).isOver;
+}
+
 QString accountForRollback(const RolloutState &state, const ClusterState &cluster)
 {
     QJsonObject account = priorAccountOf(*state.plan);
@@ -291,12 +298,16 @@ QString accountForRollback(const RolloutState &state, const ClusterState &cluste
             step->exit, [&state](const Gate &gate) { return state.gates.contains(gate.id) && !state.isPassed(gate); });
         const QJsonObject hold = soak::holdOf(open);
         account[u"hold"] = hold;
-        if (!hold.isEmpty())
-            account[u"cause"] = GuideText{.text = u"{hold}"_s, .values = {{u"hold"_s, hold}}}.english();
-        else if (const std::optional<StepAdvice> failure = failureOf(step->nodes, cluster))
+        if (!hold.isEmpty()) {
+            while (!soak::comparingGate(step)) // past the steps that set its nodes aside
+                ++step;
+            account[u"step"] = step->title.english();
+            account[u"cause"] = soak::reasonOf(hold).english();
+        } else if (const std::optional<StepAdvice> failure = failureOf(step->nodes, cluster)) {
             account[u"cause"] = failure->headline.values[u"cause"];
-        else if (unmet != step->exit.end())
+        } else if (unmet != step->exit.end()) {
             account[u"cause"] = state.gates.at(unmet->id).evidence.english();
+        }
     }
     account[u"impact"] = totalImpactOf(state).toJson();
     account[u"interruptions"] = account[u"interruptions"].toInt() + state.interruptions;

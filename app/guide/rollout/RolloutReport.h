@@ -21,6 +21,9 @@ struct NodeAbsence
 /// In the order in which they were worked on. `utc`: now, for those that are still away.
 std::vector<NodeAbsence> absencesOf(const RolloutState &state, const QDateTime &utc);
 
+/// Whether a step has taken the node out, and none has put it back yet.
+bool isOutOfProxy(const RolloutState &state, const QString &node);
+
 /// What a rollback keeps of the procedure that it undoes, so that its report covers both: the JSON text for
 /// `priorAccount` in its request's values.
 QString accountForRollback(const RolloutState &state, const ClusterState &cluster);

@@ -206,8 +206,11 @@ std::optional<StepAdvice> hazardOf(const Rollout &rollout)
     if (!isOnlyUnknown)
         std::erase_if(unsafe, isUnknown);
     StepAdvice advice;
+    const QJsonObject hold = soak::holdOf(state);
     for (const GateStatus &each : unsafe) {
-        if (std::ranges::count(advice.details, each.result.evidence) == 0)
+        if (each.gate.kind == GateKind::Confirmed && !hold.isEmpty())
+            advice.details.push_back(soak::reasonOf(hold));
+        else if (std::ranges::count(advice.details, each.result.evidence) == 0)
             advice.details.push_back(each.result.evidence);
     }
     const ProcedureStep *drain = drainOf(state);
@@ -311,7 +314,8 @@ std::optional<StepAdvice> stallOf(const Rollout &rollout, const QDateTime &utc, 
     const ProcedureStep *step = state.current();
     const auto awaited = std::ranges::find_if_not(rollout.gates(), &GateStatus::passes);
     if (!step || state.isPaused || !step->request.isEmpty() || awaited == rollout.gates().end() ||
-        &*awaited == rollout.question() || !soak::holdOf(state).isEmpty() || hazardOf(rollout))
+        &*awaited == rollout.question() || !soak::holdOf(state).isEmpty() ||
+        (rollout.trial() && rollout.trial()->needsTime()) || hazardOf(rollout))
         return std::nullopt;
     const std::optional<std::size_t> first = firstOfItsKind(state);
     const bool isOnlyRunning = state.openRun() && awaited->gate.nodes.isEmpty();

@@ -50,6 +50,9 @@ GateResult resultOf(const Trial &trial)
 {
     if (const QJsonObject worse = trial.regression(); !worse.isEmpty())
         return gates::result(GateResult::Verdict::NotYet, "{hold}", {{u"hold"_s, worse}});
+    if (std::ranges::count(trial.rows(), Level::Unclear, &Row::level) > 0)
+        return gates::result(GateResult::Verdict::Holds,
+                             QT_TRANSLATE_NOOP("Wording", "Something may be worse, but not clearly."));
     const auto compared =
         std::ranges::count_if(trial.rows(), [](const Row &row) { return row.activity && row.level != Level::TooFew; });
     return gates::result(
@@ -59,6 +62,11 @@ GateResult resultOf(const Trial &trial)
             : QT_TRANSLATE_NOOP("Wording",
                                 "Nothing is clearly worse. Activities with enough requests to compare: {count}."),
         {{u"count"_s, qint64(compared)}});
+}
+
+GuideText reasonOf(const QJsonObject &hold)
+{
+    return {.text = u"{hold}"_s, .values = {{u"hold"_s, hold}}};
 }
 
 QJsonObject holdOf(const RolloutState &state)

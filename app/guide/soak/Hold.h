@@ -17,5 +17,6 @@ GateResult resultOf(const Trial &trial);
 
 /// The evidence of `upgrade.held`; empty if the procedure is not on hold.
 QJsonObject holdOf(const RolloutState &state);
+GuideText reasonOf(const QJsonObject &hold);
 
 } // namespace rollcall::soak

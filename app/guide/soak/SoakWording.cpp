@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/soak/SoakWording.h"
 
+#include "guide/plan/PlanTasks.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/soak/Hold.h"
 #include "health/wording/Phrases.h"
@@ -16,6 +17,9 @@ namespace {
 
 QString cellOf(const Phrases &phrases, const Row &row, const Attempts &side)
 {
+    if (row.kind == Row::Kind::Goroutines && side.worked > 0)
+        return phrases.say({QT_TRANSLATE_NOOP("Wording", "{count} besides WebSockets")},
+                           {{"count", phrases.figure(side.worked)}});
     if (!row.activity)
         return side.worked == 0 && row.level == Level::TooFew ? u"–"_s : phrases.figure(side.worked);
     if (side.count() == 0)
@@ -65,10 +69,9 @@ QList<QStringList> tableOf(const Trial &trial, const ProcedurePlan &plan, const 
              : heading(QT_TRANSLATE_NOOP("Wording", "Old settings on {nodes}"), plan.from, sides.unchanged),
          QString()}};
     for (const Row &row : trial.rows()) {
-        const char *title = row.activity ? row.activity->title.constData()
-                            : row.kind == Row::Kind::Plugins
-                                ? QT_TRANSLATE_NOOP("Wording", "Running plugins")
-                                : QT_TRANSLATE_NOOP("Wording", "Goroutines besides WebSockets");
+        const char *title = row.activity                     ? row.activity->title.constData()
+                            : row.kind == Row::Kind::Plugins ? QT_TRANSLATE_NOOP("Wording", "Running plugins")
+                                                             : QT_TRANSLATE_NOOP("Wording", "Goroutines");
         const char *remark = remarkOn(row);
         table.append({phrases.text({title}), cellOf(phrases, row, row.fresh), cellOf(phrases, row, row.usual),
                       remark ? phrases.text({remark}) : QString()});
@@ -81,7 +84,7 @@ std::optional<StepAdvice> adviceOnHold(const Rollout &rollout)
     const QJsonObject hold = holdOf(rollout.state());
     if (hold.isEmpty() || !rollout.cluster())
         return std::nullopt;
-    StepAdvice advice{{.text = u"{hold}"_s, .values = {{u"hold"_s, hold}}}};
+    StepAdvice advice{reasonOf(hold)};
     const auto add = [&](const char *text) {
         advice.details.push_back({.text = QString::fromUtf8(text), .values = {{u"nodes"_s, hold[u"on"]}}});
     };
@@ -95,8 +98,13 @@ std::optional<StepAdvice> adviceOnHold(const Rollout &rollout)
                 ? QT_TRANSLATE_NOOP("Wording", "Pause the rollout, or Kubernetes replaces the remaining pods.")
                 : QT_TRANSLATE_NOOP("Wording",
                                     "Take {nodes} out of the proxy, so that users reach only the other nodes."));
-    add(QT_TRANSLATE_NOOP("Wording", "Fix the cause, or roll back. The guide goes on once it sees that this works "
-                                     "again. If it is intended, override it."));
+    for (const QString &note : faultsWhileMixed(*rollout.state().plan))
+        advice.details.push_back(
+            {.text = QString::fromUtf8(QT_TRANSLATE_NOOP("Wording", "Keep in mind for the old nodes: {note}")),
+             .values = {{u"note"_s, note}}});
+    if (comparingGate(rollout.state().current()))
+        add(QT_TRANSLATE_NOOP("Wording", "Fix the cause, or roll back. The guide goes on once it sees that this works "
+                                         "again. If it is intended, override it."));
     if (GuideText old = oldVersionEvidence(rollout.state(), *rollout.cluster()); !old.isEmpty())
         advice.details.push_back(std::move(old));
     return advice;

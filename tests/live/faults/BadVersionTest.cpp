@@ -60,6 +60,10 @@ TEST_P(BadVersion, IsHeldAtTheFirstNode)
     guide.answer(u"drain"_s);
     EXPECT_TRUE(watched.runUntil(std::chrono::minutes(3), [&guide] { return guide.rollout()->question() != nullptr; }));
     EXPECT_TRUE(watched.demo.nodeStates().front().isDrained);
+    guide.answer(u"yes"_s);
+    EXPECT_TRUE(watched.runUntil(std::chrono::minutes(3), [&guide] { return guide.rollout()->trial() != nullptr; }));
+    printed.seek(0);
+    EXPECT_EQ(printed.readAll().count("Type drain, rollback"), 2);
 }
 
 INSTANTIATE_TEST_SUITE_P(Guide, BadVersion,

@@ -3,6 +3,7 @@
 // A procedure is held when the change makes things worse, and only then.
 #include "guide/soak/Hold.h"
 #include "RolloutBench.h"
+#include "guide/plan/PlanTasks.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
 #include "guide/soak/SoakWording.h"
@@ -75,6 +76,8 @@ TEST_F(OnHold, TheNodeIsDrainedAndPutBackByProvenSteps)
     EXPECT_EQ(rollout->state().current()->id, u"hold1.app1.undrain"_s);
     EXPECT_TRUE(isHeld());
     EXPECT_FALSE(rollout->setAside());
+    EXPECT_EQ(hazardOf(*rollout).value_or(StepAdvice()).details,
+              std::vector{soak::reasonOf(soak::holdOf(rollout->state()))});
     failUploadsIf([](const Server &) { return false; });
     withheld.clear();
     EXPECT_TRUE(run());
@@ -95,6 +98,35 @@ TEST_F(OnHold, TheWayBackPutsNoBrokenNodeIntoTheProxy)
         EXPECT_FALSE(cluster.nodes[0].isInProxy && isUpgraded(cluster.nodes[0]));
     };
     EXPECT_TRUE(run());
+}
+
+TEST_F(OnHold, TheTimeOnHoldDoesNotCountAsDrained)
+{
+    holdUpgrade();
+    const std::vector<NodeAbsence> before = absencesOf(rollout->state(), cluster.clock.utc());
+    ASSERT_TRUE(rollout->setAside());
+    EXPECT_EQ(absencesOf(rollout->state(), cluster.clock.utc()), before);
+    EXPECT_FALSE(isOutOfProxy(rollout->state(), u"app1"_s));
+    EXPECT_TRUE(accountForRollback(rollout->state(), *cluster.last).contains(uR"("step":"Watch app1)"));
+}
+
+TEST_F(OnHold, ItWarnsOfWhatFailsOnTheOldNodes)
+{
+    failUploadsIf(isUpgraded);
+    ProcedurePlan steps = plan(u"upgrade"_s);
+    rememberTasks(steps.request, {{u"password-hash-pbkdf2"_s, {11, 0, 0}, PlanTask::Due::FirstStart, {}, {}}});
+    start(steps);
+    walk();
+    EXPECT_TRUE(soak::adviceOnHold(*rollout).value_or(StepAdvice()).details.at(1).english().contains(u"password"));
+}
+
+TEST(IncidentsOfAProcedure, OtherFiguresMakeNoOtherIncident)
+{
+    Impact impact;
+    for (const char16_t *message : {u"6.1 % fail on app-1 now.", u"7 % fail on app-1 now; no disk.",
+                                    u"8 % fail on app-1 now.", u"8 % fail on app-2 now."})
+        impact.noteIncident(QString::fromUtf16(message));
+    EXPECT_EQ(impact.incidents, QStringList({u"7 % fail on app-1 now; no disk."_s, u"8 % fail on app-2 now."_s}));
 }
 
 TEST_F(OnHold, AnOverrideCountsForOneNodeAndTheLastIsComparedWithThePast)
