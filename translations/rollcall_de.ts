@@ -14663,10 +14663,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Benutzer, die auf {nodes} landen, können betroffen sein.</translation>
     </message>
     <message>
-        <source>All nodes of one version have the same configuration.</source>
-        <translation>Alle Knoten derselben Version haben die gleiche Konfiguration.</translation>
-    </message>
-    <message>
         <source>Too few requests were seen to compare any activity.</source>
         <translation>Es gab zu wenige Anfragen, um eine Aktivität zu vergleichen.</translation>
     </message>
@@ -15157,6 +15153,14 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Keep in mind for the old nodes: {note}</source>
         <translation>Beachten Sie für die alten Knoten: {note}</translation>
+    </message>
+    <message>
+        <source>Checked {nodes}: the configuration does not differ within a version.</source>
+        <translation>{nodes} geprüft: Innerhalb einer Version gibt es keine Unterschiede in der Konfiguration.</translation>
+    </message>
+    <message>
+        <source>If you undid the change on purpose, roll back.</source>
+        <translation>Wenn Sie die Änderung absichtlich zurückgenommen haben, rollen Sie zurück.</translation>
     </message>
 </context>
 <context>

@@ -14663,10 +14663,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Los usuarios que lleguen a {nodes} pueden verse afectados.</translation>
     </message>
     <message>
-        <source>All nodes of one version have the same configuration.</source>
-        <translation>Todos los nodos de una misma versión tienen la misma configuración.</translation>
-    </message>
-    <message>
         <source>Too few requests were seen to compare any activity.</source>
         <translation>No se vieron suficientes solicitudes para comparar ninguna actividad.</translation>
     </message>
@@ -15157,6 +15153,14 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Keep in mind for the old nodes: {note}</source>
         <translation>Tenga en cuenta para los nodos antiguos: {note}</translation>
+    </message>
+    <message>
+        <source>Checked {nodes}: the configuration does not differ within a version.</source>
+        <translation>Comprobación de {nodes}: la configuración no difiere dentro de una misma versión.</translation>
+    </message>
+    <message>
+        <source>If you undid the change on purpose, roll back.</source>
+        <translation>Si deshizo el cambio a propósito, revierta el procedimiento.</translation>
     </message>
 </context>
 <context>

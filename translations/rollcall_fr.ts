@@ -14663,10 +14663,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Les utilisateurs dirigés vers {nodes} peuvent être touchés.</translation>
     </message>
     <message>
-        <source>All nodes of one version have the same configuration.</source>
-        <translation>Tous les nœuds d’une même version ont la même configuration.</translation>
-    </message>
-    <message>
         <source>Too few requests were seen to compare any activity.</source>
         <translation>Trop peu de requêtes ont été vues pour comparer une activité.</translation>
     </message>
@@ -15156,7 +15152,15 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>Keep in mind for the old nodes: {note}</source>
-        <translation>À garder en tête pour les anciens nœuds : {note}</translation>
+        <translation>À garder en tête pour les anciens nœuds&#xa0;: {note}</translation>
+    </message>
+    <message>
+        <source>Checked {nodes}: the configuration does not differ within a version.</source>
+        <translation>Vérification de {nodes} : aucune différence de configuration à version égale.</translation>
+    </message>
+    <message>
+        <source>If you undid the change on purpose, roll back.</source>
+        <translation>Si vous avez annulé le changement volontairement, revenez en arrière.</translation>
     </message>
 </context>
 <context>

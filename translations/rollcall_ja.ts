@@ -14454,10 +14454,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>{nodes}に接続するユーザーに影響する可能性があります。</translation>
     </message>
     <message>
-        <source>All nodes of one version have the same configuration.</source>
-        <translation>同じバージョンのノードはすべて同じ設定です。</translation>
-    </message>
-    <message>
         <source>Too few requests were seen to compare any activity.</source>
         <translation>リクエストが少なく、どの操作も比較できません。</translation>
     </message>
@@ -14948,6 +14944,14 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Keep in mind for the old nodes: {note}</source>
         <translation>旧ノードについての注意: {note}</translation>
+    </message>
+    <message>
+        <source>Checked {nodes}: the configuration does not differ within a version.</source>
+        <translation>{nodes}を確認しました。同じバージョン間で設定の違いはありません。</translation>
+    </message>
+    <message>
+        <source>If you undid the change on purpose, roll back.</source>
+        <translation>意図して変更を戻した場合は、ロールバックしてください。</translation>
     </message>
 </context>
 <context>

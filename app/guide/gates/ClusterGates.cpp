@@ -289,12 +289,13 @@ GateResult sameConfiguration(const Judging &judging)
                       untold->facts.reachability.isLive() && isPatienceOver(judging, *untold));
     if (versions.empty())
         return result(Verdict::Unknown, QT_TRANSLATE_NOOP("Wording", "None of the nodes answers."));
-    return result(Verdict::Holds,
-                  doHashesDiffer
-                      ? QT_TRANSLATE_NOOP("Wording", "The readable settings differ only in each node's own "
-                                                     "addresses and folders. Secrets cannot be compared.")
-                      : QT_TRANSLATE_NOOP("Wording", "All nodes of one version have the same configuration."),
-                  {}, oldest);
+    return result(
+        Verdict::Holds,
+        doHashesDiffer
+            ? QT_TRANSLATE_NOOP("Wording", "The readable settings differ only in each node's own "
+                                           "addresses and folders. Secrets cannot be compared.")
+            : QT_TRANSLATE_NOOP("Wording", "Checked {nodes}: the configuration does not differ within a version."),
+        {{u"nodes"_s, namesValue(judging.gate.nodes)}}, oldest);
 }
 
 GateResult migrations(const Judging &judging)

@@ -241,7 +241,8 @@ void Rollout::observe(const ClusterStatePtr &state)
     m_cluster = state;
     count(*state);
     m_hasProxySpread = m_hasProxySpread || gates::isProxySpreading(*state);
-    m_meter.observe(*state, m_state.interruptions == 0 || !state->plannedWork.isEmpty() || expectations().isEmpty());
+    const bool isTakenUp = m_state.interruptions > 0 || !m_state.plan->request.undo.isEmpty();
+    m_meter.observe(*state, !isTakenUp || !stableOf(*state).plannedWork.isEmpty() || expectations().isEmpty());
     while (judge() && advance()) {
     }
     if (!m_state.isOver() && m_meter.hasNewsSince(m_state.impact))
@@ -306,7 +307,7 @@ bool Rollout::judge()
                 const bool isNews =
                     memory == m_state.gates.end() || memory->second.verdict != status.result.verdict ||
                     memory->second.isProven != status.result.isProven ||
-                    ((isOfDatabase(gate.kind) || status.result.isDoubtful) &&
+                    ((isOfDatabase(gate.kind) || gate.kind == GateKind::NoWorse || status.result.isDoubtful) &&
                      memory->second.evidence.text != status.result.evidence.text) ||
                     ((gate.kind == GateKind::RolledOut ||
                       (gate.kind == GateKind::NoWorse &&

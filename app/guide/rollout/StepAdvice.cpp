@@ -213,6 +213,11 @@ std::optional<StepAdvice> hazardOf(const Rollout &rollout)
         else if (std::ranges::count(advice.details, each.result.evidence) == 0)
             advice.details.push_back(each.result.evidence);
     }
+    if (!isOnlyUnknown && std::ranges::any_of(unsafe, [](const GateStatus &each) {
+            return each.gate.kind == GateKind::ConfigurationChanged;
+        }))
+        advice.details.push_back(
+            aboutStep(QT_TRANSLATE_NOOP("Wording", "If you undid the change on purpose, roll back."), *step));
     const ProcedureStep *drain = drainOf(state);
     const bool isBackInProxy =
         std::ranges::all_of(unsafe, [](const GateStatus &each) { return each.gate.kind == GateKind::OutOfProxy; });

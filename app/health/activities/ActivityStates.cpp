@@ -123,10 +123,16 @@ std::vector<ActivityState> activitiesOf(const ClusterState &state)
             activities.push_back(unjudged(stable, type, products.at(type.product)));
     }
     for (const Finding &finding : stable.findings) {
-        const auto activity = std::ranges::find(activities, activityOf(finding), &ActivityState::type);
+        const bool isHeldInUse = finding.code == Code::UpgradeHeld &&
+                                 std::ranges::count(stable.plannedWork.drains, finding.evidence[u"on"][0].toString(),
+                                                    &PlannedWork::Work::node) == 0;
+        const Activity *type =
+            isHeldInUse ? activityNamed(finding.evidence[u"activity"].toString()) : activityOf(finding);
+        const auto activity = std::ranges::find(activities, type, &ActivityState::type);
         if (activity == activities.end())
             continue;
-        const bool isSlow = finding.code == Code::ActivitySlow || finding.code == Code::DeliverySlow;
+        const bool isSlow = finding.code == Code::ActivitySlow || finding.code == Code::DeliverySlow ||
+                            finding.evidence[u"worse"].toString() == u"time";
         activity->level = std::max(activity->level, isSlow ? ActivityLevel::Slow : ActivityLevel::Failing);
         activity->state = std::max({activity->state, State::Warning, stateOf(finding.severity)});
     }

@@ -6,6 +6,7 @@
 #include "diagnosis/ProblemWording.h"
 #include "diagnosis/UserImpact.h"
 
+#include <QJsonDocument>
 #include <QTemporaryDir>
 #include <gmock/gmock.h>
 
@@ -53,6 +54,7 @@ TEST_P(BadVersion, IsHeldAtTheFirstNode)
     const UserImpact impact = userImpactOf(watched.state(), Wording());
     EXPECT_THAT(impact.level, testing::AnyOf(UserImpact::Level::Unknown, UserImpact::Level::Degraded));
     EXPECT_EQ(impact.text.contains(u"fail"), GetParam().first == "breaks-uploads") << impact.text.toStdString();
+    EXPECT_EQ(QJsonDocument(impact.activities).toJson().contains(R"("slow")"), GetParam().first == "slows-posts");
     printed.seek(0);
     EXPECT_THAT(printed.readAll().toStdString(),
                 testing::HasSubstr("Type drain, rollback, or: override node1.soak.no-worse"));

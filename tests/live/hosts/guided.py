@@ -62,8 +62,9 @@ class Scenes:
         self.site.open(self.desktop, count)
         self.site.publish_release()
         self.site.start_database()
-        proxy(self.site)
-        self.user = User(self.site)
+        if proxy:
+            proxy(self.site)
+            self.user = User(self.site)
         self.journal = self.site.shared / 'upgrade.journal'
 
     def upgrade(self, to=NEW):
@@ -80,7 +81,7 @@ class Scenes:
         print(f'{guide.answers} answers, {len(self.user.results)} requests', end=' ', flush=True)
 
     def test_a_held_node_is_drained_and_its_alert_is_ended(self):
-        self.open(start_nginx)
+        self.open(None)  # the built-in proxy, whose users upload
         alerts = []
 
         class Receiver(http.server.BaseHTTPRequestHandler):
@@ -97,7 +98,7 @@ class Scenes:
         url.write_text(f'http://127.0.0.1:{server.server_port}/')
         self.site.configure(notify=[{'kind': 'webhook', 'url': {'file': str(url)}}])
         self.site.tell('fault new-version-breaks-uploads')
-        guide = self.upgrade()
+        guide = Guide(self.site, 'upgrade', '--to', NEW, '--soak', '10s', '--journal', self.journal)
         guide.walk('On hold. Uploads fail on node1')
         wait_for(lambda: alerts, 'the alert')
         guide.type('drain')

@@ -134,6 +134,7 @@ class Scenes:
         guide.type('rollback')
         guide.see('Roll back')
         guide.walk()
+        guide.see('No incident began')
         self.assert_pools(300)
         self.assert_nothing_lost()
 

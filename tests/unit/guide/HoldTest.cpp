@@ -76,6 +76,7 @@ TEST_F(OnHold, TheNodeIsDrainedAndPutBackByProvenSteps)
     EXPECT_EQ(rollout->state().current()->id, u"hold1.app1.undrain"_s);
     EXPECT_TRUE(isHeld());
     EXPECT_FALSE(rollout->setAside());
+    run(5);
     EXPECT_EQ(hazardOf(*rollout).value_or(StepAdvice()).details,
               std::vector{soak::reasonOf(soak::holdOf(rollout->state()))});
     failUploadsIf([](const Server &) { return false; });
