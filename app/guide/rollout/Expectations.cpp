@@ -23,7 +23,8 @@ QDateTime since(const RolloutState &state, const std::function<bool(const Proced
     std::size_t first = state.step;
     while (first > 0 && isSo(steps[first - 1]))
         --first;
-    return state.times[first].begunAt;
+    const bool isInherited = first == 0 && !state.plan->request.undo.isEmpty(); // from the procedure that is undone
+    return isInherited ? state.startedAt : state.times[first].begunAt;
 }
 
 /// When the node is overdue; invalid unless the current step starts it.

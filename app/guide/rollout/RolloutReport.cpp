@@ -294,8 +294,10 @@ QString accountForRollback(const RolloutState &state, const ClusterState &cluste
     open.phase = RolloutPhase::Working;
     if (const ProcedureStep *step = open.current(); step && account.isEmpty()) {
         account[u"step"] = step->title.english();
-        const auto unmet = std::ranges::find_if(
-            step->exit, [&state](const Gate &gate) { return state.gates.contains(gate.id) && !state.isPassed(gate); });
+        const auto unmet = std::ranges::find_if(step->exit, [&state](const Gate &gate) {
+            return state.gates.contains(gate.id) && !state.isPassed(gate) &&
+                   state.gates.at(gate.id).verdict == GateResult::Verdict::NotYet;
+        });
         const QJsonObject hold = soak::holdOf(open);
         account[u"hold"] = hold;
         if (!hold.isEmpty()) {
