@@ -212,6 +212,8 @@ TargetStatePtr buildTargetState(const Evaluator &evaluator, const Evaluation &ev
         state->websocketShare = evaluator.proxyDistribution().share(ProxyConnectionFact::Over::WebSocket);
         state->httpConnections = evaluator.proxyDistribution().results(ProxyConnectionFact::Over::Http);
         state->websocketConnections = evaluator.proxyDistribution().results(ProxyConnectionFact::Over::WebSocket);
+        state->httpAttempts = evaluator.proxyDistribution().attempts(ProxyConnectionFact::Over::Http);
+        state->websocketAttempts = evaluator.proxyDistribution().attempts(ProxyConnectionFact::Over::WebSocket);
         state->reaches = reachedBy(evaluator, *state);
         if (const BalancerFact *statistics = isLive ? current(facts.balancer) : nullptr) {
             std::vector<TargetId> reached;

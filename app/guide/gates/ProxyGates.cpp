@@ -141,12 +141,12 @@ std::optional<GateResult> byStatistics(const Judging &judging, bool isOutWanted)
 }
 
 /// About how many of this program's connections went through the proxy since then. Only the latest are kept.
-double ownSince(const Connections &connections, TimePoint from, TimePoint now)
+double ownSince(const std::vector<TimePoint> &attempts, TimePoint from, TimePoint now)
 {
-    const auto count = double(std::ranges::count_if(connections, [from](const auto &each) { return each.at >= from; }));
+    const auto count = double(std::ranges::count_if(attempts, [from](TimePoint at) { return at >= from; }));
     if (count < double(ProxyDistribution::Longest))
         return count;
-    const auto kept = std::max<TimePoint::duration>(now - connections.front().at, std::chrono::seconds(1));
+    const auto kept = std::max<TimePoint::duration>(now - attempts.front(), std::chrono::seconds(1));
     return count * std::max(1.0, std::chrono::duration<double>(now - from) / kept);
 }
 
@@ -156,9 +156,9 @@ bool areUsersElsewhere(const Judging &judging, const TargetState &node)
     const std::optional<Quiet> quiet = quietOf(judging, node, &Traffic::users);
     double own = 0;
     if (quiet && judging.proxy) {
-        own = ownSince(judging.proxy->websocketConnections, quiet->from, judging.state.at);
+        own = ownSince(judging.proxy->websocketAttempts, quiet->from, judging.state.at);
         if (!node.facts.metrics->value.monitorRequests)
-            own += ownSince(judging.proxy->httpConnections, quiet->from, judging.state.at);
+            own += ownSince(judging.proxy->httpAttempts, quiet->from, judging.state.at);
     }
     return quiet && quiet->elsewhere >= 1.5 * own + connectionsWanted(judging.state);
 }

@@ -53,6 +53,8 @@ struct TargetState
     /// Proxy: when each connection was made and which node it reached. Oldest first.
     std::vector<ProxiedConnection> httpConnections;
     std::vector<ProxiedConnection> websocketConnections;
+    /// Proxy: when each was tried, whatever came of it. A node also counts what it refuses. Oldest first.
+    std::vector<TimePoint> httpAttempts, websocketAttempts;
     bool isPresumedLeader = false; ///< lowest cluster id among those listed; presumed, because no endpoint reports it
     TimePoint updatedAt;           ///< time of its newest answer; ages are counted from here
     bool hasAnswered = false;      ///< whether updatedAt is valid

@@ -266,6 +266,13 @@ std::vector<ProxyDistribution::Result> ProxyDistribution::results(ProxyConnectio
     return results;
 }
 
+std::vector<TimePoint> ProxyDistribution::attempts(ProxyConnectionFact::Over over) const
+{
+    std::vector<TimePoint> times;
+    std::ranges::transform(m_windows[placeIn(over)], std::back_inserter(times), &Entry::at);
+    return times;
+}
+
 ProxyMisses ProxyDistribution::missesOf(TargetId node, ProxyConnectionFact::Over over) const
 {
     TimePoint since = *m_servesSince[node.index()];

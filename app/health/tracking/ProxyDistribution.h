@@ -68,6 +68,8 @@ public:
 
     /// Oldest first.
     std::vector<Result> results(ProxyConnectionFact::Over over) const;
+    /// When connections were tried, including those that were refused or failed. Oldest first.
+    std::vector<TimePoint> attempts(ProxyConnectionFact::Over over) const;
     /// The last HTTP exchanges except refusals, at most `most`, oldest first.
     std::vector<Exchange> exchanges(std::size_t most) const;
     /// Whether some connection looks like one to a stranger, and the nodes have yet to say again who they are.

@@ -55,6 +55,7 @@ public:
     bool isProxyRunning = true;
     bool doesProxyTell = true;       ///< which node it leads to
     bool hasWebSockets = false;      ///< the watch opens as many through the proxy, and the nodes count them as users
+    bool refusesWebSockets = false;  ///< the proxy drops their Upgrade header, so the nodes answer 404
     int stickyTo = 0;                ///< the node that this computer is bound to while it is in the proxy; 0: none
     int users = 0;                   ///< requests per sweep to each node that is in the proxy
     std::optional<int> healthChecks; ///< pings per sweep to each node; absent: the nodes do not count by handler
@@ -213,6 +214,10 @@ private:
             if (!hasWebSockets)
                 continue;
             fact.over = ProxyConnectionFact::Over::WebSocket;
+            if (refusesWebSockets) {
+                fact.end = ProxyConnectionFact::End::Error;
+                fact.status = 404;
+            }
             nodes[static_cast<std::size_t>(to - 1)].requests += 1;
             nodes[static_cast<std::size_t>(to - 1)].userRequests += 1;
             bench.answer(0, u"proxy.spread"_s, {fact});

@@ -238,6 +238,18 @@ TEST(UsersServed, AProxyThatIsStickyOnPurposeRaisesNoDoubt)
     EXPECT_TRUE(isOffered(*bench.rollout));
 }
 
+TEST(UsersServed, OwnWebSocketsThatAreRefusedAreNotTakenForUsers)
+{
+    RolloutBench bench;
+    bench.cluster.hasWebSockets = bench.cluster.refusesWebSockets = true;
+    see(bench, {"", true, 1, 0});
+    bench.start(bench.plan(u"restart"_s), 0s);
+    lookAndConfirm(bench, 8);
+    ASSERT_TRUE(bench.rollout->confirm(u"app1.drain.before.users-served.serving"_s));
+    lookAndConfirm(bench, 20);
+    EXPECT_TRUE(isOffered(*bench.rollout));
+}
+
 TEST(UsersServed, StickinessDoesNotExplainThatANodeHasNoUsers)
 {
     RolloutBench bench;
