@@ -363,7 +363,8 @@ void GuidePrinter::update(const StepOffer &offer, bool mayAsk)
     if (!m_rollout->outage() && !std::exchange(m_outage, {}).empty())
         say(u"  Requests through the proxy succeed again."_s);
     const std::optional<StepAdvice> hazard = hazardOf(*m_rollout);
-    const QString before = std::exchange(m_hazard, hazard ? QString(step->id + hazard->headline.text) : QString());
+    const QString before = std::exchange(
+        m_hazard, hazard ? QString(step->id + hazard->headline.text + QString::number(isPartlyRun(state))) : QString());
     if (hazard && before != m_hazard) {
         showAdvice(u"unsafe"_s, *hazard);
         if (std::exchange(m_shown, {}) == step->id && !step->commands.empty())

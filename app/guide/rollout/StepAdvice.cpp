@@ -194,6 +194,15 @@ std::optional<StepAdvice> failureOf(const QStringList &nodes, const ClusterState
     return std::nullopt;
 }
 
+bool isPartlyRun(const RolloutState &state)
+{
+    if (!state.current() || state.runs.empty())
+        return false;
+    const CommandRun &last = state.runs.back();
+    return last.step == state.current()->id && !last.formerCommand && last.hasSucceeded() &&
+           last.command + 1 < state.current()->commands.size();
+}
+
 std::optional<StepAdvice> hazardOf(const Rollout &rollout)
 {
     const RolloutState &state = rollout.state();
@@ -218,6 +227,11 @@ std::optional<StepAdvice> hazardOf(const Rollout &rollout)
         }))
         advice.details.push_back(
             aboutStep(QT_TRANSLATE_NOOP("Wording", "If you undid the change on purpose, roll back."), *step));
+    if (isPartlyRun(state))
+        advice.details.push_back({.text = QString::fromUtf8(QT_TRANSLATE_NOOP(
+                                      "Wording", "Rollcall stopped after command {number} of {count}.")),
+                                  .values = {{u"number"_s, qint64(state.runs.back().command + 1)},
+                                             {u"count"_s, qint64(step->commands.size())}}});
     const ProcedureStep *drain = drainOf(state);
     const bool isBackInProxy =
         std::ranges::all_of(unsafe, [](const GateStatus &each) { return each.gate.kind == GateKind::OutOfProxy; });
@@ -242,6 +256,14 @@ std::optional<StepAdvice> hazardOf(const Rollout &rollout)
     } else if (areOthersFailing && canServe && isStillInProxy && !rollout.outage()) {
         headline =
             QT_TRANSLATE_NOOP("Wording", "Leave {nodes} running and in the proxy until the other nodes serve again.");
+        // An edit of the proxy's file cannot be seen from outside until somebody reloads it.
+        if (drain == step && !step->back.commands.empty()) {
+            advice.details.push_back(
+                aboutStep(QT_TRANSLATE_NOOP("Wording", "If any of this step's commands have run, undo them now. "
+                                                       "Otherwise the proxy's next reload may cut users off."),
+                          *step));
+            advice.commands = step->back.commands;
+        }
     } else if (drain && areOthersFailing && canServe) {
         if (!drain->request.isEmpty())
             advice.details.push_back(aboutStep(

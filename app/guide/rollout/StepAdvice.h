@@ -17,6 +17,8 @@ struct StepAdvice
 /// Why the current step must not be done now, and what to do instead. Nothing while it is only awaiting answers before
 /// it begins.
 std::optional<StepAdvice> hazardOf(const Rollout &rollout);
+/// Whether the last command that was run for the current step succeeded, and later ones were not started.
+bool isPartlyRun(const RolloutState &state);
 /// Set while requests through the proxy fail although users should be served, unless hazardOf() says what to do. It
 /// has the way back of the step that they began to fail after. The current step's commands stay: they may be the cure.
 std::optional<StepAdvice> outageOf(const Rollout &rollout);

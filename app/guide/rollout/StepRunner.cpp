@@ -134,7 +134,10 @@ StepOffer StepRunner::offer(bool isWhole) const
     const auto first =
         std::ranges::find_if(offer.commands, [&done](const auto &each) { return !done.contains(each.index); });
     offer.isRepeat = first == offer.commands.end();
-    offer.isRest = !isWhole && first != offer.commands.begin() && first != offer.commands.end();
+    // The advice on an unsafe draining is to undo it, so its first commands may be needed again.
+    const bool mayBeUndone = std::ranges::count(step.exit, GateKind::OutOfProxy, &Gate::kind) > 0 &&
+                             state.unsafeAt.isValid() && state.unsafeAt >= state.times[state.step].begunAt;
+    offer.isRest = !isWhole && !mayBeUndone && first != offer.commands.begin() && first != offer.commands.end();
     if (offer.isRest)
         offer.commands.erase(offer.commands.begin(), first);
     return offer;

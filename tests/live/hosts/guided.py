@@ -166,7 +166,7 @@ class Scenes:
         guide.see('Type run to')
         self.assertEqual(self.user.failures(), [])
 
-    def test_a_wrong_yes_behind_ip_hash_is_undone_at_once(self):
+    def say_a_wrong_yes(self):
         self.open(lambda site: start_nginx(site, 'ip_hash;\n', 'add_header X-Upstream $upstream_addr always;'), 2)
         self.user.failures()  # a silent site, where the counters cannot tell
         self.set_upstream('node2', ' down')
@@ -176,9 +176,33 @@ class Scenes:
         self.assertNotIn('Type run to', guide.text)
         guide.type('yes')
         guide.see('Type run to')
+        return guide
+
+    def test_a_draining_that_is_cut_short_is_undone_and_then_run_whole(self):
+        guide = self.say_a_wrong_yes()
+        proxy, config = self.site.hosts['proxy'], '/etc/nginx/sites-available/mattermost'
+        proxy.run("""touch /run/hold; cd /usr/local/bin; echo '#!/bin/sh
+            while [ "$1" = -i ] && [ -e /run/hold ]; do sleep 0.1; done; exec /bin/sed "$@"' >sed; chmod a+rx sed""")
+        guide.see('The proxy still leads to node1')
+        guide.run()
+        wait_for(lambda: proxy.run('ls /home/deploy/.rollcall-runs 2>/dev/null || true'), 'the first command')
+        user = User(self.site)
+        guide.see('own commands are withdrawn')
+        proxy.run('rm /run/hold')
+        commands = guide.see(r'stopped after command 1 of 3.*undo them now.*\n((  proxy\$ .*\n){3})')[1]
+        self.assertEqual(proxy.run(f'cat {config}').count(' down;'), 2)
+        proxy.run(commands.replace('  proxy$ ', '').replace('sudo ', 'PATH=/srv/bin:$PATH '))
+        self.assertEqual(proxy.run(f'cat {config}').count(' down;'), 1)
+
+        proxy.run(f"sed -i '/ip_hash/d' {config}")
+        self.set_upstream('node2', '')
+        guide.walk(r'\] Stop Mattermost on node1')
+        self.assertEqual(user.failures(), [])
+
+    def test_a_wrong_yes_behind_ip_hash_is_undone_at_once(self):
+        guide = self.say_a_wrong_yes()
         guide.run()
         commands = guide.see(r'put it back into the proxy.*\n((  proxy\$ .*\n){3})')[1]
-        # Before or after that: the counters may speak sooner than the proxy fails.
         wait_for(lambda: 'own commands are withdrawn' in guide.text, 'the withdrawal')
         wait_for(lambda: self.check()['state'] == 'critical', 'the outage')
         self.site.hosts['proxy'].run(commands.replace('  proxy$ ', '').replace('sudo ', 'PATH=/srv/bin:$PATH '))
