@@ -3173,6 +3173,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>It decides what can be undone.</source>
         <translation>Davon hängt ab, was sich rückgängig machen lässt.</translation>
     </message>
+    <message>
+        <source>Something may be worse. Finding out takes up to three minutes.</source>
+        <translation>Etwas könnte schlechter laufen. Die Klärung dauert bis zu drei Minuten.</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3191,10 +3195,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>On hold</source>
         <translation>Angehalten</translation>
-    </message>
-    <message>
-        <source>Something may be worse. Finding out takes up to three minutes.</source>
-        <translation>Etwas könnte schlechter laufen. Die Klärung dauert bis zu drei Minuten.</translation>
     </message>
 </context>
 <context>
@@ -15161,6 +15161,18 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>If you undid the change on purpose, roll back.</source>
         <translation>Wenn Sie die Änderung absichtlich zurückgenommen haben, rollen Sie zurück.</translation>
+    </message>
+    <message>
+        <source>not proven</source>
+        <translation>nicht nachgewiesen</translation>
+    </message>
+    <message>
+        <source>Rollcall stopped after command {number} of {count}.</source>
+        <translation>Rollcall hat nach Befehl {number} von {count} angehalten.</translation>
+    </message>
+    <message>
+        <source>If any of this step&apos;s commands have run, undo them now. Otherwise the proxy&apos;s next reload may cut users off.</source>
+        <translation>Falls schon Befehle dieses Schritts ausgeführt wurden, machen Sie sie jetzt rückgängig. Sonst kann das nächste Neuladen des Proxys die Benutzer aussperren.</translation>
     </message>
 </context>
 <context>

@@ -3173,6 +3173,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>It decides what can be undone.</source>
         <translation>De ello depende qué se puede deshacer.</translation>
     </message>
+    <message>
+        <source>Something may be worse. Finding out takes up to three minutes.</source>
+        <translation>Algo puede haber empeorado. Averiguarlo lleva hasta tres minutos.</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3191,10 +3195,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>On hold</source>
         <translation>En espera</translation>
-    </message>
-    <message>
-        <source>Something may be worse. Finding out takes up to three minutes.</source>
-        <translation>Algo puede haber empeorado. Averiguarlo lleva hasta tres minutos.</translation>
     </message>
 </context>
 <context>
@@ -15161,6 +15161,18 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>If you undid the change on purpose, roll back.</source>
         <translation>Si deshizo el cambio a propósito, revierta el procedimiento.</translation>
+    </message>
+    <message>
+        <source>not proven</source>
+        <translation>sin verificar</translation>
+    </message>
+    <message>
+        <source>Rollcall stopped after command {number} of {count}.</source>
+        <translation>Rollcall se detuvo tras el comando {number} de {count}.</translation>
+    </message>
+    <message>
+        <source>If any of this step&apos;s commands have run, undo them now. Otherwise the proxy&apos;s next reload may cut users off.</source>
+        <translation>Si ya se ejecutó algún comando de este paso, deshágalo ahora. De lo contrario, la próxima recarga del proxy puede dejar sin servicio a los usuarios.</translation>
     </message>
 </context>
 <context>

@@ -3173,6 +3173,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>It decides what can be undone.</source>
         <translation>La réponse détermine ce qui peut être annulé.</translation>
     </message>
+    <message>
+        <source>Something may be worse. Finding out takes up to three minutes.</source>
+        <translation>Une dégradation est possible. Il faut jusqu’à trois minutes pour le savoir.</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3191,10 +3195,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>On hold</source>
         <translation>En suspens</translation>
-    </message>
-    <message>
-        <source>Something may be worse. Finding out takes up to three minutes.</source>
-        <translation>Une dégradation est possible. Il faut jusqu’à trois minutes pour le savoir.</translation>
     </message>
 </context>
 <context>
@@ -15156,11 +15156,23 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>Checked {nodes}: the configuration does not differ within a version.</source>
-        <translation>Vérification de {nodes} : aucune différence de configuration à version égale.</translation>
+        <translation>Vérification de {nodes}&#xa0;: aucune différence de configuration à version égale.</translation>
     </message>
     <message>
         <source>If you undid the change on purpose, roll back.</source>
         <translation>Si vous avez annulé le changement volontairement, revenez en arrière.</translation>
+    </message>
+    <message>
+        <source>not proven</source>
+        <translation>non prouvée</translation>
+    </message>
+    <message>
+        <source>Rollcall stopped after command {number} of {count}.</source>
+        <translation>Rollcall s’est arrêté après la commande {number} sur {count}.</translation>
+    </message>
+    <message>
+        <source>If any of this step&apos;s commands have run, undo them now. Otherwise the proxy&apos;s next reload may cut users off.</source>
+        <translation>Si des commandes de cette étape ont été exécutées, annulez-les maintenant. Sinon, le prochain rechargement du proxy risque de couper l’accès aux utilisateurs.</translation>
     </message>
 </context>
 <context>

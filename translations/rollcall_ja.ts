@@ -3164,6 +3164,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>It decides what can be undone.</source>
         <translation>元に戻せる範囲がこれで決まります。</translation>
     </message>
+    <message>
+        <source>Something may be worse. Finding out takes up to three minutes.</source>
+        <translation>悪化の可能性があります。判定には最大3分かかります。</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3182,10 +3186,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>On hold</source>
         <translation>保留中</translation>
-    </message>
-    <message>
-        <source>Something may be worse. Finding out takes up to three minutes.</source>
-        <translation>悪化の可能性があります。判定には最大3分かかります。</translation>
     </message>
 </context>
 <context>
@@ -14952,6 +14952,18 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>If you undid the change on purpose, roll back.</source>
         <translation>意図して変更を戻した場合は、ロールバックしてください。</translation>
+    </message>
+    <message>
+        <source>not proven</source>
+        <translation>未検証</translation>
+    </message>
+    <message>
+        <source>Rollcall stopped after command {number} of {count}.</source>
+        <translation>Rollcall は {count} 件中 {number} 件目のコマンドの後で実行を止めました。</translation>
+    </message>
+    <message>
+        <source>If any of this step&apos;s commands have run, undo them now. Otherwise the proxy&apos;s next reload may cut users off.</source>
+        <translation>このステップのコマンドを1つでも実行した場合は、すぐに元に戻してください。そのままでは、次にプロキシを再読み込みしたときにユーザーが接続できなくなるおそれがあります。</translation>
     </message>
 </context>
 <context>
