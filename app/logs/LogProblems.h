@@ -22,13 +22,13 @@ struct LogProblems
     };
     using Rows = std::vector<std::size_t>;
 
-    std::vector<NodeStory> stories; ///< as the nodes of the index
-    std::map<Key, Rows> rows;       ///< each ascending
-    std::set<std::size_t> stalls;   ///< see ProcessStory::Ending
-    Rows unfinished;                ///< errors of starts that the logs do not follow to their end
-    std::map<std::pair<quint16, quint8>, Rows>
-        successes; ///< by node and feature
-                   /// The restart loops of services that cannot start, by node and service.
+    std::vector<NodeStory> stories;                       ///< as the nodes of the index
+    std::map<Key, Rows> rows;                             ///< each ascending
+    std::set<std::size_t> stalls;                         ///< see ProcessStory::Ending
+    Rows unfinished;                                      ///< errors of starts that the logs do not follow to their end
+    std::map<std::pair<quint16, quint8>, Rows> successes; ///< by node and feature
+
+    /// The restart loops of services that cannot start, by node and service.
     std::map<std::pair<quint16, quint8>, Rows> failedRestarts;
 
     const ProcessStory &storyOf(const LogEntry &entry) const { return stories[entry.node].services.at(entry.service); }

@@ -39,18 +39,6 @@ GuideSection comparisonOf(const soak::Trial &trial, const ProcedurePlan &plan)
     return section;
 }
 
-/// The condition passes when in doubt, which earns no tick.
-void qualify(GuideRow &condition, const soak::Trial &trial)
-{
-    const GuideText evidence = soak::resultOf(trial).evidence;
-    if (evidence.values[u"count"].toInt() > 0)
-        return;
-    condition.mark = trial.needsTime() ? GuideMark::Waiting : GuideMark::Unknown;
-    condition.details = {trial.needsTime()
-                             ? GuideSoak::tr("Something may be worse. Finding out takes up to three minutes.")
-                             : guide_words::text(evidence)};
-}
-
 } // namespace
 
 void addComparison(std::vector<GuideSection> &sections, const Rollout &rollout)
@@ -67,10 +55,8 @@ void addComparison(std::vector<GuideSection> &sections, const Rollout &rollout)
     }
     for (GuideSection &section : sections) {
         const auto row = gate ? std::ranges::find(section.rows, gate->id, &GuideRow::id) : section.rows.end();
-        if (row != section.rows.end() && row->mark == GuideMark::Good && rollout.trial()) {
-            qualify(*row, *rollout.trial());
+        if (row != section.rows.end() && rollout.trial())
             std::rotate(section.rows.begin(), row, row + 1);
-        }
     }
     if (!hold)
         return;

@@ -265,6 +265,12 @@ private:
         const auto statement = m_state.statements.find(gate.id);
         row.mark = isEntry && result->verdict == Verdict::NotYet ? GuideMark::Bad : markOf(*result);
         row.details << describe(*result, statement == m_state.statements.end() ? nullptr : &statement->second);
+        if (gate.kind == GateKind::NoWorse && result->holds() && !result->isProven) {
+            const bool isOpen = m_isCurrent && m_rollout.trial() && m_rollout.trial()->needsTime();
+            row.mark = isOpen ? GuideMark::Waiting : GuideMark::Unknown;
+            row.details = {isOpen ? GuideSections::tr("Something may be worse. Finding out takes up to three minutes.")
+                                  : guide_words::text(result->evidence)};
+        }
         if (override != m_state.overrides.end()) {
             row.mark = GuideMark::Warning;
             row.details << overrideLine(*override);

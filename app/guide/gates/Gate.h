@@ -133,7 +133,7 @@ struct GateResult
     Verdict verdict = Verdict::Unknown;
     GuideText evidence = {};
     std::optional<TimePoint> at = {}; ///< of the oldest answer that it rests on; absent: on none
-    bool isProven = true;             ///< false: a person said so, and nothing else does
+    bool isProven = true;             ///< false: only a person said so, or a comparison could not tell
     /// Unknown: no answer that is still to come will tell, so a person may say it instead.
     bool isForPerson = false;
     /// For a person, but what is seen speaks against it: no answer that is given automatically, or was given before,

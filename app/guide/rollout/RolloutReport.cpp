@@ -248,7 +248,8 @@ private:
         QString verdict =
             holds ? say(QT_TRANSLATE_NOOP("Wording", "held")) : say(QT_TRANSLATE_NOOP("Wording", "did not hold"));
         if (holds && !memory->second.isProven)
-            verdict = say(QT_TRANSLATE_NOOP("Wording", "confirmed, not proven"));
+            verdict = say(gate.kind == GateKind::NoWorse ? QT_TRANSLATE_NOOP("Wording", "not proven")
+                                                         : QT_TRANSLATE_NOOP("Wording", "confirmed, not proven"));
         if (overrideOf(m_state, gate.id))
             verdict = say(QT_TRANSLATE_NOOP("Wording", "overridden"));
         const QString style = !holds || overrideOf(m_state, gate.id) ? u"warning"_s

@@ -49,7 +49,7 @@ struct RolloutEvent
     QString step = {};
     QString gate = {};
     GateResult::Verdict verdict = GateResult::Verdict::Unknown; ///< Gate
-    bool isProven = true;                                       ///< Gate: false: a person said so
+    bool isProven = true;                                       ///< Gate: as in GateResult
     GuideText evidence = {};                                    ///< Gate, Disturbed
     QDateTime seenAt = {};                                      ///< Gate: of the oldest answer behind it
     Statement statement = {};                                   ///< Stated

@@ -50,18 +50,21 @@ GateResult resultOf(const Trial &trial)
 {
     if (const QJsonObject worse = trial.regression(); !worse.isEmpty())
         return gates::result(GateResult::Verdict::NotYet, "{hold}", {{u"hold"_s, worse}});
-    if (std::ranges::count(trial.rows(), Level::Unclear, &Row::level) > 0)
-        return gates::result(GateResult::Verdict::Holds,
-                             QT_TRANSLATE_NOOP("Wording", "Something may be worse, but not clearly."));
+    const bool isUnclear = std::ranges::count(trial.rows(), Level::Unclear, &Row::level) > 0;
     const auto compared =
         std::ranges::count_if(trial.rows(), [](const Row &row) { return row.activity && row.level != Level::TooFew; });
-    return gates::result(
-        GateResult::Verdict::Holds,
-        compared == 0
-            ? QT_TRANSLATE_NOOP("Wording", "Too few requests were seen to compare any activity.")
-            : QT_TRANSLATE_NOOP("Wording",
-                                "Nothing is clearly worse. Activities with enough requests to compare: {count}."),
-        {{u"count"_s, qint64(compared)}});
+    if (!isUnclear && compared > 0)
+        return gates::result(
+            GateResult::Verdict::Holds,
+            QT_TRANSLATE_NOOP("Wording",
+                              "Nothing is clearly worse. Activities with enough requests to compare: {count}."),
+            {{u"count"_s, qint64(compared)}});
+    GateResult inconclusive =
+        gates::result(GateResult::Verdict::Holds,
+                      isUnclear ? QT_TRANSLATE_NOOP("Wording", "Something may be worse, but not clearly.")
+                                : QT_TRANSLATE_NOOP("Wording", "Too few requests were seen to compare any activity."));
+    inconclusive.isProven = false;
+    return inconclusive;
 }
 
 GuideText reasonOf(const QJsonObject &hold)

@@ -49,6 +49,7 @@ void Trial::observe(const ClusterState &state, const Sides &sides, const QJsonOb
 {
     const bool wasPatient = age() < Patience;
     m_now = state.at;
+    m_firstLook = m_firstLook.value_or(m_now);
     bool isNews = sides != m_sides || held != m_held || !m_begunAt || (wasPatient && age() >= Patience);
     m_sides = sides;
     m_held = held;
@@ -225,7 +226,9 @@ QJsonObject Trial::regression() const
 
 bool Trial::needsTime() const
 {
-    return age() < Patience && std::ranges::count(m_rows, Level::Unclear, &Row::level) > 0;
+    // A changed node may never give its metrics.
+    const std::chrono::duration<double> waited = m_now - m_begunAt.value_or(m_firstLook.value_or(m_now));
+    return waited.count() < Patience && std::ranges::count(m_rows, Level::Unclear, &Row::level) > 0;
 }
 
 } // namespace rollcall::soak

@@ -76,6 +76,7 @@ private:
     Sides m_sides;
     QJsonObject m_held;
     std::optional<TimePoint> m_begunAt; ///< the first reading of a changed node
+    std::optional<TimePoint> m_firstLook;
     TimePoint m_now;
     std::map<QString, Node> m_nodes;
     Readings m_changed, m_unchanged; ///< the attempts that each round added

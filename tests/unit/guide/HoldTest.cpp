@@ -170,6 +170,24 @@ TEST_F(OnHold, TooFewRequestsBlockNothing)
     EXPECT_EQ(walk(), "");
     EXPECT_EQ(rollout->state().gates.at(u"app1.soak.no-worse"_s).evidence.english(),
               u"Too few requests were seen to compare any activity."_s);
+    EXPECT_FALSE(rollout->state().gates.at(u"app1.soak.no-worse"_s).isProven);
+    EXPECT_TRUE(reportHtml(rollout->state(), cluster.clock.utc()).contains(u">not proven<"));
+}
+
+TEST_F(OnHold, DoubtEndsEvenIfTheChangedNodeGivesNoMetrics)
+{
+    failUploadsIf(isUpgraded);
+    soak::Trial trial(soak::figuresBefore(*cluster.last), 5min);
+    failUploadsIf([](const Server &) { return true; });
+    const auto watch = [&](int sweeps) {
+        for (int i = 0; i < sweeps; ++i)
+            trial.observe(*cluster.sweep(15s), {{u"unread"_s}, {u"app2"_s}, u"11.0.1"_s, true}, {});
+    };
+    watch(4);
+    EXPECT_TRUE(trial.needsTime());
+    watch(10);
+    EXPECT_FALSE(trial.needsTime());
+    EXPECT_FALSE(soak::resultOf(trial).isProven);
 }
 
 TEST_F(OnHold, APluginThatNoLongerRunsHoldsIt)
