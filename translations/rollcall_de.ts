@@ -3177,6 +3177,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Something may be worse. Finding out takes up to three minutes.</source>
         <translation>Etwas könnte schlechter laufen. Die Klärung dauert bis zu drei Minuten.</translation>
     </message>
+    <message>
+        <source>Inconclusive comparisons (%1)</source>
+        <translation>Vergleiche ohne klares Ergebnis (%1)</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>

@@ -3177,6 +3177,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Something may be worse. Finding out takes up to three minutes.</source>
         <translation>Algo puede haber empeorado. Averiguarlo lleva hasta tres minutos.</translation>
     </message>
+    <message>
+        <source>Inconclusive comparisons (%1)</source>
+        <translation>Comparaciones no concluyentes (%1)</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>

@@ -3177,6 +3177,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Something may be worse. Finding out takes up to three minutes.</source>
         <translation>Une dégradation est possible. Il faut jusqu’à trois minutes pour le savoir.</translation>
     </message>
+    <message>
+        <source>Inconclusive comparisons (%1)</source>
+        <translation>Comparaisons non concluantes (%1)</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>

@@ -3168,6 +3168,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Something may be worse. Finding out takes up to three minutes.</source>
         <translation>悪化の可能性があります。判定には最大3分かかります。</translation>
     </message>
+    <message>
+        <source>Inconclusive comparisons (%1)</source>
+        <translation>結論が出なかった比較（%1）</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>

@@ -137,6 +137,14 @@ void troubles(const MakeStage &make)
     guide.take(u"guide-last-node"_s);
 
     cluster.node(u"app2"_s).isInProxy = true;
+    guide.cluster.runTo(u"app1.drain"_s);
+    guide.cluster.sweep();
+    cluster.node(u"app2"_s).isInProxy = false;
+    for (int i = 0; i < 2; ++i)
+        guide.cluster.sweep();
+    guide.take(u"guide-drain-withdrawn"_s);
+
+    cluster.node(u"app2"_s).isInProxy = true;
     guide.cluster.runTo(u"app1.stop"_s);
     cluster.node(u"app1"_s).isRunning = false;
     guide.cluster.sweep();

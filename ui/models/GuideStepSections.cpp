@@ -354,6 +354,21 @@ GuideSection onlyConfirmed(const RolloutState &state)
     return section;
 }
 
+GuideSection inconclusive(const RolloutState &state)
+{
+    GuideSection section{.id = u"inconclusive"_s};
+    for (const auto &[id, memory] : state.gates) {
+        const Gate *gate = state.plan->gate(id);
+        if (gate && gate->kind == GateKind::NoWorse && !memory.isProven)
+            section.rows.push_back({.mark = GuideMark::Unknown,
+                                    .text = guide_words::gate(*gate),
+                                    .details = {guide_words::text(memory.evidence)}});
+    }
+    section.heading = GuideSections::tr("Inconclusive comparisons (%1)").arg(section.rows.size());
+    section.isFolded = section.rows.size() > 3;
+    return section;
+}
+
 GuideSection absences(const RolloutState &state, const QDateTime &utc)
 {
     GuideSection section{.id = u"absences"_s, .heading = GuideSections::tr("How long each node was away")};
@@ -453,7 +468,7 @@ std::vector<GuideSection> report(const Rollout &rollout, const QDateTime &utc)
             sections.push_back(std::move(lost));
     }
     for (GuideSection &section :
-         std::array{overrides(state), absences(state, utc), onlyConfirmed(state), course(state)}) {
+         std::array{overrides(state), absences(state, utc), inconclusive(state), onlyConfirmed(state), course(state)}) {
         if (!section.rows.empty())
             sections.push_back(std::move(section));
     }
