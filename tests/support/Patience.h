@@ -6,6 +6,7 @@
 
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 
 namespace rollcall::test {
 
@@ -28,7 +29,8 @@ inline QByteArray withPatience(const QByteArray &cluster)
 /// Whether a fault of the built-in cluster shows only when a limit passes, which patience would hide or draw out.
 inline bool isAboutTime(const QString &fault)
 {
-    return fault.contains(u"slow") || fault.contains(u"hang") || fault.contains(u"silent") || fault.contains(u"skew");
+    static const QRegularExpression words(QStringLiteral(R"(\b(slow|hang|silent|skew))")); // not "changed"
+    return fault.contains(words);
 }
 
 } // namespace rollcall::test
