@@ -15,6 +15,13 @@ set(live_faults_large "Twelve/*")
 set(live_bundle_large "BundleTest.OfALogWithoutEnd*")
 set(unit_bundle_large "ReadingLimits.VeryShortLinesEndTheIndexEarly")
 set(unit_longwatch_large "MonthTest.*")
+# PROGRAM_timed: healthy nodes must answer these within the built-in limits, so they run alone.
+string(JOIN : live_commands_timed
+       *.FaultsAboutTime* Faults.OneNodeAndItsBundle* Products.ACheckThatEnds* Commands.TheTimeoutOf*
+       LiveCanary.LostMessages* LiveCanary.SlowMessages* LiveCanary.ANodeThatHangs* LiveCanary.WatchSays*
+       # With --demo, no cluster file can raise the limits.
+       Commands.CheckPrints* Commands.QuietCheck* Watch.PlainLines* AuditCommand.JudgesTheBuiltIn* Compare.ShowsTheValues*
+       Compare.DoesNotCall* Streams.AnAnswerOnAFullDisk* TypedInput.OptionsAreRead*)
 # Long programs are divided among this many processes.
 set(live_commands_shards 4)
 set(live_faults_shards 3)
@@ -61,11 +68,16 @@ foreach(program IN LISTS programs)
   if(program MATCHES "^(live_.*|unit_longwatch|corpus)$")
     set(part live)
   endif()
+  if(DEFINED ${program}_timed)
+    rollcall_schedule_program(${program}.timed ${part} ${program} ${${program}_timed})
+    set_tests_properties(${program}.timed PROPERTIES RUN_SERIAL ON)
+    string(APPEND rest :${${program}_timed})
+  endif()
   if(DEFINED ${program}_shards)
     math(EXPR last "${${program}_shards} - 1")
     foreach(shard RANGE ${last})
       rollcall_schedule_program(${program}.${shard} ${part} ${program} ${rest} GTEST_TOTAL_SHARDS=${${program}_shards}
-                                GTEST_SHARD_INDEX=${shard})
+                                GTEST_SHARD_INDEX=${shard} ROLLCALL_BUSY=1)
     endforeach()
   elseif(NOT rest STREQUAL "-:*")
     rollcall_schedule_program(${program} ${part} ${program} ${rest})

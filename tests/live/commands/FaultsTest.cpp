@@ -193,7 +193,12 @@ void judge(Trial &run)
 
 TEST(Faults, EachGivesItsCodesItsVerdictAndItsStatus)
 {
-    runTrials<Trial>(table(), 3, judge);
+    runTrials<Trial>(rowsAboutTime(table(), false), 3, judge);
+}
+
+TEST(Faults, FaultsAboutTimeShowAtTheBuiltInLimits)
+{
+    runTrials<Trial>(rowsAboutTime(table(), true), 2, judge);
 }
 
 TEST(Faults, ANodesLineStatesItsGoroutinesOnce)

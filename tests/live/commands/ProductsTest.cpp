@@ -159,7 +159,12 @@ void judge(Trial &run)
 
 TEST(Products, EveryFaultGivesItsCodesItsMessageAndItsStatus)
 {
-    runTrials<Trial>(table(), 2, judge);
+    runTrials<Trial>(rowsAboutTime(table(), false), 2, judge);
+}
+
+TEST(Products, FaultsAboutTimeShowAtTheBuiltInLimits)
+{
+    runTrials<Trial>(rowsAboutTime(table(), true), 2, judge);
 }
 
 TEST(Products, AMixedFileIsReportedProductByProduct)

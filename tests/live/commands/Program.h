@@ -136,6 +136,7 @@ public:
     /// The same as it was printed, for a test that is about time.
     QString timedFile()
     {
+        EXPECT_FALSE(qEnvironmentVariableIsSet("ROLLCALL_BUSY")) << "list this test as timed in Schedule.cmake";
         awaitFile();
         return save(QStringLiteral("timed.json"), out);
     }
@@ -170,6 +171,16 @@ private:
 
     QTemporaryDir m_folder;
 };
+
+/// The rows whose fault is about time, or the others.
+template <class Row>
+std::vector<Row> rowsAboutTime(std::vector<Row> rows, bool isWanted)
+{
+    std::erase_if(rows,
+                  [isWanted](const Row &row) { return isAboutTime(QAnyStringView(row.fault).toString()) != isWanted; });
+    EXPECT_FALSE(rows.empty());
+    return rows;
+}
 
 /// Runs a trial for each row, a few at a time: more would slow each other down until healthy nodes look slow.
 /// A `Trial` is made from a row and says with isDone() when it can be judged.
