@@ -247,6 +247,7 @@ std::optional<StepAdvice> hazardOf(const Rollout &rollout)
         evaluateGate({.kind = GateKind::Healthy, .nodes = step->nodes}, *rollout.cluster(), {}).verdict !=
         GateResult::Verdict::NotYet;
     const char *headline = QT_TRANSLATE_NOOP("Wording", "Do not run this step until this is fixed.");
+    bool mayBeHalfDone = isPartlyRun(state) && canServe;
     if (isOnlyUnknown) {
         headline = QT_TRANSLATE_NOOP("Wording", "Wait: it is not known whether this step is still safe.");
     } else if (drain && isBackInProxy) {
@@ -256,14 +257,7 @@ std::optional<StepAdvice> hazardOf(const Rollout &rollout)
     } else if (areOthersFailing && canServe && isStillInProxy && !rollout.outage()) {
         headline =
             QT_TRANSLATE_NOOP("Wording", "Leave {nodes} running and in the proxy until the other nodes serve again.");
-        // An edit of the proxy's file cannot be seen from outside until somebody reloads it.
-        if (drain == step && !step->back.commands.empty()) {
-            advice.details.push_back(
-                aboutStep(QT_TRANSLATE_NOOP("Wording", "If any of this step's commands have run, undo them now. "
-                                                       "Otherwise the proxy's next reload may cut users off."),
-                          *step));
-            advice.commands = step->back.commands;
-        }
+        mayBeHalfDone = true;
     } else if (drain && areOthersFailing && canServe) {
         if (!drain->request.isEmpty())
             advice.details.push_back(aboutStep(
@@ -276,6 +270,14 @@ std::optional<StepAdvice> hazardOf(const Rollout &rollout)
         headline = QT_TRANSLATE_NOOP(
             "Wording",
             "The nodes that should serve are failing. Bring them back first, or roll back to start {nodes} again.");
+    }
+    // An edit of the proxy's file cannot be seen from outside until somebody reloads it.
+    if (mayBeHalfDone && drain == step && advice.commands.empty() && !step->back.commands.empty()) {
+        advice.details.push_back(
+            aboutStep(QT_TRANSLATE_NOOP("Wording", "If any of this step's commands have run, undo them now. "
+                                                   "Otherwise the proxy's next reload may cut users off."),
+                      *step));
+        advice.commands = step->back.commands;
     }
     advice.headline = aboutStep(headline, *step);
     return advice;

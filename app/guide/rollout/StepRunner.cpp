@@ -3,6 +3,7 @@
 #include "guide/rollout/StepRunner.h"
 
 #include "guide/rollout/RolloutReport.h"
+#include "guide/rollout/StepAdvice.h"
 #include "host/RemoteRun.h"
 #include "host/UserTerminal.h"
 #include "redaction/Redaction.h"
@@ -135,8 +136,9 @@ StepOffer StepRunner::offer(bool isWhole) const
         std::ranges::find_if(offer.commands, [&done](const auto &each) { return !done.contains(each.index); });
     offer.isRepeat = first == offer.commands.end();
     // The advice on an unsafe draining is to undo it, so its first commands may be needed again.
-    const bool mayBeUndone = std::ranges::count(step.exit, GateKind::OutOfProxy, &Gate::kind) > 0 &&
-                             state.unsafeAt.isValid() && state.unsafeAt >= state.times[state.step].begunAt;
+    const bool wasUnsafe = state.unsafeAt.isValid() && state.unsafeAt >= state.times[state.step].begunAt;
+    const bool mayBeUndone =
+        std::ranges::count(step.exit, GateKind::OutOfProxy, &Gate::kind) > 0 && (wasUnsafe || isPartlyRun(state));
     offer.isRest = !isWhole && !mayBeUndone && first != offer.commands.begin() && first != offer.commands.end();
     if (offer.isRest)
         offer.commands.erase(offer.commands.begin(), first);

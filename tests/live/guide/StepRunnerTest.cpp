@@ -93,6 +93,16 @@ TEST_F(StepRunnerTest, RunsExactlyTheCommandsUpToTheFirstFailure)
     EXPECT_EQ(state().step, 0U) << "success is no proof";
 }
 
+TEST_F(StepRunnerTest, ADrainingThatStoppedHalfWayIsOfferedWhole)
+{
+    plan({u"echo edit"_s, u"echo reload"_s}, {.id = u"out"_s, .kind = GateKind::OutOfProxy, .nodes = {u"app1"_s}});
+    CommandRun run{.id = QString(32, u'a'), .step = u"first"_s, .login = u"bastion"_s};
+    ASSERT_TRUE(bench.rollout->recordRun(run));
+    run.status = RunStatus::Exited;
+    ASSERT_TRUE(bench.rollout->recordRun(run));
+    EXPECT_EQ(runner->offer().commands.size(), 2U);
+}
+
 TEST_F(StepRunnerTest, AStepWaitsForItsCommandAndTheNextOneForANewConsent)
 {
     plan({untilGo});

@@ -99,6 +99,24 @@ TEST(Safety, TheLastNodeGoesBackIntoTheProxyAndMustBeDrainedAgain)
     EXPECT_FALSE(reportHtml(bench.rollout->state(), {}).contains(u"app1.stop"));
 }
 
+TEST(Safety, ADrainingThatDoubtCutsShortIsUndone)
+{
+    RolloutBench bench(3);
+    bench.start(bench.plan(u"upgrade"_s));
+    ASSERT_TRUE(bench.reach(u"app1.drain"_s));
+    CommandRun run{.id = QString(32, u'a'), .step = u"app1.drain"_s, .login = u"mm@proxy"_s};
+    ASSERT_TRUE(bench.rollout->recordRun(run));
+    run.status = RunStatus::Exited;
+    ASSERT_TRUE(bench.rollout->recordRun(run));
+    bench.cluster.tokenless = {1, 2, 3};
+    for (int i = 0; i < 20 && !hazardOf(*bench.rollout); ++i)
+        bench.look();
+    const StepAdvice hazard = hazardOf(*bench.rollout).value_or(StepAdvice());
+    EXPECT_EQ(hazard.headline.english(), u"Wait: it is not known whether this step is still safe."_s);
+    EXPECT_FALSE(hazard.commands.empty());
+    EXPECT_EQ(hazard.commands, bench.rollout->state().current()->back.commands);
+}
+
 TEST(Safety, ARejectedProofTakesNoYes)
 {
     RolloutBench bench;
