@@ -15178,6 +15178,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>If any of this step&apos;s commands have run, undo them now. Otherwise the proxy&apos;s next reload may cut users off.</source>
         <translation>Falls schon Befehle dieses Schritts ausgeführt wurden, machen Sie sie jetzt rückgängig. Sonst kann das nächste Neuladen des Proxys die Benutzer aussperren.</translation>
     </message>
+    <message>
+        <source>Complete. At least one comparison was inconclusive.</source>
+        <translation>Abgeschlossen. Mindestens ein Vergleich blieb ohne klares Ergebnis.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -18211,6 +18215,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>This is production.</source>
         <translation>Dies ist die Produktionsumgebung.</translation>
+    </message>
+    <message>
+        <source>Complete at %1. At least one comparison was inconclusive.</source>
+        <translation>Abgeschlossen (%1). Mindestens ein Vergleich blieb ohne klares Ergebnis.</translation>
     </message>
 </context>
 <context>

@@ -15178,6 +15178,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>If any of this step&apos;s commands have run, undo them now. Otherwise the proxy&apos;s next reload may cut users off.</source>
         <translation>Si ya se ejecutó algún comando de este paso, deshágalo ahora. De lo contrario, la próxima recarga del proxy puede dejar sin servicio a los usuarios.</translation>
     </message>
+    <message>
+        <source>Complete. At least one comparison was inconclusive.</source>
+        <translation>Completado. Al menos una comparación no fue concluyente.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -18211,6 +18215,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>This is production.</source>
         <translation>Este es el entorno de producción.</translation>
+    </message>
+    <message>
+        <source>Complete at %1. At least one comparison was inconclusive.</source>
+        <translation>Completado (%1). Al menos una comparación no fue concluyente.</translation>
     </message>
 </context>
 <context>

@@ -15178,6 +15178,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>If any of this step&apos;s commands have run, undo them now. Otherwise the proxy&apos;s next reload may cut users off.</source>
         <translation>Si des commandes de cette étape ont été exécutées, annulez-les maintenant. Sinon, le prochain rechargement du proxy risque de couper l’accès aux utilisateurs.</translation>
     </message>
+    <message>
+        <source>Complete. At least one comparison was inconclusive.</source>
+        <translation>Terminé. Au moins une comparaison n’a pas été concluante.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -18211,6 +18215,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>This is production.</source>
         <translation>Il s’agit de la production.</translation>
+    </message>
+    <message>
+        <source>Complete at %1. At least one comparison was inconclusive.</source>
+        <translation>Procédure terminée (%1). Au moins une comparaison n’a pas été concluante.</translation>
     </message>
 </context>
 <context>

@@ -14969,6 +14969,10 @@ No output: nothing since the last boot points to memory.</source>
         <source>If any of this step&apos;s commands have run, undo them now. Otherwise the proxy&apos;s next reload may cut users off.</source>
         <translation>このステップのコマンドを1つでも実行した場合は、すぐに元に戻してください。そのままでは、次にプロキシを再読み込みしたときにユーザーが接続できなくなるおそれがあります。</translation>
     </message>
+    <message>
+        <source>Complete. At least one comparison was inconclusive.</source>
+        <translation>完了しました。結論が出なかった比較があります。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -17988,6 +17992,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>This is production.</source>
         <translation>これは本番環境です。</translation>
+    </message>
+    <message>
+        <source>Complete at %1. At least one comparison was inconclusive.</source>
+        <translation>%1に完了しました。結論が出なかった比較があります。</translation>
     </message>
 </context>
 <context>

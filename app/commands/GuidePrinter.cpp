@@ -214,6 +214,8 @@ void GuidePrinter::happened(const RolloutEvent &event)
         showExperience();
         for (const GateOverride &each : state.overrides)
             say(u"  overridden: %1: %2"_s.arg(each.gate, each.reason));
+        for (const Gate *gate : inconclusiveOf(state))
+            say(u"  inconclusive: %1: %2"_s.arg(gate->nodes.join(u", "), state.gates.at(gate->id).evidence.english()));
         for (const QString &line : dueTaskLines(*state.plan, state.plan->steps.size()))
             say(u"  "_s + line);
         break;

@@ -404,6 +404,15 @@ TEST_F(GuidePageTest, AWholeRestartIsRehearsedByButtonsToItsReport)
     }
 }
 
+TEST_F(GuidePageTest, AnUpgradeWithoutUsersEndsInconclusive)
+{
+    cluster.start();
+    ASSERT_TRUE(cluster.runTo());
+    open();
+    EXPECT_TRUE(summary().endsWith(u"At least one comparison was inconclusive.")) << summary().toStdString();
+    EXPECT_TRUE(shows(u"Too few requests were seen"_s));
+}
+
 TEST_F(GuidePageTest, ThePrimaryButtonStaysInSightAndInPlace)
 {
     cluster.start();

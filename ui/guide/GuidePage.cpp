@@ -461,6 +461,8 @@ void GuidePage::showReport(const GuideSession &session)
         setSummary(GuideMark::Bad, state.abortReason.isEmpty()
                                        ? tr("Aborted at %1.").arg(ended)
                                        : tr("Aborted at %1: %2").arg(ended, Wording::plain(state.abortReason, 400)));
+    else if (state.overrides.empty() && !inconclusiveOf(state).empty())
+        setSummary(GuideMark::Unknown, tr("Complete at %1. At least one comparison was inconclusive.").arg(ended));
     else if (state.overrides.empty())
         setSummary(GuideMark::Good, tr("Complete at %1. Every condition held.").arg(ended));
     else

@@ -358,13 +358,10 @@ GuideSection onlyConfirmed(const RolloutState &state)
 GuideSection inconclusive(const RolloutState &state)
 {
     GuideSection section{.id = u"inconclusive"_s};
-    for (const auto &[id, memory] : state.gates) {
-        const Gate *gate = state.plan->gate(id);
-        if (gate && gate->kind == GateKind::NoWorse && !memory.isProven)
-            section.rows.push_back({.mark = GuideMark::Unknown,
-                                    .text = guide_words::gate(*gate),
-                                    .details = {guide_words::text(memory.evidence)}});
-    }
+    for (const Gate *gate : inconclusiveOf(state))
+        section.rows.push_back({.mark = GuideMark::Unknown,
+                                .text = guide_words::gate(*gate),
+                                .details = {guide_words::text(state.gates.at(gate->id).evidence)}});
     section.heading = GuideSections::tr("Inconclusive comparisons (%1)").arg(section.rows.size());
     section.isFolded = section.rows.size() > 3;
     return section;

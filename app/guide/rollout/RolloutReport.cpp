@@ -162,6 +162,8 @@ private:
                         {"reason", m_state.abortReason.isEmpty() ? u"–"_s : m_state.abortReason}});
         if (m_state.phase != RolloutPhase::Completed)
             return say(QT_TRANSLATE_NOOP("Wording", "Not complete yet."));
+        if (m_state.overrides.empty() && !inconclusiveOf(m_state).empty())
+            return say(QT_TRANSLATE_NOOP("Wording", "Complete. At least one comparison was inconclusive."));
         return m_state.overrides.empty() ? say(QT_TRANSLATE_NOOP("Wording", "Complete. Every condition held."))
                                          : say(QT_TRANSLATE_NOOP("Wording", "Complete, with overridden conditions."));
     }
@@ -286,6 +288,19 @@ bool isOutOfProxy(const RolloutState &state, const QString &node)
 {
     return state.current() && state.current()->drained.contains(node) &&
            !lengthOf(state, state.startedAt, node, false).isOver;
+}
+
+std::vector<const Gate *> inconclusiveOf(const RolloutState &state)
+{
+    std::vector<const Gate *> gates;
+    for (const ProcedureStep &step : state.plan->steps) {
+        for (const Gate &gate : step.exit) {
+            const auto memory = state.gates.find(gate.id);
+            if (gate.kind == GateKind::NoWorse && memory != state.gates.end() && !memory->second.isProven)
+                gates.push_back(&gate);
+        }
+    }
+    return gates;
 }
 
 QString accountForRollback(const RolloutState &state, const ClusterState &cluster)

@@ -24,6 +24,9 @@ std::vector<NodeAbsence> absencesOf(const RolloutState &state, const QDateTime &
 /// Whether a step has taken the node out, and none has put it back yet.
 bool isOutOfProxy(const RolloutState &state, const QString &node);
 
+/// The comparisons of new with old that passed without being able to tell, in the order of the steps.
+std::vector<const Gate *> inconclusiveOf(const RolloutState &state);
+
 /// What a rollback keeps of the procedure that it undoes, so that its report covers both: the JSON text for
 /// `priorAccount` in its request's values.
 QString accountForRollback(const RolloutState &state, const ClusterState &cluster);

@@ -172,6 +172,7 @@ TEST_F(OnHold, TooFewRequestsBlockNothing)
               u"Too few requests were seen to compare any activity."_s);
     EXPECT_FALSE(rollout->state().gates.at(u"app1.soak.no-worse"_s).isProven);
     EXPECT_TRUE(reportHtml(rollout->state(), cluster.clock.utc()).contains(u">not proven<"));
+    EXPECT_TRUE(reportHtml(rollout->state(), cluster.clock.utc()).contains(u"one comparison was inconclusive"));
 }
 
 TEST_F(OnHold, DoubtEndsEvenIfTheChangedNodeGivesNoMetrics)
