@@ -140,6 +140,15 @@ struct PrometheusSettings
     bool operator==(const PrometheusSettings &) const = default;
 };
 
+/// `recorder`: the machine that keeps the history while this computer is off.
+struct RecorderSettings
+{
+    QString ssh;
+    QString cluster; ///< its name there
+
+    bool operator==(const RecorderSettings &) const = default;
+};
+
 /// An entry of `notify`: where messages about problems go.
 struct AlertChannel
 {
@@ -383,6 +392,7 @@ public:
     std::optional<KubernetesSettings> kubernetes;
     OtherMachines ssh;
     std::optional<PrometheusSettings> prometheus;
+    std::optional<RecorderSettings> recorder;
     std::vector<AlertChannel> notify;
     std::optional<HeartbeatSettings> heartbeat;
     std::vector<Node> nodes;

@@ -16,6 +16,7 @@ namespace {
 
 /// How often ongoing findings are processed. Hold and calm times are tens of seconds, so this is precise enough.
 constexpr std::chrono::seconds LookEvery{1};
+constexpr std::chrono::seconds SaveUptimeEvery{5};
 constexpr std::chrono::hours ForgetEvery{1};
 constexpr std::chrono::seconds TakeOverEvery{10};
 
@@ -51,6 +52,7 @@ ClusterHistory::ClusterHistory(const QString &folder, const ClusterFile &file, c
 
 ClusterHistory::~ClusterHistory()
 {
+    m_incidents.writeUptime(m_uptime.current());
     m_samples->flush(m_clock.utc().toMSecsSinceEpoch());
 }
 
@@ -133,10 +135,20 @@ void ClusterHistory::published(const ClusterStatePtr &state)
     m_takenAt = state->at;
     m_takenState = state->state;
     m_takenFindings = state->findings.size();
+    addUptime(*state);
     apply(m_book.take(*state));
     if (!isWithin(m_forgottenAt, state->at, ForgetEvery)) {
         m_forgottenAt = state->at;
         m_incidents.forget(state->utc.toMSecsSinceEpoch() - m_retention.hour.count());
+    }
+}
+
+void ClusterHistory::addUptime(const ClusterState &state)
+{
+    m_incidents.writeUptime(m_uptime.take(state, m_book.maintenance()));
+    if (!isWithin(m_uptimeSavedAt, state.at, SaveUptimeEvery)) {
+        m_uptimeSavedAt = state.at;
+        m_incidents.writeUptime(m_uptime.current());
     }
 }
 

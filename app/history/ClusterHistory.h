@@ -8,6 +8,7 @@
 #include "history/incidents/IncidentStore.h"
 #include "history/incidents/IncidentTracker.h"
 #include "history/samples/Series.h"
+#include "history/uptime/UptimeTracker.h"
 
 #include <QObject>
 
@@ -65,6 +66,7 @@ Q_SIGNALS:
 
 private:
     void addFigures(const Observation &observation, const QDateTime &utc, const QString &target);
+    void addUptime(const ClusterState &state);
     void takeOver(TimePoint now);
     void noticeClock(const QDateTime &utc);
     void apply(const std::vector<IncidentChange> &changes);
@@ -75,6 +77,8 @@ private:
     IncidentTracker m_book;
     std::shared_ptr<const ClusterFile> m_watched; ///< of the newest state
     EventDetector m_events;
+    UptimeTracker m_uptime;
+    TimePoint m_uptimeSavedAt = TimePoint::min();
     IncidentStore m_incidents;
     std::unique_ptr<SampleStore> m_samples;
     std::unique_ptr<FlightRecorder> m_recorder;

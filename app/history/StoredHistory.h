@@ -5,6 +5,7 @@
 #include "base/Result.h"
 #include "history/incidents/Incident.h"
 #include "history/samples/Series.h"
+#include "history/uptime/UptimeSpan.h"
 
 #include <QString>
 
@@ -20,5 +21,7 @@ QString recordingIn(const QString &folder);
 Result<SeriesAnswer> trends(const QString &folder, qint64 from, qint64 to, int columns);
 /// See IncidentStore::read().
 Result<std::vector<Incident>> incidents(const QString &folder, qint64 from, qint64 to, int most);
+/// The spans that overlap the range, oldest first. Format 1 has none.
+Result<std::vector<UptimeSpan>> uptime(const QString &folder, qint64 from, qint64 to);
 
 } // namespace rollcall::storedhistory

@@ -27,7 +27,9 @@ const Database::Schema &schema()
                    "CREATE INDEX incident_opened ON incident(opened)",
                    "CREATE INDEX incident_closed ON incident(closed)",
                    "CREATE TABLE maintenance(id TEXT PRIMARY KEY, content TEXT NOT NULL)",
-                   "CREATE TABLE next(id INTEGER NOT NULL)", "INSERT INTO next VALUES (1)"}}};
+                   "CREATE TABLE next(id INTEGER NOT NULL)", "INSERT INTO next VALUES (1)"},
+                  {"CREATE TABLE uptime(began INTEGER PRIMARY KEY, ended INTEGER NOT NULL, content TEXT NOT NULL)"}},
+        .oldestRead = 1};
     return the;
 }
 
@@ -70,6 +72,27 @@ Result<std::vector<Incident>> storedhistory::incidents(const QString &folder, qi
     if (query.lastError().isValid())
         return Error{u"history.unavailable"_s, u"%1: %2"_s.arg(incidentsIn(folder), query.lastError().text())};
     return incidents;
+}
+
+Result<std::vector<UptimeSpan>> storedhistory::uptime(const QString &folder, qint64 from, qint64 to)
+{
+    const auto database = Database::open(incidentsIn(folder), schema(), Database::Mode::ReadOnly);
+    if (!database)
+        return database.error();
+    std::vector<UptimeSpan> spans;
+    if (!database.value()->connection().tables().contains(u"uptime"))
+        return spans;
+    QSqlQuery query(database.value()->connection());
+    query.prepare(u"SELECT content FROM uptime WHERE began <= ? AND ended >= ? ORDER BY began"_s);
+    query.addBindValue(to);
+    query.addBindValue(from);
+    for (query.exec(); query.next();) {
+        if (auto span = uptimeSpanFrom(objectOf(query.value(0))))
+            spans.push_back(*std::move(span));
+    }
+    if (query.lastError().isValid())
+        return Error{u"history.unavailable"_s, u"%1: %2"_s.arg(incidentsIn(folder), query.lastError().text())};
+    return spans;
 }
 
 /// Lives on the store's thread and opens the file on first use.
@@ -161,12 +184,22 @@ public:
         });
     }
 
+    void writeUptime(const UptimeSpan &span)
+    {
+        m_file.transaction([&span](QSqlQuery &query) {
+            query.prepare(u"INSERT OR REPLACE INTO uptime(began, ended, content) VALUES (?, ?, ?)"_s);
+            query.addBindValue(span.from);
+            query.addBindValue(span.to);
+            query.addBindValue(compact(toJson(span)));
+            return query.exec();
+        });
+    }
+
     void forget(qint64 before)
     {
         m_file.transaction([before](QSqlQuery &query) {
-            query.prepare(u"DELETE FROM incident WHERE closed < ?"_s);
-            query.addBindValue(before);
-            return query.exec();
+            return query.exec(u"DELETE FROM incident WHERE closed < %1"_s.arg(before)) &&
+                   query.exec(u"DELETE FROM uptime WHERE ended < %1"_s.arg(before));
         });
     }
 
@@ -211,6 +244,12 @@ void IncidentStore::write(std::vector<Incident> incidents)
 void IncidentStore::writeMaintenance(std::vector<MaintenanceWindow> windows)
 {
     m_thread.post([worker = m_worker, windows = std::move(windows)] { worker->writeMaintenance(windows); });
+}
+
+void IncidentStore::writeUptime(const std::optional<UptimeSpan> &span)
+{
+    if (span && span->from < span->to)
+        m_thread.post([worker = m_worker, span = *span] { worker->writeUptime(span); });
 }
 
 void IncidentStore::forget(qint64 before)

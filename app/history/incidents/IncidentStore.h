@@ -6,6 +6,7 @@
 #include "history/StoreThread.h"
 #include "history/incidents/Incident.h"
 #include "history/incidents/Maintenance.h"
+#include "history/uptime/UptimeSpan.h"
 
 #include <QObject>
 #include <functional>
@@ -42,7 +43,9 @@ public:
     void write(std::vector<Incident> incidents);
     /// Replaces all windows.
     void writeMaintenance(std::vector<MaintenanceWindow> windows);
-    /// Deletes incidents that were closed before that time.
+    /// Adds the span, or replaces the one with the same start.
+    void writeUptime(const std::optional<UptimeSpan> &span);
+    /// Deletes incidents and spans that ended before that time.
     void forget(qint64 before);
 
     StoreTrouble trouble() const { return m_status.trouble; }

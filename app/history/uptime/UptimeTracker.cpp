@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "history/uptime/UptimeTracker.h"
+
+#include "diagnosis/UserImpact.h"
+#include "health/activities/ActivityStates.h"
+
+#include <algorithm>
+
+namespace rollcall {
+
+namespace {
+
+/// Spans are cut this often, so that an activity that was seen once does not count as seen for days.
+constexpr qint64 LongestUptimeSpan = 3'600'000;
+
+bool isHarmAnnounced(const ClusterState &state, const std::vector<MaintenanceWindow> &maintenance)
+{
+    const auto isMaintained = [&](const QString &target) {
+        return std::ranges::any_of(maintenance,
+                                   [&](const MaintenanceWindow &each) { return each.holds(state.utc, target); });
+    };
+    const auto isDue = [&state](const PlannedWork::Work &work) { return state.utc < work.until; };
+    const auto &nodes = state.file->nodes;
+    return (!state.plannedWork.isRolling && std::ranges::any_of(state.plannedWork.works, isDue)) || isMaintained({}) ||
+           (!nodes.empty() && std::ranges::all_of(nodes, isMaintained, &Node::name));
+}
+
+void addActivities(const ClusterState &state, UptimeSpan &span)
+{
+    using Level = ActivityState::Level;
+    const std::vector<ActivityState> activities = activitiesOf(state);
+    // An outage that no activity explains, such as a dead proxy, stops them all.
+    const bool isTotal =
+        span.level == UptimeSpan::Level::Outage && std::ranges::none_of(activities, [](const ActivityState &each) {
+            return each.type->isOutage && each.level == Level::Failing;
+        });
+    for (const ActivityState &each : activities) {
+        if (each.level != Level::Unknown || each.lack == ActivityState::Lack::Attempts)
+            span.seen += each.type->id;
+        if (isTotal || each.level == Level::Failing)
+            span.failing += each.type->id;
+        else if (each.level == Level::Slow)
+            span.slow += each.type->id;
+    }
+}
+
+} // namespace
+
+std::optional<UptimeSpan> uptimeOf(const ClusterState &state, const std::vector<MaintenanceWindow> &maintenance)
+{
+    const ClusterState &stable = stableOf(state);
+    if (state.isOffline || state.isPaused || state.isFirstSweep || stable.isOffline || stable.isFirstSweep)
+        return std::nullopt;
+    const UserImpact impact = userImpactOf(state);
+    const auto answers = [](const TargetStatePtr &each) {
+        return (each->settings.isNode() || each->settings.isProxy) && each->facts.reachability.isLive();
+    };
+    if (!impact.isFelt() && std::ranges::none_of(stable.targets, answers))
+        return std::nullopt;
+    UptimeSpan span{.from = state.utc.toMSecsSinceEpoch(), .to = state.utc.toMSecsSinceEpoch()};
+    if (impact.isFelt())
+        span.level =
+            impact.level == UserImpact::Level::Outage ? UptimeSpan::Level::Outage : UptimeSpan::Level::Degraded;
+    else if (impact.level == UserImpact::Level::Unknown && stable.state == State::Critical)
+        span.level = UptimeSpan::Level::Unclear;
+    span.isPlanned = span.level != UptimeSpan::Level::Served && isHarmAnnounced(state, maintenance);
+    addActivities(state, span);
+    return span;
+}
+
+std::optional<UptimeSpan> UptimeTracker::take(const ClusterState &state,
+                                              const std::vector<MaintenanceWindow> &maintenance, bool isUnbroken)
+{
+    std::optional<UptimeSpan> now = uptimeOf(state, maintenance);
+    const bool isSameWatch = std::exchange(m_startedAt, state.startedAt) == state.startedAt;
+    const qint64 longestPause = 5000 + (2 * state.file->interval + state.file->timeout).count();
+    if (now && m_current && isSameWatch && now->to >= m_current->to &&
+        (isUnbroken || now->to - m_current->to <= longestPause)) {
+        m_current->to = now->to;
+        const auto harmOf = [](const UptimeSpan &span) {
+            return std::tie(span.level, span.isPlanned, span.failing, span.slow);
+        };
+        if (harmOf(*now) == harmOf(*m_current) && now->to - m_current->from < LongestUptimeSpan) {
+            m_current->seen += now->seen;
+            m_current->seen.removeDuplicates();
+            return std::nullopt;
+        }
+    }
+    return std::exchange(m_current, std::move(now));
+}
+
+} // namespace rollcall
