@@ -106,6 +106,9 @@ QByteArray asMetricsOf(const Release &release, const QByteArray &text)
         if (!isPlain && !line.isEmpty())
             kept += line + '\n';
     }
+    if (release.isSince(10, 11))
+        kept += "# HELP go_sched_gomaxprocs_threads How many threads may run at once.\n"
+                "# TYPE go_sched_gomaxprocs_threads gauge\ngo_sched_gomaxprocs_threads 2\n";
     const QByteArray engine = "# HELP mattermost_search_engine_status Whether the search engine is reachable.\n"
                               "# TYPE mattermost_search_engine_status gauge\nmattermost_search_engine_status 1\n";
     return release.isSince(11, 7) ? QByteArray(kept + engine) : kept;

@@ -3,6 +3,7 @@
 #include "document/HtmlWriter.h"
 #include <QCryptographicHash>
 #include <QFile>
+#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -16,6 +17,16 @@ QString classAttribute(const QString &style)
     static const QStringList known{u"critical"_s, u"warning"_s, u"unknown"_s, u"ok"_s,
                                    u"info"_s,     u"time"_s,    u"label"_s};
     return known.contains(style) ? u" class=\"%1\""_s.arg(style) : QString();
+}
+
+constexpr QByteArrayView ExpiryScript = "const warning = document.getElementById('stale');"
+                                        "function look() { warning.hidden = Date.now() < warning.dataset.from; }"
+                                        "look(); setInterval(look, 1000);";
+
+QString allowedSource(QByteArrayView text)
+{
+    return u"'sha256-%1'"_s.arg(
+        QString::fromLatin1(QCryptographicHash::hash(text, QCryptographicHash::Sha256).toBase64()));
 }
 
 } // namespace
@@ -108,6 +119,43 @@ void HtmlWriter::chart(const LineChart &chart)
     drawing(u"<figcaption>%1</figcaption>\n%2"_s.arg(caption, chart.svg()));
 }
 
+void HtmlWriter::strips(const std::vector<BarStrip> &all)
+{
+    static const std::array classes{u"none"_s, u"ok"_s, u"unknown"_s, u"info"_s, u"warning"_s, u"critical"_s};
+    const auto bar = [this](const BarStrip::Bar &each) {
+        return u"<i class=\"%1\" title=\"%2\">%3</i>"_s.arg(each.isPartial ? u"part"_s
+                                                                           : classes.at(std::size_t(each.mark)),
+                                                            cleaned(each.text).toHtmlEscaped(), each.sign());
+    };
+    QString text;
+    for (const BarStrip &strip : all) {
+        text += u"<div class=\"strip\">%1%2%3<div>"_s.arg(element(u"strong"_s, {strip.name}),
+                                                          element(u"span"_s, {strip.state, strip.style}),
+                                                          element(u"span"_s, {strip.figure}));
+        for (const BarStrip::Bar &each : strip.bars)
+            text += bar(each);
+        text += u"</div></div>\n"_s;
+    }
+    using Mark = BarStrip::Mark;
+    text += u"<figcaption class=\"label\">"_s;
+    for (const BarStrip::Bar &key : std::vector<BarStrip::Bar>{{Mark::Good, false, u"available"_s},
+                                                               {Mark::Good, true, u"watched in part"_s},
+                                                               {Mark::Degraded, false, u"degraded"_s},
+                                                               {Mark::Outage, false, u"outage"_s},
+                                                               {Mark::Planned, false, u"planned"_s},
+                                                               {Mark::Unclear, false, u"impact unknown"_s},
+                                                               {Mark::Unwatched, false, u"not watched"_s}})
+        text += u"<span>%1 %2</span>"_s.arg(bar(key), key.text);
+    drawing(text + u"</figcaption>"_s);
+}
+
+void HtmlWriter::expire(qint64 utcMs, const QString &warning)
+{
+    m_expires = true;
+    m_body += u"<p id=\"stale\" role=\"alert\" data-from=\"%1\" hidden>%2</p><script>%3</script>\n"_s.arg(
+        QString::number(utcMs), cleaned(warning).toHtmlEscaped(), QString::fromLatin1(ExpiryScript));
+}
+
 void HtmlWriter::beginCard(const Cell &title, const Row &details)
 {
     QStringList parts;
@@ -146,14 +194,19 @@ QString HtmlWriter::finished() const
 {
     QFile file(u":/document/report.css"_s);
     const QByteArray style = file.open(QIODevice::ReadOnly | QIODevice::Text) ? file.readAll() : QByteArray();
-    // Nothing but this one style is allowed, whatever a server has written into its log.
-    const QByteArray hash = QCryptographicHash::hash(style, QCryptographicHash::Sha256).toBase64();
+    // Nothing but our own style and script is allowed, whatever a server has written into its log.
+    QString allowed = allowedSource(style);
+    QString head = m_title;
+    if (m_expires) {
+        allowed += u"; script-src "_s + allowedSource(ExpiryScript);
+        head += u"<meta http-equiv=\"refresh\" content=\"30\">"_s;
+    }
     return u"<!DOCTYPE html>\n<html lang=\"%1\"><head><meta charset=\"utf-8\">\n"
-           "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'sha256-%2'; "
+           "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src %2; "
            "base-uri 'none'; form-action 'none'\">\n"
            "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
            "%3\n<style>%4</style></head><body><main>\n%5</main></body></html>\n"_s.arg(
-               m_language, QString::fromLatin1(hash), m_title, QString::fromUtf8(style), m_body);
+               m_language, allowed, head, QString::fromUtf8(style), m_body);
 }
 
 } // namespace rollcall

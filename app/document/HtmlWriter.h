@@ -6,7 +6,7 @@
 
 namespace rollcall {
 
-/// One page that loads and runs nothing: light or dark on screen, light on paper.
+/// One page that loads nothing, and runs nothing unless it expires: light or dark on screen, light on paper.
 class HtmlWriter final : public ReportWriter
 {
 public:
@@ -21,6 +21,7 @@ public:
     void instructions(const std::vector<Instruction> &all) override;
     void table(const QStringList &head, const std::vector<Row> &rows) override;
     void chart(const LineChart &chart) override;
+    void strips(const std::vector<BarStrip> &all) override;
     QString finished() const override;
 
     void beginCard(const Cell &title, const Row &details);
@@ -31,12 +32,16 @@ public:
     /// The only part that takes markup, which the caller must have escaped.
     void drawing(const QString &svg);
 
+    /// Makes the page reload itself. From `utcMs` on, by the reader's clock, it is greyed and shows the warning here.
+    void expire(qint64 utcMs, const QString &warning);
+
 private:
     QString element(const QString &tag, const Cell &cell) const;
 
     QString m_language;
     QString m_title;
     QString m_body;
+    bool m_expires = false;
 };
 
 } // namespace rollcall

@@ -74,9 +74,10 @@ QString LineChart::svg() const
     const SvgTimeAxis axis{from, to, 72};
     const ValueScale scale(*this);
     QString text = axis.begin(title, PlotBottom);
-    text += u"<rect class=\"band\" x=\"%1\" y=\"0\" width=\"%2\" height=\"%3\"/>\n"_s.arg(axis.place(markFrom))
-                .arg(std::max(2.0, axis.place(markTo) - axis.place(markFrom)))
-                .arg(PlotBottom);
+    if (markTo != 0)
+        text += u"<rect class=\"band\" x=\"%1\" y=\"0\" width=\"%2\" height=\"%3\"/>\n"_s.arg(axis.place(markFrom))
+                    .arg(std::max(2.0, axis.place(markTo) - axis.place(markFrom)))
+                    .arg(PlotBottom);
     for (const double value : {scale.low, (scale.low + scale.high) / 2, scale.high}) {
         const double y = scale.place(value);
         text += u"<line class=\"grid\" x1=\"%1\" x2=\"%2\" y1=\"%3\" y2=\"%3\"/>"_s.arg(axis.left)

@@ -29,7 +29,7 @@ struct LineChart
     qint64 from = 0;
     qint64 to = 0;
     qint64 markFrom = 0;
-    qint64 markTo = 0;
+    qint64 markTo = 0;            ///< 0: nothing is marked
     std::vector<Line> lines = {}; ///< a line's position decides its colour, so one may be empty
 
     /// A value with its unit.

@@ -97,6 +97,23 @@ void MarkdownWriter::chart(const LineChart &chart)
     table({chart.title, u"Over time"_s, u"Lowest"_s, u"Highest"_s}, rows);
 }
 
+void MarkdownWriter::strips(const std::vector<BarStrip> &all)
+{
+    std::vector<Row> rows;
+    for (const BarStrip &strip : all) {
+        QString bars;
+        for (const BarStrip::Bar &bar : strip.bars) {
+            if (bar.mark == BarStrip::Mark::Good)
+                bars += bar.isPartial ? u'▄' : u'█';
+            else
+                bars += bar.mark == BarStrip::Mark::Unwatched ? QChar(u'·') : bar.sign();
+        }
+        rows.push_back({{strip.name}, {bars}, {strip.figure}});
+    }
+    table({u"What"_s, u"Over time"_s, u"Available"_s}, rows);
+    paragraph({u"█ available, ▄ watched in part, ! degraded, × outage, ◆ planned, ? impact unknown, · not watched"_s});
+}
+
 QString MarkdownWriter::finished() const
 {
     QStringList blocks = m_blocks;

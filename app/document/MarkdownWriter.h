@@ -18,6 +18,7 @@ public:
     void instructions(const std::vector<Instruction> &all) override;
     void table(const QStringList &head, const std::vector<Row> &rows) override;
     void chart(const LineChart &chart) override;
+    void strips(const std::vector<BarStrip> &all) override;
     QString finished() const override;
 
 private:

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "document/BarStrip.h"
 #include "document/LineChart.h"
 #include <QDateTime>
 #include <QStringList>
@@ -46,6 +47,8 @@ public:
     virtual void instructions(const std::vector<Instruction> &all) = 0;
     virtual void table(const QStringList &head, const std::vector<Row> &rows) = 0;
     virtual void chart(const LineChart &chart) = 0;
+    /// With a key, in English.
+    virtual void strips(const std::vector<BarStrip> &all) = 0;
     virtual QString finished() const = 0;
 
 protected:

@@ -37,7 +37,10 @@ QString SvgTimeAxis::begin(const QString &name, int plotHeight) const
                       .arg(plotHeight + Height)
                       .arg(name.toHtmlEscaped());
     const qint64 step = stepFor((to - from) / 1000);
-    const QString format = step >= 21600 ? u"dd MMM HH:mm"_s : step < 60 ? u"HH:mm:ss"_s : u"HH:mm"_s;
+    const QString format = step >= 86400   ? u"dd MMM"_s
+                           : step >= 21600 ? u"dd MMM HH:mm"_s
+                           : step < 60     ? u"HH:mm:ss"_s
+                                           : u"HH:mm"_s;
     for (qint64 tick = (from / 1000 / step + 1) * step; tick * 1000 < to; tick += step) {
         const QString x = QString::number(place(tick * 1000), 'f', 1);
         svg += u"<line class=\"grid\" x1=\"%1\" x2=\"%1\" y1=\"0\" y2=\"%2\"/>"_s.arg(x).arg(plotHeight);

@@ -176,7 +176,7 @@ std::vector<TrendChart> chartsFor(const std::vector<SeriesInfo> &catalogue)
     for (const SeriesInfo &info : catalogue)
         metrics.insert(info.key.metric);
     std::vector<TrendChart> charts;
-    QSet<QString> claimed{figures::Succeeded};
+    QSet<QString> claimed{figures::Succeeded, figures::Cores};
     for (TrendChart &chart : known()) {
         const bool isKnown = std::any_of(chart.metrics.begin(), chart.metrics.end(),
                                          [&](const QString &metric) { return metrics.contains(metric); });

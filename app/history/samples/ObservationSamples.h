@@ -22,6 +22,7 @@ inline const QString UsersErrors = QStringLiteral("user_errors_total");     ///<
 inline const QString Delivery = QStringLiteral("delivery_ms");              ///< slowest canary message to this node
 inline const QString Cpu = QStringLiteral("cpu_seconds_total");
 
+inline const QString Cores = QStringLiteral("cpu_cores"); ///< that the process may use
 /// Followed by its id, the target of an activity's series, which cover the whole cluster.
 inline const QString OfActivity = QStringLiteral("activity:");
 inline const QString Attempted = QStringLiteral("attempts_per_minute");

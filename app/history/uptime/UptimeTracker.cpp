@@ -29,13 +29,18 @@ bool isHarmAnnounced(const ClusterState &state, const std::vector<MaintenanceWin
 void addActivities(const ClusterState &state, UptimeSpan &span)
 {
     using Level = ActivityState::Level;
-    const std::vector<ActivityState> activities = activitiesOf(state);
-    // An outage that no activity explains, such as a dead proxy, stops them all.
+
+    const auto isAtProxy = [](const Finding &each) {
+        return each.code == Code::ProxyError || each.code == Code::ProxyUnreachable;
+    };
+    const auto serves = [](const TargetStatePtr &each) {
+        return each->settings.isNode() && each->facts.reachability.isLive();
+    };
+    // Requests that reach no node are in no counter, but stop every activity.
     const bool isTotal =
-        span.level == UptimeSpan::Level::Outage && std::ranges::none_of(activities, [](const ActivityState &each) {
-            return each.type->isOutage && each.level == Level::Failing;
-        });
-    for (const ActivityState &each : activities) {
+        span.level == UptimeSpan::Level::Outage &&
+        (std::ranges::any_of(stableOf(state).findings, isAtProxy) || std::ranges::none_of(state.targets, serves));
+    for (const ActivityState &each : activitiesOf(state)) {
         if (each.level != Level::Unknown || each.lack == ActivityState::Lack::Attempts)
             span.seen += each.type->id;
         if (isTotal || each.level == Level::Failing)

@@ -24,6 +24,7 @@ using prometheus::Unit;
 constexpr std::array Families = {
     Family{"go_goroutines", "go_goroutines", Fold::Last, Unit::Count},
     Family{"go_threads", "go_threads", Fold::Last, Unit::Count},
+    Family{"go_sched_gomaxprocs_threads", "cpu_cores", Fold::Last, Unit::Count},
     Family{"go_memstats_alloc_bytes", "go_memstats_alloc_bytes", Fold::Last},
     Family{"go_memstats_heap_inuse_bytes", "go_memstats_heap_inuse_bytes", Fold::Last},
     Family{"go_memstats_heap_objects", "go_memstats_heap_objects", Fold::Last},

@@ -1,0 +1,40 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "base/Result.h"
+#include "history/uptime/UptimeTracker.h"
+#include "platform/Job.h"
+
+#include <QTimer>
+#include <functional>
+
+namespace rollcall {
+
+/// Keeps the file of `watch --page` current. Reads and writes in the background, so that a slow disk delays no alert.
+class PageKeeper
+{
+public:
+    /// `history`: the folder with the cluster's past; empty: the page knows only what this watch saw. `complain` gets
+    /// each new trouble once.
+    PageKeeper(QString path, QString history, std::function<void(const QString &)> complain);
+
+    /// Whether a page can be written there. Refuses to replace a file that is not HTML.
+    static Result<void> prepare(const QString &path);
+    void take(const ClusterStatePtr &state, const std::vector<MaintenanceWindow> &maintenance);
+
+private:
+    void write();
+
+    QString m_path;
+    QString m_history;
+    std::function<void(const QString &)> m_complain;
+    QString m_trouble;
+    ClusterStatePtr m_state;
+    UptimeTracker m_tracker;
+    std::vector<UptimeSpan> m_spans;
+    QTimer m_timer;
+    Job m_writing;
+};
+
+} // namespace rollcall

@@ -1,0 +1,24 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "health/state/ClusterState.h"
+#include "report/period/Availability.h"
+
+namespace rollcall {
+
+struct UpgradeData;
+
+/// Something that lies ahead, or might.
+struct OutlookLine
+{
+    State state = State::Unknown;
+    QString text = {};
+    QString note = {};
+    QString upgradeTo = {}; ///< the version that would settle it; may be empty
+};
+
+/// The ends of support, of the first certificate and of the licence that are past or within 90 days, soonest first.
+std::vector<OutlookLine> comingUp(const ClusterState &state, const UpgradeData &releases, const PeriodStyle &style);
+
+} // namespace rollcall

@@ -1,0 +1,121 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "report/period/PeriodReport.h"
+
+#include "diagnosis/ChangeWording.h"
+#include "document/HtmlWriter.h"
+#include "document/MarkdownWriter.h"
+#include "health/activities/Activity.h"
+#include "redaction/Redaction.h"
+#include "report/period/PeakLoad.h"
+#include "report/period/PeriodSummary.h"
+
+#include <QJsonArray>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+namespace {
+
+ReportWriter::Row periodRow(const AccountRow &row)
+{
+    const PeriodStyle style;
+    QStringList when{style.time(row.begin.toMSecsSinceEpoch()), style.length(row.begin.msecsTo(row.end))};
+    if (row.isOngoing)
+        when += u"not over"_s;
+    if (row.incident != 0)
+        when += severityName(row.severity);
+    QStringList what{row.title + u'.', row.impact};
+    if (row.failedRequests > 0)
+        what += u"Failed requests: %1."_s.arg(QLocale(QLocale::English).toString(row.failedRequests.value_or(0)));
+    return {{when.join(u" · "_s), u"label"_s}, {what.join(u' ').simplified()}};
+}
+
+QByteArray writePeriod(const PeriodInput &period, ReportWriter &&out)
+{
+    const Redaction redaction;
+    out.setFilter([&redaction](const QString &text) { return redaction.text(text); });
+    const PeriodStyle style;
+    const PeriodSummary summary(period, style);
+    const auto time = [](qint64 at) { return reportTime(QDateTime::fromMSecsSinceEpoch(at)); };
+    out.title(u"Summary of %1 from %2 to %3 UTC"_s.arg(period.cluster, time(period.from), time(period.to)),
+              period.cluster + u", "_s + summary.title);
+    out.figures(summary.figures);
+    std::vector<ReportWriter::Row> incidents;
+    std::vector<ReportWriter::Row> procedures;
+    for (const AccountRow &row : period.rows)
+        (row.incident != 0 ? incidents : procedures).push_back(periodRow(row));
+    out.heading(u"What users could do"_s);
+    out.strips(summary.availability.strips(style));
+    out.heading(u"Incidents"_s);
+    out.table({u"When"_s, u"What happened"_s}, incidents);
+    if (incidents.empty())
+        out.paragraph({u"None was seen in the time watched."_s});
+    if (!procedures.empty())
+        out.heading(u"Guided procedures"_s);
+    out.table({u"When"_s, u"What was done"_s}, procedures);
+    QStringList changes;
+    for (const ChangeLine &change : latestChanges(period, style.wording))
+        changes.prepend(style.time(change.at.toMSecsSinceEpoch()) + u" · "_s + change.text);
+    if (!changes.isEmpty())
+        out.heading(u"Latest changes"_s);
+    out.list(changes);
+    out.heading(u"Load"_s);
+    if (summary.load.lines.front().points.size() > 1)
+        out.chart(summary.load);
+    const OutlookLine spare = spareCapacity(period.load, {}, style);
+    out.paragraph({u"If a node fails: %1. %2"_s.arg(spare.text, spare.note)});
+    out.heading(u"How this was counted"_s);
+    out.paragraph(
+        {u"Availability is the share of the watched time without an outage; for an activity, the share in which it was not failing. Planned downtime and time that nobody watched count neither way. Times are in UTC."_s});
+    out.list(summary.caveats);
+    return out.finished().toUtf8();
+}
+
+QJsonObject tallyJson(const UptimeTally &tally)
+{
+    const std::optional<double> share = tally.share();
+    return {{u"watchedSeconds"_s, double(tally.watched) / 1000},
+            {u"outageSeconds"_s, double(tally.outage) / 1000},
+            {u"degradedSeconds"_s, double(tally.degraded) / 1000},
+            {u"plannedSeconds"_s, double(tally.planned) / 1000},
+            {u"availability"_s, share ? QJsonValue(*share) : QJsonValue()}};
+}
+
+} // namespace
+
+QByteArray periodReport(const PeriodInput &period, ReportFormat format)
+{
+    return format == ReportFormat::Html ? writePeriod(period, HtmlWriter(u"en"_s))
+                                        : writePeriod(period, MarkdownWriter());
+}
+
+QJsonObject periodJson(const PeriodInput &period)
+{
+    const Availability availability(period.uptime, period.from, period.to);
+    QJsonArray activities;
+    for (const Availability::Row &row : availability.rows) {
+        if (!row.activity)
+            continue;
+        QJsonObject each = tallyJson(row.total);
+        each[u"id"] = row.activity->id;
+        activities += each;
+    }
+    QJsonArray incidents;
+    QJsonArray procedures;
+    for (const AccountRow &row : period.rows)
+        (row.incident != 0 ? incidents : procedures) += row.json;
+    QJsonObject json = tallyJson(availability.total());
+    json[u"schema"] = 1;
+    json[u"from"] = QDateTime::fromMSecsSinceEpoch(period.from).toUTC().toString(Qt::ISODateWithMs);
+    json[u"to"] = QDateTime::fromMSecsSinceEpoch(period.to).toUTC().toString(Qt::ISODateWithMs);
+    json[u"unwatchedSeconds"] = double(availability.unwatched()) / 1000;
+    json[u"unclearSeconds"] = double(availability.total().unclear) / 1000;
+    json[u"activities"] = activities;
+    json[u"incidents"] = incidents;
+    json[u"procedures"] = procedures;
+    return json;
+}
+
+} // namespace rollcall

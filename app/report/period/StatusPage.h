@@ -1,0 +1,28 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "health/state/ClusterState.h"
+#include "history/uptime/UptimeSpan.h"
+
+#include <QTimeZone>
+
+namespace rollcall {
+
+/// The page for the cluster's users. Apart from the cluster's name it has only fixed words, times and shares, so
+/// nothing that a server said can reach it.
+struct StatusPage
+{
+    static constexpr Milliseconds Past = std::chrono::days(30);
+    static constexpr Milliseconds StaleAfter = std::chrono::minutes(2);
+
+    ClusterStatePtr state;
+    std::optional<UptimeSpan> present; ///< absent: the cluster cannot be seen
+    std::vector<UptimeSpan> uptime;
+    qint64 now = 0;
+    QTimeZone zone = QTimeZone::utc();
+
+    QByteArray html() const;
+};
+
+} // namespace rollcall
