@@ -1,0 +1,196 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "history/StoredHistory.h"
+#include "history/incidents/IncidentStore.h"
+#include "history/samples/SampleLines.h"
+#include "history/uptime/UptimeTracker.h"
+#include "report/period/PeriodReport.h"
+#include "report/period/PeriodSummary.h"
+#include "report/period/StatusPage.h"
+#include "support/PrintTo.h"
+#include "support/StateFixtures.h"
+
+#include <QJsonArray>
+#include <QTemporaryDir>
+#include <gmock/gmock.h>
+#include <random>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+namespace {
+
+using namespace std::chrono_literals;
+using test::ClusterFixture;
+using testing::AllOf;
+using testing::HasSubstr;
+using testing::Not;
+
+class Uptime : public testing::Test
+{
+protected:
+    enum Kind { Well, PostsFail, SearchSlow, ProxyDead, Offline, Asleep };
+
+    ClusterFixture fixture(Kind kind) const
+    {
+        ClusterFixture made(u"chat"_s, 2, clock);
+        made.file.interval = 15min;
+        if (kind == PostsFail)
+            made.add(Code::ActivityFailing, {0, 1}, {{u"activity"_s, u"post"_s}, {u"most"_s, true}});
+        if (kind == SearchSlow)
+            made.add(Code::ActivitySlow, {0, 1}, {{u"activity"_s, u"search"_s}});
+        if (kind == ProxyDead)
+            made.add(Code::ProxyUnreachable, {2});
+        made.isOffline = kind == Offline;
+        return made;
+    }
+    qint64 now() const { return clock.utc().toMSecsSinceEpoch(); }
+    UptimeSpan spanOf(Kind kind, qint64 from, qint64 to) const
+    {
+        UptimeSpan span = uptimeOf(*fixture(kind).state()).value();
+        span.seen = {u"post"_s, u"search"_s};
+        span.from = from;
+        span.to = to;
+        return span;
+    }
+    std::string page(ClusterFixture of, const std::vector<UptimeSpan> &past) const
+    {
+        return StatusPage{of.state(), uptimeOf(*of.state()), past, now()}.html().toStdString();
+    }
+
+    test::FakeClock clock;
+};
+
+TEST_F(Uptime, MatchesASeededMonth)
+{
+    const QTemporaryDir folder;
+    const QDateTime began = clock.utc();
+    std::map<Kind, qint64> seconds;
+    {
+        IncidentStore store(storedhistory::incidentsIn(folder.path()));
+        UptimeTracker tracker;
+        std::mt19937 random(7);
+        while (began.daysTo(clock.utc()) < 30) {
+            const Kind kind = random() % 2 == 0 ? Well : Kind(random() % 6);
+            ClusterState state = *fixture(kind).state();
+            state.startedAt = began;
+            const auto look = [&] {
+                state.utc = clock.utc();
+                if (kind != Asleep)
+                    store.writeUptime(tracker.take(state));
+            };
+            look();
+            for (auto steps = 4 + random() % 20; steps > 0; --steps) {
+                const std::chrono::seconds step(600 + random() % 1200);
+                clock.advance(step);
+                seconds[kind] += step.count();
+                look();
+            }
+        }
+        store.writeUptime(tracker.current());
+    }
+    ASSERT_EQ(seconds.size(), 6U);
+    const QJsonObject json = periodJson({.from = began.toMSecsSinceEpoch(),
+                                         .to = now(),
+                                         .uptime = storedhistory::uptime(folder.path(), 0, now()).value()});
+    const qint64 outage = seconds[PostsFail] + seconds[ProxyDead];
+    const qint64 watched = outage + seconds[Well] + seconds[SearchSlow];
+    EXPECT_EQ(json[u"watchedSeconds"].toInteger(), watched);
+    EXPECT_EQ(json[u"unwatchedSeconds"].toInteger(), seconds[Offline] + seconds[Asleep]);
+    EXPECT_EQ(json[u"outageSeconds"].toInteger(), outage);
+    EXPECT_EQ(json[u"degradedSeconds"].toInteger(), seconds[SearchSlow]);
+    EXPECT_DOUBLE_EQ(json[u"availability"].toDouble(), 1 - double(outage) / double(watched));
+    std::map<QString, qint64> failed;
+    for (const QJsonValue &each : json[u"activities"].toArray())
+        failed[each[u"id"].toString()] = each[u"outageSeconds"].toInteger();
+    EXPECT_EQ(failed[u"post"_s], outage);
+    EXPECT_EQ(failed[u"search"_s], seconds[ProxyDead]);
+    EXPECT_FALSE(failed.contains(u"mail"_s));
+}
+
+TEST_F(Uptime, IsNeverRoundedUpToAHundredNorCountedTwice)
+{
+    const Availability month(
+        {spanOf(PostsFail, 0, 1000), spanOf(Well, 1000, 30 * DayMs), spanOf(Well, DayMs, 2 * DayMs)}, 0, 30 * DayMs);
+    EXPECT_EQ(month.total().watched, 30 * DayMs);
+    const std::vector<BarStrip> strips = month.strips({});
+    ASSERT_EQ(strips.size(), 3U);
+    EXPECT_EQ(strips[0].figure, u"99.99 %"_s);
+    EXPECT_EQ(strips[1].bars.at(0).text, u"1 Jan · failed for 1 s; watched for 24 h"_s);
+    EXPECT_EQ(strips[2].figure, u"100 %"_s);
+    EXPECT_TRUE(periodJson({.to = DayMs})[u"availability"].isNull());
+}
+
+TEST_F(Uptime, KeepsAnnouncedDowntimeApart)
+{
+    ClusterState state = *fixture(ProxyDead).state();
+    MaintenanceWindow window{u"a"_s, u"kernel"_s, {u"app1"_s}, clock.utc().addSecs(-60), clock.utc().addSecs(60)};
+    EXPECT_FALSE(uptimeOf(state, {window}).value().isPlanned) << "one node's maintenance excuses no outage";
+    window.targets.clear();
+    EXPECT_TRUE(uptimeOf(state, {window}).value().isPlanned);
+    state.plannedWork.works = {{u"app1"_s, window.to}};
+    UptimeSpan span = uptimeOf(state).value();
+    state.plannedWork.isRolling = true;
+    EXPECT_FALSE(uptimeOf(state).value().isPlanned);
+
+    span.to += HourMs;
+    const Availability day(
+        {span, spanOf(PostsFail, span.to, span.to + HourMs), spanOf(Well, now() - 3 * HourMs, now())}, now() - DayMs,
+        now() + DayMs);
+    EXPECT_EQ(day.total().planned, HourMs);
+    EXPECT_EQ(day.total().share(), 0.75);
+}
+
+TEST_F(Uptime, DoesNotCallSilenceGood)
+{
+    ClusterFixture silent(u"chat"_s, 1, clock, false);
+    silent.breakDown(0).target(0).facts.reachability.failure = NetFailure::Timeout;
+    EXPECT_FALSE(uptimeOf(*silent.state()));
+    EXPECT_EQ(uptimeOf(*ClusterFixture(u"chat"_s, 2, clock, false).breakDown(0).state()).value().level,
+              UptimeSpan::Level::Unclear);
+}
+
+TEST_F(Uptime, FollowsTheCalendarWhenClocksChange)
+{
+    const QTimeZone berlin("Europe/Berlin");
+    const qint64 from = QDate(2026, 10, 24).startOfDay(berlin).toMSecsSinceEpoch();
+    const Availability week({spanOf(Well, from, from + 3 * DayMs)}, from, from + 7 * DayMs, berlin);
+    EXPECT_EQ(week.rows[0].bars.at(1).watched, 25 * HourMs);
+}
+
+TEST_F(Uptime, TheReportNamesGapsAndKeepsTextAsText)
+{
+    const PeriodInput period{u"<b>chat"_s,
+                             0,
+                             7 * DayMs,
+                             {spanOf(Well, 0, HourMs), spanOf(Well, 9 * HourMs, 7 * DayMs)},
+                             {{.incident = 1,
+                               .title = u"<script>"_s,
+                               .begin = clock.utc(),
+                               .end = clock.utc().addSecs(360),
+                               .failedRequests = 1204}}};
+    for (const ReportFormat format : {ReportFormat::Html, ReportFormat::Markdown})
+        EXPECT_THAT(periodReport(period, format).toStdString(),
+                    AllOf(HasSubstr("Not watched from 1 Jan 01:00 to 09:00 (8 h)."), HasSubstr("6 min"),
+                          HasSubstr("1,204"), Not(HasSubstr("<script>")), Not(HasSubstr("<b>"))));
+}
+
+TEST_F(Uptime, TheStatusPageTellsWhatUsersNoticeAndNothingElse)
+{
+    const std::vector<UptimeSpan> past{spanOf(ProxyDead, now() - DayMs, now() - DayMs + 6 * MinuteMs),
+                                       spanOf(PostsFail, now() - 3 * MinuteMs, now())};
+    ClusterFixture sick = fixture(PostsFail).hostile(0);
+    sick.file.name = u"10.0.0.7"_s;
+    const std::string html = page(sick, past);
+    EXPECT_THAT(html, AllOf(HasSubstr("Failing: Post."), HasSubstr("3 min so far"),
+                            HasSubstr("The service was not available."), HasSubstr("http-equiv=\"refresh\""),
+                            HasSubstr("data-from=\"" + std::to_string(now() + 2 * MinuteMs))));
+    for (const char *inside : {"app1", "10.0.0", "10.11", "example.com", "onclick", "://"})
+        EXPECT_THAT(html, Not(HasSubstr(inside)));
+    EXPECT_THAT(page(fixture(Offline), past), AllOf(HasSubstr("The state is unknown"), Not(HasSubstr("working"))));
+}
+
+} // namespace
+
+} // namespace rollcall
