@@ -98,7 +98,7 @@ void MainWindow::addPages()
     auto *incidents = new IncidentsPage(live);
     add(m_board);
     add(new NodePage(timed), false);
-    add(incidents, m_timeline->endsLive());
+    add(incidents);
     add(new TrendsPage(timed));
     add(new ComparePage(timed, m_parts.guide != nullptr));
     add(new GossipPage(timed));

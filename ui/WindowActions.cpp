@@ -120,7 +120,7 @@ void WindowActions::makePages(QMenu *menu)
     m_allClusters = add(menu, u"allClusters"_s, tr("&All Clusters"), {QKeySequence(Qt::CTRL | Qt::Key_L)});
     connect(m_allClusters, &QAction::triggered, &m_window, [this] { m_window.shell().showGroup({}); });
     page(u"board"_s, tr("B&oard"), Qt::Key_H);
-    m_incidents = page(u"incidents"_s, tr("I&ncidents"), Qt::Key_I);
+    page(u"incidents"_s, tr("I&ncidents"), Qt::Key_I);
     page(u"trends"_s, tr("Tr&ends"), Qt::Key_T);
     page(u"compare"_s, tr("Compare"), Qt::Key_R);
     page(u"gossip"_s, tr("&Gossip"), Qt::Key_G);
@@ -341,10 +341,7 @@ void WindowActions::refresh()
         action->setEnabled(isOpen && whyNot.isEmpty());
         action->setToolTip(whyNot);
     }
-    m_incidents->setEnabled(whyNot.isEmpty() || clusters.history(current) != nullptr);
-    m_incidents->setToolTip(m_incidents->isEnabled()
-                                ? QString()
-                                : tr("This is a recording: it keeps no incidents. The timeline shows the changes."));
+
     pause->setChecked(isOpen && clusters.state(current)->isPaused);
     for (std::size_t i = 0; i < m_extra.size(); ++i)
         m_extra[i]->menuAction()->setVisible(!m_extraMenus[i].isVisible || m_extraMenus[i].isVisible());

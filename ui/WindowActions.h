@@ -66,7 +66,6 @@ private:
     QAction *m_close = nullptr;
     QAction *m_exportRecording = nullptr;
     QAction *m_probe = nullptr;
-    QAction *m_incidents = nullptr;
     QAction *m_allClusters = nullptr;
     QAction *m_maintenance = nullptr;
     QAction *m_help = nullptr; ///< the Help menu

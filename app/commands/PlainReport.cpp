@@ -92,8 +92,11 @@ QString storyLines(const ProblemStory &story, const QStringList &codes)
     for (const ProblemCheck &check : story.evidence)
         text += labelled(results[int(check.result)], check.text);
     text += labelled(u"codes"_s, codes.join(u", "_s));
+    const std::optional<Code> cause = codeFromName(codes.value(0));
     if (!story.changes.empty())
-        text += u"\nChanged shortly before (UTC; may be a coincidence):\n"_s;
+        text += cause && familyOf(*cause) == Family::Consistency
+                    ? u"\nChanged shortly before (UTC):\n"_s
+                    : u"\nChanged shortly before (UTC; may be a coincidence):\n"_s;
     for (const ChangeLine &change : story.changes)
         text += labelled(change.at.toUTC().toString(u"HH:mm:ss"_s), change.text);
     return story.advice.empty() ? text : QString(text + adviceLines(story.advice));

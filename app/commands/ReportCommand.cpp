@@ -8,7 +8,6 @@
 #include "platform/BackgroundTask.h"
 #include "platform/Exit.h"
 #include "platform/SavedFile.h"
-#include "redaction/Redaction.h"
 #include "report/IncidentReport.h"
 #include "report/IncidentSource.h"
 #include "watch/replay/Replay.h"
@@ -22,10 +21,10 @@ namespace rollcall {
 
 namespace {
 
-Result<IncidentSource> incidentSourceAt(const QString &path, bool isForLatest)
+Result<IncidentSource> incidentSourceAt(const QString &path)
 {
     if (Replay::isRecording(path))
-        return IncidentSource::ofRecording(path, isForLatest);
+        return IncidentSource::ofRecording(path);
     const Result<ClusterFile> file = loadCluster(path);
     if (!file)
         return Error{file.error().code, u"report needs a recording or a cluster file: "_s + file.error().message};
@@ -35,19 +34,6 @@ Result<IncidentSource> incidentSourceAt(const QString &path, bool isForLatest)
                      path +
                          u" has no stored history; watch it in the window, or use a recording from watch --record"_s};
     return IncidentSource::ofHistory(folder, file.value().name);
-}
-
-QJsonObject caseJson(const IncidentCase &of)
-{
-    const auto time = [](const QDateTime &at) {
-        return at.isValid() ? QJsonValue(at.toUTC().toString(Qt::ISODateWithMs)) : QJsonValue();
-    };
-    return {{u"id"_s, of.incident.id},
-            {u"headline"_s, Wording::plain(Redaction().text(of.headline()))},
-            {u"severity"_s, severityName(of.severity())},
-            {u"code"_s, codeName(of.incident.code)},
-            {u"openedAt"_s, time(of.begin())},
-            {u"closedAt"_s, time(of.incident.closedAt)}};
 }
 
 QString listOfCases(const IncidentSource &source, bool isJson)
@@ -60,7 +46,7 @@ QString listOfCases(const IncidentSource &source, bool isJson)
         text += u"%1  %2  %3  %4\n"_s.arg(each.incident.id, 4)
                     .arg(each.begin().toUTC().toString(Qt::ISODate))
                     .arg(severityName(each.severity()), -8)
-                    .arg(json[u"headline"].toString());
+                    .arg(json[u"title"].toString());
     }
     if (isJson)
         return QString::fromUtf8(QJsonDocument(QJsonObject{{u"schema"_s, 1}, {u"incidents"_s, all}}).toJson());
@@ -80,7 +66,7 @@ bool isCaseCalled(const IncidentCase &of, const QString &id)
 Result<QString> runReport(const Invocation &invocation, const ReportCommand::Wish &wish, QString &damage)
 {
     const std::optional<ReportFormat> format = reportFormatOf(wish.output);
-    const Result<IncidentSource> source = incidentSourceAt(invocation.file, format && wish.incident.isEmpty());
+    const Result<IncidentSource> source = incidentSourceAt(invocation.file);
     if (!source)
         return source.error();
     damage = source.value().damage();
@@ -102,7 +88,7 @@ Result<QString> runReport(const Invocation &invocation, const ReportCommand::Wis
         return QString::fromUtf8(
             QJsonDocument(QJsonObject{{u"schema"_s, 1}, {u"output"_s, wish.output}, {u"incident"_s, json}}).toJson());
     QString text = u"Wrote incident %1 to %2: %3\n"_s.arg(QString::number(found->incident.id), wish.output,
-                                                          json[u"headline"].toString());
+                                                          json[u"title"].toString());
     if (wish.incident.isEmpty() && cases.size() > 1)
         text += u"It is the latest of %1; --list shows them all.\n"_s.arg(cases.size());
     return invocation.isQuiet ? QString() : text;

@@ -75,14 +75,18 @@ QString changeText(const HistoryEvent &event, const QString &targets, const Word
 std::vector<ChangeLine> changeLines(const std::vector<HistoryEvent> &events, const Wording &wording)
 {
     constexpr std::size_t Most = 10;
-    constexpr qint64 Together = 120'000;
+
     std::vector<std::pair<const HistoryEvent *, QStringList>> groups;
     for (const HistoryEvent &event : events) {
         if (isSaidBetter(event, events))
             continue;
-        const auto like = std::ranges::find_if(groups, [&event](const auto &group) {
+        // A setting or plugin changes everywhere at once, but each node is asked at its own time.
+        const bool isShared =
+            event.kind == HistoryEvent::Kind::ConfigChange || event.kind == HistoryEvent::Kind::PluginChange;
+        const qint64 together = isShared ? 120'000 : 2000;
+        const auto like = std::ranges::find_if(groups, [&](const auto &group) {
             return group.first->kind == event.kind && event.kind != HistoryEvent::Kind::Failover &&
-                   event.at - group.first->at < Together && group.first->facts == event.facts &&
+                   event.at - group.first->at < together && group.first->facts == event.facts &&
                    !group.second.contains(event.target);
         });
         (like == groups.end() ? groups.emplace_back(&event, QStringList()) : *like).second.append(event.target);

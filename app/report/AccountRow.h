@@ -23,6 +23,7 @@ struct AccountRow
     bool isOngoing = false;
     std::optional<qint64> failedRequests = {}; ///< of users, in all; absent: not counted
     QJsonObject json = {};                     ///< for scripts, in English and without secrets
+    QString length = {}; ///< `6 min`, or `at least 6 min`: time that was not watched does not count
 
     bool operator==(const AccountRow &) const = default;
 };

@@ -1,7 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/IncidentCase.h"
+#include "base/Utc.h"
 #include "diagnosis/ProblemWording.h"
+#include "health/wording/Phrases.h"
 #include <map>
 
 namespace rollcall {
@@ -28,6 +30,26 @@ qint64 deepestCause(const Incident &incident, const std::map<qint64, const Incid
 
 } // namespace
 
+void IncidentCase::findUnwatched(const std::vector<UptimeSpan> &uptime)
+{
+    unwatched.clear();
+    // A recorder's history may have moved its ends since.
+    const qint64 first = incident.openedAt.toMSecsSinceEpoch();
+    const qint64 last = end().toMSecsSinceEpoch();
+    for (const auto &[from, to] : incident.interruptions)
+        std::ranges::copy_if(unwatchedWithin(uptime, std::max(from, first), std::min(to, last)),
+                             std::back_inserter(unwatched),
+                             [](const auto &gap) { return gap.second - gap.first > 30'000; });
+}
+
+std::vector<const Incident *> IncidentCase::all() const
+{
+    std::vector<const Incident *> incidents{&incident};
+    for (const Incident &effect : effects)
+        incidents.push_back(&effect);
+    return incidents;
+}
+
 QString IncidentCase::headline() const
 {
     return incident.problem.value(u"headline").toString(asHeadline(incident.message));
@@ -41,6 +63,22 @@ Severity IncidentCase::severity() const
     return worst;
 }
 
+UserImpact IncidentCase::worstImpact() const
+{
+    UserImpact worst;
+    for (const Incident *each : all()) {
+        if (UserImpact impact = userImpactFrom(each->problem[u"impact"].toObject()); impact.level > worst.level)
+            worst = std::move(impact);
+    }
+    return worst;
+}
+
+QStringList IncidentCase::blamed() const
+{
+    const QStringList names = namesIn(incident.problem[u"nodes"]) + namesIn(incident.problem[u"databases"]);
+    return names.isEmpty() ? incident.targets : names;
+}
+
 bool IncidentCase::isOngoing() const
 {
     return incident.isOpen() && (incident.course.empty() || incident.course.back().severity);
@@ -48,19 +86,27 @@ bool IncidentCase::isOngoing() const
 
 QDateTime IncidentCase::begin() const
 {
-    // Finding a cause takes minutes at most. An older finding was there without it.
+    // Finding a cause takes minutes at most. An older finding was there without it, unless it was an earlier stage.
     QDateTime first = incident.openedAt;
-    for (const Incident &effect : effects)
-        first = effect.openedAt.secsTo(incident.openedAt) <= 600 ? std::min(first, effect.openedAt) : first;
+    for (const Incident &effect : effects) {
+        if (effect.openedAt.secsTo(incident.openedAt) <= 600 || effect.code == Code::GoroutinesRising ||
+            effect.code == Code::GoroutinesAbovePeers)
+            first = std::min(first, effect.openedAt);
+    }
     return first;
+}
+
+QDateTime IncidentCase::goneAt() const
+{
+    return incident.course.empty() || incident.course.back().severity ? incident.closedAt : incident.course.back().at;
 }
 
 QDateTime IncidentCase::end() const
 {
-    if (!incident.isOpen())
-        return incident.closedAt;
-    const QDateTime last = incident.course.empty() ? incident.openedAt : incident.course.back().at;
-    return isOngoing() ? std::max(knownUntil, last) : last;
+    if (isOngoing())
+        return std::max(knownUntil, incident.course.empty() ? incident.openedAt : incident.course.back().at);
+    const bool isUnseen = !unwatched.empty() && unwatched.back().second >= goneAt().toMSecsSinceEpoch() - 2000;
+    return isUnseen ? QDateTime::fromMSecsSinceEpoch(unwatched.back().first, Utc) : goneAt();
 }
 
 qint64 IncidentCase::shownFrom() const
@@ -90,7 +136,7 @@ std::vector<IncidentCase> casesOf(const std::vector<Incident> &incidents)
     for (auto &entry : byRoot)
         cases.push_back(std::move(entry.second));
     std::ranges::stable_sort(cases, std::greater(), [](const IncidentCase &each) {
-        return std::pair(each.incident.openedAt.toSecsSinceEpoch(), each.severity());
+        return std::pair(each.begin().toSecsSinceEpoch(), each.severity());
     });
     return cases;
 }

@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "diagnosis/UserImpact.h"
 #include "health/state/ClusterState.h"
 #include "history/incidents/Incident.h"
 #include "history/samples/Series.h"
+#include "history/uptime/UptimeSpan.h"
 
 namespace rollcall {
 
@@ -19,14 +21,27 @@ struct IncidentCase
     SeriesAnswer series = {};    ///< may cover more than the incident
     ClusterStatePtr during = {}; ///< the cluster at one moment of it; null if those answers are not kept
 
+    std::vector<std::pair<qint64, qint64>> unwatched = {}; ///< see findUnwatched()
+
+    /// Keeps those parts of the incident's interruptions that no watch covered.
+    void findUnwatched(const std::vector<UptimeSpan> &uptime);
+    /// Its incident, then its effects.
+    std::vector<const Incident *> all() const;
+    /// As it was announced, in English.
     QString headline() const;
     /// The worst, including that of its effects.
     Severity severity() const;
+    /// Likewise: an effect keeps what users felt before its cause was found.
+    UserImpact worstImpact() const;
+    QStringList blamed() const;
     /// Whether its finding was still there at the end of the data.
     bool isOngoing() const;
     /// When its first finding appeared, which may be an effect.
     QDateTime begin() const;
+    /// If it ended unwatched: when it was last seen.
     QDateTime end() const;
+    /// When its finding was first missed for good; invalid while it is ongoing.
+    QDateTime goneAt() const;
     /// The period of its charts, in milliseconds since 1970.
     qint64 shownFrom() const;
     qint64 shownTo() const;

@@ -33,14 +33,6 @@ QString periodText(qint64 from, qint64 to)
                                   withZone(QDateTime::fromMSecsSinceEpoch(to, Utc)));
 }
 
-QString exactLength(qint64 seconds)
-{
-    if (seconds < 60)
-        return u"%1 s"_s.arg(seconds);
-    return seconds < 3600 ? u"%1 min %2 s"_s.arg(seconds / 60).arg(seconds % 60)
-                          : u"%1 h %2 min"_s.arg(seconds / 3600).arg(seconds / 60 % 60);
-}
-
 QString capitalised(const QString &text)
 {
     return text.left(1).toUpper() + text.mid(1);
@@ -69,16 +61,36 @@ QStringList silencesOf(const IncidentCase &of)
     return periods;
 }
 
+void writeMoments(ReportWriter &out, const std::vector<ChangeLine> &lines)
+{
+    std::vector<ReportWriter::Row> rows;
+    rows.reserve(lines.size());
+    for (const ChangeLine &line : lines)
+        rows.push_back({{reportTime(line.at), u"time"_s}, {line.text}});
+    out.table({u"Time (UTC)"_s, u"Event"_s}, rows);
+}
+
+QByteArray redactedReport(ReportFormat format, const std::function<void(ReportWriter &)> &write)
+{
+    const Redaction redaction;
+    const auto written = [&](ReportWriter &&out) {
+        out.setFilter([&redaction](const QString &text) { return redaction.text(text); });
+        write(out);
+        return out.finished().toUtf8();
+    };
+    return format == ReportFormat::Html ? written(HtmlWriter(u"en"_s)) : written(MarkdownWriter());
+}
+
 class IncidentSections
 {
 public:
     IncidentSections(const IncidentCase &of, ReportWriter &out)
-        : m_case(of), m_incident(of.incident), m_story(storyFrom(of.incident.problem)), m_out(out)
+        : m_case(of), m_incident(of.incident), m_account(accountOf(of)), m_out(out)
     {}
 
     void write()
     {
-        m_out.title(u"Incident %1 · %2"_s.arg(QString::number(m_incident.id), m_case.cluster), m_case.headline());
+        m_out.title(u"Incident %1 · %2"_s.arg(QString::number(m_incident.id), m_case.cluster), m_account.row.title);
         summary();
         impact();
         otherProblems();
@@ -86,7 +98,8 @@ public:
         advice();
         charts();
         changes();
-        timeline();
+        m_out.heading(u"Timeline"_s);
+        writeMoments(m_out, m_account.timeline);
         acknowledgements();
         notChecked();
         m_out.paragraph({u"Written by Rollcall from %1. Secrets are hidden; names and addresses are not."_s.arg(
@@ -100,25 +113,22 @@ private:
     void summary()
     {
         const QString severity = severityName(m_case.severity());
-        const QString length = exactLength(m_case.end().toSecsSinceEpoch() - m_case.begin().toSecsSinceEpoch());
-        const QStringList blamed =
-            m_incident.problem.isEmpty() ||
-                    (m_incident.problem[u"nodes"] == QJsonArray() && m_incident.problem[u"databases"] == QJsonArray())
-                ? m_incident.targets
-                : namesIn(m_incident.problem[u"nodes"]) + namesIn(m_incident.problem[u"databases"]);
-        const QString end = m_case.isOngoing()    ? u"Still open at"_s
-                            : m_incident.isOpen() ? u"Gone since"_s
-                                                  : u"Ended"_s;
+        const QStringList blamed = m_case.blamed();
+        const QString end = m_case.isOngoing()               ? u"Still open at"_s
+                            : m_case.end() < m_case.goneAt() ? u"Last seen"_s
+                            : m_incident.isOpen()            ? u"Gone since"_s
+                                                             : u"Ended"_s;
+        std::vector<ReportWriter::Figure> all{{u"Severity"_s, {capitalised(severity), severity}},
+                                              {u"Began"_s, {withZone(m_case.begin())}},
+                                              {end, {withZone(m_case.end())}},
+                                              {u"Where"_s, {blamed.isEmpty() ? QString() : listed(blamed)}}};
+        for (const Account::Figure &figure : m_account.figures)
+            all.push_back({figure.label, {figure.text}});
         m_out.heading(u"Summary"_s);
-        m_out.figures({{u"Severity"_s, {capitalised(severity), severity}},
-                       {u"Detected"_s, {withZone(m_case.begin())}},
-                       {end, {withZone(m_case.end())}},
-                       {m_incident.isOpen() ? u"Duration so far"_s : u"Duration"_s, {length}},
-                       {u"Where"_s, {blamed.isEmpty() ? QString() : listed(blamed)}}});
+        m_out.figures(all);
         if (m_incident.isOpen() && !m_case.isOngoing())
             m_out.paragraph({u"The data ends too soon to tell whether the problem stayed away."_s});
-        if (m_incident.times > 1)
-            m_out.paragraph({u"The problem occurred %1 times in this period."_s.arg(m_incident.times)});
+
         if (m_incident.isInMaintenance)
             m_out.paragraph({u"It fell within a maintenance window."_s});
     }
@@ -126,11 +136,11 @@ private:
     void impact()
     {
         m_out.heading(u"Impact"_s);
-        if (const UserImpact worst = userImpactFrom(m_incident.problem[u"impact"].toObject()); worst.isFelt()) {
-            const bool isOutage = worst.level == UserImpact::Level::Outage;
-            m_out.paragraph({isOutage ? u"An outage, at its worst"_s : u"Degraded service, at its worst"_s,
-                             isOutage ? u"critical"_s : u"warning"_s});
-            m_out.paragraph({worst.text});
+        if (const UserImpact worst = m_case.worstImpact(); !m_account.row.impact.isEmpty()) {
+            m_out.paragraph(
+                {m_account.row.impact, worst.level == UserImpact::Level::Outage ? u"critical"_s : u"warning"_s});
+            if (worst.isFelt() && !m_account.row.failedRequests)
+                m_out.paragraph({u"Reported at its worst: “%1”"_s.arg(worst.text)});
             std::vector<ReportWriter::Row> rows;
             for (const ActivityRow &row : activityRows(worst.activities))
                 rows.push_back({{row.title},
@@ -183,17 +193,15 @@ private:
     void cause()
     {
         m_out.heading(u"Cause and evidence"_s);
-        m_out.paragraph({m_incident.message});
+        m_out.paragraph({m_account.cause});
         std::vector<ReportWriter::Row> rows;
-        for (const ProblemCheck &check : m_story.evidence) {
-            if (m_incident.message.contains(check.text.left(check.text.size() - 1), Qt::CaseInsensitive))
-                continue;
+        for (const ProblemCheck &check : m_account.checks) {
             if (check.result == ProblemCheck::Result::Found)
                 rows.push_back({{u"Found"_s, u"warning"_s}, {check.text}});
             else if (check.result == ProblemCheck::Result::RuledOut)
                 rows.push_back({{u"Ruled\u00a0out"_s, u"ok"_s}, {check.text}});
         }
-        m_out.table({u"Result"_s, u"Check"_s}, rows);
+        m_out.table({u"Result"_s, m_case.isOngoing() ? u"Check"_s : u"Check at the time"_s}, rows);
         m_out.paragraph({u"Finding: %1"_s.arg(codeName(m_incident.code)), u"label"_s});
     }
 
@@ -215,68 +223,12 @@ private:
     void changes()
     {
         m_out.heading(u"What changed before"_s);
-        std::vector<ChangeLine> before = m_story.changes;
-        std::erase_if(before, [this](const ChangeLine &line) { return line.at > m_case.begin(); });
-        m_out.paragraph({before.empty() ? u"No change was recorded shortly before it began."_s
-                                        : u"These changes came shortly before it, which may be a coincidence."_s});
-        moments(std::move(before));
-    }
-
-    /// Leaves out the middle of a long list.
-    void moments(std::vector<ChangeLine> lines)
-    {
-        constexpr std::ptrdiff_t Kept = 50;
-        std::ranges::stable_sort(lines, std::less(), &ChangeLine::at);
-        if (const auto more = std::ssize(lines) - 2 * Kept; more > 1) {
-            lines[Kept].text = u"%1 more events are left out here"_s.arg(more);
-            lines.erase(lines.begin() + Kept + 1, lines.end() - Kept);
-        }
-        std::vector<ReportWriter::Row> rows;
-        rows.reserve(lines.size());
-        for (const ChangeLine &line : lines)
-            rows.push_back({{reportTime(line.at), u"time"_s}, {line.text}});
-        m_out.table({u"Time (UTC)"_s, u"Event"_s}, rows);
-    }
-
-    void addCourse(std::vector<ChangeLine> &lines) const
-    {
-        const std::vector<IncidentTurn> &course = m_incident.course;
-        for (std::size_t i = 1; i < course.size(); ++i) {
-            if (const std::optional<Severity> severity = course[i].severity)
-                lines.push_back({course[i].at, course[i - 1].severity
-                                                   ? u"The severity changed to %1"_s.arg(severityName(*severity))
-                                                   : u"The problem came back"_s});
-            else if (m_incident.isOpen() || i + 1 < course.size())
-                lines.push_back({course[i].at, u"The problem went away"_s});
-        }
-        if (!m_incident.isOpen())
-            lines.push_back({m_incident.closedAt, u"The incident ended"_s});
-    }
-
-    void timeline()
-    {
-        std::vector<ChangeLine> lines{{m_case.begin(), u"Rollcall detected the problem"_s}};
-        if (m_case.begin().secsTo(m_incident.openedAt) > 0)
-            lines.push_back({m_incident.openedAt, u"Rollcall found the cause"_s});
-        for (const Incident &effect : m_case.effects)
-            lines.push_back(
-                {effect.openedAt, u"%1; %2"_s.arg(asHeadline(effect.message, 400),
-                                                  effect.isOpen() ? u"still open"_s
-                                                                  : u"this lasted %1"_s.arg(exactLength(
-                                                                        effect.openedAt.secsTo(effect.closedAt))))});
-        // The restart that ends an incident may be noticed a little later.
-        const QDateTime last = m_case.end().addSecs(30);
-        for (const HistoryEvent &event : m_case.series.events) {
-            ChangeLine line{QDateTime::fromMSecsSinceEpoch(event.at, Utc),
-                            changeText(event, Wording::plain(event.target), m_wording)};
-            if (!line.text.isEmpty() && line.at > m_case.begin() && line.at <= last)
-                lines.push_back(std::move(line));
-        }
-        if (const auto &known = m_incident.acknowledgement)
-            lines.push_back({known->at, u"Acknowledged by %1"_s.arg(known->by)});
-        addCourse(lines);
-        m_out.heading(u"Timeline"_s);
-        moments(std::move(lines));
+        // Nodes come to differ only through a change.
+        m_out.paragraph({m_account.changes.empty() ? u"No change was recorded shortly before it began."_s
+                         : familyOf(m_incident.code) == Family::Consistency
+                             ? u"These changes came shortly before it."_s
+                             : u"These changes came shortly before it, which may be a coincidence."_s});
+        writeMoments(m_out, m_account.changes);
     }
 
     void acknowledgements()
@@ -326,16 +278,18 @@ private:
     void notChecked()
     {
         QStringList gaps;
-        for (const ProblemCheck &check : m_story.evidence) {
+        for (const ProblemCheck &check : m_account.checks) {
             if (check.result == ProblemCheck::Result::Unknown)
                 gaps << check.text;
         }
         if (m_incident.problem.isEmpty())
             gaps << u"No checks, changes or impact were stored with this incident."_s;
         gaps << coverageGaps();
+        if (!m_case.unwatched.empty())
+            gaps << u"The cluster was not watched throughout; the timeline says when."_s;
         if (!hasEarlierFigures())
             gaps << u"There are no readings from just before the incident, so it may have begun earlier."_s;
-        if (const QStringList periods = silencesOf(m_case); !periods.isEmpty())
+        if (const QStringList periods = silencesOf(m_case); !periods.isEmpty() && !m_case.isReplayed)
             gaps << u"There are no readings %1. Rollcall may not have been watching."_s.arg(listed(periods));
         m_out.heading(u"What was not checked"_s);
         m_out.list(gaps);
@@ -345,7 +299,7 @@ private:
 
     const IncidentCase &m_case;
     const Incident &m_incident;
-    const ProblemStory m_story;
+    const Account m_account;
     const Wording m_wording;
     ReportWriter &m_out;
 };
@@ -360,15 +314,38 @@ std::optional<ReportFormat> reportFormatOf(const QString &path)
     return suffix == u"md" || suffix == u"markdown" ? std::optional(ReportFormat::Markdown) : std::nullopt;
 }
 
+QByteArray accountTable(const QString &cluster, const std::vector<AccountRow> &rows)
+{
+
+    std::vector<ReportWriter::Row> cells;
+    cells.reserve(rows.size());
+    for (const AccountRow &row : rows)
+        cells.push_back({{row.title},
+                         {row.json[u"severity"].toString()},
+                         {reportTime(row.begin)},
+                         {row.isOngoing ? u"%1, still open"_s.arg(row.length) : row.length},
+                         {row.impact},
+                         {row.failedRequests ? QString::number(*row.failedRequests) : QString()},
+                         {row.json[u"code"].toString()}});
+    return redactedReport(ReportFormat::Markdown, [&](ReportWriter &out) {
+        out.table(
+            {cluster, u"Severity"_s, u"Began (UTC)"_s, u"Lasted"_s, u"Impact"_s, u"Requests failed"_s, u"Finding"_s},
+            cells);
+    });
+}
+
+QByteArray accountMarkdown(const QString &cluster, const Account &account)
+{
+    return redactedReport(ReportFormat::Markdown, [&](ReportWriter &out) {
+        out.title(cluster, account.row.title);
+        out.list(account.row.impact.split(u'\n'));
+        writeMoments(out, account.timeline);
+    });
+}
+
 QByteArray incidentReport(const IncidentCase &of, ReportFormat format)
 {
-    const Redaction redaction;
-    const auto written = [&](ReportWriter &&out) {
-        out.setFilter([&redaction](const QString &text) { return redaction.text(text); });
-        IncidentSections(of, out).write();
-        return out.finished().toUtf8();
-    };
-    return format == ReportFormat::Html ? written(HtmlWriter(u"en"_s)) : written(MarkdownWriter());
+    return redactedReport(format, [&of](ReportWriter &out) { IncidentSections(of, out).write(); });
 }
 
 } // namespace rollcall

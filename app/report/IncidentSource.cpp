@@ -1,15 +1,15 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/IncidentSource.h"
-#include "diagnosis/EventDetector.h"
+#include "base/Utc.h"
+#include "guide/rollout/JournalFolder.h"
+#include "history/CborMap.h"
 #include "history/StoredHistory.h"
-#include "history/incidents/IncidentTracker.h"
-#include "history/samples/ObservationSamples.h"
 #include "history/samples/SampleFile.h"
 #include "report/IncidentCharts.h"
+#include "report/ReplayedHistory.h"
 #include "watch/replay/ShortReplay.h"
 #include <limits>
-#include <map>
 
 namespace rollcall {
 
@@ -28,180 +28,134 @@ ClusterStatePtr stateDuring(const IncidentCase &of, const QString &recording)
     return state && !state->isFirstSweep && state->utc >= incident.openedAt ? state : nullptr;
 }
 
-SeriesAnswer storedSeries(const IncidentCase &of, const QString &folder)
-{
-    const auto file = SampleFile::open(storedhistory::samplesIn(folder), {}, {}, Database::Mode::ReadOnly);
-    if (!file)
-        return {};
-    SeriesQuery query{.keys = {}, .from = of.shownFrom(), .to = of.shownTo(), .columns = 2000};
-    for (const SeriesInfo &series : file.value()->catalogue()) {
-        if (isChartedInReports(series.key.metric))
-            query.keys.push_back(series.key);
-    }
-    return file.value()->read(query, {}, {});
-}
-
-/// Keeps from a replay what a watch would have stored.
-class ReplayedHistory
-{
-public:
-    void observe(const Observation &observation, const QString &target, const QDateTime &utc)
-    {
-        for (const Sample &sample : figuresOf(observation, target, utc.toMSecsSinceEpoch())) {
-            if (!isChartedInReports(sample.key.metric))
-                continue;
-            if (auto &points = m_points[sample.key]; points.empty() || points.back().at < sample.at)
-                points.push_back({sample.at, sample.value, sample.value, sample.value});
-        }
-    }
-
-    void take(const ClusterState &state)
-    {
-        std::ranges::move(m_detector.take(state), std::back_inserter(m_events));
-        for (IncidentChange &change : m_tracker.take(state)) {
-            if (change.kind == IncidentChange::Kind::Closed)
-                m_closed.push_back(std::move(change.incident));
-        }
-    }
-
-    std::vector<Incident> incidents() const
-    {
-        std::vector<Incident> all = m_tracker.open();
-        all.insert(all.end(), m_closed.begin(), m_closed.end());
-        return all;
-    }
-
-    SeriesAnswer takeSeries()
-    {
-        SeriesAnswer answer{{}, std::move(m_events)};
-        for (auto &[key, points] : m_points) {
-            const qint64 longest = usualStepOf(points) * 5 / 2;
-            for (std::size_t i = 1; i < points.size(); ++i)
-                points[i].isAfterGap = points[i].at - points[i - 1].at > longest;
-            answer.lines.push_back({key, Tier::Raw, std::move(points)});
-        }
-        return answer;
-    }
-
-private:
-    IncidentTracker m_tracker;
-    EventDetector m_detector;
-    std::vector<Incident> m_closed;
-    std::vector<HistoryEvent> m_events;
-    std::map<SeriesKey, std::vector<SeriesPoint>> m_points;
-};
-
-/// Reads one moment a minute up to `last`, and all those around the recorded changes: enough to number the incidents
-/// and to learn what is usual. False if that gives other states than the watch had.
-bool skimTo(const QDateTime &last, const std::vector<RecordedChange> &changes, Replay &replay, ReplayedHistory &history)
-{
-    for (ClusterStatePtr state = replay.state(); state->utc < last; state = replay.state()) {
-        const auto next = std::ranges::upper_bound(changes, state->utc, {}, &RecordedChange::utc);
-        const qint64 near = 5000 + 3 * state->file->interval.count() + state->file->retryAfter.count();
-        const QDateTime to =
-            std::min({last, state->utc.addSecs(60), next == changes.end() ? last : next->utc.addMSecs(-near)});
-        const bool isSteady = next != changes.begin() && next[-1].utc.msecsTo(state->utc) > near && state->utc < to;
-        if (isSteady && next[-1].state != stableOf(*state).state)
-            return false;
-        if ((isSteady && !replay.skim(to)) || (replay.state() == state && !replay.next()) || replay.state() == state)
-            return false;
-        history.take(*replay.state());
-    }
-    return true;
-}
-
 } // namespace
 
-Result<IncidentSource> IncidentSource::ofRecording(const QString &path, bool isForLatest)
+Result<IncidentSource> IncidentSource::ofRecording(const QString &path, bool maySkim, const std::function<bool()> &stop)
 {
-    ReplayedHistory history;
-    const auto opened = Replay::open(path);
-    if (!opened)
-        return opened.error();
-    Replay &replay = *opened.value();
-    replay.setListener(std::bind_front(&ReplayedHistory::observe, &history));
-    Result<bool> went = true;
-    const auto readTo = [&](const QDateTime &last) {
-        while (went && (went = last.isValid() ? replay.next(last) : replay.next()) && went.value())
-            history.take(*replay.state());
-    };
-    const auto recorded = replay.changes();
-    const std::vector<RecordedChange> changes = recorded ? recorded.value() : std::vector<RecordedChange>();
-    // The latest incident cannot begin long before the last change for the worse.
-    const auto worse =
-        std::ranges::adjacent_find(changes.rbegin(), changes.rend(), std::greater(), &RecordedChange::state);
-    const bool skims = isForLatest && worse != changes.rend() && replay.begin().secsTo(replay.end()) > 1800;
-    QDateTime from;
-    QDateTime to;
-    if (skims) {
-        const QDateTime over = changes.back().state == State::Ok ? changes.back().utc : replay.end();
-        const qint64 margin = 120 + std::max<qint64>(300, worse->utc.secsTo(over) / 2);
-        readTo(replay.begin());
-        from = worse->utc.addSecs(-margin);
-        if (!replay.state() || !skimTo(from, changes, replay, history))
-            return ofRecording(path);
-        readTo(to = over.addSecs(margin));
-        if (!went || !skimTo(replay.end(), changes, replay, history))
-            return ofRecording(path);
-    }
-    readTo({});
-    if (!went && !replay.state())
-        return went.error();
+    Result<ReplayedHistory> read = ReplayedHistory::of(path, maySkim, stop);
+    if (!read)
+        return read.error();
+    ReplayedHistory history = std::move(read).value();
     IncidentSource source;
     source.m_path = path;
+    source.m_cluster = history.cluster;
+    source.m_damage = history.damage;
+    source.m_end = history.end;
     source.m_isRecording = true;
-    source.m_series = history.takeSeries();
-    const QDateTime end = went ? replay.end() : replay.state()->utc;
-    if (!went)
-        source.m_damage =
-            QStringLiteral("%1; it was read up to %2").arg(went.error().message, end.toString(Qt::ISODate));
-    if (replay.state())
-        source.setCases(history.incidents(), replay.state()->file->name, end);
-    const auto latest = source.m_cases.begin();
-    if (skims && (source.m_cases.empty() || latest->shownFrom() < from.toMSecsSinceEpoch() ||
-                  latest->shownTo() > to.toMSecsSinceEpoch()))
-        return ofRecording(path);
+    source.m_series = std::move(history.series);
+    source.m_uptime = std::move(history.uptime);
+    source.setCases(history.incidents);
     return source;
 }
 
 Result<IncidentSource> IncidentSource::ofHistory(const QString &folder, const QString &cluster)
 {
-    const auto incidents =
-        storedhistory::incidents(folder, 0, std::numeric_limits<qint64>::max(), std::numeric_limits<int>::max());
+    const auto incidents = storedhistory::incidents(folder, 0, LatestUtc, std::numeric_limits<int>::max());
     if (!incidents)
         return incidents.error();
     // Not the present: nobody may have watched since.
     const auto recording = Replay::open(storedhistory::recordingIn(folder), {}, false);
+    QDateTime end = recording ? recording.value()->end() : QDateTime();
+    for (const Incident &each : incidents.value())
+        end = std::max({end, each.openedAt, each.closedAt});
+    return ofWatch(folder, cluster, incidents.value(), 0, end);
+}
+
+IncidentSource IncidentSource::ofWatch(const QString &folder, const QString &cluster,
+                                       const std::vector<Incident> &incidents, qint64 from, const QDateTime &now)
+{
     IncidentSource source;
     source.m_path = folder;
-    source.setCases(incidents.value(), cluster, recording ? recording.value()->end() : QDateTime());
+    source.m_cluster = cluster;
+    source.m_end = now;
+    for (const Incident &each : incidents)
+        from = std::min(from, each.openedAt.toMSecsSinceEpoch());
+    if (auto uptime = storedhistory::uptime(folder, from, LatestUtc))
+        source.m_uptime = std::move(uptime).value();
+    for (const UptimeSpan &span : source.m_uptime)
+        source.m_end = std::max(source.m_end, QDateTime::fromMSecsSinceEpoch(span.to, Utc));
+    source.setCases(incidents);
     return source;
 }
 
-void IncidentSource::setCases(const std::vector<Incident> &incidents, const QString &cluster, const QDateTime &end)
+void IncidentSource::setCases(const std::vector<Incident> &incidents)
 {
     m_cases = casesOf(incidents);
     for (IncidentCase &each : m_cases) {
-        each.cluster = cluster;
-        each.knownUntil = end;
+        each.cluster = m_cluster;
+        each.knownUntil = m_end;
         each.isReplayed = m_isRecording;
+        each.findUnwatched(m_uptime);
     }
 }
 
-IncidentCase IncidentSource::completedFrom(const QString &folder, IncidentCase incident)
+QDateTime IncidentSource::begin() const
 {
-    incident.series = storedSeries(incident, folder);
-    incident.during = stateDuring(incident, storedhistory::recordingIn(folder));
-    return incident;
+    return std::min(m_uptime.empty() ? m_end : QDateTime::fromMSecsSinceEpoch(m_uptime.front().from, Utc),
+                    m_cases.empty() ? m_end : m_cases.back().begin());
+}
+
+SeriesAnswer IncidentSource::series(SeriesQuery query, bool (*isWanted)(const QString &)) const
+{
+    if (m_isRecording || m_path.isEmpty()) {
+        const auto isOutside = [&query](const auto &each) { return each.at < query.from || each.at > query.to; };
+        SeriesAnswer answer;
+        std::ranges::remove_copy_if(m_series.events, std::back_inserter(answer.events), isOutside);
+        for (const SeriesLine &line : m_series.lines) {
+            if (isWanted(line.key.metric))
+                std::erase_if(answer.lines.emplace_back(line).points, isOutside);
+        }
+        return answer;
+    }
+    const auto file = SampleFile::open(storedhistory::samplesIn(m_path), {}, {}, Database::Mode::ReadOnly);
+    if (!file)
+        return {};
+    for (const SeriesInfo &each : file.value()->catalogue()) {
+        if (isWanted(each.key.metric))
+            query.keys.push_back(each.key);
+    }
+    return file.value()->read(query, {}, {});
 }
 
 IncidentCase IncidentSource::completed(IncidentCase incident) const
 {
-    if (!m_isRecording)
-        return completedFrom(m_path, std::move(incident));
-    incident.series = m_series;
-    incident.during = stateDuring(incident, m_path);
+    incident.series = series({{}, incident.shownFrom(), incident.shownTo(), 2000}, isChartedInReports);
+    incident.during = stateDuring(incident, m_isRecording ? m_path : storedhistory::recordingIn(m_path));
     return incident;
+}
+
+std::vector<ProcedureCase> IncidentSource::procedures(qint64 from, qint64 to) const
+{
+    if (m_isRecording) {
+        from = std::max(from, begin().toMSecsSinceEpoch());
+        to = std::min(to, m_end.toMSecsSinceEpoch());
+    }
+    return proceduresIn(journals::usualFolder(), m_cluster, from, to);
+}
+
+PeriodInput IncidentSource::period(qint64 from, qint64 to, const Wording &wording) const
+{
+    PeriodInput input{m_cluster, from, to};
+    std::ranges::copy_if(m_uptime, std::back_inserter(input.uptime),
+                         [&](const UptimeSpan &span) { return span.to >= from && span.from <= to; });
+    const auto add = [&](const auto &each) {
+        input.rows.emplace_back(accountRowOf(each, wording)).json = caseJson(each);
+    };
+    for (const IncidentCase &each : m_cases) {
+        if (each.begin().toMSecsSinceEpoch() <= to && each.end().toMSecsSinceEpoch() >= from)
+            add(each);
+    }
+    std::ranges::for_each(procedures(from, to), add);
+    std::ranges::stable_sort(input.rows, std::greater(), &AccountRow::begin);
+    // Columns of exactly an hour are read from the hourly summaries.
+    constexpr qint64 Hour = 3'600'000;
+    const qint64 first = from / Hour;
+    const qint64 hours = std::clamp<qint64>(to / Hour - first + 1, 1, 1'000'000);
+    input.load = series(hours > 25 ? SeriesQuery{{}, first * Hour, (first + hours) * Hour, int(hours)}
+                                   : SeriesQuery{{}, from, to, 300},
+                        PeriodInput::isLoad);
+    std::erase_if(input.load.events, [&](const HistoryEvent &event) { return event.at < from || event.at > to; });
+    return input;
 }
 
 } // namespace rollcall

@@ -4,6 +4,8 @@
 
 #include "base/Result.h"
 #include "report/IncidentCase.h"
+#include "report/ProcedureCase.h"
+#include "report/period/PeriodInput.h"
 
 namespace rollcall {
 
@@ -11,25 +13,38 @@ namespace rollcall {
 class IncidentSource
 {
 public:
-    /// Replays it up to any damage. With `isForLatest`, a long one is skimmed, and only the first case is exact.
-    static Result<IncidentSource> ofRecording(const QString &path, bool isForLatest = false);
+    /// Replays it up to any damage. A long one is skimmed where nothing changed. `stop`: see Replay::open().
+    static Result<IncidentSource> ofRecording(const QString &path, bool maySkim = true,
+                                              const std::function<bool()> &stop = {});
     static Result<IncidentSource> ofHistory(const QString &folder, const QString &cluster);
-    /// Adds the figures and the state of that time, as far as the history still has them.
-    static IncidentCase completedFrom(const QString &folder, IncidentCase incident);
+    /// For a running watch, which knows its incidents even if it cannot store them. Covers the time since `from`.
+    static IncidentSource ofWatch(const QString &folder, const QString &cluster, const std::vector<Incident> &incidents,
+                                  qint64 from, const QDateTime &now);
 
     /// Newest first, and without figures and state.
     const std::vector<IncidentCase> &cases() const { return m_cases; }
+    /// Adds the figures and the state of that time, as far as they are still kept.
     IncidentCase completed(IncidentCase incident) const;
+    /// From this user's journals.
+    std::vector<ProcedureCase> procedures(qint64 from, qint64 to) const;
+    /// The first and the last moment of which anything is known; invalid if there is none.
+    QDateTime begin() const;
+    QDateTime end() const { return m_end; }
+    PeriodInput period(qint64 from, qint64 to, const Wording &wording = {}) const;
     /// Why and where a recording ends early, in English; empty if it is whole.
     const QString &damage() const { return m_damage; }
 
 private:
-    void setCases(const std::vector<Incident> &incidents, const QString &cluster, const QDateTime &end);
+    void setCases(const std::vector<Incident> &incidents);
+    SeriesAnswer series(SeriesQuery query, bool (*isWanted)(const QString &metric)) const;
 
     QString m_path;
+    QString m_cluster;
     QString m_damage;
+    QDateTime m_end;
     bool m_isRecording = false;
     SeriesAnswer m_series; ///< of a recording
+    std::vector<UptimeSpan> m_uptime;
     std::vector<IncidentCase> m_cases;
 };
 

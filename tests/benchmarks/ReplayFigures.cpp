@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Figures.h"
 #include "history/samples/SampleStore.h"
+#include "report/IncidentReport.h"
+#include "report/IncidentSource.h"
 #include "support/RecordingMaker.h"
 #include "support/WaitFor.h"
 #include "watch/replay/RecordingReader.h"
@@ -22,6 +24,7 @@ namespace {
 
 constexpr int Nodes = 20;
 constexpr int Hours = 24;
+constexpr int Incidents = 3;
 constexpr int Jumps = 200;
 constexpr std::chrono::minutes Patience{5};
 
@@ -41,7 +44,13 @@ std::vector<Figure> replayFigures()
     {
         test::RecordingMaker maker(path, Nodes);
         maker.keepsSeen = false;
-        maker.run(std::chrono::hours(Hours));
+        for (int node = 0; node < Incidents; ++node) {
+            maker.run(std::chrono::hours(Hours / Incidents) - std::chrono::minutes(30));
+            maker.breakDown(node);
+            maker.run(std::chrono::minutes(5));
+            maker.mend(node);
+            maker.run(std::chrono::minutes(25));
+        }
         maker.finish();
     }
     const double before = highestMemory();
@@ -86,6 +95,12 @@ std::vector<Figure> replayFigures()
         }));
     }
     std::ranges::sort(jumps);
+    const double memory = highestMemory() - before;
+    QByteArray report;
+    const double reporting = timeOf([&] {
+        if (const auto source = IncidentSource::ofRecording(path); source && source.value().cases().size() == Incidents)
+            report = incidentReport(source.value().completed(source.value().cases().front()), ReportFormat::Html);
+    });
     return {
         {u"open a recording of a day, 20 nodes, at its last moment"_s, opening + last, u"ms"_s, 3000,
          u"%1 MB"_s.arg(QFileInfo(path).size() / 1'000'000)},
@@ -96,7 +111,8 @@ std::vector<Figure> replayFigures()
          {}},
         {u"show any moment of it, then"_s, jumps[Jumps / 2], u"ms"_s, 250,
          u"median of %1; 99 of 100: %2, worst: %3"_s.arg(Jumps).arg(jumps[Jumps * 99 / 100]).arg(jumps.back())},
-        {u"memory for that"_s, highestMemory() - before, u"MB"_s, 250, {}},
+        {u"memory for that"_s, memory, u"MB"_s, 250, {}},
+        {u"list its three incidents and report the last"_s, report.isEmpty() ? 1e9 : reporting / 1000, u"s"_s, 10, {}},
     };
 }
 

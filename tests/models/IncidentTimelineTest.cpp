@@ -64,12 +64,16 @@ TEST_F(IncidentTimelineTest, EffectsShareTheRowOfTheirCauseUnlessTheyOutlastIt)
         return each;
     };
     IncidentsModel model;
-    model.setIncidents({made(1, 0, false), made(2, 1, false), made(3, 2, false), made(4, 1, true)}, start);
+    model.setPast(casesOf({made(1, 0, false), made(2, 1, false), made(3, 2, false), made(4, 1, true)}), {}, false,
+                  start);
     ASSERT_EQ(model.rowCount(), 2);
-    EXPECT_EQ(model.incident(0)->id, 4);
-    EXPECT_EQ(model.effects(1).size(), 2U);
-    EXPECT_EQ(model.rowOfIncident(3), 1);
-    EXPECT_EQ(model.incidents().size(), 4U) << "all are exported";
+    EXPECT_EQ(model.item(0)->row.incident, 4);
+    EXPECT_EQ(model.rowAbout(u"2"_s), 1);
+    EXPECT_EQ(model.rowAbout(u"3"_s), 1);
+    EXPECT_EQ(model.exported(u"a.csv"_s, {}).count('\n'), 1 + 4) << "all are exported";
+    const QByteArray table = model.exported(u"a.md"_s, u"a|b"_s);
+    EXPECT_EQ(table.count('\n'), 2 + 2) << "the rows of the page";
+    EXPECT_TRUE(table.startsWith("| a\\|b |") && table.contains("| Lasted | Impact |"));
 }
 
 TEST_F(IncidentTimelineTest, EndsWhereTheIncidentDid)

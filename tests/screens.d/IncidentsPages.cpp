@@ -141,6 +141,12 @@ void incidentsPages(const MakeStage &make)
         auto *page = stage->window().findChild<IncidentsPage *>();
         const auto *table = page->findChild<QAbstractItemView *>(u"incidentTable"_s);
         waitFor([table] { return table->model()->rowCount() > 3; });
+        if (name == u"incidents") {
+            page->reveal({.page = page->id(), .search = u"summary"_s});
+            stage->take(name + u"-summary"_s);
+            page->select(1);
+            stage->take(name + u"-ended"_s);
+        }
         page->select(played.idOf(selected));
         settle();
         page->setFocus();

@@ -67,10 +67,12 @@ protected:
     }
     QListView &table() { return child<QListView>("incidentTable"); }
     QString story() { return speech::textIn(*child<QScrollArea>("incidentDetails").widget()); }
-    QString cell(int row, int column) { return table().model()->index(row, column).data().toString(); }
+    /// Rows are counted without the summary.
+    int firstRow() { return table().model()->index(0, 0).data() == u"Summary"_s ? 1 : 0; }
+    QString cell(int row, int column) { return table().model()->index(firstRow() + row, column).data().toString(); }
     void showsRows(int count)
     {
-        EXPECT_TRUE(waitFor([&] { return table().model()->rowCount() == count; }));
+        EXPECT_TRUE(waitFor([&] { return table().model()->rowCount() == firstRow() + count; }));
         settle();
     }
 
@@ -83,8 +85,7 @@ protected:
 TEST_F(IncidentsPageTest, SaysWhatWouldBeThere)
 {
     open();
-    EXPECT_TRUE(waitFor([&] { return child<QLabel>("incidentsEmpty").text().contains(u"becomes an incident"_s); }));
-    EXPECT_TRUE(child<QLabel>("incidentsEmpty").isVisible());
+    EXPECT_TRUE(waitFor([&] { return cell(-1, IncidentsModel::When) == u"0 incidents"; }));
     EXPECT_FALSE(child<QPushButton>("acknowledgeIncident").isEnabled());
     clusters.keptHistory = nullptr;
     child<QComboBox>("incidentsSpan").setCurrentIndex(0);
@@ -98,12 +99,14 @@ TEST_F(IncidentsPageTest, ShowsWhatHappenedAndHowLong)
     open();
     showsRows(1);
     EXPECT_TRUE(cell(0, IncidentsModel::What).contains(u"app3"_s)) << cell(0, 0).toStdString();
-    EXPECT_TRUE(cell(0, IncidentsModel::When).endsWith(u"1 min"));
+    EXPECT_TRUE(cell(0, IncidentsModel::When).endsWith(u"100 s"));
     EXPECT_TRUE(story().contains(u"What to do"));
     publish({}, 60);
     publish({}, 60);
-    EXPECT_TRUE(waitFor([&] { return cell(0, IncidentsModel::Standing).isEmpty(); }));
-    for (const QString &said : {u"Lasted"_s, u"Cause. app3 is down"_s, u"The incident ended"_s})
+    EXPECT_TRUE(waitFor([&] { return cell(0, IncidentsModel::Standing) == u"Critical"; }));
+    EXPECT_EQ(cell(0, IncidentsModel::What), u"app3 was down");
+    EXPECT_FALSE(table().currentIndex().data(TextTable::SeverityRole).isValid());
+    for (const QString &said : {u"Lasted. 2 min 40 s"_s, u"Last reported as: “app3 is down"_s, u"The incident ended"_s})
         EXPECT_TRUE(story().contains(said)) << story().toStdString();
     for (const QString &unsaid : {u"node.unreachable"_s, u"kind:"_s, u"What to do"_s})
         EXPECT_FALSE(story().contains(unsaid)) << story().toStdString();
@@ -179,7 +182,7 @@ TEST_F(IncidentsPageTest, AnIncidentIsABandInItsOwnChartAndInTheTrends)
         return chart && chart->content().from < began &&
                chart->content().incidents == std::vector<IncidentBand>{{began, began + 60'000, Severity::Critical}};
     };
-    open();
+    open().select(1);
     EXPECT_TRUE(waitFor(hasBand));
     window().showPage(u"trends"_s);
     EXPECT_TRUE(waitFor(hasBand));
@@ -214,7 +217,7 @@ TEST_F(IncidentsPageTest, OffersMaintenanceAndClaimsNothingBeforeTheStoreAnswers
     EXPECT_EQ(child<QLabel>("incidentsEmpty").text(), QString());
     EXPECT_EQ(child<QLabel>("changesEmpty").text(), QString());
     settle();
-    EXPECT_TRUE(child<QLabel>("incidentsEmpty").text().contains(u"becomes an incident"_s));
+    EXPECT_TRUE(waitFor([&] { return firstRow() == 1; }));
 }
 
 TEST_F(IncidentsPageTest, DropsTheIncidentsOfTheLastClusterBeforeTheStoreAnswers)
@@ -223,7 +226,7 @@ TEST_F(IncidentsPageTest, DropsTheIncidentsOfTheLastClusterBeforeTheStoreAnswers
     IncidentsPage &page = open();
     showsRows(1);
     page.showCluster(key);
-    EXPECT_EQ(table().model()->rowCount(), 1);
+    EXPECT_EQ(table().model()->rowCount(), 2);
     page.showCluster(clusters.add(nodes(2, u"staging"_s)));
     EXPECT_EQ(table().model()->rowCount(), 0);
     EXPECT_FALSE(child<QPushButton>("acknowledgeIncident").isEnabled());
@@ -327,6 +330,28 @@ TEST_F(IncidentsPageTest, SavesTheReportOfTheSelectedIncident)
     prompts.filesToSave.push_back(scratch.filePath(u"no/such/folder.html"_s));
     child<QPushButton>("reportOfIncident").click();
     EXPECT_TRUE(waitFor([&] { return prompts.errors.size() == 1; }));
+}
+
+TEST_F(IncidentsPageTest, TheSummaryIsSelectedUnlessAnIncidentIsOpen)
+{
+    const auto selects = [this](int row) { return waitFor([&] { return table().currentIndex().row() == row; }); };
+    IncidentsPage &page = open();
+    EXPECT_TRUE(selects(0));
+    window().showPage(u"board"_s);
+    publish({dead(0)}, 1);
+    open();
+    EXPECT_TRUE(selects(1));
+    child<QComboBox>("incidentsSpan").setCurrentIndex(0);
+    page.reveal({.page = page.id(), .search = u"summary"_s});
+    EXPECT_TRUE(selects(0));
+    EXPECT_EQ(cell(-1, IncidentsModel::When), u"1 incident");
+    EXPECT_EQ(child<QComboBox>("incidentsSpan").currentText(), u"Last 30 days");
+
+    QFile file(scratch.filePath(u"summary.md"_s));
+    prompts.filesToSave.push_back(file.fileName());
+    child<QPushButton>("reportOfIncident").click();
+    ASSERT_TRUE(waitFor([&] { return file.exists(); }) && file.open(QIODevice::ReadOnly));
+    EXPECT_TRUE(file.readAll().contains("app1 is down"));
 }
 
 TEST_F(IncidentsPageTest, ExportsWhatIsShown)

@@ -19,6 +19,7 @@
 #include <QDragEnterEvent>
 #include <QFile>
 #include <QLabel>
+#include <QListView>
 #include <QMimeData>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -131,7 +132,7 @@ TEST_F(RecordingWindowTest, SaysThatItIsNotLive)
     shown.showNode(key(), TargetId{0});
     EXPECT_TRUE(notices(*shown.findChild<NodePage *>()).startsWith(u"Recording of production, not live."_s));
     EXPECT_TRUE(shown.windowTitle().startsWith(u"Recording of production, not live"_s));
-    for (const char *name : {"probe", "pause", "incidents"}) {
+    for (const char *name : {"probe", "pause"}) {
         EXPECT_FALSE(action(name).isEnabled()) << name;
         EXPECT_TRUE(action(name).toolTip().startsWith(u"This is a recording"_s)) << name;
     }
@@ -140,6 +141,26 @@ TEST_F(RecordingWindowTest, SaysThatItIsNotLive)
     EXPECT_EQ(probe->toolTip(), u"This is a recording: no node can be probed."_s);
     for (const char *name : {"new", "open", "edit"})
         EXPECT_EQ(shown.findChild<QAction *>(QString::fromLatin1(name)), nullptr) << name;
+}
+
+TEST_F(RecordingWindowTest, HasItsIncidentsAndTheirReports)
+{
+    MainWindow &shown = opened().window();
+    action("incidents").trigger();
+    auto *list = shown.findChild<QListView *>(u"incidentTable"_s);
+    ASSERT_TRUE(waitFor([list] { return list->model()->rowCount() == 2; }, 60s));
+    list->setCurrentIndex(list->model()->index(1, 0));
+    EXPECT_EQ(textOf("incidentHeadline"), u"app2 was down");
+
+    QFile file(scratch.filePath(u"incident.md"_s));
+    prompts.filesToSave.push_back(file.fileName());
+    shown.findChild<QPushButton *>(u"reportOfIncident"_s)->click();
+    ASSERT_TRUE(waitFor([&] { return file.exists(); }, 60s) && file.open(QIODevice::ReadOnly));
+    EXPECT_TRUE(file.readAll().startsWith("# app2 was down"));
+
+    shown.findChild<QPushButton *>(u"openIncident"_s)->click();
+    arrive();
+    EXPECT_TRUE(recording().moment() > *s_well && recording().moment() < *s_down);
 }
 
 TEST_F(RecordingWindowTest, ShowsTheBoardAsItWas)

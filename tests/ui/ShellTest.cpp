@@ -376,6 +376,7 @@ TEST_F(ShellTest, AnIncidentLeadsToItsNodeItsProbeAndItsChartAndBack)
     crashAndHeal();
     click("rail.incidents");
     press(Qt::Key_Down);
+    press(Qt::Key_Down);
     press(Qt::Key_Return);
     ASSERT_EQ(page(), u"node"_s);
     EXPECT_EQ(text("nodeName"), "app2 – Critical");
@@ -390,7 +391,7 @@ TEST_F(ShellTest, AnIncidentLeadsToItsNodeItsProbeAndItsChartAndBack)
     EXPECT_EQ(child<QTableView>("probes").currentIndex().row(), 1);
     press(Qt::Key_Escape);
     EXPECT_EQ(page(), u"incidents"_s);
-    EXPECT_EQ(child<QListView>("incidentTable").currentIndex().row(), 1);
+    EXPECT_EQ(child<QListView>("incidentTable").currentIndex().row(), 2);
     EXPECT_FALSE(window().timeline().isRewound());
 }
 

@@ -3,9 +3,10 @@
 #include "ui/dialogs/AcknowledgeDialog.h"
 
 #include "history/ClusterHistory.h"
+#include "report/IncidentWording.h"
 #include "ui/dialogs/DialogLayout.h"
 #include "ui/help/Help.h"
-#include "ui/models/IncidentsModel.h"
+#include "ui/models/Words.h"
 #include "ui/widgets/WrappedLabel.h"
 
 #include <QComboBox>
@@ -68,7 +69,7 @@ AcknowledgeDialog::AcknowledgeDialog(const Theme &theme, const QString &what, co
 AcknowledgeDialog *AcknowledgeDialog::ask(const Theme &theme, ClusterHistory &history, const Incident &incident,
                                           QWidget *parent)
 {
-    auto *dialog = new AcknowledgeDialog(theme, IncidentsModel::sentence(incident), history.utc(), parent);
+    auto *dialog = new AcknowledgeDialog(theme, incidentSentence(incident, words::wording()), history.utc(), parent);
     connect(dialog, &AcknowledgeDialog::acknowledged, &history,
             [&history, id = incident.id](const Acknowledgement &given) { history.acknowledge(id, given); });
     dialog->open();

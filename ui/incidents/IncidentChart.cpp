@@ -19,17 +19,35 @@ IncidentChart::IncidentChart(const PageContext &context, QWidget *parent)
     connect(&m_theme, &Theme::changed, this, &IncidentChart::showContent);
 }
 
-void IncidentChart::showIncident(ClusterKey cluster, const Incident &incident, const IncidentAccount &account,
-                                 const QDateTime &now)
+std::pair<Code, ChartedActivities> IncidentChart::subjectOf(const IncidentCase &of)
 {
-    m_band = IncidentBand::of(incident);
-    m_blamed = incident.targets;
-    const qint64 present = now.toMSecsSinceEpoch();
+    ChartedActivities activities;
+    for (const Incident *each : of.all())
+        activities.add({each->code, each->severity, {}, each->evidence, {}});
+    return {std::ranges::count(of.effects, Code::ErrorsHigh, &Incident::code) > 0 ? Code::ErrorsHigh : of.incident.code,
+            activities};
+}
+
+void IncidentChart::rest()
+{
+    m_isResting = true;
+    m_model.setHidden(true);
+    hide();
+}
+
+void IncidentChart::showIncident(ClusterKey cluster, const IncidentCase &of)
+{
+    m_isResting = false;
+    m_band = {of.begin().toMSecsSinceEpoch(),
+              of.isOngoing() ? std::numeric_limits<qint64>::max() : of.end().toMSecsSinceEpoch(), of.severity()};
+    m_blamed = of.incident.targets;
+    const qint64 present = of.knownUntil.toMSecsSinceEpoch();
     const qint64 end = std::min(m_band.to, present);
     const qint64 margin = std::max<qint64>(120'000, end - m_band.from);
     const TrendRange range{m_band.from - margin, std::min(present, end + margin)};
     m_model.setCluster(cluster);
-    m_model.setSubject(account.charted, account.activities);
+    const auto [charted, activities] = subjectOf(of);
+    m_model.setSubject(charted, activities);
     m_model.setHidden(false);
     // A hundredth of the width is worth a new reading.
     if (std::abs(range.from - m_model.range().from) + std::abs(range.to - m_model.range().to) > range.span() / 100)
@@ -61,7 +79,7 @@ void IncidentChart::makeChart()
 
 void IncidentChart::showContent()
 {
-    const TrendChart *chart = m_model.firstWithData();
+    const TrendChart *chart = m_isResting ? nullptr : m_model.firstWithData();
     if (chart && !m_chart)
         makeChart();
     setFixedHeight(m_theme.unit(26));

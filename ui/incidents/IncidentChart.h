@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "report/IncidentCase.h"
 #include "ui/Page.h"
-#include "ui/models/IncidentAccount.h"
 #include "ui/models/TrendsModel.h"
 
 namespace rollcall {
@@ -18,10 +18,11 @@ public:
     IncidentChart(const PageContext &context, QWidget *parent);
 
     /// `cluster` must be open.
-    void showIncident(ClusterKey cluster, const Incident &incident, const IncidentAccount &account,
-                      const QDateTime &now);
+    void showIncident(ClusterKey cluster, const IncidentCase &of);
+    /// What its chart should be about.
+    static std::pair<Code, ChartedActivities> subjectOf(const IncidentCase &of);
     /// Stops reading until the next incident is shown.
-    void rest() { m_model.setHidden(true); }
+    void rest();
 
 Q_SIGNALS:
     void wanted(const rollcall::Link &link);
@@ -34,6 +35,7 @@ private:
     TrendsModel m_model;
     IncidentBand m_band;
     QStringList m_blamed;
+    bool m_isResting = true;
     TimeChart *m_chart = nullptr; ///< created with the first data, to keep the start quick
 };
 

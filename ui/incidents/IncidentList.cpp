@@ -34,10 +34,10 @@ public:
         paintCell(*painter, option, colours);
         QRect box(option.rect.left() + m_theme.unit(4), option.rect.top() + m_theme.unit(1.4), textWidth(),
                   option.rect.height());
-        const auto severity = static_cast<Severity>(index.data(TextTable::SeverityRole).toInt());
+
         const int mark = m_theme.unit(1.75);
-        paintMark(*painter, QRectF(option.rect.left() + cellMargin(m_theme), box.top() + 1, mark, mark),
-                  toneOf(severity), colours);
+        paintMark(*painter, QRectF(option.rect.left() + cellMargin(m_theme), box.top() + 1, mark, mark), markOf(index),
+                  colours);
         const QString headline = index.data().toString();
         painter->setFont(headlineFont());
         painter->setPen(colours.text);
@@ -50,6 +50,18 @@ public:
     }
 
 private:
+    /// Hollow for what is over. The summary is green only while nothing is open.
+    static Tone markOf(const QModelIndex &index)
+    {
+        const auto *model = static_cast<const IncidentsModel *>(index.model());
+        const IncidentsModel::Item *item = model->item(index.row());
+        if (!item || item->procedure)
+            return Tone::Accent;
+        if (item->row.isOngoing)
+            return toneOf(item->row.severity);
+        return item->incident || model->firstOpenRow() >= 0 ? Tone::Neutral : Tone::Ok;
+    }
+
     static QString noteOf(const QModelIndex &index)
     {
         const QString when = index.siblingAtColumn(IncidentsModel::When).data().toString();

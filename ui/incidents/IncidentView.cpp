@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/incidents/IncidentView.h"
 #include "ui/incidents/IncidentChart.h"
+#include "ui/models/Words.h"
 #include "ui/parts/CodeBlock.h"
 #include "ui/widgets/IncidentStrip.h"
 #include "ui/widgets/WrapLayout.h"
@@ -123,7 +124,7 @@ IncidentView::Pair IncidentView::makeStep()
     return pair;
 }
 
-void IncidentView::showPairs(std::vector<Pair> &pairs, const std::vector<IncidentAccount::Entry> &entries,
+void IncidentView::showPairs(std::vector<Pair> &pairs, const std::vector<Account::Figure> &entries,
                              Pair (IncidentView::*make)())
 {
     while (pairs.size() < entries.size())
@@ -139,7 +140,7 @@ void IncidentView::showPairs(std::vector<Pair> &pairs, const std::vector<Inciden
 
 void IncidentView::showAdvice(const std::vector<Step> &advice)
 {
-    std::vector<IncidentAccount::Entry> entries;
+    std::vector<Account::Figure> entries;
     entries.reserve(advice.size());
     for (const Step &step : advice)
         entries.push_back({u"%1. "_s.arg(entries.size() + 1) + step.text, step.results});
@@ -153,27 +154,67 @@ void IncidentView::showAdvice(const std::vector<Step> &advice)
     m_advice->parentWidget()->setVisible(!advice.empty());
 }
 
-void IncidentView::showIncident(ClusterKey cluster, const Incident &incident, std::span<const Incident> effects,
-                                const QDateTime &now)
+void IncidentView::showIncident(ClusterKey cluster, IncidentCase incident)
 {
-    const IncidentAccount account = IncidentAccount::of(incident, effects, *stableOf(m_clusters.state(cluster)), now);
+    if (m_shown.incident != incident.incident.id || m_shown.begin != incident.begin()) {
+        m_readingEvents = {};
+        m_events.clear();
+    }
+    if (SeriesSource *series = m_clusters.series(cluster); series && !m_readingEvents.isRunning())
+        m_readingEvents = series->read({{}, incident.shownFrom(), incident.shownTo()}, [this](SeriesAnswer &&answer) {
+            if (std::exchange(m_events, answer.events) != answer.events)
+                Q_EMIT eventsRead();
+        });
+    incident.series.events = m_events;
+    const ClusterStatePtr present = incident.isReplayed ? nullptr : stableOf(m_clusters.state(cluster));
+    m_chart->showIncident(cluster, incident);
+    m_course->setCourse(IncidentTimeline::make(incident.incident, incident.knownUntil));
+    m_course->setVisible(incident.incident.times > 1 && incident.unwatched.empty() &&
+                         m_course->course().isWorthAStrip());
+    showAccount(accountOf(incident, words::wording(), present.get()),
+                present ? incident.knownUntil : QDateTime::currentDateTimeUtc());
+}
+
+void IncidentView::showProcedure(const Account &account, const QDateTime &now)
+{
+    m_chart->rest();
+    m_course->hide();
+    showAccount(account, now);
+}
+
+void IncidentView::showAccount(Account account, const QDateTime &now)
+{
+    const AccountRow &row = account.row;
+    account.figures.push_back({tr("Began"), words::moment(row.begin, now.toLocalTime().date())});
     showPairs(m_figures, account.figures, &IncidentView::makeFigure);
-    m_impact->setTextOrHide(account.impact);
-    m_chart->showIncident(cluster, incident, account, now);
-    m_course->setCourse(IncidentTimeline::make(incident, now));
-    m_course->setVisible(incident.times > 1 && m_course->course().isWorthAStrip());
-    m_cause->setText(account.cause.join(u' '));
+    m_impact->setTextOrHide(row.title.startsWith(row.impact.left(row.impact.size() - 1)) ? QString() : row.impact);
+    QStringList checked;
+    for (const ProblemCheck &check : account.checks)
+        checked << (check.result == ProblemCheck::Result::Unknown ? tr("Unknown: %1").arg(check.text) : check.text);
+    if (row.isOngoing && !checked.isEmpty() && account.checks.front().result == ProblemCheck::Result::Found)
+        account.cause += u' ' + checked.takeFirst();
+    m_cause->setText(account.cause);
+    m_cause->parentWidget()->setVisible(!account.cause.isEmpty());
     showAdvice(account.advice);
-    showPairs(m_moments, account.timeline, &IncidentView::makeMoment);
+
+    std::vector<Account::Figure> moments;
     int widest = m_theme.unit(10);
-    for (const IncidentAccount::Entry &entry : account.timeline)
-        widest = std::max(widest, fontMetrics().horizontalAdvance(entry.label) + m_theme.unit());
+    account.timeline.insert(account.timeline.begin(), account.changes.begin(), account.changes.end());
+    std::ranges::stable_sort(account.timeline, std::less(), &ChangeLine::at);
+    for (const ChangeLine &line : account.timeline) {
+        moments.push_back({words::moment(line.at, row.begin.toLocalTime().date()), line.text});
+        widest = std::max(widest, fontMetrics().horizontalAdvance(moments.back().label) + m_theme.unit());
+    }
+    showPairs(m_moments, moments, &IncidentView::makeMoment);
     for (const Pair &moment : m_moments)
         moment.label->setMinimumWidth(widest);
-    m_checked->setText(account.checked.join(u"\n\n"));
-    m_checked->parentWidget()->setVisible(!account.checked.isEmpty());
-    if (std::exchange(m_incident, incident.id) != incident.id)
+    m_checked->setText(checked.join(u"\n\n"));
+    m_checked->parentWidget()->findChild<Label *>()->setText(row.isOngoing ? tr("Also checked")
+                                                                           : tr("Checked at the time"));
+    m_checked->parentWidget()->setVisible(!checked.isEmpty());
+    if (m_shown.incident != row.incident || m_shown.procedure != row.procedure)
         verticalScrollBar()->setValue(0);
+    m_shown = row;
 }
 
 void IncidentView::resizeEvent(QResizeEvent *event)

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "report/Account.h"
 #include "ui/Page.h"
-#include "ui/models/IncidentAccount.h"
 #include "ui/parts/Label.h"
 #include "ui/parts/ScrollArea.h"
 
@@ -13,21 +13,23 @@ class CodeBlock;
 class IncidentChart;
 class IncidentStrip;
 
-/// The story of one incident: figures, chart, cause, what to do, and timeline. Its labels are reused, so an update
-/// keeps the focus and the scroll position.
+/// The account of an incident or a procedure: figures, chart, cause, what to do, and timeline. Its labels are reused,
+/// so an update keeps the focus and the scroll position.
 class IncidentView final : public ScrollArea
 {
     Q_OBJECT
 public:
     IncidentView(const PageContext &context, QWidget *parent);
 
-    /// `cluster` must be open. `effects`: the incidents that it explains.
-    void showIncident(ClusterKey cluster, const Incident &incident, std::span<const Incident> effects,
-                      const QDateTime &now);
+    /// `cluster` must be open.
+    void showIncident(ClusterKey cluster, IncidentCase incident);
+    void showProcedure(const Account &account, const QDateTime &now);
 
 Q_SIGNALS:
     void wanted(const rollcall::Link &link);
     void announced(const QString &text);
+    /// There is more to tell, so the incident should be shown again.
+    void eventsRead();
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -48,13 +50,15 @@ private:
     Pair makeFigure();
     Pair makeMoment();
     Pair makeStep();
-    void showPairs(std::vector<Pair> &pairs, const std::vector<IncidentAccount::Entry> &entries,
-                   Pair (IncidentView::*make)());
+    void showPairs(std::vector<Pair> &pairs, const std::vector<Account::Figure> &entries, Pair (IncidentView::*make)());
+    void showAccount(Account account, const QDateTime &now);
     void showAdvice(const std::vector<Step> &advice);
 
     const OpenClusters &m_clusters;
     const Theme &m_theme;
-    qint64 m_incident = 0;
+    AccountRow m_shown;
+    std::vector<HistoryEvent> m_events; ///< around the incident
+    Job m_readingEvents;
     QLayout *m_figureRow = nullptr;
     Label *m_impact = nullptr;
     IncidentChart *m_chart = nullptr;

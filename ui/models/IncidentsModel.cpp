@@ -2,11 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/IncidentsModel.h"
 
-#include "diagnosis/ProblemWording.h"
+#include "guide/rollout/RolloutState.h"
+#include "health/wording/Phrases.h"
+#include "history/incidents/IncidentJson.h"
+#include "report/IncidentReport.h"
 #include "ui/models/Words.h"
 
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <algorithm>
-#include <map>
 
 namespace rollcall {
 
@@ -14,15 +18,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString lasted(const Incident &incident, const QDateTime &now)
+QString startOf(const AccountRow &row, const QDate &today)
 {
-    const QDateTime end = incident.isOpen() ? now : incident.closedAt;
-    return words::age(Milliseconds(std::max<qint64>(0, incident.openedAt.msecsTo(end))));
-}
-
-QString startOf(const Incident &incident, const QDate &today)
-{
-    const QDateTime local = incident.openedAt.toLocalTime();
+    const QDateTime local = row.begin.toLocalTime();
     const QString time = local.time().toString(u"HH:mm"_s);
     if (local.date() == today)
         return IncidentsModel::tr("Today %1").arg(time);
@@ -31,27 +29,9 @@ QString startOf(const Incident &incident, const QDate &today)
     return local.date().toString(words::dateFormat()) + u' ' + time;
 }
 
-/// The deepest of its causes that is listed. What is over hides nothing that is still open.
-qint64 listedRootOf(const Incident &incident, const std::map<qint64, const Incident *> &listed)
+bool isOpenIncident(const IncidentsModel::Item &item)
 {
-    const Incident *root = &incident;
-    for (std::size_t steps = 0; steps < listed.size(); ++steps) {
-        const auto cause = listed.find(root->cause);
-        if (cause == listed.end() || (root->isOpen() && !cause->second->isOpen()))
-            return root->id;
-        root = cause->second;
-    }
-    return incident.id; // they explain each other
-}
-
-/// Open incidents first, by severity, then by age; then closed ones, newest first.
-bool isBefore(const Incident &a, const Incident &b)
-{
-    if (a.isOpen() != b.isOpen())
-        return a.isOpen();
-    if (a.isOpen() && a.severity != b.severity)
-        return a.severity > b.severity;
-    return a.id > b.id;
+    return item.incident && item.incident->incident.isOpen();
 }
 
 } // namespace
@@ -60,32 +40,9 @@ IncidentsModel::IncidentsModel(QObject *parent)
     : TextTable({tr("What happened"), tr("Since"), tr("Standing")}, {}, parent)
 {}
 
-QString IncidentsModel::sentence(const Incident &incident)
+QString IncidentsModel::standing(const IncidentCase &of, const QDateTime &now)
 {
-    // Wording refers to targets by their index in a cluster file, so this creates a file with just these targets.
-    ClusterFile file;
-    Finding finding;
-    finding.code = incident.code;
-    finding.severity = incident.severity;
-    finding.evidence = incident.evidence;
-    const bool hasProxy = incident.targets.contains(u"proxy"_s);
-    if (hasProxy)
-        file.publicUrl = QUrl(u"http://proxy"_s);
-    for (const QString &name : incident.targets) {
-        if (name == u"proxy"_s)
-            continue;
-        Node node;
-        node.name = name;
-        finding.targets.push_back(TargetId{static_cast<int>(file.nodes.size())});
-        file.nodes.push_back(std::move(node));
-    }
-    if (hasProxy)
-        finding.targets.push_back(file.proxyId());
-    return words::wording().message(file, finding);
-}
-
-QString IncidentsModel::standing(const Incident &incident, const QDateTime &now)
-{
+    const Incident &incident = of.incident;
     QStringList parts;
     if (incident.isOpen() && incident.isAcknowledged(now)) {
         const Acknowledgement &known = *incident.acknowledgement;
@@ -99,17 +56,32 @@ QString IncidentsModel::standing(const Incident &incident, const QDateTime &now)
         parts << tr("in maintenance");
     if (incident.isFlapping)
         parts << tr("comes and goes");
-    if (incident.isOpen() && parts.isEmpty())
-        parts << tr("still open");
+    if (parts.isEmpty())
+        parts << (of.isOngoing() ? tr("still open") : words::severity(of.severity()));
     return words::capital(parts.join(u", "));
 }
 
-QString IncidentsModel::headline(const Incident &incident)
+QString IncidentsModel::counts() const
 {
-    // The stored one also knows the other nodes and the log, but only in English.
-    const QString stored = incident.problem[u"headline"].toString();
-    const bool isEnglish = words::wording().stateWord(State::Unknown) == "unknown"_L1;
-    return isEnglish && !stored.isEmpty() ? Wording::plain(stored) : asHeadline(sentence(incident), 120);
+    int incidents = 0;
+    int upgrades = 0;
+    int procedures = 0;
+    for (const Item &each : m_items) {
+        incidents += each.incident ? 1 : 0;
+        procedures += each.procedure ? 1 : 0;
+        upgrades += each.procedure && each.procedure->state->plan->procedure.startsWith(u"upgrade") ? 1 : 0;
+    }
+    const Phrases phrases(words::wording().language(), nullptr);
+    const auto counted = [&phrases](const Text &text, int n) {
+        return phrases.say(text, n, {{"count", phrases.figure(n)}});
+    };
+    QStringList parts{counted({QT_TRANSLATE_N_NOOP("Wording", "{count} incident"), "{count} incidents"}, incidents)};
+    if (procedures > 0)
+        parts << counted(upgrades == procedures
+                             ? Text{QT_TRANSLATE_N_NOOP("Wording", "{count} upgrade"), "{count} upgrades"}
+                             : Text{QT_TRANSLATE_N_NOOP("Wording", "{count} procedure"), "{count} procedures"},
+                         procedures);
+    return parts.join(u", ");
 }
 
 QVariant IncidentsModel::data(const QModelIndex &index, int role) const
@@ -148,58 +120,93 @@ QString IncidentsModel::window(const MaintenanceWindow &window, const QDateTime 
     return next->first <= now ? tr("Now: %1").arg(line) : line;
 }
 
-const Incident *IncidentsModel::incident(int row) const
+const IncidentsModel::Item *IncidentsModel::item(int row) const
 {
-    return row >= 0 && row < std::ssize(m_starts) ? &m_incidents[m_starts[static_cast<std::size_t>(row)]] : nullptr;
+    return row >= 0 && row < std::ssize(m_items) ? &m_items[std::size_t(row)] : nullptr;
 }
 
-std::span<const Incident> IncidentsModel::effects(int row) const
+int IncidentsModel::rowAbout(const QString &key) const
 {
-    if (!incident(row))
-        return {};
-    return {incident(row) + 1, incident(row + 1) ? incident(row + 1) : m_incidents.data() + m_incidents.size()};
+    const auto found = std::ranges::find_if(m_items, [id = key.toLongLong()](const Item &each) {
+        return each.incident && std::ranges::count(each.incident->effects, id, &Incident::id) > 0;
+    });
+    return found == m_items.end() ? rowOf(key) : int(found - m_items.begin());
 }
 
-int IncidentsModel::rowOfIncident(qint64 id) const
+int IncidentsModel::firstOpenRow() const
 {
-    const auto place =
-        static_cast<std::size_t>(std::ranges::find(m_incidents, id, &Incident::id) - m_incidents.begin());
-    return place == m_incidents.size()
-               ? -1
-               : static_cast<int>(std::ranges::upper_bound(m_starts, place) - m_starts.begin()) - 1;
+    const auto found = std::ranges::find_if(m_items, isOpenIncident);
+    return found == m_items.end() ? -1 : int(found - m_items.begin());
 }
 
-void IncidentsModel::setIncidents(std::vector<Incident> incidents, const QDateTime &now)
+void IncidentsModel::setPast(const std::vector<IncidentCase> &cases, const std::vector<ProcedureCase> &procedures,
+                             bool hasSummary, const QDateTime &now)
 {
-    std::sort(incidents.begin(), incidents.end(), isBefore);
-    std::map<qint64, const Incident *> listed;
-    for (const Incident &incident : incidents)
-        listed[incident.id] = &incident;
-    std::map<qint64, std::vector<const Incident *>> byRoot;
-    for (const Incident &incident : incidents)
-        byRoot[listedRootOf(incident, listed)].push_back(&incident);
+    m_items.clear();
+    for (const IncidentCase &each : cases)
+        m_items.push_back({accountRowOf(each, words::wording()), each});
+    for (const ProcedureCase &each : procedures)
+        m_items.push_back({accountRowOf(each, words::wording()), {}, each});
+    std::ranges::stable_sort(m_items, std::greater(), [](const Item &each) {
+        return std::pair(isOpenIncident(each) ? int(each.row.severity) : -1, each.row.begin);
+    });
+    if (hasSummary)
+        m_items.emplace(m_items.begin());
+    refresh({}, now);
+}
 
+void IncidentsModel::refresh(const std::vector<Incident> &open, const QDateTime &now)
+{
+    const auto renew = [&open](Incident &known) {
+        const auto found = std::ranges::find(open, known.id, &Incident::id);
+        if (found != open.end())
+            known = *found;
+        return found != open.end();
+    };
     const QDate today = now.toLocalTime().date();
     std::vector<Row> rows;
-    m_incidents.clear();
-    m_starts.clear();
-    for (const Incident &incident : incidents) {
-        if (!byRoot.contains(incident.id))
+    for (Item &each : m_items) {
+        Row &shown = rows.emplace_back();
+        if (!each.incident && !each.procedure) {
+            shown.key = SummaryKey;
+            shown.cells = {tr("Summary"), counts(), {}};
             continue;
-        m_starts.push_back(m_incidents.size());
-        m_incidents.push_back(incident);
-        Row row;
-        for (const Incident *each : byRoot[incident.id]) {
-            row.severity = std::max(row.severity, static_cast<int>(each->severity));
-            if (each != &incident)
-                m_incidents.push_back(*each);
         }
-        row.key = QString::number(incident.id);
-        row.cells = {headline(incident), startOf(incident, today) + u" · "_s + lasted(incident, now),
-                     standing(incident, now)};
-        rows.push_back(std::move(row));
+        if (each.incident && renew(each.incident->incident)) {
+            std::ranges::for_each(each.incident->effects, renew);
+            each.incident->knownUntil = now;
+            each.row = accountRowOf(*each.incident, words::wording());
+        }
+        shown.key = each.incident ? QString::number(each.row.incident) : each.row.procedure;
+        shown.cells = {each.row.title, startOf(each.row, today) + u" · "_s + each.row.length,
+                       each.incident ? standing(*each.incident, now) : QString()};
+        shown.severity = each.row.isOngoing ? int(each.row.severity) : -1;
     }
     setRows(std::move(rows));
+}
+
+QByteArray IncidentsModel::exported(const QString &path, const QString &cluster) const
+{
+    std::vector<AccountRow> rows;
+    std::vector<Incident> incidents;
+    const auto add = [&rows](const auto &each) { rows.emplace_back(accountRowOf(each)).json = caseJson(each); };
+    for (const Item &each : m_items) {
+        if (each.procedure)
+            add(*each.procedure);
+        if (!each.incident)
+            continue;
+        add(*each.incident);
+        for (const Incident *part : each.incident->all())
+            incidents.push_back(*part);
+    }
+    if (reportFormatOf(path) == ReportFormat::Markdown)
+        return accountTable(cluster, rows);
+    if (!path.endsWith(u".json"_s, Qt::CaseInsensitive))
+        return toCsv(incidents);
+    QJsonArray array;
+    for (const Incident &incident : incidents)
+        array.append(toJson(incident));
+    return QJsonDocument(QJsonObject{{u"cluster"_s, cluster}, {u"incidents"_s, array}}).toJson();
 }
 
 } // namespace rollcall

@@ -2,48 +2,55 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "history/incidents/Incident.h"
 #include "history/incidents/Maintenance.h"
+#include "report/ProcedureCase.h"
 #include "ui/models/TextTable.h"
-
-#include <span>
 
 namespace rollcall {
 
-/// The problems of one cluster: open ones first, then the most recent. Incidents that another one explains share its
-/// row.
+/// What happened to one cluster: the summary, the open incidents, then the others and the procedures, newest first.
 class IncidentsModel final : public TextTable
 {
     Q_OBJECT
 
 public:
     enum Column { What, When, Standing };
+    /// The key of the summary's row. That of an incident is its id, and that of a procedure its journal.
+    static constexpr QLatin1StringView SummaryKey{"summary"};
+
+    /// The summary has neither an incident nor a procedure.
+    struct Item
+    {
+        AccountRow row;
+        std::optional<IncidentCase> incident = {};
+        std::optional<ProcedureCase> procedure = {};
+    };
 
     explicit IncidentsModel(QObject *parent = nullptr);
 
-    void setIncidents(std::vector<Incident> incidents, const QDateTime &now);
+    void setPast(const std::vector<IncidentCase> &cases, const std::vector<ProcedureCase> &procedures, bool hasSummary,
+                 const QDateTime &now);
+    /// Updates the ages and figures of those that are listed.
+    void refresh(const std::vector<Incident> &open, const QDateTime &now);
     QVariant data(const QModelIndex &index, int role) const override;
-    /// Of all rows, each followed by those that it explains.
-    const std::vector<Incident> &incidents() const { return m_incidents; }
-    /// Null if there is no such row.
-    const Incident *incident(int row) const;
-    /// Those that the incident of this row explains.
-    std::span<const Incident> effects(int row) const;
-    /// The row that tells of this incident; -1: none.
-    int rowOfIncident(qint64 id) const;
 
-    /// A sentence in the window's language, built from the evidence. Also works for nodes that are no longer in the
-    /// file.
-    static QString sentence(const Incident &incident);
-    /// Whether it is acknowledged, in maintenance, flapping or just open. Empty if none of these.
-    static QString standing(const Incident &incident, const QDateTime &now);
-    /// One clause in the window's language.
-    static QString headline(const Incident &incident);
+    /// Null if there is no such row.
+    const Item *item(int row) const;
+    /// The row with that key, where an effect stands for its cause; -1: none.
+    int rowAbout(const QString &key) const;
+    /// The row of the worst open incident; -1: none.
+    int firstOpenRow() const;
+    /// By the file's extension: the rows as Markdown, or all incidents with their effects as JSON or CSV.
+    QByteArray exported(const QString &path, const QString &cluster) const;
+
     static QString window(const MaintenanceWindow &window, const QDateTime &now);
 
 private:
-    std::vector<Incident> m_incidents;
-    std::vector<std::size_t> m_starts; ///< for each row, its place in m_incidents
+    /// Whether it is acknowledged, in maintenance, flapping or just open; once it is over, how severe it was.
+    static QString standing(const IncidentCase &of, const QDateTime &now);
+    QString counts() const;
+
+    std::vector<Item> m_items;
 };
 
 } // namespace rollcall

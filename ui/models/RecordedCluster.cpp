@@ -4,6 +4,8 @@
 
 #include "health/wording/Wording.h"
 #include "history/samples/SampleStore.h"
+#include "platform/BackgroundTask.h"
+#include "report/IncidentSource.h"
 #include "ui/models/Words.h"
 
 #include <algorithm>
@@ -67,6 +69,32 @@ Job RecordedCluster::load(std::function<void(const Result<void> &)> done)
         Q_EMIT opened(TheOne);
         done(Result<void>());
     });
+}
+
+Job RecordedCluster::readIncidents(std::function<void(std::shared_ptr<const IncidentSource> &&)> done)
+{
+    Job job = Job::start(this);
+    const auto reply = job.replyTo(std::move(done));
+    if (m_incidents) {
+        reply.send(m_incidents);
+        return job;
+    }
+    m_awaitingIncidents.push_back(reply);
+    if (m_findingIncidents.isRunning())
+        return job;
+    m_findingIncidents = Job::start(this);
+    runInBackground<Result<IncidentSource>>(
+        this,
+        [path = m_path, link = m_findingIncidents.link()] {
+            return IncidentSource::ofRecording(path, true, [link] { return link.isOver(); });
+        },
+        [this](Result<IncidentSource> &&read) {
+            m_findingIncidents = {};
+            m_incidents = std::make_shared<const IncidentSource>(read ? std::move(read).value() : IncidentSource());
+            for (const auto &each : std::exchange(m_awaitingIncidents, {}))
+                each.send(m_incidents);
+        });
+    return job;
 }
 
 QString RecordedCluster::name() const

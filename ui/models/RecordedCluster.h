@@ -9,6 +9,7 @@
 
 namespace rollcall {
 
+class IncidentSource;
 class SampleStore;
 
 /// Presents a recording as the only open cluster, in its state at the selected moment. Reads on a separate thread and
@@ -25,6 +26,8 @@ public:
     /// Call this first, and only once. `done` gets an error that can be shown to the user; on success the cluster is
     /// open at its first complete state.
     Job load(std::function<void(const Result<void> &)> done);
+    /// The first call finds them, in the background. The answer is never null.
+    Job readIncidents(std::function<void(std::shared_ptr<const IncidentSource> &&)> done);
     /// The path of the recording.
     const QString &file() const { return m_path; }
 
@@ -65,6 +68,9 @@ private:
     mutable TargetId m_target; ///< the target whose answers are wanted
     TargetId m_answersOf;
     std::vector<ShownAnswer> m_answers;
+    std::shared_ptr<const IncidentSource> m_incidents;
+    std::vector<Job::Reply<std::shared_ptr<const IncidentSource>>> m_awaitingIncidents;
+    Job m_findingIncidents;
 };
 
 } // namespace rollcall

@@ -2,19 +2,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/IncidentsPage.h"
 
-#include "health/wording/Wording.h"
+#include "guide/rollout/RolloutReport.h"
 #include "history/ClusterHistory.h"
 #include "history/incidents/IncidentFinding.h"
-#include "history/incidents/IncidentJson.h"
 #include "history/recording/FlightRecorder.h"
 #include "platform/BackgroundTask.h"
 #include "platform/SavedFile.h"
 #include "report/IncidentReport.h"
 #include "report/IncidentSource.h"
+#include "report/period/PeriodReport.h"
 #include "ui/dialogs/AcknowledgeDialog.h"
 #include "ui/dialogs/MaintenanceDialog.h"
 #include "ui/incidents/IncidentList.h"
 #include "ui/incidents/IncidentView.h"
+#include "ui/incidents/SummaryView.h"
+#include "ui/models/PastReader.h"
+#include "ui/models/Words.h"
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/Card.h"
 #include "ui/parts/EmptyState.h"
@@ -26,8 +29,6 @@
 
 #include <QComboBox>
 #include <QHBoxLayout>
-#include <QJsonArray>
-#include <QJsonDocument>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -37,7 +38,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int MostShown = 2000;
+constexpr int UsualSpan = 3; ///< the index of 30 days
 
 } // namespace
 
@@ -80,10 +81,11 @@ void IncidentsPage::makeStory(const PageContext &context)
     m_head->addWidget(m_headline, 1);
     m_head->addWidget(makeActions());
     m_details = new IncidentView(context, m_story);
+    m_period = new SummaryView(m_theme, m_story);
     m_changes = new ChangesPanel(m_theme, m_story);
     m_changes->setObjectName(u"changes"_s);
     m_log = makeButton(tr("Show in the Log"), u"logOfIncident"_s, {});
-    m_log->hide();
+
     m_record = makeButton(tr("Export &Recording…"), u"exportRecording"_s,
                           tr("Exports the raw answers around the selection, to be opened on another machine"));
     auto *links = new WrapLayout;
@@ -91,6 +93,7 @@ void IncidentsPage::makeStory(const PageContext &context)
     m_story->body()->setSpacing(m_theme.gap());
     m_story->body()->addLayout(m_head);
     m_story->body()->addWidget(m_details, 1);
+    m_story->body()->addWidget(m_period, 1);
     m_story->body()->addWidget(m_changes, 1);
     m_story->body()->addLayout(links);
     for (QPushButton *button : {m_log, m_record})
@@ -98,12 +101,12 @@ void IncidentsPage::makeStory(const PageContext &context)
 
     connect(m_log, &QPushButton::clicked, this, [this] {
         if (aroundChosen())
-            Q_EMIT wanted({.page = u"logs"_s,
-                           .from = showsChanges() ? m_changes->selected()->utc
-                                                  : m_model.incident(m_table->currentIndex().row())->openedAt});
+            Q_EMIT wanted(
+                {.page = u"logs"_s, .from = showsChanges() ? m_changes->selected()->utc : chosen()->row.begin});
     });
     connect(m_record, &QPushButton::clicked, this, &IncidentsPage::exportRecording);
     connect(m_changes, &ChangesPanel::changed, this, &IncidentsPage::showSelected);
+    connect(m_details, &IncidentView::eventsRead, this, &IncidentsPage::showSelected);
     connect(m_details, &IncidentView::wanted, this, &Page::wanted);
     connect(m_details, &IncidentView::announced, this, &Page::announced);
 }
@@ -112,11 +115,10 @@ QWidget *IncidentsPage::makeActions()
 {
     m_open = makeButton(tr("&Show That Moment"), u"openIncident"_s,
                         tr("Opens the node or the board as it was then (Enter)"));
-    m_report = makeButton(tr("Re&port…"), u"reportOfIncident"_s,
-                          tr("Saves a report of this incident as HTML or Markdown, in English"));
+    m_report = makeButton(tr("Re&port…"), u"reportOfIncident"_s, tr("Saves a report of the selection, in English"));
     m_bundle = makeButton(tr("&Bundle…"), u"bundleOfIncident"_s,
                           tr("Collects logs, figures and configurations of all nodes from this time, without secrets"));
-    m_bundle->hide();
+
     m_acknowledge = makeButton(tr("A&cknowledge…"), u"acknowledgeIncident"_s,
                                tr("Tell others that you are working on it, and pause reminders (A)"));
     m_acknowledge->setShortcut(QKeySequence(Qt::Key_A));
@@ -148,9 +150,10 @@ QLayout *IncidentsPage::makeToolbar()
     m_span->addItem(tr("Open ones"), qint64{0});
     m_span->addItem(tr("Last 24 hours"), Day);
     m_span->addItem(tr("Last 7 days"), 7 * Day);
+    m_span->addItem(tr("Last 30 days"), 30 * Day);
     m_span->addItem(tr("Last 90 days"), 90 * Day);
     m_span->addItem(tr("All"), qint64{-1});
-    m_span->setCurrentIndex(1);
+    m_span->setCurrentIndex(UsualSpan);
     m_maintenance =
         makeButton(tr("&Maintenance…"), u"editMaintenance"_s, tr("Times when problems of nodes notify nobody"));
     m_export = makeButton(tr("&Export…"), u"exportIncidents"_s,
@@ -162,6 +165,10 @@ QLayout *IncidentsPage::makeToolbar()
     line->addStretch();
     line->addWidget(m_maintenance);
     line->addWidget(m_export);
+    if (m_clusters.isRecorded()) {
+        for (QWidget *ofWatch : std::initializer_list<QWidget *>{m_what, m_span, m_maintenance})
+            ofWatch->hide();
+    }
     connect(m_what, &SegmentedSwitch::currentChanged, this, &IncidentsPage::read);
     connect(m_span, &QComboBox::currentIndexChanged, this, &IncidentsPage::read);
     connect(m_maintenance, &QPushButton::clicked, this, &IncidentsPage::editMaintenance);
@@ -174,13 +181,34 @@ ClusterHistory *IncidentsPage::history() const
     return m_cluster.history();
 }
 
+const IncidentsModel::Item *IncidentsPage::chosen() const
+{
+    return showsChanges() || !m_source || !m_cluster.isOpen() ? nullptr : m_model.item(m_table->currentIndex().row());
+}
+
+qint64 IncidentsPage::span() const
+{
+    return m_clusters.isRecorded() ? -1 : m_span->currentData().toLongLong();
+}
+
+QDateTime IncidentsPage::now() const
+{
+    return history() ? history()->utc() : QDateTime::currentDateTimeUtc();
+}
+
+std::pair<qint64, qint64> IncidentsPage::period() const
+{
+    const qint64 to = m_source->end().toMSecsSinceEpoch();
+    return {span() < 0 ? m_source->begin().toMSecsSinceEpoch() : to - span(), to};
+}
+
 void IncidentsPage::showCluster(ClusterKey cluster)
 {
     if (m_cluster.set(cluster)) {
         // Until the store answers, the page neither lists another cluster's past nor says that there is none.
-        showIncidents({});
+        showPast({});
         m_changes->clear();
-        m_empty->setTexts({}, {});
+        m_empty->setTexts({}, m_clusters.isRecorded() ? tr("Reading the recording…") : QString());
         disconnect(m_awaitingMaintenance);
     }
     disconnect(m_listening);
@@ -204,13 +232,21 @@ void IncidentsPage::showCluster(ClusterKey cluster)
 void IncidentsPage::entered()
 {
     m_wantsFocus = !showsChanges();
+    if (chosen() && !aroundChosen())
+        m_wanted.emplace(); // an incident that has opened since comes before the summary
     (m_table->isVisible() ? static_cast<QWidget *>(m_table) : m_what)->setFocus();
 }
 
 void IncidentsPage::reveal(const Link &link)
 {
-    if (link.incident != 0)
-        select(link.incident);
+    const QString key = link.incident != 0 ? QString::number(link.incident) : link.search;
+    if (key.isEmpty())
+        return;
+    m_wanted = key;
+    m_what->setCurrentIndex(0);
+    if (key == IncidentsModel::SummaryKey)
+        m_span->setCurrentIndex(UsualSpan);
+    read();
 }
 
 Badge IncidentsPage::badge(const std::vector<ClusterKey> &clusters) const
@@ -236,39 +272,31 @@ void IncidentsPage::openSelected()
 {
     if (!aroundChosen())
         return;
-    const QDateTime now = history()->utc();
     Link place{u"board"_s};
-    if (showsChanges()) {
-        Q_EMIT wanted(Link::at(m_changes->selected()->utc, now, place));
-        return;
+    QDateTime moment = showsChanges() ? m_changes->selected()->utc : chosen()->row.begin;
+    if (const IncidentsModel::Item *item = chosen(); item && item->incident) {
+        const Incident &incident = item->incident->incident;
+        if (!incident.targets.isEmpty() && findingOf(*m_clusters.state(m_cluster)->file, incident))
+            place = {.page = u"node"_s, .from = incident.openedAt, .search = incident.targets.front()};
+        // A little after its start, when the finding was certain, but before it first went away.
+        constexpr qint64 Certain = 45'000;
+        const auto gone =
+            std::ranges::find_if(incident.course, [](const IncidentTurn &turn) { return !turn.severity; });
+        const qint64 lasted = incident.openedAt.msecsTo(
+            gone == incident.course.end() ? item->row.end : std::min(item->row.end, gone->at));
+        moment = item->row.isOngoing ? Link::present() : incident.openedAt.addMSecs(std::min(Certain, lasted / 2));
     }
-    const Incident &incident = *m_model.incident(m_table->currentIndex().row());
-    if (!incident.targets.isEmpty() && findingOf(*m_clusters.state(m_cluster)->file, incident))
-        place = {.page = u"node"_s, .from = incident.openedAt, .search = incident.targets.front()};
-    // A little after its start, when the finding was certain, but before it first went away.
-    constexpr qint64 Certain = 45'000;
-    const auto gone = std::ranges::find_if(incident.course, [](const IncidentTurn &turn) { return !turn.severity; });
-    const qint64 lasted = incident.openedAt.msecsTo(gone == incident.course.end() ? incident.closedAt : gone->at);
-    // An incident stays open for a while after its finding is gone.
-    const bool isOngoing = incident.isOpen() && (incident.course.empty() || incident.course.back().severity);
-    Q_EMIT wanted(
-        Link::at(isOngoing ? Link::present() : incident.openedAt.addMSecs(std::min(Certain, lasted / 2)), now, place));
+    Q_EMIT wanted(Link::at(moment, history() ? now() : moment, place));
 }
 
 void IncidentsPage::tick()
 {
-    const ClusterHistory *of = history();
-    if (!of)
-        return;
-    // Updates the ages and the counts of open incidents. The set of incidents is already up to date.
-    std::vector<Incident> incidents = m_model.incidents();
-    for (Incident &open : of->openIncidents()) {
-        const auto known = std::find_if(incidents.begin(), incidents.end(),
-                                        [&open](const Incident &other) { return other.id == open.id; });
-        if (known != incidents.end())
-            *known = std::move(open);
+    if (const ClusterHistory *of = history(); of && m_source) {
+        m_model.refresh(of->openIncidents(), now());
+        // Nothing announces new figures for the summary, or a procedure's progress.
+        if (!m_reading.isRunning() && !showsChanges() && m_source->end().secsTo(now()) >= 30)
+            read();
     }
-    m_model.setIncidents(std::move(incidents), of->utc());
     showSelected();
 }
 
@@ -276,66 +304,50 @@ void IncidentsPage::read()
 {
     ClusterHistory *of = history();
     if (showsChanges())
-        m_changes->showChanges(of, m_span->currentData().toLongLong());
+        m_changes->showChanges(of, span());
     m_reading = {};
-    if (!of) {
-        showIncidents({});
-        return;
-    }
-    const qint64 span = m_span->currentData().toLongLong();
-    if (span == 0) {
-        if (of->isLoaded())
-            showIncidents(of->openIncidents());
-        return;
-    }
-    // No upper limit, because incidents may have later times from before the clock was set back.
-    const qint64 from = span < 0 ? 0 : of->utc().toMSecsSinceEpoch() - span;
-    const auto take = [this, of](std::vector<Incident> &&stored) {
-        // Open incidents are known here, even if nothing can be stored.
-        for (const Incident &open : of->openIncidents()) {
-            std::erase_if(stored, [&](const Incident &other) { return other.id == open.id; });
-            stored.push_back(open);
-        }
-        showIncidents(std::move(stored));
-    };
-    m_reading = of->readIncidents(from, std::numeric_limits<qint64>::max(), MostShown, take);
+    if (of || (m_cluster.isOpen() && m_clusters.isRecorded()))
+        m_reading = readPast(m_clusters, m_cluster, span() < 0 ? 0 : now().toMSecsSinceEpoch() - span(),
+                             std::bind_front(&IncidentsPage::showPast, this));
+    else
+        showPast({});
 }
 
-void IncidentsPage::showIncidents(std::vector<Incident> incidents)
+void IncidentsPage::showPast(const ClusterPast &past)
 {
     const ClusterHistory *of = history();
-    const QDateTime now = of ? of->utc() : QDateTime::currentDateTimeUtc();
     m_notices->setNotices(of ? of->troubles() : QStringList());
-
-    m_model.setIncidents(std::move(incidents), now);
+    m_source = past.source;
+    m_isSummaryRead = false;
+    m_readingSummary = {};
+    std::vector<IncidentCase> cases = m_source ? m_source->cases() : std::vector<IncidentCase>();
+    if (span() == 0)
+        std::erase_if(cases, [](const IncidentCase &each) { return !each.incident.isOpen(); });
+    m_model.setPast(cases, past.procedures, m_source && span() != 0, now());
     const bool isEmpty = m_model.rowCount() == 0;
     m_table->setVisible(!isEmpty);
     m_empty->setVisible(isEmpty);
-    m_empty->setTexts(
-        of ? tr("No incidents") : QString(),
-        !m_cluster.isOpen() ? tr("No cluster is open. Incidents of its nodes would be listed here.")
-        : !of               ? tr("No history is kept for this cluster.")
-        : m_span->currentData().toLongLong() == 0
-            ? tr("Nothing is wrong now. Choose a longer span to see earlier incidents.")
-            : tr("A finding becomes an incident when it lasts. Choose a longer span to see earlier ones."));
+    m_empty->setTexts(of ? tr("No incidents") : QString(),
+                      !m_cluster.isOpen() ? tr("No cluster is open. Incidents of its nodes would be listed here.")
+                      : of                ? tr("Nothing is wrong now. Choose a longer span to see earlier incidents.")
+                                          : tr("No history is kept for this cluster."));
     QStringList windows;
     if (of) {
         for (const MaintenanceWindow &window : of->maintenance()) {
-            if (window.next(now))
-                windows << IncidentsModel::window(window, now);
+            if (window.next(now()))
+                windows << IncidentsModel::window(window, now());
         }
     }
     m_summary->setVisible(!windows.isEmpty());
     m_summary->setText(tr("Maintenance: %1").arg(windows.join(u"; ")));
     m_maintenance->setEnabled(of != nullptr);
-    if (m_wanted != 0) {
-        if (const int row = m_model.rowOfIncident(m_wanted); row >= 0) {
-            m_table->setCurrentIndex(m_model.index(row, 0));
-            m_wanted = 0;
-        }
+    const QString key = m_wanted.value_or(QString());
+    if (const int row = m_model.rowAbout(key); m_source && row < 0 && !key.isEmpty() && span() >= 0) {
+        m_span->setCurrentIndex(m_span->count() - 1);
+    } else if (m_source && (m_wanted || !m_table->currentIndex().isValid())) {
+        m_wanted.reset();
+        m_table->setCurrentIndex(m_model.index(row >= 0 ? row : std::max(0, m_model.firstOpenRow()), 0));
     }
-    if (!isEmpty && !m_table->currentIndex().isValid())
-        m_table->setCurrentIndex(m_model.index(0, 0));
     // The empty table was hidden, and so lost the keyboard focus to the next widget.
     if (!isEmpty && m_wantsFocus && m_table->isVisible()) {
         m_wantsFocus = false;
@@ -346,32 +358,53 @@ void IncidentsPage::showIncidents(std::vector<Incident> incidents)
 
 void IncidentsPage::select(qint64 incident)
 {
-    m_wanted = incident;
-    m_what->setCurrentIndex(0);
-    if (m_model.rowOfIncident(incident) < 0 && m_span->currentIndex() != m_span->count() - 1)
-        m_span->setCurrentIndex(m_span->count() - 1);
-    else
-        read();
+    reveal({.page = id(), .incident = incident});
 }
 
 void IncidentsPage::showSelected()
 {
-    const Incident *incident = m_model.incident(m_table->currentIndex().row());
-    const ClusterHistory *of = history();
-    m_acknowledge->setEnabled(!showsChanges() && incident && incident->isOpen() && of);
-    m_export->setEnabled((showsChanges() ? m_changes->model().rowCount() : m_model.rowCount()) > 0);
+    const IncidentsModel::Item *item = chosen();
+    const bool isSummary = item && !item->incident && !item->procedure;
+    m_acknowledge->setEnabled(item && item->incident && item->incident->incident.isOpen() && history());
     m_acknowledge->setVisible(m_acknowledge->isEnabled());
-    for (QPushButton *button : {m_open, m_record, m_log, m_bundle})
-        button->setEnabled(of && aroundChosen());
-    const bool hasStory = incident && of && !showsChanges();
-    m_headline->setText(hasStory ? IncidentsModel::headline(*incident) : tr("State changes"));
-    if (hasStory)
-        m_details->showIncident(m_cluster, *incident, m_model.effects(m_table->currentIndex().row()), of->utc());
+    setButtonRole(m_report, m_acknowledge->isEnabled() ? ButtonRole::Plain : ButtonRole::Primary);
+    m_export->setEnabled(showsChanges() ? m_changes->model().rowCount() > 0
+                                        : m_model.rowCount() > (span() == 0 ? 0 : 1));
+    for (QPushButton *button : {m_open, m_record, m_log, m_bundle}) {
+        button->setEnabled(aroundChosen().has_value());
+        button->setVisible(!isSummary && (button == m_open || (history() && (button == m_record || m_offersBundles))));
+    }
+    m_headline->setText(isSummary ? m_period->title() : item ? item->row.title : tr("State changes"));
+    if (item && item->incident) {
+        IncidentCase shown = *item->incident;
+        shown.knownUntil = history() ? now() : shown.knownUntil;
+        m_details->showIncident(m_cluster, std::move(shown));
+    } else if (item && item->procedure) {
+        m_details->showProcedure(accountOf(*item->procedure, words::wording()), now());
+    } else if (item && !std::exchange(m_isSummaryRead, true)) {
+        readSummary();
+    }
     m_list->setVisible(!showsChanges());
-    m_details->setVisible(hasStory);
-    m_report->setVisible(hasStory);
+    m_details->setVisible(item && !isSummary);
+    if (!isSummary)
+        m_isSummaryRead = false;
+    m_period->setVisible(isSummary && !m_period->isHidden()); // shown once it has been read
+    m_report->setVisible(item != nullptr);
     m_changes->setVisible(showsChanges());
-    m_story->setVisible(hasStory || showsChanges());
+    m_story->setVisible(item || showsChanges());
+}
+
+void IncidentsPage::readSummary()
+{
+    m_readingSummary = runInBackground<PeriodInput>(
+        [source = m_source, range = period(), wording = words::wording()] {
+            return source->period(range.first, range.second, wording);
+        },
+        [this](PeriodInput &&input) {
+            m_period->setPeriod(input);
+            m_period->show();
+            showSelected();
+        });
 }
 
 bool IncidentsPage::showsChanges() const
@@ -384,27 +417,21 @@ std::optional<RecordingDialog::Around> IncidentsPage::aroundChosen() const
     // Includes the time before and after the incident, to show causes and consequences.
     constexpr int Before = 10 * 60;
     constexpr int After = 5 * 60;
-    const ClusterHistory *of = history();
-    if (!of)
-        return std::nullopt;
-    const QDateTime now = of->utc();
-    const auto around = [&now](const QString &title, const QDateTime &from, const QDateTime &to) {
-        return RecordingDialog::Around{title, from.addSecs(-Before), std::min(to.addSecs(After), now)};
+    const auto around = [this](const QString &title, const QDateTime &from, const QDateTime &to) {
+        return RecordingDialog::Around{title, from.addSecs(-Before), std::min(to.addSecs(After), now())};
     };
-    if (showsChanges()) {
-        const StateChange *change = m_changes->selected();
-        return change ? std::optional(around(tr("Around the chosen change"), change->utc, change->utc)) : std::nullopt;
-    }
-    const Incident *incident = m_model.incident(m_table->currentIndex().row());
-    if (!incident)
+    if (const StateChange *change = m_changes->selected(); change && showsChanges() && history())
+        return around(tr("Around the chosen change"), change->utc, change->utc);
+    const IncidentsModel::Item *item = chosen();
+    if (!item || !item->row.begin.isValid())
         return std::nullopt;
-    return around(tr("Around the chosen incident"), incident->openedAt, incident->isOpen() ? now : incident->closedAt);
+    return around(item->incident ? tr("Around the chosen incident") : tr("Around the chosen change"), item->row.begin,
+                  item->row.end);
 }
 
 void IncidentsPage::offerBundles()
 {
-    m_bundle->show();
-    m_log->show();
+    m_offersBundles = true;
 }
 
 void IncidentsPage::exportRecording()
@@ -419,19 +446,21 @@ void IncidentsPage::exportRecording()
 
 void IncidentsPage::saveReport()
 {
-    const int row = m_table->currentIndex().row();
-    if (!m_model.incident(row) || !history())
+    const IncidentsModel::Item *item = chosen();
+    if (!item)
         return;
-    const auto effects = m_model.effects(row);
-    const IncidentCase chosen{m_clusters.state(m_cluster)->file->name,
-                              *m_model.incident(row),
-                              {effects.begin(), effects.end()},
-                              history()->utc()};
-    const auto write = [chosen, folder = history()->folder()](const QString &path) {
-        return saveFile(path, incidentReport(IncidentSource::completedFrom(folder, chosen),
-                                             reportFormatOf(path).value_or(ReportFormat::Html)));
+    const auto write = [of = *item, source = m_source, range = period()](const QString &path) {
+        const ReportFormat format = reportFormatOf(path).value_or(ReportFormat::Html);
+        if (of.procedure)
+            return saveFile(path, format == ReportFormat::Html
+                                      ? reportHtml(*of.procedure->state, of.procedure->lastAt).toUtf8()
+                                      : accountMarkdown(of.procedure->state->plan->cluster, accountOf(*of.procedure)));
+        return saveFile(path, of.incident ? incidentReport(source->completed(*of.incident), format)
+                                          : periodReport(source->period(range.first, range.second), format));
     };
-    const QString name = u"incident-%1.html"_s.arg(chosen.incident.id);
+    const QString name = item->incident    ? u"incident-%1.html"_s.arg(item->row.incident)
+                         : item->procedure ? u"procedure.html"_s
+                                           : u"summary.html"_s;
     m_prompts.askSaveFile(this, tr("Save the report as .html or .md"), name, [this, write](const QString &path) {
         if (path.isEmpty())
             return;
@@ -447,11 +476,11 @@ void IncidentsPage::saveReport()
 
 void IncidentsPage::acknowledge()
 {
-    const Incident *incident = m_model.incident(m_table->currentIndex().row());
-    if (!incident || !incident->isOpen() || !history())
+    const IncidentsModel::Item *item = chosen();
+    if (!item || !item->incident || !history())
         return;
-    connect(AcknowledgeDialog::ask(m_theme, *history(), *incident, this), &AcknowledgeDialog::acknowledged, this,
-            [this] { Q_EMIT announced(tr("Acknowledged.")); });
+    connect(AcknowledgeDialog::ask(m_theme, *history(), item->incident->incident, this),
+            &AcknowledgeDialog::acknowledged, this, [this] { Q_EMIT announced(tr("Acknowledged.")); });
 }
 
 void IncidentsPage::editMaintenance()
@@ -480,47 +509,20 @@ void IncidentsPage::editMaintenance()
 
 void IncidentsPage::exportAs()
 {
-    if (showsChanges()) {
-        exportChanges();
-        return;
-    }
-    const QString cluster = m_clusters.state(m_cluster)->file->name;
-    m_prompts.askSaveFile(this, tr("Export the incidents"), u"incidents.csv"_s, [this, cluster](const QString &path) {
+    const auto save = [this, cluster = m_clusters.state(m_cluster)->file->name](const QString &path) {
         if (path.isEmpty())
             return;
-        const std::vector<Incident> &incidents = m_model.incidents();
-        QByteArray content;
-        if (path.endsWith(u".json"_s, Qt::CaseInsensitive)) {
-            QJsonArray array;
-            for (const Incident &incident : incidents)
-                array.append(toJson(incident));
-            content = QJsonDocument(QJsonObject{{u"cluster"_s, cluster}, {u"incidents"_s, array}}).toJson();
-        } else if (path.endsWith(u".md"_s, Qt::CaseInsensitive)) {
-            content = toMarkdown(incidents, cluster).toUtf8();
-        } else {
-            content = toCsv(incidents);
-        }
-        save(path, content);
-    });
-}
-
-void IncidentsPage::exportChanges()
-{
-    const QString cluster = m_clusters.state(m_cluster)->file->name;
-    m_prompts.askSaveFile(this, tr("Export the state changes"), u"changes.csv"_s, [this, cluster](const QString &path) {
         const std::vector<StateChange> &changes = m_changes->model().changes();
-        if (!path.isEmpty())
-            save(path, path.endsWith(u".json"_s, Qt::CaseInsensitive) ? toJson(changes, cluster) : toCsv(changes));
-    });
-}
-
-void IncidentsPage::save(const QString &path, const QByteArray &content)
-{
-    if (const Result<void> saved = saveFile(path, content); !saved) {
-        m_prompts.showError(this, tr("Cannot export the list"), tr("%1: %2").arg(path, saved.error().message), {});
-        return;
-    }
-    Q_EMIT announced(tr("Exported to %1.").arg(path));
+        const QByteArray content = !showsChanges()                                  ? m_model.exported(path, cluster)
+                                   : path.endsWith(u".json"_s, Qt::CaseInsensitive) ? toJson(changes, cluster)
+                                                                                    : toCsv(changes);
+        if (const Result<void> saved = saveFile(path, content))
+            Q_EMIT announced(tr("Exported to %1.").arg(path));
+        else
+            m_prompts.showError(this, tr("Cannot export the list"), tr("%1: %2").arg(path, saved.error().message), {});
+    };
+    m_prompts.askSaveFile(this, showsChanges() ? tr("Export the state changes") : tr("Export the incidents"),
+                          showsChanges() ? u"changes.csv"_s : u"incidents.csv"_s, save);
 }
 
 void IncidentsPage::arrange()

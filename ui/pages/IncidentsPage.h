@@ -20,8 +20,12 @@ class Label;
 class SegmentedSwitch;
 class ChangesPanel;
 class ClusterHistory;
+class IncidentSource;
+class SummaryView;
+struct ClusterPast;
 
-/// The incidents of one cluster beside the story of the selected one, or the history of its state.
+/// The incidents and procedures of a cluster or recording beside the account of the selected one, or the history of its
+/// state.
 class IncidentsPage final : public Page
 {
     Q_OBJECT
@@ -57,16 +61,24 @@ private:
     ClusterHistory *history() const;
     /// Requests the data, which arrives asynchronously.
     void read();
-    void showIncidents(std::vector<Incident> incidents);
+    void showPast(const ClusterPast &past);
     void showSelected();
+    void readSummary();
+    /// Null if nothing is selected, or the state changes are listed.
+    const IncidentsModel::Item *chosen() const;
+    /// In milliseconds; 0: the open ones, negative: all.
+    qint64 span() const;
+    /// What the summary covers. Needs m_source.
+    std::pair<qint64, qint64> period() const;
+    QDateTime now() const;
     void acknowledge();
     void openSelected();
     void exportAs();
-    void exportChanges();
+
     void exportRecording();
     void saveReport();
     bool showsChanges() const;
-    void save(const QString &path, const QByteArray &content);
+
     /// Puts list and story side by side, if there is room.
     void arrange();
 
@@ -75,7 +87,11 @@ private:
     QMetaObject::Connection m_listeningChanges;
     QMetaObject::Connection m_awaitingMaintenance;
     IncidentsModel m_model;
-    qint64 m_wanted = 0;
+    std::shared_ptr<const IncidentSource> m_source; ///< of what is listed; null until it has been read
+    std::optional<QString> m_wanted; ///< the key of the row to select after the next reading; empty: the usual one
+    bool m_isSummaryRead = false;
+    bool m_offersBundles = false;
+    Job m_readingSummary;
     bool m_wantsFocus = false; ///< focus the table as soon as it has content
     Job m_reading;
 
@@ -99,6 +115,7 @@ private:
     IncidentList *m_table = nullptr;
     EmptyState *m_empty = nullptr;
     IncidentView *m_details = nullptr;
+    SummaryView *m_period = nullptr;
 };
 
 } // namespace rollcall

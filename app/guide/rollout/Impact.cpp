@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/Impact.h"
 
+#include "diagnosis/Diagnosis.h"
 #include "guide/gates/Gate.h"
+#include "health/catalogue/Entry.h"
 
 #include <QJsonArray>
-#include <QRegularExpression>
-#include <QSet>
 #include <algorithm>
 
 namespace rollcall {
@@ -27,34 +27,40 @@ QJsonObject Impact::toJson() const
     return {{u"requests"_s, requests},
             {u"failed"_s, failed},
             {u"longestGapMs"_s, static_cast<qint64>(longestGap.count())},
-            {u"incidents"_s, QJsonArray::fromStringList(incidents)}};
+            {u"incidents"_s, QJsonArray::fromStringList(incidents)},
+            {u"causes"_s, QJsonArray::fromStringList(causes)},
+            {u"failedOfUsers"_s, failedOfUsers}};
 }
 
 Impact Impact::fromJson(const QJsonObject &object)
 {
     const auto count = [&object](QStringView key) { return std::max(0, object[key].toInt()); };
+    const auto list = [&object](QStringView key) {
+        return object[key].toVariant().toStringList().mid(0, MostIncidents);
+    };
     return {count(u"requests"), count(u"failed"), Milliseconds(count(u"longestGapMs")),
-            object[u"incidents"].toVariant().toStringList().mid(0, MostIncidents)};
+            list(u"incidents"), list(u"causes"),  count(u"failedOfUsers")};
 }
 
-void Impact::noteIncident(const QString &message, bool isNew)
+void Impact::noteIncident(const QStringList &findings, const QString &message, bool isNew)
 {
-    const auto clausesOf = [](QString text) {
-        static const QRegularExpression figures(uR"((?<!\S)\d+(\.\d)?(?=\s)|\.$)"_s,
-                                                QRegularExpression::UseUnicodePropertiesOption);
-        const QStringList clauses = text.remove(figures).split(u"; "_s);
-        return QSet(clauses.begin(), clauses.end());
-    };
-    const QSet<QString> said = clausesOf(message);
-    for (QString &known : incidents) {
-        if (clausesOf(known).contains(said))
-            return;
-        if (said.contains(clausesOf(known)))
-            known = message;
+    causes.resize(incidents.size());
+    bool isKnown = false;
+    for (qsizetype i = 0; i < incidents.size(); ++i) {
+        if (!findings.contains(causes[i]) && incidents[i] != message)
+            continue;
+        if (std::exchange(isKnown, true)) {
+            causes.removeAt(i);
+            incidents.removeAt(i--);
+        } else if (std::exchange(causes[i], findings.front()) != findings.front() ||
+                   message.size() > incidents[i].size()) {
+            incidents[i] = message;
+        }
     }
-    if (isNew && incidents.size() < MostIncidents)
-        incidents.append(message);
-    incidents.removeDuplicates();
+    if (!isKnown && isNew && incidents.size() < MostIncidents) {
+        incidents << message;
+        causes << findings.front();
+    }
 }
 
 void ImpactMeter::skipWarningsOf(const ClusterState &state, const QString &addedNode)
@@ -74,13 +80,25 @@ void ImpactMeter::noteIncidents(const ClusterState &state)
         if (const std::tuple key(finding.code, finding.severity, finding.targets); std::ranges::count(earlier, key) > 0)
             m_open.push_back(key);
     }
-    for (const Finding &finding : stableOf(state).findings) {
-        if (finding.severity == Severity::Info)
-            continue;
-        const bool isNew =
-            std::ranges::count(earlier, m_open.emplace_back(finding.code, finding.severity, finding.targets)) == 0;
-        if (isNew || finding.evidence.contains(u"log"))
-            m_impact.noteIncident(Wording().message(*state.file, finding), isNew);
+    const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
+    for (const Problem &problem : diagnosis->problems) {
+        Finding cause = problem.cause();
+        QStringList keys;
+        bool isNew = false;
+        for (const std::vector<Finding> *findings : {&problem.roots, &problem.effects}) {
+            for (const Finding &each : *findings) {
+                isNew |= std::ranges::count(earlier, m_open.emplace_back(each.code, each.severity, each.targets)) == 0;
+                const TargetId owner = isShared(each.code) || each.targets.empty() ? TargetId() : each.targets.front();
+                keys << QStringList{codeName(each.code), owner.isValid() ? state.file->targetName(owner) : QString(),
+                                    subjectOf(each)}
+                            .join(u' ')
+                            .simplified();
+                if (each.code == cause.code && owner.isValid() && std::ranges::count(cause.targets, owner) == 0)
+                    cause.targets.push_back(owner);
+            }
+        }
+        if (isNew || cause.evidence.contains(u"log"))
+            m_impact.noteIncident(keys, Wording().message(*state.file, cause), isNew);
     }
 }
 
@@ -112,6 +130,7 @@ void ImpactMeter::observe(const ClusterState &state, bool knowsWork)
     if (knowsWork)
         noteIncidents(state);
     noteOutage(state);
+    m_impact.failedOfUsers += m_failures.take(state);
     if (!state.file->hasProxy())
         return;
     const TargetFacts &proxy = state.target(state.file->proxyId()).facts;

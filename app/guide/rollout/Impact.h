@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "diagnosis/FailureCounter.h"
 #include "guide/procedure/GuideText.h"
 #include "health/state/ClusterState.h"
 
@@ -15,13 +16,15 @@ struct Impact
     qint64 requests = 0;
     qint64 failed = 0;
     Milliseconds longestGap{0}; ///< from a failed request to the next good one
-    QStringList incidents = {}; ///< unplanned findings in English; of warnings, only those that began meanwhile
+    QStringList incidents = {}; ///< unplanned problems in English; of warnings, only those that began meanwhile
+    QStringList causes = {};    ///< for each incident, the key of its finding; journals of 0.3.0 and earlier have none
+    qint64 failedOfUsers = 0;   ///< users' own requests, as the nodes counted them
 
     /// `0 of 412 requests through the proxy failed.`
     GuideText requestsText() const;
-    /// Replaces an incident that the message only adds a cause to. Otherwise appends it, if `isNew` and more than its
-    /// figures differ.
-    void noteIncident(const QString &message, bool isNew = true);
+    /// `findings`: the keys of a problem's findings, its cause first. The message replaces the incidents of these
+    /// findings if it tells more. If there are none, it is appended, provided that it `isNew`.
+    void noteIncident(const QStringList &findings, const QString &message, bool isNew = true);
     QJsonObject toJson() const;
     static Impact fromJson(const QJsonObject &object);
 
@@ -55,6 +58,7 @@ private:
     void noteOutage(const ClusterState &state);
 
     Impact m_impact;
+    FailureCounter m_failures;
     QDateTime m_lastGood;
     std::optional<Outage> m_outage;
     std::optional<std::pair<qint64, qint64>> m_counted; ///< the proxy's requests and failures in the last state

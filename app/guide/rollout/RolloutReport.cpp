@@ -66,8 +66,11 @@ Impact totalImpactOf(const RolloutState &state)
     total.requests += state.impact.requests;
     total.failed += state.impact.failed;
     total.longestGap = std::max(total.longestGap, state.impact.longestGap);
-    for (const QString &incident : state.impact.incidents)
-        total.noteIncident(incident);
+    total.failedOfUsers += state.impact.failedOfUsers;
+    for (qsizetype i = 0; i < state.impact.incidents.size(); ++i) {
+        const QString cause = state.impact.causes.value(i);
+        total.noteIncident({cause.isEmpty() ? state.impact.incidents[i] : cause}, state.impact.incidents[i]);
+    }
     return total;
 }
 
@@ -373,6 +376,8 @@ std::vector<GuideText> experienceOf(const RolloutState &state)
         add(impact.longestGap.count() > 0 ? QT_TRANSLATE_NOOP("Wording", "Longest gap without a good answer: {value}.")
                                           : QT_TRANSLATE_NOOP("Wording", "No gap in service was seen."),
             durationValue(impact.longestGap));
+    if (impact.failedOfUsers > 0)
+        add(QT_TRANSLATE_NOOP("Wording", "Failed requests of users, in all: {value}."), impact.failedOfUsers);
     if (impact.incidents.isEmpty())
         add(QT_TRANSLATE_NOOP("Wording", "No incident began while the guide was watching."));
     for (const QString &incident : impact.incidents)

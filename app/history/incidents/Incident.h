@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "diagnosis/HistoryEvent.h"
 #include "health/state/Finding.h"
 
 #include <QDateTime>
@@ -30,6 +31,16 @@ struct IncidentTurn
     bool operator==(const IncidentTurn &) const = default;
 };
 
+/// A finding as it was reported at one moment.
+struct IncidentSighting
+{
+    QDateTime at;
+    QStringList targets;
+    QJsonObject evidence;
+    QString message; ///< English
+    bool operator==(const IncidentSighting &) const = default;
+};
+
 /// A finding that lasted, with a start and an end. A plain value, created and changed by IncidentTracker.
 struct Incident
 {
@@ -46,9 +57,14 @@ struct Incident
     /// incidents without a cause are announced.
     qint64 cause = 0;
     /// Of an incident without a cause: its problem as last reported, in English, with `impact` added. Empty in those
-    /// that
-    /// 0.2.0 stored.
+    /// that 0.2.0 stored.
     QJsonObject problem;
+    std::vector<HistoryEvent> changes;     ///< behind those of `problem`, to word them in any language
+    std::optional<IncidentSighting> first; ///< absent in those that 0.3.0 and earlier stored
+    qint64 failedRequests = 0;             ///< of users while it lasted, as all nodes together counted them
+    /// When the watch was interrupted, in milliseconds since 1970. After a restart, the start is only a lower bound.
+    std::vector<std::pair<qint64, qint64>> interruptions;
+
     bool isFlapping = false;      ///< comes and goes, so it is announced only once
     int times = 1;                ///< how often it occurred, flapping included
     bool isInMaintenance = false; ///< all its targets are in a maintenance window, so nobody is notified

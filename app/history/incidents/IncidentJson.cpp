@@ -3,6 +3,7 @@
 #include "history/incidents/IncidentJson.h"
 
 #include "base/Spreadsheet.h"
+#include "base/Utc.h"
 
 #include <QJsonArray>
 #include <algorithm>
@@ -49,11 +50,41 @@ std::vector<IncidentTurn> courseFrom(const QJsonArray &json)
     return course;
 }
 
-QString markdownCell(QString text)
+/// Leaves out what the incident lacks.
+void writeAccount(const Incident &incident, QJsonObject &json)
 {
-    for (const QChar c : {u'\\', u'|', u'`', u'*', u'_', u'<', u'[', u'#'})
-        text.replace(c, QString(u'\\') + c);
-    return text.replace(u'\n', u' ');
+    if (const auto &first = incident.first)
+        json[u"first"] = QJsonObject{{u"at"_s, momentOf(first->at)},
+                                     {u"targets"_s, QJsonArray::fromStringList(first->targets)},
+                                     {u"evidence"_s, first->evidence},
+                                     {u"message"_s, first->message}};
+    if (incident.failedRequests > 0)
+        json[u"failedRequests"] = incident.failedRequests;
+    const auto time = [](qint64 at) { return momentOf(QDateTime::fromMSecsSinceEpoch(at, Utc)); };
+    const auto append = [&json](QStringView key, const QJsonObject &entry) {
+        json[key] = json.value(key).toArray() + entry;
+    };
+    for (const HistoryEvent &each : incident.changes)
+        append(u"changes", {{u"at"_s, time(each.at)},
+                            {u"kind"_s, int(each.kind)},
+                            {u"target"_s, each.target},
+                            {u"facts"_s, each.facts}});
+    for (const auto &[from, to] : incident.interruptions)
+        append(u"interruptions", {{u"from"_s, time(from)}, {u"to"_s, time(to)}});
+}
+
+void readAccount(const QJsonObject &json, Incident &incident)
+{
+    if (const QJsonValue first = json[u"first"]; momentFrom(first[u"at"]).isValid())
+        incident.first = {momentFrom(first[u"at"]), first[u"targets"].toVariant().toStringList(),
+                          first[u"evidence"].toObject(), first[u"message"].toString()};
+    incident.failedRequests = std::clamp<qint64>(json[u"failedRequests"].toInteger(), 0, 1'000'000'000'000);
+    const auto time = [](const QJsonValue &at) { return momentFrom(at).toMSecsSinceEpoch(); };
+    for (const QJsonValue each : json[u"changes"].toArray())
+        incident.changes.push_back({time(each[u"at"]), HistoryEvent::Kind(each[u"kind"].toInt(-1)),
+                                    each[u"target"].toString(), each[u"facts"].toObject()});
+    for (const QJsonValue each : json[u"interruptions"].toArray())
+        incident.interruptions.emplace_back(time(each[u"from"]), time(each[u"to"]));
 }
 
 QString isoOf(const QDateTime &moment)
@@ -87,6 +118,7 @@ QJsonObject toJson(const Incident &incident)
                                               {u"at"_s, momentOf(known->at)},
                                               {u"until"_s, momentOf(known->until)}};
     }
+    writeAccount(incident, json);
     return json;
 }
 
@@ -118,6 +150,7 @@ std::optional<Incident> incidentFrom(const QJsonObject &json)
                             momentFrom(object.value(u"at"_s)), momentFrom(object.value(u"until"_s))};
     }
     incident.course = courseFrom(json.value(u"course"_s).toArray());
+    readAccount(json, incident);
     return incident;
 }
 
@@ -145,20 +178,6 @@ QByteArray toCsv(const std::vector<Incident> &incidents)
         text += cells.join(u',') + u"\r\n"_s;
     }
     return text.toUtf8();
-}
-
-QString toMarkdown(const std::vector<Incident> &incidents, const QString &cluster)
-{
-    QString text =
-        u"| %1 | severity | opened | closed | acknowledged |\n|---|---|---|---|---|\n"_s.arg(markdownCell(cluster));
-    for (const Incident &incident : incidents) {
-        const auto known = incident.acknowledgement.value_or(Acknowledgement{});
-        text += u"| %1 (%2) | %3 | %4 | %5 | %6 |\n"_s.arg(
-            markdownCell(incident.message), codeName(incident.code), severityName(incident.severity),
-            isoOf(incident.openedAt), incident.isOpen() ? u"open"_s : isoOf(incident.closedAt),
-            known.reason.isEmpty() ? QString() : markdownCell(known.by + u": "_s + known.reason));
-    }
-    return text;
 }
 
 } // namespace rollcall

@@ -17,7 +17,5 @@ std::optional<Incident> incidentFrom(const QJsonObject &json);
 /// Comma-separated values with a header, one line for each incident. Texts that a spreadsheet would treat
 /// as a formula are escaped.
 QByteArray toCsv(const std::vector<Incident> &incidents);
-/// The same as a Markdown table, for tickets.
-QString toMarkdown(const std::vector<Incident> &incidents, const QString &cluster);
 
 } // namespace rollcall

@@ -46,8 +46,12 @@ bool updateStory(Incident &incident, const ClusterState &state, const Problem &p
 {
     const QJsonObject before = incident.problem;
     const QJsonObject now = toJson(*state.file, problem, storyOf(state, problem));
-    if ((yieldOf(now) >= yieldOf(before) && !hasSpread(now, before)) || hasSpread(before, now))
+    if ((yieldOf(now) >= yieldOf(before) && !hasSpread(now, before)) || hasSpread(before, now)) {
+        constexpr std::ptrdiff_t MostChanges = 60;
         incident.problem = now;
+        incident.changes.assign(problem.changes.end() - std::min(MostChanges, std::ssize(problem.changes)),
+                                problem.changes.end());
+    }
     UserImpact worst = userImpactFrom(before.value("impact"_L1).toObject());
     const UserImpact::Level level = worst.level;
     // With several problems, what users feel is put down to the worst.

@@ -118,6 +118,7 @@ void IncidentTracker::restore(std::vector<Incident> open, qint64 nextId)
             renamed[track.incident->id] = incident.id;
         track.since = incident.openedAt;
         track.incident = std::move(incident);
+        track.isRestored = true;
         restored.insert(&track);
     }
     std::vector<Incident *> own;
@@ -167,14 +168,16 @@ void IncidentTracker::see(const ClusterState &state, const Finding &finding, boo
     const QStringList targets = namesOf(*state.file, finding);
     const auto [entry, isNew] = m_tracks.try_emplace(keyOf(finding, targets));
     Track &track = entry->second;
-    if (isNew || (track.absentSince.isValid() && !track.incident))
+    static const Wording english;
+    if (isNew || (track.absentSince.isValid() && !track.incident)) {
         track.since = finding.since.isValid() ? std::min(finding.since, state.utc) : state.utc;
+        track.first = {state.utc, targets, finding.evidence, english.message(*state.file, finding)};
+    }
     if (track.absentSince.isValid() && track.incident)
         ++track.incident->times;
     track.absentSince = {};
     sample(state, track, true, changes);
 
-    static const Wording english;
     if (!track.incident) {
         if (!isDue && track.since.msecsTo(state.utc) < holdOf(finding.code, *state.file).count())
             return;
@@ -186,6 +189,11 @@ void IncidentTracker::see(const ClusterState &state, const Finding &finding, boo
         incident.evidence = finding.evidence;
         incident.message = english.message(*state.file, finding);
         incident.openedAt = track.since;
+        incident.first = track.first;
+        // It takes a rule up to two readings to notice failures.
+        for (auto each = m_failures.upper_bound(track.since.addMSecs(-2 * state.file->interval.count()));
+             each != m_failures.end(); ++each)
+            incident.failedRequests += each->second;
         incident.turn(track.since, finding.severity);
         incident.isFlapping = track.flapping.isFlapping();
         incident.isInMaintenance = isMaintained(incident, state.utc);
@@ -252,12 +260,50 @@ void IncidentTracker::followClock(const QDateTime &utc)
     m_utc = utc;
 }
 
-std::vector<IncidentChange> IncidentTracker::take(const ClusterState &state)
+void IncidentTracker::noteInterruption(const ClusterState &state, bool isUnbroken)
+{
+    const QDateTime last = std::exchange(m_watchedAt, state.utc);
+    const bool isBroken = std::exchange(m_startedAt, state.startedAt) != state.startedAt ||
+                          (!isUnbroken && last.msecsTo(state.utc) > 120'000 + 2 * state.file->interval.count());
+    if (isBroken)
+        m_counter = {};
+    for (auto &[key, track] : m_tracks) {
+        const bool isRestored = std::exchange(track.isRestored, false);
+        if (!track.incident || !(isBroken || isRestored) || !track.incident->course.back().severity)
+            continue;
+        auto &all = track.incident->interruptions;
+        qint64 from = (isRestored ? track.incident->course.back().at : last).toMSecsSinceEpoch();
+        if (!all.empty())
+            from = std::max(from, all.back().second);
+        if (all.size() < Incident::MostTurns)
+            all.emplace_back(from, from);
+        all.back().second = state.utc.toMSecsSinceEpoch();
+    }
+}
+
+void IncidentTracker::countFailures(const ClusterState &state)
+{
+    const qint64 failed = m_counter.take(state);
+    if (failed == 0)
+        return;
+    m_failures.erase(m_failures.begin(), m_failures.lower_bound(state.utc.addSecs(-1800)));
+    m_failures[state.utc] += failed;
+    for (auto &[key, track] : m_tracks) {
+        // The last failures show in the reading after the end.
+        if (track.incident && track.absentSince.msecsTo(state.utc) <= state.file->interval.count())
+            track.incident->failedRequests += failed;
+    }
+}
+
+std::vector<IncidentChange> IncidentTracker::take(const ClusterState &state, bool isUnbroken)
 {
     std::vector<IncidentChange> changes;
     followClock(state.utc);
     if (state.isPaused || state.isFirstSweep)
         return changes;
+    if (!state.isOffline)
+        noteInterruption(state, isUnbroken);
+    countFailures(state);
     std::set<const Track *> seen;
     const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
     for (const Problem &problem : diagnosis->problems) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "diagnosis/FailureCounter.h"
 #include "health/state/ClusterState.h"
 #include "history/incidents/Flapping.h"
 #include "history/incidents/Incident.h"
@@ -26,7 +27,8 @@ public:
     void restore(std::vector<Incident> open, qint64 nextId);
 
     /// Processes a snapshot and returns the resulting changes, oldest first. Calling it once per interval is enough.
-    std::vector<IncidentChange> take(const ClusterState &state);
+    /// `isUnbroken`: snapshots were skipped since the last one, but the cluster was watched throughout.
+    std::vector<IncidentChange> take(const ClusterState &state, bool isUnbroken = false);
 
     /// Does nothing if no open incident has this id, or if the reason is empty.
     std::vector<IncidentChange> acknowledge(qint64 id, const Acknowledgement &acknowledgement);
@@ -54,6 +56,8 @@ private:
         QDateTime absentSince; ///< invalid: the finding is there
         QDateTime sampledAt;
         Flapping flapping;
+        std::optional<IncidentSighting> first;
+        bool isRestored = false; ///< and no snapshot was taken since
     };
 
     static Key keyOf(const Finding &finding, const QStringList &targets);
@@ -64,12 +68,18 @@ private:
     void describe(const ClusterState &state, const Diagnosis &diagnosis, std::vector<IncidentChange> &changes);
     Track &trackOf(const ClusterState &state, const Finding &finding);
     void followClock(const QDateTime &utc);
+    void noteInterruption(const ClusterState &state, bool isUnbroken);
+    void countFailures(const ClusterState &state);
     bool isMaintained(const Incident &incident, const QDateTime &now) const;
     Track *trackOf(qint64 id);
 
     std::map<Key, Track> m_tracks;
     std::vector<MaintenanceWindow> m_windows;
-    QDateTime m_utc; ///< time of the last state
+    QDateTime m_utc;       ///< time of the last state
+    QDateTime m_watchedAt; ///< time of the last state that showed the cluster
+    QDateTime m_startedAt; ///< of its watch
+    FailureCounter m_counter;
+    std::map<QDateTime, qint64> m_failures; ///< recent ones, because an incident opens some time after it began
     qint64 m_nextId = 1;
 };
 

@@ -8,7 +8,7 @@
 #include "support/PrintTo.h"
 #include "support/WholeWindow.h"
 #include "ui/charts/TimeChart.h"
-#include "ui/models/IncidentAccount.h"
+#include "ui/incidents/IncidentChart.h"
 #include "ui/models/RecordedCluster.h"
 #include "ui/models/UsersModel.h"
 #include "ui/pages/BoardPage.h"
@@ -167,10 +167,9 @@ TEST_F(UsersTest, AnIncidentChartsTheActivitiesOfItsEffects)
     Incident effect = cause;
     effect.code = Code::ActivityFailing;
     effect.evidence = {{u"activity"_s, u"post"_s}};
-    const IncidentAccount account =
-        IncidentAccount::of(cause, {&effect, 1}, *ClusterFixture(u"production"_s, 3, clock).state(), clock.utc());
-    EXPECT_EQ(account.activities.targets, QStringList{u"activity:post"_s});
-    EXPECT_EQ(trends::chartsAbout(account.charted, account.activities).first(), figures::Failed);
+    const auto [charted, activities] = IncidentChart::subjectOf({{}, cause, {effect}});
+    EXPECT_EQ(activities.targets, QStringList{u"activity:post"_s});
+    EXPECT_EQ(trends::chartsAbout(charted, activities).first(), figures::Failed);
 }
 
 } // namespace

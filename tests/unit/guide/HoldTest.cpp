@@ -121,12 +121,15 @@ TEST_F(OnHold, ItWarnsOfWhatFailsOnTheOldNodes)
     EXPECT_TRUE(soak::adviceOnHold(*rollout).value_or(StepAdvice()).details.at(1).english().contains(u"password"));
 }
 
-TEST(IncidentsOfAProcedure, OtherFiguresMakeNoOtherIncident)
+TEST(IncidentsOfAProcedure, OneFaultIsOneLine)
 {
     Impact impact;
-    for (const char16_t *message : {u"6.1 % fail on app-1 now.", u"7 % fail on app-1 now; no disk.",
-                                    u"8 % fail on app-1 now.", u"8 % fail on app-2 now."})
-        impact.noteIncident(QString::fromUtf16(message));
+    impact.noteIncident({u"errors"_s}, u"6.1 % fail on app-1 now."_s);
+    impact.noteIncident({u"uploads"_s}, u"Uploads fail."_s);
+    impact.noteIncident({u"disk"_s, u"uploads"_s, u"errors"_s}, u"7 % fail on app-1 now; no disk."_s);
+    impact = Impact::fromJson(impact.toJson());
+    impact.noteIncident({u"disk"_s}, u"8 % fail on app-1 now."_s);
+    impact.noteIncident({u"other"_s}, u"8 % fail on app-2 now."_s);
     EXPECT_EQ(impact.incidents, QStringList({u"7 % fail on app-1 now; no disk."_s, u"8 % fail on app-2 now."_s}));
 }
 

@@ -354,7 +354,6 @@ TEST_F(IncidentTrackerTest, GoesThroughItsTextUnharmed)
     EXPECT_EQ(*again, incident);
     EXPECT_FALSE(incidentFrom({{u"id"_s, 1}}).has_value());
     EXPECT_TRUE(toCsv({incident}).contains("\"'=cmd|x \"\"y\"\"\""));
-    EXPECT_TRUE(toMarkdown({incident}, u"a|b"_s).contains(u"a\\|b"_s));
 }
 
 TEST(Maintenance, AWeeklyWindowHoldsAtTheSameLocalTimeEachWeek)

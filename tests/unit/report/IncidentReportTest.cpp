@@ -58,9 +58,9 @@ TEST(IncidentReport, TellsEachIncidentOfARealRecording)
     const std::vector<IncidentCase> &cases = source.value().cases();
     ASSERT_EQ(cases.size(), 2U);
     EXPECT_THAT(markdownOf(source.value().completed(cases[0])),
-                AllOf(HasSubstr("# app3 is down"), HasSubstr("at its worst"), Not(HasSubstr("app2 is down"))));
+                AllOf(HasSubstr("app3 was down\n"), HasSubstr("at its worst"), Not(HasSubstr("app2 is down"))));
     EXPECT_THAT(markdownOf(source.value().completed(cases[1])),
-                AllOf(HasSubstr("# app2 is down"), HasSubstr("| Latency |"), HasSubstr("app2 restarted"),
+                AllOf(HasSubstr("# app2 was down"), HasSubstr("| Latency |"), HasSubstr("app2 restarted"),
                       HasSubstr("The incident ended"), Not(HasSubstr("raw answers")), Not(HasSubstr("no readings"))));
 }
 
@@ -75,20 +75,20 @@ TEST(IncidentReport, ARecordingThatWasCutOffIsReadUpToTheDamage)
     ASSERT_TRUE(source.ok()) << source.error().message.toStdString();
     EXPECT_THAT(source.value().damage().toStdString(), AllOf(HasSubstr("is damaged"), HasSubstr("read up to 20")));
     ASSERT_FALSE(source.value().cases().empty());
-    EXPECT_THAT(markdownOf(source.value().completed(source.value().cases().back())), HasSubstr("# app2 is down"));
+    EXPECT_THAT(markdownOf(source.value().completed(source.value().cases().back())), HasSubstr("# app2 was down"));
 
     const auto replay = Replay::open(cut.fileName(), {}, false);
     ASSERT_TRUE(replay.ok());
     EXPECT_TRUE(replay.value()->changes().ok() && replay.value()->gaps(std::chrono::minutes(1)).ok());
 }
 
-TEST(IncidentReport, SkimmingALongRecordingGivesTheSameLatestReport)
+TEST(IncidentReport, SkimmingALongRecordingGivesTheSameReports)
 {
     using namespace std::chrono_literals;
     const QTemporaryDir folder;
     const QString path = folder.filePath(u"long"_s);
     test::RecordingMaker maker(path, 2);
-    for (const auto calm : {5min, 25min}) {
+    for (const auto calm : {5min, 50min}) {
         maker.run(calm);
         maker.breakDown(1);
         maker.run(1min);
@@ -96,15 +96,14 @@ TEST(IncidentReport, SkimmingALongRecordingGivesTheSameLatestReport)
     }
     maker.run(10min);
     maker.finish();
-    const auto latest = [&](bool skims) {
-        const IncidentSource source = IncidentSource::ofRecording(path, skims).value();
-        return source.completed(source.cases().at(0));
-    };
-    const IncidentCase skimmed = latest(true);
-    const IncidentCase exact = latest(false);
-    EXPECT_GT(exact.incident.id, 1);
-    EXPECT_EQ(markdownOf(skimmed), markdownOf(exact));
-    EXPECT_LT(skimmed.series.lines.at(0).points.size(), exact.series.lines.at(0).points.size() * 3 / 4);
+    const IncidentSource skimmed = IncidentSource::ofRecording(path).value();
+    const IncidentSource exact = IncidentSource::ofRecording(path, false).value();
+    ASSERT_EQ(skimmed.cases().size(), 2U);
+    for (const std::size_t i : {0U, 1U})
+        EXPECT_EQ(markdownOf(skimmed.completed(skimmed.cases()[i])), markdownOf(exact.completed(exact.cases().at(i))));
+    const auto whole = [&](const IncidentSource &source) { return source.period(0, maker.utc().toMSecsSinceEpoch()); };
+    EXPECT_EQ(whole(skimmed).uptime, whole(exact).uptime);
+    EXPECT_LT(whole(skimmed).load.lines.at(0).points.size(), whole(exact).load.lines.at(0).points.size() * 3 / 4);
 }
 
 TEST(IncidentReport, BeginsWithTheFindingThatLedToTheCause)
@@ -113,7 +112,7 @@ TEST(IncidentReport, BeginsWithTheFindingThatLedToTheCause)
     of.effects.assign(2, of.incident);
     of.effects[0].openedAt = of.incident.openedAt.addDays(-7);
     of.effects[1].openedAt = of.incident.openedAt.addSecs(-60);
-    EXPECT_THAT(markdownOf(of), AllOf(HasSubstr("Detected:** 2026-03-01 09:59:00"), HasSubstr("so far:** 11 min"),
+    EXPECT_THAT(markdownOf(of), AllOf(HasSubstr("Began:** 2026-03-01 09:59:00"), HasSubstr("Open for:** 11 min"),
                                       HasSubstr("10:00:00 | Rollcall found the cause")));
 }
 
@@ -184,6 +183,6 @@ TEST(IncidentReport, SaysWhatALargeIncidentLeavesOut)
     for (int i = 1; i <= 8; ++i)
         addLine(of, {u"app%1"_s.arg(i), figures::Latency}, {1, 2});
     of.effects.assign(149, of.incident);
-    EXPECT_THAT(markdownOf(of),
-                AllOf(HasSubstr("| app8 |"), HasSubstr("Not drawn: app6 and app7."), HasSubstr("| 50 more events")));
+    EXPECT_THAT(markdownOf(of), AllOf(HasSubstr("| app8 |"), HasSubstr("Not drawn: app6 and app7."),
+                                      HasSubstr("with this cause: 137")));
 }

@@ -1,0 +1,261 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "report/Account.h"
+
+#include "base/Utc.h"
+#include "diagnosis/Report.h"
+#include "health/wording/Phrases.h"
+#include "history/incidents/IncidentFinding.h"
+#include "history/incidents/IncidentStory.h"
+#include "redaction/Redaction.h"
+#include "report/IncidentWording.h"
+#include <span>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+namespace {
+
+QJsonValue accountTime(const QDateTime &at)
+{
+    return at.isValid() ? QJsonValue(at.toUTC().toString(Qt::ISODateWithMs)) : QJsonValue();
+}
+
+QString withoutSecrets(const QString &text)
+{
+    return Wording::plain(Redaction().text(text), 2000);
+}
+
+qint64 watchedSeconds(const IncidentCase &of)
+{
+    const qint64 end = of.end().toSecsSinceEpoch();
+    qint64 seconds = end - of.begin().toSecsSinceEpoch();
+    for (const auto &[from, to] : of.unwatched)
+        seconds -= std::min(end, to / 1000) - std::min(end, from / 1000);
+    return std::max<qint64>(0, seconds);
+}
+
+class AccountBuilder
+{
+public:
+    AccountBuilder(const IncidentCase &of, const Wording &wording)
+        : m_case(of), m_incident(of.incident), m_wording(wording), m_phrases(wording.language(), nullptr)
+    {}
+
+    AccountRow row() const
+    {
+        AccountRow made{
+            .incident = m_incident.id,
+            .title = incidentTitle(m_case, m_wording),
+            .severity = m_case.severity(),
+            .begin = m_case.begin(),
+            .end = m_case.end(),
+            .isOngoing = m_case.isOngoing(),
+            .length = bounded(m_phrases.duration(std::chrono::seconds(std::max<qint64>(1, watchedSeconds(m_case)))))};
+        const QStringList losses = incidentLosses(m_case, m_wording);
+        if (losses.isEmpty())
+            return made; // any failures of that time had another cause
+        made.impact = m_phrases.sentence(losses);
+        for (const Incident *each : m_case.all()) {
+            if (each->openedAt >= made.begin && each->failedRequests > made.failedRequests.value_or(0))
+                made.failedRequests = each->failedRequests;
+        }
+        return made;
+    }
+
+    Account build(const ClusterState *present)
+    {
+        m_account.row = row();
+        addFigures();
+        addStory(present);
+        addLine(m_case.begin(), QT_TRANSLATE_NOOP("Wording", "The incident began"));
+        addFindings();
+        addEvents();
+        addCourse();
+        std::ranges::stable_sort(m_account.timeline, std::less(), &ChangeLine::at);
+        return std::move(m_account);
+    }
+
+private:
+    QString bounded(const QString &length) const
+    {
+        return m_case.unwatched.empty()
+                   ? length
+                   : m_phrases.say({QT_TRANSLATE_NOOP("Wording", "at least {time}")}, {{"time", length}});
+    }
+
+    void addLine(const QDateTime &at, const char *text, Arguments arguments = {})
+    {
+        m_account.timeline.push_back({at, m_phrases.say({text}, arguments)});
+    }
+
+    void addFigures()
+    {
+        const auto add = [this](const char *label, const QString &text) {
+            m_account.figures.push_back({m_phrases.text({label}), text});
+        };
+        add(m_case.isOngoing() ? QT_TRANSLATE_NOOP("Wording", "Open for") : QT_TRANSLATE_NOOP("Wording", "Lasted"),
+            bounded(exactLength(watchedSeconds(m_case), m_wording)));
+        if (const auto failed = m_account.row.failedRequests)
+            add(QT_TRANSLATE_NOOP("Wording", "Requests failed"), m_phrases.figure(double(*failed)));
+        if (const double share = m_case.worstImpact().failedShare.value_or(0); share > 0)
+            add(QT_TRANSLATE_NOOP("Wording", "Worst failure rate"), m_phrases.percent(share));
+        if (m_incident.times > 1)
+            add(QT_TRANSLATE_NOOP("Wording", "Times"), m_phrases.figure(m_incident.times));
+    }
+
+    void addStory(const ClusterState *present)
+    {
+        const DiagnosisPtr diagnosis = present && m_case.isOngoing() ? diagnosisOf(*present) : nullptr;
+        const Problem *problem = diagnosis ? problemOf(m_incident, *present->file, *diagnosis) : nullptr;
+        ProblemStory story = problem ? storyOf(*present, *problem, m_wording) : storyFrom(m_incident.problem);
+        const QString cause = problem ? story.sentence : incidentSentence(m_incident, m_wording);
+        m_account.cause =
+            m_case.isOngoing()
+                ? cause
+                : m_phrases.say({QT_TRANSLATE_NOOP("Wording", "Last reported as: “{finding}”")}, {{"finding", cause}});
+        if (problem)
+            m_account.advice = story.advice;
+        else if (const auto finding = diagnosis ? findingOf(*present->file, m_incident) : std::nullopt)
+            m_account.advice = m_wording.advice(*present->file, *finding);
+        if (!problem && !isEnglish(m_wording)) {
+            if (!story.evidence.empty())
+                story.evidence = {{ProblemCheck::Result::RuledOut,
+                                   m_phrases.text({QT_TRANSLATE_NOOP(
+                                       "Wording", "The report lists the checks of that time, in English.")})}};
+            story.changes = changeLines(m_incident.changes, m_wording);
+        }
+        std::ranges::copy_if(story.evidence, std::back_inserter(m_account.checks), [&cause](const ProblemCheck &check) {
+            return !cause.contains(check.text.left(check.text.size() - 1), Qt::CaseInsensitive);
+        });
+        for (const ChangeLine &change : story.changes)
+            (change.at <= m_case.begin() ? m_account.changes : m_account.timeline).push_back(change);
+    }
+
+    /// Quotes each as it was first reported. Where that was not stored, the line says so.
+    void addFindings()
+    {
+        constexpr std::size_t Most = 13;
+        std::vector<const Incident *> all = m_case.all();
+        std::ranges::sort(all.begin() + 1, all.end(), {},
+                          [](const Incident *each) { return std::pair(each->openedAt, each->id); });
+        for (const Incident *each : std::span(all).first(std::min(Most, all.size()))) {
+            const Argument finding{"finding", asHeadline(incidentSentence(*each, m_wording, each->first), 400)};
+            if (each->first)
+                addLine(each->first->at, QT_TRANSLATE_NOOP("Wording", "“{finding}”"), {finding});
+            else if (each != &m_incident)
+                addLine(each->openedAt,
+                        QT_TRANSLATE_NOOP("Wording", "First sign of what was later reported as “{finding}”"),
+                        {finding});
+            else if (m_case.begin().secsTo(each->openedAt) > 0)
+                addLine(each->openedAt, QT_TRANSLATE_NOOP("Wording", "Rollcall found the cause"));
+        }
+        if (all.size() > Most)
+            addLine(all.back()->first ? all.back()->first->at : all.back()->openedAt,
+                    QT_TRANSLATE_NOOP("Wording", "Further findings with this cause: {count}"),
+                    {{"count", m_phrases.figure(double(all.size() - Most))}});
+        for (const Incident *each : all) {
+            if (const auto &known = each->acknowledgement)
+                addLine(known->at, QT_TRANSLATE_NOOP("Wording", "Acknowledged by {name}: “{reason}”"),
+                        {{"name", Wording::plain(known->by, 60)}, {"reason", Wording::plain(known->reason, 400)}});
+        }
+    }
+
+    void addEvents()
+    {
+        // The restart that ends an incident may be noticed a little later.
+        const qint64 last = m_case.end().addSecs(30).toMSecsSinceEpoch();
+        const qint64 first = m_case.begin().toMSecsSinceEpoch();
+        std::vector<HistoryEvent> events;
+        std::ranges::copy_if(m_case.series.events, std::back_inserter(events), [&](const HistoryEvent &event) {
+            return event.at > first && event.at <= last && !changeText(event, u""_s, m_wording).isEmpty();
+        });
+        for (const ChangeLine &line : changeLines(events, m_wording)) {
+            const auto isSame = [&line](const ChangeLine &told) {
+                return told.text == line.text && std::abs(told.at.secsTo(line.at)) < 3;
+            };
+            if (std::ranges::none_of(m_account.timeline, isSame) && std::ranges::none_of(m_account.changes, isSame))
+                m_account.timeline.push_back(line);
+        }
+    }
+
+    /// Of one that comes and goes, only the last turns.
+    void addCourse()
+    {
+        constexpr std::size_t Most = 8;
+        for (const auto &[from, to] : std::span(m_case.unwatched).last(std::min(Most, m_case.unwatched.size())))
+            addLine(QDateTime::fromMSecsSinceEpoch(from, Utc), QT_TRANSLATE_NOOP("Wording", "Not watched for {time}"),
+                    {{"time", m_phrases.duration(std::chrono::seconds((to - from) / 1000))}});
+        const std::vector<IncidentTurn> &course = m_incident.course;
+        for (std::size_t i = std::max(course.size(), Most + 1) - Most; i < course.size(); ++i) {
+            const std::optional<Severity> severity = course[i].severity;
+            if (severity && course[i - 1].severity)
+                addLine(course[i].at, QT_TRANSLATE_NOOP("Wording", "The severity changed: {severity}"),
+                        {{"severity", m_wording.stateWord(stateOf(*severity))}});
+            else if (severity)
+                addLine(course[i].at, QT_TRANSLATE_NOOP("Wording", "The problem came back"));
+            else if (i + 1 < course.size())
+                addLine(course[i].at, QT_TRANSLATE_NOOP("Wording", "The problem went away"));
+        }
+        if (!m_case.isOngoing())
+            addLine(m_case.goneAt(), m_case.end() < m_case.goneAt()
+                                         ? QT_TRANSLATE_NOOP("Wording", "The problem was gone when the watch resumed")
+                                     : m_incident.isOpen() ? QT_TRANSLATE_NOOP("Wording", "The problem went away")
+                                                           : QT_TRANSLATE_NOOP("Wording", "The incident ended"));
+    }
+
+    const IncidentCase &m_case;
+    const Incident &m_incident;
+    const Wording &m_wording;
+    const Phrases m_phrases;
+    Account m_account;
+};
+
+} // namespace
+
+QString exactLength(qint64 seconds, const Wording &wording)
+{
+    const qint64 minutes = seconds / 60;
+    const qint64 hours = minutes / 60;
+    return Phrases(wording.language(), nullptr)
+        .say({hours > 0     ? QT_TRANSLATE_NOOP("Wording", "{hours} h {minutes} min")
+              : minutes > 0 ? QT_TRANSLATE_NOOP("Wording", "{minutes} min {number} s")
+                            : QT_TRANSLATE_NOOP("Wording", "{number} s")},
+             {{"hours", QString::number(hours)},
+              {"minutes", QString::number(minutes % 60)},
+              {"number", QString::number(seconds % 60)}});
+}
+
+AccountRow accountRowOf(const IncidentCase &of, const Wording &wording)
+{
+    return AccountBuilder(of, wording).row();
+}
+
+Account accountOf(const IncidentCase &of, const Wording &wording, const ClusterState *present)
+{
+    return AccountBuilder(of, wording).build(present);
+}
+
+QJsonObject accountJson(const AccountRow &row)
+{
+    return {{u"title"_s, withoutSecrets(row.title)},
+            {u"impact"_s, row.impact.isEmpty() ? QJsonValue() : withoutSecrets(row.impact)},
+            {u"failedRequests"_s, row.failedRequests ? QJsonValue(*row.failedRequests) : QJsonValue()},
+            {u"openedAt"_s, accountTime(row.begin)},
+            {u"lastSeenAt"_s, accountTime(row.end)}};
+}
+
+QJsonObject caseJson(const IncidentCase &of)
+{
+    QJsonObject json = accountJson(accountRowOf(of));
+    json[u"id"] = of.incident.id;
+    json[u"headline"] = withoutSecrets(of.headline());
+    json[u"severity"] = severityName(of.severity());
+    json[u"code"] = codeName(of.incident.code);
+    json[u"closedAt"] = accountTime(of.incident.closedAt);
+    json[u"watchedSeconds"] = watchedSeconds(of);
+    return json;
+}
+
+} // namespace rollcall

@@ -1,0 +1,165 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "report/ReplayedHistory.h"
+
+#include "diagnosis/EventDetector.h"
+#include "history/incidents/IncidentTracker.h"
+#include "history/samples/ObservationSamples.h"
+#include "history/uptime/UptimeTracker.h"
+#include "report/IncidentCharts.h"
+#include "report/period/PeriodInput.h"
+#include "watch/replay/Replay.h"
+
+#include <QFileInfo>
+#include <map>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+namespace {
+
+class HistoryReplay
+{
+public:
+    explicit HistoryReplay(Replay &replay) : m_replay(replay)
+    {
+        replay.setListener(std::bind_front(&HistoryReplay::observe, this));
+    }
+
+    void allowSkimming()
+    {
+        const auto changes = m_replay.changes();
+        const auto gaps = m_replay.gaps(std::chrono::minutes(2));
+        if (changes && gaps) {
+            m_changes = changes.value();
+            m_gaps = gaps.value();
+        }
+    }
+
+    /// Reads to the end. False if skimming led to another state than the watch had.
+    Result<bool> run()
+    {
+        for (bool hasSkimmed = false;;) {
+            const ClusterStatePtr state = m_replay.state();
+            m_stride = state ? strideAt(state->utc) : 0;
+            if (state && hasSkimmed && differsFromRecorded(*state))
+                return false;
+            Result<bool> went = m_stride > 0 ? m_replay.skim(state->utc.addMSecs(m_stride)) : false;
+            if (went && !went.value()) {
+                m_stride = 0;
+                went = m_replay.next();
+            }
+            if (!went)
+                return m_stride > 0 ? Result<bool>(false) : went.error();
+            if (!went.value())
+                return true;
+            hasSkimmed |= m_stride > 0;
+            take(*m_replay.state());
+        }
+    }
+
+    ReplayedHistory finish()
+    {
+        std::ranges::move(m_tracker.open(), std::back_inserter(m_history.incidents));
+        if (const auto &last = m_uptime.current())
+            m_history.uptime.push_back(*last);
+        for (auto &[key, points] : m_points)
+            m_history.series.lines.push_back({key, Tier::Raw, std::move(points)});
+        return std::move(m_history);
+    }
+
+private:
+    /// How far to jump. Every moment around a recorded change is read, and one a minute in the half hour before it, so
+    /// that the rules learn what is usual.
+    qint64 strideAt(const QDateTime &utc) const
+    {
+        constexpr qint64 Minute = 60'000;
+        constexpr qint64 Near = 6 * Minute;
+        const auto next = std::ranges::upper_bound(m_changes, utc, {}, &RecordedChange::utc);
+        if (next == m_changes.begin() || next[-1].utc.msecsTo(utc) < Near)
+            return 0;
+        const qint64 calm = next == m_changes.end() ? utc.msecsTo(m_replay.end()) : utc.msecsTo(next->utc) - Near;
+        const auto gap = std::ranges::upper_bound(m_gaps, utc, {}, &RecordingGap::end);
+        return std::min(
+            {calm, calm > 30 * Minute ? 5 * Minute : Minute, gap == m_gaps.end() ? calm : utc.msecsTo(gap->begin)});
+    }
+
+    bool differsFromRecorded(const ClusterState &state) const
+    {
+        const auto next = std::ranges::upper_bound(m_changes, state.utc, {}, &RecordedChange::utc);
+        const qint64 slack = 5000 + (3 * state.file->interval + state.file->retryAfter).count();
+        return next != m_changes.begin() && !state.isFirstSweep && next[-1].utc.msecsTo(state.utc) > slack &&
+               (next == m_changes.end() || state.utc.msecsTo(next->utc) > slack) &&
+               next[-1].state != stableOf(state).state;
+    }
+
+    void observe(const Observation &observation, const QString &target, const QDateTime &utc)
+    {
+        const qint64 longest = std::max(m_interval, observation.spec->interval).count() * 5 / 2 + m_stride;
+        for (const Sample &sample : figuresOf(observation, target, utc.toMSecsSinceEpoch())) {
+            if (!isChartedInReports(sample.key.metric) && !PeriodInput::isLoad(sample.key.metric))
+                continue;
+            if (auto &points = m_points[sample.key]; points.empty() || points.back().at < sample.at)
+                points.push_back({sample.at, sample.value, sample.value, sample.value, 1,
+                                  !points.empty() && sample.at - points.back().at > longest});
+        }
+    }
+
+    void take(const ClusterState &state)
+    {
+        m_history.cluster = state.file->name;
+        m_interval = state.file->interval;
+        std::ranges::move(m_detector.take(state), std::back_inserter(m_history.series.events));
+        // Like a watch, which looks once a second unless there is news.
+        const std::tuple look(state.utc.toSecsSinceEpoch(), stableOf(state).state, stableOf(state).findings.size(),
+                              state.isFirstSweep);
+        if (std::exchange(m_look, look) == look)
+            return;
+        if (auto span = m_uptime.take(state, {}, m_stride > 0))
+            m_history.uptime.push_back(*std::move(span));
+        for (IncidentChange &change : m_tracker.take(state, m_stride > 0)) {
+            if (change.kind == IncidentChange::Kind::Closed)
+                m_history.incidents.push_back(std::move(change.incident));
+        }
+    }
+
+    Replay &m_replay;
+    std::vector<RecordedChange> m_changes;
+    std::vector<RecordingGap> m_gaps;
+    qint64 m_stride = 0; ///< of the current step, in milliseconds; 0: to the very next moment
+    Milliseconds m_interval{0};
+    std::tuple<qint64, State, std::size_t, bool> m_look;
+    IncidentTracker m_tracker;
+    UptimeTracker m_uptime;
+    EventDetector m_detector;
+    std::map<SeriesKey, std::vector<SeriesPoint>> m_points;
+    ReplayedHistory m_history;
+};
+
+} // namespace
+
+Result<ReplayedHistory> ReplayedHistory::of(const QString &path, bool maySkim, const std::function<bool()> &stop)
+{
+    // In a larger file, damage shows when reading gets there.
+    constexpr qint64 LargestChecked = 50'000'000;
+    const auto opened = Replay::open(path, stop, !maySkim || QFileInfo(path).size() <= LargestChecked);
+    if (!opened)
+        return opened.error();
+    Replay &replay = *opened.value();
+    HistoryReplay reading(replay);
+    if (maySkim && replay.begin().secsTo(replay.end()) > 1800)
+        reading.allowSkimming();
+    const Result<bool> read = reading.run();
+    if (read && !read.value())
+        return of(path, false, stop);
+    if (!read && !replay.state())
+        return read.error();
+    ReplayedHistory history = reading.finish();
+    history.end = read ? replay.end() : replay.state()->utc;
+    if (!read)
+        history.damage = u"%1; it was read up to %2"_s.arg(read.error().message, history.end.toString(Qt::ISODate));
+    return history;
+}
+
+} // namespace rollcall

@@ -1,0 +1,157 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "report/Account.h"
+#include "base/Utc.h"
+#include "history/CborMap.h"
+#include "history/StoredHistory.h"
+#include "history/incidents/IncidentJson.h"
+#include "history/incidents/IncidentTracker.h"
+#include "history/samples/ObservationSamples.h"
+#include "report/IncidentReport.h"
+#include "report/IncidentSource.h"
+#include "support/Places.h"
+#include "support/RecordingMaker.h"
+
+#include <QJsonArray>
+#include <QTemporaryDir>
+#include <gmock/gmock.h>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+namespace {
+
+using namespace std::chrono_literals;
+using testing::AllOf;
+using testing::HasSubstr;
+using testing::Not;
+
+std::string toldOf(const Account &account)
+{
+    QStringList lines{account.row.title, account.row.impact, account.cause};
+    for (const ProblemCheck &check : account.checks)
+        lines << check.text;
+    for (const ChangeLine &line : account.timeline)
+        lines << u"%1 %2"_s.arg(account.row.begin.secsTo(line.at)).arg(line.text);
+    return lines.join(u'\n').toStdString();
+}
+
+const IncidentSource &realLock()
+{
+    static const IncidentSource source =
+        IncidentSource::ofRecording(test::dataPath(u"mattermost/posts-locked.recording"_s)).value();
+    return source;
+}
+
+TEST(Account, ARealLockIsToldInThePastWithTheTotalOfTheNodesCounters)
+{
+    IncidentCase lock = realLock().completed(realLock().cases().at(0));
+    EXPECT_TRUE(accountRowOf(lock).title.startsWith(u"Users cannot post"));
+    lock.incident.closedAt = lock.knownUntil;
+    double counted = 0;
+    for (const SeriesLine &line : lock.series.lines) {
+        if (line.key.metric == figures::UsersErrors)
+            counted += line.points.back().maximum - line.points.front().maximum;
+    }
+    const Account account = accountOf(lock);
+    EXPECT_EQ(account.row.title.toStdString(), "Users could not post: a lock on db1") << toldOf(account);
+    EXPECT_EQ(account.row.failedRequests, qint64(counted));
+    EXPECT_EQ(account.timeline.at(0).text, u"The incident began");
+    EXPECT_EQ(incidentFrom(toJson(lock.incident)), lock.incident);
+}
+
+TEST(Account, StoredEnglishIsNotMixedIntoAnotherLanguage)
+{
+    const Wording other({[](const char *, int) { return u"…"_s; }});
+    EXPECT_THAT(toldOf(accountOf(realLock().cases().at(0), other)), Not(testing::ContainsRegex("[a-z]")));
+}
+
+TEST(Account, ALineHasTheFiguresOfItsTime)
+{
+    const auto file = std::make_shared<ClusterFile>();
+    file->nodes.emplace_back().name = u"app1"_s;
+    const QDateTime start = QDateTime::fromSecsSinceEpoch(1'800'000'000, Utc);
+    ClusterState state;
+    state.file = file;
+    state.isFirstSweep = false;
+    state.utc = start;
+    IncidentTracker tracker;
+    for (const int goroutines : {688, 900, 1406}) {
+        state.findings = {{Code::NodeGoroutinesOverThreshold,
+                           Severity::Warning,
+                           {TargetId{0}},
+                           {{u"goroutines"_s, goroutines}, {u"threshold"_s, 500}},
+                           start}};
+        tracker.take(state);
+        state.utc = state.utc.addSecs(60);
+    }
+    IncidentCase leak = casesOf(tracker.open()).at(0);
+    EXPECT_THAT(toldOf(accountOf(leak)), testing::ContainsRegex("\n0 “[^\n]*688"));
+    leak.incident.first.reset();
+    leak.effects = {leak.incident};
+    EXPECT_THAT(toldOf(accountOf(leak)), testing::ContainsRegex("later reported as “[^\n]*1406"));
+}
+
+TEST(Account, TimeThatWasNotWatchedDoesNotCount)
+{
+    for (const bool endsUnwatched : {true, false}) {
+        const QTemporaryDir folder;
+        test::RecordingMaker maker(folder.path(), 2, test::RecordingMaker::Keeps::History);
+        maker.run(1min);
+        maker.breakDown(1);
+        maker.run(190s);
+        if (endsUnwatched)
+            maker.mend(1);
+        maker.pause(8h);
+        maker.run(1min);
+        maker.mend(1);
+        maker.run(3min);
+        maker.finish();
+        for (const auto &source : {IncidentSource::ofHistory(folder.path(), {}),
+                                   IncidentSource::ofRecording(storedhistory::recordingIn(folder.path()))}) {
+            const Account account = accountOf(source.value().cases().at(0));
+            EXPECT_EQ(account.row.length.toStdString(), endsUnwatched ? "at least 3 min" : "at least 4 min");
+            EXPECT_THAT(toldOf(account),
+                        AllOf(HasSubstr("Not watched for 8 h"),
+                              HasSubstr(endsUnwatched ? "gone when the watch resumed" : "The incident ended")));
+        }
+    }
+}
+
+TEST(Account, NodesThatRestartedInTurnHaveALineEach)
+{
+    constexpr auto Restart = HistoryEvent::Kind::Restart;
+    const auto lines =
+        changeLines({{0, Restart, u"a"_s, {}}, {37'000, Restart, u"b"_s, {}}, {37'500, Restart, u"c"_s, {}}}, {});
+    ASSERT_EQ(lines.size(), 2U);
+    EXPECT_EQ(lines[1].text, u"b and c restarted");
+}
+
+TEST(Account, TheChangeBehindAMismatchOrAHoldIsNoCoincidence)
+{
+    IncidentCase of = realLock().cases().at(0);
+    of.incident.problem[u"changes"] =
+        QJsonArray{QJsonObject{{u"at"_s, u"2020-01-01T00:00:00Z"_s}, {u"text"_s, u"x"_s}}};
+    for (const Code code : {Code::ConfigMismatch, Code::UpgradeHeld, Code::NodeUnreachable}) {
+        of.incident.code = code;
+        EXPECT_EQ(incidentReport(of, ReportFormat::Markdown).contains("coincidence"), code == Code::NodeUnreachable);
+    }
+}
+
+TEST(Account, UpgradesAndRollbacksComeFromTheirJournals)
+{
+    const QString folder = test::dataPath(u"released/0.3.0/stored"_s);
+    std::string told;
+    for (const ProcedureCase &each : proceduresIn(folder, u"production"_s, 0, LatestUtc))
+        told += toldOf(accountOf(each)) + '\n';
+    EXPECT_THAT(told,
+                AllOf(testing::ContainsRegex("Upgrade from [0-9.]+ to [0-9.]+ .aborted"), HasSubstr("Rollback from"),
+                      HasSubstr("(not finished)"), HasSubstr("The procedure was aborted")));
+    EXPECT_TRUE(proceduresIn(folder, u"another"_s, 0, LatestUtc).empty());
+    EXPECT_TRUE(proceduresIn(folder, u"production"_s, 0, 1).empty());
+}
+
+} // namespace
+
+} // namespace rollcall
