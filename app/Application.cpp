@@ -6,6 +6,7 @@
 #include "commands/Command.h"
 #include "commands/DemoConsole.h"
 #include "commands/SingleInstance.h"
+#include "commands/WindowHistory.h"
 #include "demo/DemoCluster.h"
 #include "demo/FaultGroups.h"
 #include "guide/rollout/JournalFolder.h"
@@ -115,8 +116,7 @@ struct Application::Private
     QString demoRelease;                        ///< of Mattermost, at its start; empty: the usual one
     QStringList pendingFaults;                  ///< of `--fault`, until the built-in cluster runs
     Agreements agreements{Agreements::usualPath()};
-    Watches watches{clock, *http, SecretStores{keychain.get(), environment.get(), files.get()},
-                    QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) + u"/history"_s,
+    Watches watches{clock, *http, SecretStores{keychain.get(), environment.get(), files.get()}, historyRoot(),
                     &agreements};
     SetupMeans setup{.clock = clock,
                      .http = *http,

@@ -93,7 +93,11 @@ void TrustQuestions::show(ClusterKey cluster, const AgreementRequest &request)
     std::vector<Agreement> shown;
     for (std::size_t i = 0; i < std::min(request.groups.size(), MostGroups); ++i) {
         const AgreementGroup &group = request.groups[i];
-        question.sections.push_back({words::capital(wording.things(group)), wording.servers(group)});
+        if (const Agreement &first = group.things.front(); first.kind == Agreement::Kind::Commands)
+            question.sections.push_back({tr("A read-only command over ssh, to fetch the recorder's history"),
+                                         wording.servers(group) << Wording::plain(first.name, 1000)});
+        else
+            question.sections.push_back({words::capital(wording.things(group)), wording.servers(group)});
         for (const Agreement &thing : group.things) {
             for (const WantedDestination &wanted : group.to)
                 shown.push_back({thing.kind, thing.name, wanted.to});

@@ -336,6 +336,9 @@ void readCluster(FaultList &faults, const JsonAt &root, ClusterFile &file)
     readProxy(object, file.proxy);
     readOtherMachines(object, file.ssh);
     assign(file.prometheus, readPrometheus(object));
+    if (const JsonAt *recorder = object.find("recorder"_L1))
+        ObjectReading(object.faults(), *recorder, FileSection::Recorder, FileText::tr("an object with ssh and cluster"))
+            .readInto(&file.recorder.emplace());
     readAlerts(object, file);
     readKubernetes(object, file);
     readNodes(object, file);

@@ -123,6 +123,8 @@ public:
         json.addIfSet(u"ssh"_s, object(Shape::InlineObject, FileSection::Ssh, m_file.ssh));
         if (m_file.prometheus)
             json.add(u"prometheus"_s, prometheusJson(*m_file.prometheus));
+        if (m_file.recorder)
+            json.add(u"recorder"_s, object(Shape::InlineObject, FileSection::Recorder, *m_file.recorder));
         json.addIfSet(u"notify"_s, channelsJson());
         if (m_file.heartbeat)
             json.add(u"heartbeat"_s, object(Shape::InlineObject, FileSection::Heartbeat, *m_file.heartbeat));

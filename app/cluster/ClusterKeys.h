@@ -21,6 +21,7 @@ enum class FileSection {
     Kubernetes,
     Ssh,
     Prometheus,
+    Recorder,
     Channel,
     Heartbeat,
     Retention,

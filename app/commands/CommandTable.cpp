@@ -11,6 +11,7 @@
 #include "commands/GoroutinesCommand.h"
 #include "commands/GossipCommand.h"
 #include "commands/GuideCommand.h"
+#include "commands/HistoryCommand.h"
 #include "commands/LogsCommand.h"
 #include "commands/NotifyCommand.h"
 #include "commands/ReplayCommand.h"
@@ -161,6 +162,17 @@ constexpr std::array Commands{
                    "Exit status: 0 agreed, 1 not agreed, 3 the agreement could not be stored.\n"_L1,
                .examples = {{{"See which secret goes where, then agree"_L1, "trust production.json"_L1},
                              {"Agree from a script, without being asked"_L1, "trust production.json --json"_L1}}}},
+    CommandRow{.name = "history"_L1,
+               .options = HistoryCommand::options,
+               .read = HistoryCommand::readArguments,
+               .usage = "history FILE"_L1,
+               .summary = "Print the kept history for another machine's window"_L1,
+               .details =
+                   "The window runs this on its recorder, over ssh. FILE is a cluster file, or the name of a saved\n"
+                   "cluster. The output has the incidents of the range, and the figures of its last day at most.\n\n"
+                   "Exit status: 0 printed, 3 no history is kept or it cannot be read.\n"_L1,
+               .examples = {{{"See whether a history is kept"_L1, "history production.json"_L1},
+                             {"Start at a given time"_L1, "history production.json --from 2025-11-20T18:00:00Z"_L1}}}},
     CommandRow{.name = "gossip"_L1,
                .options = GossipCommand::options,
                .read = GossipCommand::readArguments,

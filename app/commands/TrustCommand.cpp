@@ -97,6 +97,8 @@ Result<void> TrustCommand::start()
     m_wanted = agreementsFor(file.value());
     const std::vector<Agreement> commands = hostAgreementsFor(file.value());
     m_wanted.insert(m_wanted.end(), commands.begin(), commands.end());
+    if (const auto &recorder = file.value().recorder)
+        m_wanted.push_back(agreementOn(*recorder));
     std::vector<Agreement> awaited = m_wanted;
     std::erase_if(awaited, [this](const Agreement &agreement) { return m_agreements.covers(agreement); });
     m_question = TrustQuestion::ask(awaited, m_agreements, m_invocation, m_terminal,

@@ -4,11 +4,16 @@
 
 #include "alerts/ClusterAlerts.h"
 #include "base/TypedText.h"
+#include "commands/WindowHistory.h"
 #include "diagnosis/Report.h"
+#include "history/ClusterHistory.h"
+#include "history/HistoryFolders.h"
+#include "history/HistoryHandover.h"
 #include "history/prometheus/OpenMetrics.h"
 #include "history/recording/FlightRecorder.h"
 #include "watch/GoroutineBaseline.h"
 
+#include <QFileInfo>
 #include <cerrno>
 
 namespace rollcall {
@@ -18,6 +23,7 @@ using namespace Qt::StringLiterals;
 OptionRows WatchCommand::options()
 {
     return clusterOptions({
+        {"keep"_L1, {}, "also write the history that the window and report read"_L1},
         {"record"_L1, "FILE"_L1, "save a recording for rollcall replay; appends to an existing one"_L1},
         {"metrics"_L1, "ADDRESS"_L1, "serve Prometheus metrics at this address, such as 127.0.0.1:9465"_L1},
     });
@@ -26,6 +32,7 @@ OptionRows WatchCommand::options()
 Result<CommandMaker> WatchCommand::readArguments(CommandArguments &arguments)
 {
     Wish wish;
+    wish.keeps = arguments.isSet(u"keep"_s);
     if (arguments.isSet(u"metrics"_s))
         wish.metrics = arguments.value(u"metrics"_s);
     if (arguments.isSet(u"record"_s)) {
@@ -61,8 +68,10 @@ Result<void> WatchCommand::start()
             if (isNew && m_recorder->trouble() != StoreTrouble::None)
                 complain(m_terminal.errors, m_recorder->detail());
         });
-        options.history = m_recorder.get();
+        m_observers.all.push_back(m_recorder.get());
     }
+    if (m_recorder || m_wish.keeps)
+        options.history = &m_observers;
     Result<std::unique_ptr<CommandWatch>> engine = CommandWatch::make(m_invocation, options);
     if (!engine.ok())
         return engine.error();
@@ -73,13 +82,40 @@ Result<void> WatchCommand::start()
         complain(m_terminal.errors, u"cannot record for now, but alerts are sent: "_s + prepared.error().message);
     if (Result<void> serving = m_wish.metrics ? serveMetrics() : Result<void>(); !serving)
         return serving;
+    if (Result<void> keeping = m_wish.keeps ? keepHistory() : Result<void>(); !keeping)
+        return keeping;
     m_alerts = m_engine->sendAlerts(m_terminal.errors);
-    learnFromPrometheus(m_engine->watch(), nullptr);
+    learnFromPrometheus(m_engine->watch(), m_history.get());
     connect(&m_engine->watch(), &Watch::stateChanged, this, &WatchCommand::look);
-    m_question = TrustQuestion::ask(m_engine->awaited(), m_engine->agreements(), m_invocation, m_terminal,
-                                    [this](bool) { m_engine->watch().start(); });
-    if (!m_question)
+    const auto begin = [this](bool) {
         m_engine->watch().start();
+        if (m_history)
+            loadGoroutineBaseline(*m_history, m_engine->watch());
+    };
+    m_question = TrustQuestion::ask(m_engine->awaited(), m_engine->agreements(), m_invocation, m_terminal, begin);
+    if (!m_question)
+        begin(true);
+    return {};
+}
+
+Result<void> WatchCommand::keepHistory()
+{
+    const QFileInfo path(m_invocation.file);
+    if (!path.isFile())
+        return usageError(u"--keep needs a cluster file on disk"_s);
+    const ClusterFile &file = m_engine->watch().file();
+    m_history =
+        std::make_unique<ClusterHistory>(historyfolders::ofFile(historyRoot(), file.name, path.canonicalFilePath()),
+                                         file, m_clock, m_invocation.retries);
+    m_handover = std::make_unique<HistoryHandover>(*m_history, m_clock, HistoryHandover::Role::Service);
+    m_observers.all.push_back(m_history.get());
+    connect(m_history.get(), &ClusterHistory::troublesChanged, this, [this, printed = QStringList()]() mutable {
+        for (const QString &trouble : m_history->troubles()) {
+            if (!printed.contains(trouble))
+                complain(m_terminal.errors, trouble);
+        }
+        printed = m_history->troubles();
+    });
     return {};
 }
 

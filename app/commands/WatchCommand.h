@@ -7,17 +7,22 @@
 #include "commands/CommandWatch.h"
 #include "commands/MetricsServer.h"
 #include "commands/TrustQuestion.h"
+#include "history/WatchObservers.h"
 #include "history/incidents/IncidentTracker.h"
+#include "platform/SystemClock.h"
 
 namespace rollcall {
 
 class ClusterAlerts;
+class ClusterHistory;
 class FlightRecorder;
+class HistoryHandover;
 
 struct WatchWish
 {
     QString recording;              ///< file to record to; empty: none
     std::optional<QString> metrics; ///< the address on which to serve metrics
+    bool keeps = false;             ///< write the history that the window reads
 };
 
 /// `rollcall watch`: prints a line for each change until it is interrupted. The exit status is the last state.
@@ -39,6 +44,7 @@ public:
 
 private:
     Result<void> serveMetrics();
+    Result<void> keepHistory();
     void look();
     void loseOutput();
     void finish();
@@ -47,6 +53,10 @@ private:
     Wish m_wish;
     Terminal m_terminal;
     std::unique_ptr<FlightRecorder> m_recorder; ///< must outlive the watch, which uses it; null: no recording
+    SystemClock m_clock;
+    std::unique_ptr<ClusterHistory> m_history; ///< the same; null without --keep
+    std::unique_ptr<HistoryHandover> m_handover;
+    WatchObservers m_observers;
     std::unique_ptr<CommandWatch> m_engine;
     std::unique_ptr<TrustQuestion> m_question; ///< null: nothing to ask
     QStringList m_problems;                    ///< already printed

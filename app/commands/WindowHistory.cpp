@@ -10,14 +10,16 @@ using namespace Qt::StringLiterals;
 
 namespace rollcall {
 
+QString historyRoot()
+{
+    return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) % u"/rollcall/rollcall/history"_s;
+}
+
 QString historyOf(const QString &path, const ClusterFile &file)
 {
     if (path.isEmpty())
         return {};
-    // The window's own location, which has the organization's name before the program's.
-    const QString root =
-        QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) % u"/rollcall/rollcall/history"_s;
-    return historyfolders::existingOfFile(root, file.name, QFileInfo(path).canonicalFilePath());
+    return historyfolders::existingOfFile(historyRoot(), file.name, QFileInfo(path).canonicalFilePath());
 }
 
 } // namespace rollcall

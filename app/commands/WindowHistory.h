@@ -6,6 +6,8 @@
 
 namespace rollcall {
 
+/// The folder that holds all histories.
+QString historyRoot();
 /// Where the window keeps what it knows of this cluster; empty if it never watched it.
 QString historyOf(const QString &path, const ClusterFile &file);
 

@@ -7,6 +7,8 @@
 #include "history/samples/ObservationSamples.h"
 #include "history/samples/SampleStore.h"
 #include "history/samples/SimulatedPast.h"
+#include "history/transfer/HistoryExcerpt.h"
+#include "history/transfer/IncidentMerge.h"
 
 namespace rollcall {
 
@@ -19,6 +21,7 @@ constexpr std::chrono::seconds LookEvery{1};
 constexpr std::chrono::seconds SaveUptimeEvery{5};
 constexpr std::chrono::hours ForgetEvery{1};
 constexpr std::chrono::seconds TakeOverEvery{10};
+constexpr Milliseconds OldestFetched = std::chrono::days(90);
 
 /// Whether less than `span` has passed since `last`, which may be unset.
 bool isWithin(TimePoint last, TimePoint now, TimePoint::duration span)
@@ -28,15 +31,15 @@ bool isWithin(TimePoint last, TimePoint now, TimePoint::duration span)
 
 } // namespace
 
-ClusterHistory::ClusterHistory(const QString &folder, const ClusterFile &file, const Clock &clock, QObject *parent)
-    : QObject(parent),
-      m_clock(clock),
+ClusterHistory::ClusterHistory(const QString &folder, const ClusterFile &file, const Clock &clock, bool retries)
+    : m_clock(clock),
       m_folder(folder),
       m_retention(file.retention),
       m_incidents(storedhistory::incidentsIn(folder)),
       m_samples(std::make_unique<SampleStore>(
           SampleStore::Options{.path = storedhistory::samplesIn(folder), .retention = file.retention})),
-      m_recorder(std::make_unique<FlightRecorder>(storedhistory::recordingIn(folder), FlightRecorder::Options{}))
+      m_recorder(std::make_unique<FlightRecorder>(storedhistory::recordingIn(folder),
+                                                  FlightRecorder::Options{.retries = retries}))
 {
     connect(&m_incidents, &IncidentStore::troubleChanged, this, &ClusterHistory::troublesChanged);
     connect(m_samples.get(), &SampleStore::troubleChanged, this, &ClusterHistory::troublesChanged);
@@ -129,23 +132,49 @@ void ClusterHistory::published(const ClusterStatePtr &state)
     m_samples->flush(state->utc.toMSecsSinceEpoch());
     if (!isLoaded())
         return;
-    takeOver(state->at);
+    addUptime(*state); // also while following, so that a handover leaves no gap
+    if (isFollowing())
+        return;
+    if (const StoreTrouble trouble = m_incidents.trouble();
+        (trouble == StoreTrouble::Locked || trouble == StoreTrouble::Unavailable) &&
+        !isWithin(m_triedAt, state->at, TakeOverEvery)) {
+        m_triedAt = state->at;
+        takeOver();
+    }
     if (m_takingOver.isRunning())
         return; // the next incident ids are not known yet
     m_takenAt = state->at;
     m_takenState = state->state;
     m_takenFindings = state->findings.size();
-    addUptime(*state);
     apply(m_book.take(*state));
+    if (isNews || m_uptimeSavedAt == state->at)
+        saveCourses();
     if (!isWithin(m_forgottenAt, state->at, ForgetEvery)) {
         m_forgottenAt = state->at;
         m_incidents.forget(state->utc.toMSecsSinceEpoch() - m_retention.hour.count());
     }
 }
 
+/// A finding that went away is no change until the calm is over, but readers of the file must not take it for present.
+void ClusterHistory::saveCourses()
+{
+    std::vector<Incident> turned = m_book.open();
+    std::erase_if(turned, [this](const Incident &each) {
+        return each.course.empty() || each.course.back().at <= m_coursesSavedAt;
+    });
+    m_coursesSavedAt = m_utc;
+    m_incidents.write(std::move(turned));
+}
+
 void ClusterHistory::addUptime(const ClusterState &state)
 {
-    m_incidents.writeUptime(m_uptime.take(state, m_book.maintenance()));
+    const bool wasSeen = m_uptime.current().has_value();
+    const std::optional<UptimeSpan> ended = m_uptime.take(state, m_book.maintenance());
+    m_incidents.writeUptime(ended);
+    if (const auto &current = m_uptime.current(); current && (!wasSeen || (ended && ended->to != current->from))) {
+        m_resumedAt = current->from;
+        Q_EMIT resumed();
+    }
     if (!isWithin(m_uptimeSavedAt, state.at, SaveUptimeEvery)) {
         m_uptimeSavedAt = state.at;
         m_incidents.writeUptime(m_uptime.current());
@@ -163,27 +192,150 @@ void ClusterHistory::noticeClock(const QDateTime &utc)
             HistoryEvent{utc.toMSecsSinceEpoch(), HistoryEvent::Kind::ClockSetBack, {}, {{u"seconds"_s, back / 1000}}});
 }
 
-/// If another copy of the program is writing the incidents, takes over once it has ended and continues from its data.
-void ClusterHistory::takeOver(TimePoint now)
+bool ClusterHistory::isWriter() const
 {
-    const StoreTrouble trouble = m_incidents.trouble();
-    if (m_takingOver.isRunning() || (trouble != StoreTrouble::Locked && trouble != StoreTrouble::Unavailable))
+    return m_turn != Turn::Other && !m_takingOver.isRunning() && m_incidents.trouble() != StoreTrouble::Locked &&
+           m_samples->trouble() != StoreTrouble::Locked && m_recorder->trouble() != StoreTrouble::Locked;
+}
+
+bool ClusterHistory::isFollowing() const
+{
+    return m_turn == Turn::Other || (m_turn == Turn::Awaited && m_incidents.trouble() == StoreTrouble::Locked);
+}
+
+bool ClusterHistory::canSave() const
+{
+    return !m_takingOver.isRunning() && m_incidents.trouble() == StoreTrouble::None;
+}
+
+void ClusterHistory::setTurn(Turn turn)
+{
+    const Turn before = std::exchange(m_turn, turn);
+    if (turn == Turn::Other ? before != turn : before == Turn::Other || !isWriter()) {
+        const auto mode = turn == Turn::Other ? Database::Mode::StandBy : Database::Mode::Write;
+        m_incidents.writeUptime(m_uptime.current());
+        if (turn == Turn::Other && !m_takingOver.isRunning())
+            m_incidents.write(m_book.open());
+        m_incidents.setMode(mode);
+        m_samples->reopen(mode);
+        m_recorder->reopen(mode);
+    }
+    if (turn == Turn::Other && !m_takingOver.isRunning())
+        m_takingOver = m_incidents.load([this](IncidentStore::Content &&content) { adopt(std::move(content), true); });
+    else if (isFollowing())
+        takeOver();
+    if (before != turn)
+        Q_EMIT troublesChanged();
+}
+
+/// If another copy of the program is writing the incidents, takes over once it has ended and continues from its data.
+void ClusterHistory::takeOver()
+{
+    if (m_takingOver.isRunning())
         return;
-    if (isWithin(m_triedAt, now, TakeOverEvery))
-        return;
-    m_triedAt = now;
-    m_takingOver = m_incidents.takeOver([this](std::optional<IncidentStore::Content> &&content) {
-        if (!content)
-            return;
-        m_book.restore(std::move(content->open), content->nextId);
-        m_incidents.write(m_book.open());
-        if (std::exchange(m_hasUnsavedMaintenance, false))
-            m_incidents.writeMaintenance(m_book.maintenance());
-        else
-            m_book.setMaintenance(std::move(content->maintenance));
+    m_takingOver =
+        m_incidents.takeOver([this, wasFollowing = isFollowing()](std::optional<IncidentStore::Content> &&content) {
+            if (!content)
+                return;
+            adopt(*std::move(content), wasFollowing);
+            m_unsavedAcknowledgements.clear();
+            m_incidents.write(m_book.open());
+            if (std::exchange(m_hasUnsavedMaintenance, false))
+                m_incidents.writeMaintenance(m_book.maintenance());
+        });
+}
+
+void ClusterHistory::adopt(IncidentStore::Content content, bool wasFollowing)
+{
+    for (Incident &incident : content.open) {
+        if (const auto own = m_unsavedAcknowledgements.find(incident.id); own != m_unsavedAcknowledgements.end())
+            incident.acknowledgement = own->second;
+    }
+    if (!wasFollowing) {
+        m_book.restore(std::move(content.open), content.nextId);
         Q_EMIT incidentsChanged({});
+    } else if (content.open != m_book.open() || content.nextId > m_book.nextId()) {
+        replaceOpen(std::move(content.open), content.nextId, {});
+    }
+    if (!m_hasUnsavedMaintenance && content.maintenance != m_book.maintenance()) {
+        m_book.setMaintenance(std::move(content.maintenance));
         Q_EMIT maintenanceChanged();
+    }
+}
+
+/// Announces only what concerns the present: the end of what was open here, and fetched incidents that still last.
+void ClusterHistory::replaceOpen(std::vector<Incident> open, qint64 nextId, const std::vector<Incident> &fetched)
+{
+    std::vector<IncidentChange> changes;
+    const std::vector<Incident> before = m_book.open();
+    for (Incident incident : before) {
+        if (std::ranges::count(open, incident.id, &Incident::id) > 0)
+            continue;
+        const auto known = std::ranges::find(fetched, incident.id, &Incident::id);
+        incident.closedAt = known == fetched.end() ? utc() : known->closedAt;
+        changes.push_back({IncidentChange::Kind::Closed, std::move(incident)});
+    }
+    for (const Incident &incident : fetched) {
+        if (incident.isOpen() && std::ranges::count(before, incident.id, &Incident::id) == 0)
+            changes.push_back({IncidentChange::Kind::Opened, incident});
+    }
+    m_book.replace(std::move(open), nextId);
+    Q_EMIT incidentsChanged(changes);
+}
+
+Job ClusterHistory::readGaps(const QString &recorder, qint64 to,
+                             std::function<void(std::vector<IncidentStore::Gap> &&)> done)
+{
+    return m_incidents.readGaps(recorder, utc().toMSecsSinceEpoch() - std::min(OldestFetched, m_retention.hour).count(),
+                                std::min(to, m_resumedAt), std::move(done));
+}
+
+Job ClusterHistory::fill(const QString &recorder, HistoryExcerpt excerpt, std::function<void(bool &&)> done)
+{
+    Job job = Job::start(this);
+    const auto reply = job.replyTo(std::move(done));
+    const auto given = std::make_shared<const HistoryExcerpt>(std::move(excerpt));
+    const auto then = [reply](const std::function<Job()> &step) {
+        return [reply, step](bool isDone) { isDone ? reply.await(step()) : reply.deliver(false); };
+    };
+    const auto finish = [this, reply](bool isDone) {
+        Q_EMIT m_samples->backfilled();
+        Q_EMIT incidentsChanged({});
+        reply.deliver(isDone);
+    };
+    const auto mark = then([=, this] {
+        return m_incidents.markFetched(recorder, {given->partFrom, given->completeUntil()}, given->uptime, finish);
     });
+    const auto figures = then([=, this] { return m_samples->fill(given->samples, given->now, mark); });
+    fillIncidents(given, reply, then([=, this] { return m_recorder->fill(given->changes, figures); }));
+    return job;
+}
+
+void ClusterHistory::fillIncidents(const std::shared_ptr<const HistoryExcerpt> &excerpt, const Job::Link &job,
+                                   const std::function<void(bool &&)> &done)
+{
+    const auto merge = [=, this, wereOpen = m_book.open()](std::vector<Incident> &&own) {
+        const std::vector<Incident> open = m_book.open();
+        if (!isWriter())
+            return done(false);
+        if (!std::ranges::equal(open, wereOpen, {}, &Incident::id, &Incident::id))
+            return fillIncidents(excerpt, job, done); // what was read is out of date
+        std::erase_if(own, std::mem_fn(&Incident::isOpen));
+        own.insert(own.end(), open.begin(), open.end());
+        MergedIncidents merged = mergeIncidents(own, m_book.nextId(), *excerpt);
+        job.await(m_incidents.replace(merged.changed, merged.removed, done));
+        replaceOpen(std::move(merged.open), merged.nextId, merged.changed);
+    };
+    qint64 from = excerpt->now;
+    for (const Incident &incident : excerpt->incidents)
+        from = std::min(from, incident.openedAt.addSecs(-60).toMSecsSinceEpoch());
+    job.await(m_incidents.read(from, std::numeric_limits<qint64>::max(), std::numeric_limits<int>::max(), merge));
+}
+
+void ClusterHistory::setFetchNote(const QString &note)
+{
+    if (std::exchange(m_fetchNote, note) != note)
+        Q_EMIT troublesChanged();
 }
 
 void ClusterHistory::apply(const std::vector<IncidentChange> &changes)
@@ -213,17 +365,21 @@ void ClusterHistory::apply(const std::vector<IncidentChange> &changes)
 
 void ClusterHistory::acknowledge(qint64 id, const Acknowledgement &acknowledgement)
 {
+    if (!canSave() && !acknowledgement.reason.trimmed().isEmpty())
+        m_unsavedAcknowledgements[id] = acknowledgement;
     apply(m_book.acknowledge(id, acknowledgement));
 }
 
 void ClusterHistory::withdrawAcknowledgement(qint64 id)
 {
+    if (!canSave())
+        m_unsavedAcknowledgements[id].reset();
     apply(m_book.withdrawAcknowledgement(id));
 }
 
 void ClusterHistory::setMaintenance(std::vector<MaintenanceWindow> windows)
 {
-    if (m_takingOver.isRunning() || m_incidents.trouble() != StoreTrouble::None)
+    if (!canSave())
         m_hasUnsavedMaintenance = true;
     m_incidents.writeMaintenance(windows);
     m_book.setMaintenance(std::move(windows));
@@ -232,8 +388,14 @@ void ClusterHistory::setMaintenance(std::vector<MaintenanceWindow> windows)
 
 QStringList ClusterHistory::troubles() const
 {
-    QStringList lines{m_incidents.detail(), m_incidents.note(),   m_samples->detail(),
-                      m_samples->note(),    m_recorder->detail(), m_recorder->note()};
+    QStringList lines{m_fetchNote};
+    const auto add = [&](const auto &store) {
+        if (m_turn == Turn::Own || (m_turn == Turn::Awaited && store.trouble() != StoreTrouble::Locked))
+            lines << store.detail() << store.note();
+    };
+    add(m_incidents);
+    add(*m_samples);
+    add(*m_recorder);
     lines.removeAll(QString());
     return lines;
 }

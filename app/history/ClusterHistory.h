@@ -11,11 +11,13 @@
 #include "history/uptime/UptimeTracker.h"
 
 #include <QObject>
+#include <map>
 
 namespace rollcall {
 
 class FlightRecorder;
 class SampleStore;
+struct HistoryExcerpt;
 
 /// Everything stored about one cluster: its figures, events, incidents, and raw answers of the last day. The
 /// watch passes in all data; slow work runs on the threads of the stores. If nothing can be written, incidents
@@ -25,8 +27,8 @@ class ClusterHistory final : public QObject, public WatchObserver
     Q_OBJECT
 
 public:
-    /// `folder` is created if needed. It belongs to this cluster alone.
-    ClusterHistory(const QString &folder, const ClusterFile &file, const Clock &clock, QObject *parent = nullptr);
+    /// `folder` is created if needed. It belongs to this cluster alone. `retries`: as in the watch's options.
+    ClusterHistory(const QString &folder, const ClusterFile &file, const Clock &clock, bool retries = true);
     ~ClusterHistory() override;
 
     /// Applies the retention times of a changed cluster file.
@@ -53,6 +55,27 @@ public:
     /// Why data cannot be stored, and which damaged files were set aside; one English line each. Empty if all is well.
     QStringList troubles() const;
 
+    // For HistoryHandover.
+    enum class Turn {
+        Own,     ///< if another copy writes the files, that is a trouble
+        Awaited, ///< another copy may have to let go of them first
+        Other    ///< another copy writes them, and this one shows its incidents
+    };
+    /// Call again every second unless isWriter().
+    void setTurn(Turn turn);
+    bool isWriter() const;
+    /// Whether a person changed something that could not be written yet.
+    bool hasUnsaved() const { return m_hasUnsavedMaintenance || !m_unsavedAcknowledgements.empty(); }
+
+    // For RecorderFetch.
+    /// See IncidentStore::readGaps(). Only gaps that are over.
+    Job readGaps(const QString &recorder, qint64 to, std::function<void(std::vector<IncidentStore::Gap> &&)> done);
+    /// Stores what is new in the excerpt. The gap is closed last, so that an interrupted call is repeated.
+    Job fill(const QString &recorder, HistoryExcerpt excerpt, std::function<void(bool &&)> done);
+    /// How the fetching goes, translated; empty if there is nothing to say. One of the troubles().
+    const QString &fetchNote() const { return m_fetchNote; }
+    void setFetchNote(const QString &note);
+
     void answered(const Answer &answer, const Observation &observation, const QString &target) override;
     void observed(const Observation &observation, const QDateTime &utc, const QString &target) override;
     void published(const ClusterStatePtr &state) override;
@@ -63,11 +86,20 @@ Q_SIGNALS:
     void incidentsChanged(const std::vector<rollcall::IncidentChange> &changes);
     void maintenanceChanged();
     void troublesChanged();
+    /// The cluster is seen for the first time, or again after a gap.
+    void resumed();
 
 private:
     void addFigures(const Observation &observation, const QDateTime &utc, const QString &target);
     void addUptime(const ClusterState &state);
-    void takeOver(TimePoint now);
+    bool isFollowing() const;
+    bool canSave() const;
+    void saveCourses();
+    void takeOver();
+    void adopt(IncidentStore::Content content, bool wasFollowing);
+    void replaceOpen(std::vector<Incident> open, qint64 nextId, const std::vector<Incident> &fetched);
+    void fillIncidents(const std::shared_ptr<const HistoryExcerpt> &excerpt, const Job::Link &job,
+                       const std::function<void(bool &&)> &done);
     void noticeClock(const QDateTime &utc);
     void apply(const std::vector<IncidentChange> &changes);
 
@@ -87,6 +119,11 @@ private:
     bool m_wantsPastRates = false;
     Job m_takingOver; ///< checking whether the other copy of the program has ended
     bool m_hasUnsavedMaintenance = false;
+    std::map<qint64, std::optional<Acknowledgement>> m_unsavedAcknowledgements;
+    Turn m_turn = Turn::Own;
+    qint64 m_resumedAt = 0;
+    QString m_fetchNote;
+    QDateTime m_coursesSavedAt;
     // Monotonic times of the snapshots, because the wall clock may be changed.
     TimePoint m_triedAt = TimePoint::min(); ///< last attempt to take over
     TimePoint m_takenAt = TimePoint::min(); ///< last snapshot passed to the book

@@ -128,13 +128,16 @@ Result<std::unique_ptr<Database>> Database::open(const QString &path, const Sche
         database->m_detail = detail;
     };
     const QString folder = QFileInfo(path).absolutePath();
-    if (mode == Mode::Write) {
+    const QString locked = u"another copy of the program writes %1: this one only reads it"_s.arg(path);
+    if (mode == Mode::StandBy) {
+        suffer(StoreTrouble::Locked, locked);
+    } else if (mode == Mode::Write) {
         if (!QFileInfo::exists(folder) && QDir().mkpath(folder))
             QFile::setPermissions(folder, OwnerOnly | QFileDevice::ExeOwner);
         if (auto lock = FileLock::take(path + u".lock"_s)) {
             database->m_lock = std::move(lock).value();
         } else if (lock.error().code == FileLock::Held) {
-            suffer(StoreTrouble::Locked, u"another copy of the program writes %1: this one only reads it"_s.arg(path));
+            suffer(StoreTrouble::Locked, locked);
         } else if (QFileInfo(folder).isWritable()) {
             suffer(StoreTrouble::ReadOnly,
                    u"%1.lock cannot be locked (%2): remove it if no copy of the program is running"_s.arg(

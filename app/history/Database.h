@@ -44,7 +44,8 @@ public:
     };
 
     enum class Mode {
-        Write, ///< lock, create, migrate; if that fails, opened for reading, and trouble() gives the reason
+        Write,   ///< lock, create, migrate; if that fails, opened for reading, and trouble() gives the reason
+        StandBy, ///< as Write while another copy has the lock
         /// No lock and no migration. For files from untrusted sources: refuses files that contain anything but the
         /// tables of their version, or that are older than `oldestRead`.
         ReadOnly,

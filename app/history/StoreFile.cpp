@@ -14,7 +14,7 @@ Database *StoreFile::database()
 {
     if (m_database || m_hasFailed)
         return m_database.get();
-    auto opened = Database::open(m_path, m_schema, Database::Mode::Write);
+    auto opened = Database::open(m_path, m_schema, m_mode);
     if (!opened) {
         m_hasFailed = true;
         say(opened.error().code == u"history.too_new"_s ? StoreTrouble::TooNew : StoreTrouble::Unavailable,
@@ -35,6 +35,15 @@ bool StoreFile::takeOver()
     m_database.reset();
     m_hasFailed = false;
     return database() && m_database->canWrite();
+}
+
+void StoreFile::setMode(Database::Mode mode)
+{
+    m_mode = mode;
+    if (mode == Database::Mode::StandBy) {
+        close();
+        database();
+    }
 }
 
 bool StoreFile::transaction(const std::function<bool(QSqlQuery &query)> &work)

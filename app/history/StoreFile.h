@@ -33,6 +33,8 @@ public:
     /// Reopens the file after another copy of the program was writing to it, or after it could not be opened. Returns
     /// whether it is writable now.
     bool takeOver();
+    /// StandBy releases the lock at once; Write lets takeOver() take it again.
+    void setMode(Database::Mode mode);
     /// Commits all of `work` or nothing. Does nothing while the file is read-only.
     bool transaction(const std::function<bool(QSqlQuery &query)> &work);
     /// Reports what a failed call means for the store. Ignores errors that do not concern it.
@@ -44,6 +46,7 @@ private:
     QString m_path;
     const Database::Schema &m_schema;
     Report m_report;
+    Database::Mode m_mode = Database::Mode::Write;
     std::unique_ptr<Database> m_database;
     bool m_hasFailed = false;
     Status m_said;

@@ -3,6 +3,7 @@
 #include "trust/HostAgreement.h"
 
 #include "cluster/FieldForms.h"
+#include "net/Ssh.h"
 
 #include <algorithm>
 #include <set>
@@ -70,6 +71,18 @@ Agreement agreementOn(const HostMachine &machine)
     for (const HostCommand &command : inspectionCommands(machine))
         lines.append(command.shown);
     return {Agreement::Kind::Commands, lines.join(u'\n'), destinationOf(machine)};
+}
+
+QString recorderCommand(const RecorderSettings &recorder, const QString &from, const QString &to)
+{
+    return u"rollcall history --from %1 --to %2 -- %3"_s.arg(from, to, shellLine({recorder.cluster}));
+}
+
+Agreement agreementOn(const RecorderSettings &recorder)
+{
+    HostMachine machine;
+    machine.login = recorder.ssh;
+    return {Agreement::Kind::Commands, recorderCommand(recorder, u"TIME"_s, u"TIME"_s), destinationOf(machine)};
 }
 
 std::vector<Agreement> hostAgreementsFor(const ClusterFile &file)

@@ -13,6 +13,11 @@ namespace rollcall {
 /// A new or changed command asks again; the others stay agreed.
 Agreement agreementOn(const HostMachine &machine);
 
+/// The shell command that asks a recorder for a time range.
+QString recorderCommand(const RecorderSettings &recorder, const QString &from, const QString &to);
+/// That command, for any range.
+Agreement agreementOn(const RecorderSettings &recorder);
+
 /// For SshAccess. `agreements` must outlive the result.
 SshAccess::IsAgreed agreedCommands(const Agreements &agreements);
 

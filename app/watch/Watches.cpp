@@ -8,6 +8,7 @@
 #include "platform/BackgroundTask.h"
 #include "trust/HostAgreement.h"
 #include "watch/GoroutineBaseline.h"
+#include "watch/RecorderFetch.h"
 
 #include <QFileInfo>
 #include <QTemporaryDir>
@@ -122,6 +123,10 @@ int Watches::insert(ClusterFile file, const QString &path, const QString &notice
                                               : historyfolders::ofFile(d->historyFolder, file.name, path);
         entry->history = std::make_unique<ClusterHistory>(folder, file, d->clock);
         options.history = entry->history.get();
+        if (!path.isEmpty())
+            entry->handover =
+                std::make_unique<HistoryHandover>(*entry->history, d->clock, HistoryHandover::Role::Window);
+        startFetch(*entry, file);
     }
     entry->watch = std::make_unique<Watch>(std::move(file), d->clock, d->http, d->secrets, std::move(options));
     Watch *watch = entry->watch.get();
@@ -133,6 +138,9 @@ int Watches::insert(ClusterFile file, const QString &path, const QString &notice
             std::ranges::find_if(d->entries, [watch](const auto &known) { return known->watch.get() == watch; });
         Q_EMIT changed(static_cast<int>(it - d->entries.begin()));
     });
+    if (HistoryHandover *handover = entry->handover.get())
+        connect(watch, &Watch::stateChanged, handover,
+                [handover, watch] { handover->setPaused(watch->state()->isPaused); });
     d->entries.push_back(std::move(entry));
     const int index = count() - 1;
     watch->start();
@@ -140,6 +148,16 @@ int Watches::insert(ClusterFile file, const QString &path, const QString &notice
         loadGoroutineBaseline(*history, *watch);
     Q_EMIT opened(index);
     return index;
+}
+
+void Watches::startFetch(Entry &entry, const ClusterFile &file)
+{
+    if (!entry.history)
+        return;
+    entry.fetch.reset();
+    entry.history->setFetchNote({});
+    if (file.recorder && d->agreements && d->agreements->covers(agreementOn(*file.recorder)))
+        entry.fetch = std::make_unique<RecorderFetch>(*entry.history, file, d->clock);
 }
 
 void Watches::close(int index)
@@ -165,6 +183,9 @@ AgreementRequest Watches::awaited(int index) const
 {
     AgreementRequest request;
     request.agreements = at(index).watch->awaitedAgreements();
+    if (const auto &recorder = at(index).watch->file().recorder;
+        recorder && d->agreements && at(index).history && !at(index).fetch)
+        request.agreements.push_back(agreementOn(*recorder));
     if (d->agreements && !request.agreements.empty()) {
         request.groups = d->agreements->grouped(request.agreements);
         request.isAskedAgain = !d->agreements->trouble().isEmpty();
@@ -191,6 +212,8 @@ Result<void> Watches::agree(const std::vector<Agreement> &agreements)
     for (const auto &entry : d->entries) {
         if (!entry->watch->awaitedAgreements().empty())
             entry->watch->agreementsChanged();
+        if (!entry->fetch)
+            startFetch(*entry, entry->watch->file());
     }
     return kept;
 }
@@ -254,7 +277,8 @@ Result<void> Watches::edit(int index, const std::function<void(ClusterFile &)> &
 
 void Watches::takeUp(int index, ClusterFile file)
 {
-    const Entry &entry = *d->entries.at(static_cast<std::size_t>(index));
+    Entry &entry = *d->entries.at(static_cast<std::size_t>(index));
+    startFetch(entry, file);
     if (entry.history)
         entry.history->setFile(file);
     entry.watch->setFile(std::move(file));

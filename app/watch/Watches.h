@@ -3,6 +3,7 @@
 #pragma once
 
 #include "history/ClusterHistory.h"
+#include "history/HistoryHandover.h"
 #include "trust/Agreements.h"
 #include "watch/Watch.h"
 
@@ -31,6 +32,8 @@ public:
         std::unique_ptr<ClusterHistory> history; ///< null: no history is kept
         std::unique_ptr<Watch> watch;
         std::unique_ptr<SeriesSource> series; ///< of the history, filled in from Prometheus; null without a history
+        std::unique_ptr<HistoryHandover> handover; ///< null without a history or a file
+        std::unique_ptr<QObject> fetch;            ///< the RecorderFetch; null without an agreed recorder
     };
 
     /// `historyFolder` holds the histories, each in its own folder (see historyfolders); if empty, none are kept.
@@ -76,6 +79,7 @@ Q_SIGNALS:
     void changed(int index);
 
 private:
+    void startFetch(Entry &entry, const ClusterFile &file);
     void takeUp(int index, ClusterFile file);
     Result<void> edit(int index, const std::function<void(ClusterFile &)> &change);
     int insert(ClusterFile file, const QString &path, const QString &notice);

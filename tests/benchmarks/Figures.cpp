@@ -15,14 +15,15 @@ using namespace Qt::StringLiterals;
 const std::vector<Subject> &subjects()
 {
     static const std::vector<Subject> all{
-        {u"pipeline"_s, pipelineFigures},    {u"lateness"_s, latenessFigures},
-        {u"events"_s, eventFigures},         {u"check"_s, checkFigures, false},
-        {u"memory"_s, memoryFigures},        {u"idle"_s, idleFigures, false},
-        {u"decoding"_s, gossipFigures},      {u"gossip"_s, gossipQueryFigures, false},
-        {u"history"_s, historyFigures},      {u"leaks"_s, leakFigures, false},
-        {u"replay"_s, replayFigures, false}, {u"proof"_s, proofFigures},
-        {u"bundle"_s, bundleFigures, false}, {u"redaction"_s, redactionFigures},
-        {u"logs"_s, logFigures, false},      {u"metrics"_s, metricsFigures},
+        {u"pipeline"_s, pipelineFigures},   {u"lateness"_s, latenessFigures},
+        {u"events"_s, eventFigures},        {u"check"_s, checkFigures, false},
+        {u"memory"_s, memoryFigures},       {u"idle"_s, idleFigures, false},
+        {u"decoding"_s, gossipFigures},     {u"gossip"_s, gossipQueryFigures, false},
+        {u"history"_s, historyFigures},     {u"night"_s, nightFigures},
+        {u"leaks"_s, leakFigures, false},   {u"replay"_s, replayFigures, false},
+        {u"proof"_s, proofFigures},         {u"bundle"_s, bundleFigures, false},
+        {u"redaction"_s, redactionFigures}, {u"logs"_s, logFigures, false},
+        {u"metrics"_s, metricsFigures},
     };
     return all;
 }

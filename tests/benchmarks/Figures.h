@@ -46,6 +46,7 @@ std::vector<Figure> metricsFigures();
 std::vector<Figure> gossipFigures();
 std::vector<Figure> gossipQueryFigures();
 std::vector<Figure> historyFigures();
+std::vector<Figure> nightFigures();
 std::vector<Figure> leakFigures();
 std::vector<Figure> replayFigures();
 std::vector<Figure> proofFigures();

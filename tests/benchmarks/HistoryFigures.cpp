@@ -1,9 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Figures.h"
+#include "history/ClusterHistory.h"
+#include "history/StoredHistory.h"
+#include "history/recording/FlightRecorder.h"
 #include "history/samples/SampleFile.h"
 #include "history/samples/SampleLines.h"
 #include "history/samples/SampleStore.h"
+#include "history/transfer/HistoryExcerpt.h"
+#include "platform/SystemClock.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -322,6 +327,56 @@ std::vector<Figure> historyFigures()
                            u"median of %1; %2 points"_s.arg(times.wall.size()).arg(points)});
     }
     return figures;
+}
+
+std::vector<Figure> nightFigures()
+{
+    constexpr qint64 From = Begin - 6 * HourMs;
+    constexpr qint64 To = Begin + 10 * HourMs;
+    const QTemporaryDir there;
+    const QTemporaryDir here;
+    ClusterFile cluster;
+    cluster.nodes.resize(Nodes);
+    bool isGood = FlightRecorder::prepare(storedhistory::recordingIn(there.path())).ok();
+    IncidentStore(storedhistory::incidentsIn(there.path())).writeUptime(UptimeSpan{From, To});
+    const auto file = SampleFile::open(storedhistory::samplesIn(there.path()), {}, {}).value();
+    Values values;
+    for (qint64 at = From; at < To; at += IntervalMs) {
+        std::vector<Sample> sweep;
+        for (int node = 0; node < Nodes; ++node) {
+            const qint64 answered = at + values.jitter();
+            for (int series = 0; series < SeriesOfNode; ++series)
+                sweep.push_back({keyOf(node, series), answered, values.next(node, series, (at - From) / IntervalMs)});
+        }
+        isGood &= file->append(sweep, {});
+        while (file->tidy(at) == SampleFile::Tidied::Part) {
+        }
+    }
+
+    const SystemClock clock;
+    ClusterHistory history(here.path(), cluster, clock);
+    qint64 bytes = 0;
+    const auto before = processorTime();
+    for (qint64 to = To; isGood && to > From;) {
+        const auto sent = HistoryExcerpt::read(there.path(), cluster, From, to, To);
+        const QByteArray line = sent ? sent.value().toLine() : QByteArray();
+        auto excerpt = HistoryExcerpt::parse(line, From, to);
+        if (!excerpt)
+            return {};
+        bytes += line.size();
+        to = excerpt.value().partFrom;
+        const Job filling =
+            history.fill(u"recorder"_s, std::move(excerpt).value(), [&isGood](bool isDone) { isGood = isDone; });
+        while (filling.isRunning())
+            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+    }
+    const std::chrono::duration<double> took = processorTime() - before;
+    const auto filled = storedhistory::trends(here.path(), From, To, 1);
+    if (!isGood || !filled ||
+        filled.value().lines.at(Nodes * SeriesOfNode - 1).points.at(0).count != (To - From) / IntervalMs)
+        return {};
+    return {{u"a night of 20 nodes fetched, processor time"_s, took.count(), u"s"_s, 10,
+             u"16 hours of 800 series, %1 kB; both machines, without ssh"_s.arg(bytes / 1000)}};
 }
 
 } // namespace rollcall::bench

@@ -100,6 +100,7 @@ TEST(ClusterDraftTest, EveryKeyHasAField)
                                                   {u"proxy."_s, Proxy},
                                                   {u"kubernetes."_s, Kubernetes},
                                                   {u"retention."_s, Retention},
+                                                  {u"recorder."_s, Recorder},
                                                   {u"rules."_s, Rules},
                                                   {u"canary."_s, Canary},
                                                   {u"canary.users."_s, CanarySearch},

@@ -222,7 +222,9 @@ QList<FormField> ClusterForms::fields(const QString &page)
     if (page == "rules"_L1)
         return fieldsOf(FileSection::Rules, u"rules."_s);
     if (page == "retention"_L1)
-        return fieldsOf(FileSection::Retention, u"retention."_s);
+        return fieldsOf(FileSection::Retention, u"retention."_s) +
+               formHeading(tr("Fetches over ssh what another machine recorded while this one was off")) +
+               fieldsOf(FileSection::Recorder, u"recorder."_s);
     if (page == "canary"_L1)
         return canary();
     if (page == "install"_L1)

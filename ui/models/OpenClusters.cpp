@@ -22,8 +22,9 @@ Error unchangeable()
 bool OpenClusters::awaitsAgreement(ClusterKey key) const
 {
     const ClusterStatePtr now = state(key);
-    // Prometheus and alert channels are no targets, so no finding tells of their secrets.
-    const bool hasOthers = now->file->prometheus || now->file->heartbeat || !now->file->notify.empty();
+    // These are no targets, so no finding tells of what they wait for.
+    const bool hasOthers =
+        now->file->recorder || now->file->prometheus || now->file->heartbeat || !now->file->notify.empty();
     return !isRecorded() && (std::ranges::count(now->findings, Code::SecretUntrusted, &Finding::code) > 0 ||
                              (hasOthers && !awaited(key).agreements.empty()));
 }

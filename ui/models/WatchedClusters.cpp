@@ -15,6 +15,8 @@ WatchedClusters::WatchedClusters(Watches &watches, QObject *parent) : OpenCluste
     connect(&watches, &Watches::opened, this, [this](int index) {
         m_keys.insert(m_keys.begin() + index, ClusterKey{m_next++});
         startAlerts(keyAt(index));
+        if (const ClusterHistory *kept = m_watches.at(index).history.get())
+            connect(kept, &ClusterHistory::troublesChanged, this, [this, key = keyAt(index)] { Q_EMIT changed(key); });
         Q_EMIT opened(keyAt(index));
     });
     connect(&watches, &Watches::closed, this, [this](int index) {

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/BoardPage.h"
 
+#include "history/ClusterHistory.h"
+#include "trust/HostAgreement.h"
 #include "ui/models/Words.h"
 #include "ui/panels/BoardArea.h"
 #include "ui/panels/BoardTools.h"
@@ -206,8 +208,14 @@ void BoardPage::refresh()
         for (const QString &error : m_clusters.secretErrors(key))
             say(key, prefix + error);
         if (m_clusters.awaitsAgreement(key))
-            say(key, prefix + tr("Some secrets of this cluster's file need your consent before they are sent."),
+            say(key,
+                prefix + (state->file->recorder &&
+                                  m_clusters.awaited(key).agreements == std::vector{agreementOn(*state->file->recorder)}
+                              ? tr("Fetching the history from the recorder needs your consent.")
+                              : tr("Some secrets of this cluster's file need your consent before they are sent.")),
                 tr("&Review…"));
+        if (const ClusterHistory *history = m_clusters.history(key); history && !history->fetchNote().isEmpty())
+            say(key, prefix + history->fetchNote());
         // A probe with its own URL belongs to no node, so no tile can show it.
         for (const Finding &finding : state->findings) {
             if (finding.code == Code::ProbeFailed && finding.targets.empty())

@@ -130,6 +130,11 @@ void teachNames(Pseudonyms &pseudonyms, const ClusterState &state)
         if (channel.login)
             names.addUser(channel.login->user);
     }
+    if (const auto &recorder = state.file->recorder) {
+        names.addPlace(recorder->ssh);
+        if (recorder->cluster.startsWith(u"/home/"))
+            names.addUser(recorder->cluster.section(u'/', 2, 2));
+    }
     if (const auto &prometheus = state.file->prometheus) {
         names.addHost(prometheus->url.host());
         if (prometheus->login)

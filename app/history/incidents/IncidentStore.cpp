@@ -28,7 +28,8 @@ const Database::Schema &schema()
                    "CREATE INDEX incident_closed ON incident(closed)",
                    "CREATE TABLE maintenance(id TEXT PRIMARY KEY, content TEXT NOT NULL)",
                    "CREATE TABLE next(id INTEGER NOT NULL)", "INSERT INTO next VALUES (1)"},
-                  {"CREATE TABLE uptime(began INTEGER PRIMARY KEY, ended INTEGER NOT NULL, content TEXT NOT NULL)"}},
+                  {"CREATE TABLE uptime(began INTEGER PRIMARY KEY, ended INTEGER NOT NULL, content TEXT NOT NULL)",
+                   "CREATE TABLE fetched(recorder TEXT NOT NULL, began INTEGER NOT NULL, ended INTEGER NOT NULL)"}},
         .oldestRead = 1};
     return the;
 }
@@ -41,6 +42,15 @@ QString compact(const QJsonObject &json)
 QJsonObject objectOf(const QVariant &text)
 {
     return QJsonDocument::fromJson(text.toString().toUtf8()).object();
+}
+
+bool insertSpan(QSqlQuery &query, const UptimeSpan &span)
+{
+    query.prepare(u"INSERT OR REPLACE INTO uptime(began, ended, content) VALUES (?, ?, ?)"_s);
+    query.addBindValue(span.from);
+    query.addBindValue(span.to);
+    query.addBindValue(compact(toJson(span)));
+    return query.exec();
 }
 
 std::vector<Incident> readIncidents(QSqlQuery &query, qint64 from, qint64 to, int most)
@@ -148,10 +158,14 @@ public:
         return incidents;
     }
 
-    void write(const std::vector<Incident> &incidents)
+    bool write(const std::vector<Incident> &incidents, const std::vector<qint64> &removed = {})
     {
-        m_file.transaction([&](QSqlQuery &query) {
-            bool isDone = query.prepare(u"INSERT OR REPLACE INTO incident(id, opened, closed, content) "
+        return m_file.transaction([&](QSqlQuery &query) {
+            const auto remove = [&query](qint64 id) {
+                return query.exec(u"DELETE FROM incident WHERE id = %1"_s.arg(id));
+            };
+            bool isDone = std::ranges::all_of(removed, remove) &&
+                          query.prepare(u"INSERT OR REPLACE INTO incident(id, opened, closed, content) "
                                         "VALUES (?, ?, ?, ?)"_s);
             qint64 next = 0;
             for (const Incident &incident : incidents) {
@@ -186,23 +200,45 @@ public:
 
     void writeUptime(const UptimeSpan &span)
     {
-        m_file.transaction([&span](QSqlQuery &query) {
-            query.prepare(u"INSERT OR REPLACE INTO uptime(began, ended, content) VALUES (?, ?, ?)"_s);
-            query.addBindValue(span.from);
-            query.addBindValue(span.to);
-            query.addBindValue(compact(toJson(span)));
+        m_file.transaction([&span](QSqlQuery &query) { return insertSpan(query, span); });
+    }
+
+    bool markFetched(const QString &recorder, Gap gap, const std::vector<UptimeSpan> &spans)
+    {
+        return m_file.transaction([&](QSqlQuery &query) {
+            if (!std::ranges::all_of(spans, [&query](const UptimeSpan &span) { return insertSpan(query, span); }))
+                return false;
+            query.prepare(u"INSERT INTO fetched VALUES (?, %1, %2)"_s.arg(gap.first).arg(gap.second));
+            query.addBindValue(recorder);
             return query.exec();
         });
+    }
+
+    std::vector<Gap> gaps(const QString &recorder, qint64 from, qint64 to)
+    {
+        if (!m_file.database())
+            return {};
+        QSqlQuery query(m_file.database()->connection());
+        query.prepare(
+            u"SELECT began, ended FROM uptime WHERE ended > %1 UNION ALL SELECT began, ended FROM fetched WHERE recorder = ?"_s
+                .arg(from));
+        query.addBindValue(recorder);
+        std::vector<UptimeSpan> known;
+        for (query.exec(); query.next();)
+            known.push_back({query.value(0).toLongLong(), query.value(1).toLongLong()});
+        return query.lastError().isValid() ? std::vector<Gap>() : unwatchedWithin(known, from, to);
     }
 
     void forget(qint64 before)
     {
         m_file.transaction([before](QSqlQuery &query) {
             return query.exec(u"DELETE FROM incident WHERE closed < %1"_s.arg(before)) &&
+                   query.exec(u"DELETE FROM fetched WHERE ended < %1"_s.arg(before)) &&
                    query.exec(u"DELETE FROM uptime WHERE ended < %1"_s.arg(before));
         });
     }
 
+    void setMode(Database::Mode mode) { m_file.setMode(mode); }
     void close() { m_file.close(); }
 
 private:
@@ -250,6 +286,35 @@ void IncidentStore::writeUptime(const std::optional<UptimeSpan> &span)
 {
     if (span && span->from < span->to)
         m_thread.post([worker = m_worker, span = *span] { worker->writeUptime(span); });
+}
+
+void IncidentStore::setMode(Database::Mode mode)
+{
+    m_thread.post([worker = m_worker, mode] { worker->setMode(mode); });
+}
+
+Job IncidentStore::replace(const std::vector<Incident> &incidents, const std::vector<qint64> &removed,
+                           std::function<void(bool &&)> done)
+{
+    Job job = m_thread.startJob();
+    m_thread.post([=, worker = m_worker, reply = job.replyTo(std::move(done))] {
+        reply.send(worker->write(incidents, removed));
+    });
+    return job;
+}
+
+Job IncidentStore::readGaps(const QString &recorder, qint64 from, qint64 to,
+                            std::function<void(std::vector<Gap> &&)> done)
+{
+    return m_thread.ask<std::vector<Gap>>([=, worker = m_worker] { return worker->gaps(recorder, from, to); },
+                                          std::move(done));
+}
+
+Job IncidentStore::markFetched(const QString &recorder, Gap gap, const std::vector<UptimeSpan> &spans,
+                               std::function<void(bool &&)> done)
+{
+    return m_thread.ask<bool>([=, worker = m_worker] { return worker->markFetched(recorder, gap, spans); },
+                              std::move(done));
 }
 
 void IncidentStore::forget(qint64 before)

@@ -47,6 +47,18 @@ public:
     void writeUptime(const std::optional<UptimeSpan> &span);
     /// Deletes incidents and spans that ended before that time.
     void forget(qint64 before);
+    /// See StoreFile::setMode().
+    void setMode(Database::Mode mode);
+
+    using Gap = std::pair<qint64, qint64>;
+    /// The times that were neither watched nor fetched from this recorder, oldest first.
+    Job readGaps(const QString &recorder, qint64 from, qint64 to, std::function<void(std::vector<Gap> &&)> done);
+    /// Writes and deletes in one transaction, even if the job is dropped.
+    Job replace(const std::vector<Incident> &incidents, const std::vector<qint64> &removed,
+                std::function<void(bool &&)> done);
+    /// Adds the recorder's spans, and notes that it has nothing else for this gap.
+    Job markFetched(const QString &recorder, Gap gap, const std::vector<UptimeSpan> &spans,
+                    std::function<void(bool &&)> done);
 
     StoreTrouble trouble() const { return m_status.trouble; }
     const QString &detail() const { return m_status.detail; }

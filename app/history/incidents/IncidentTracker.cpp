@@ -137,6 +137,23 @@ void IncidentTracker::restore(std::vector<Incident> open, qint64 nextId)
     }
 }
 
+void IncidentTracker::replace(std::vector<Incident> open, qint64 nextId)
+{
+    for (auto &[key, track] : m_tracks) {
+        if (std::exchange(track.incident, std::nullopt))
+            track.since = m_utc;
+    }
+    std::erase_if(m_tracks, [](const auto &entry) { return !entry.second.since.isValid(); });
+    restore(std::move(open), nextId);
+}
+
+QString IncidentTracker::identityOf(const Incident &incident)
+{
+    return (ownersOf(incident.code, incident.targets, incident.evidence)
+            << codeName(incident.code) << subjectOf(incident.evidence))
+        .join(u'\n');
+}
+
 bool IncidentTracker::isMaintained(const Incident &incident, const QDateTime &now) const
 {
     const auto isCovered = [&](const QString &target) {

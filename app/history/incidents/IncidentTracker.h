@@ -25,6 +25,10 @@ public:
     /// has already processed snapshots, matching incidents get the restored id and acknowledgement, and its
     /// other incidents get new ids.
     void restore(std::vector<Incident> open, qint64 nextId);
+    /// Makes these the only open incidents. A finding that still holds without one begins anew.
+    void replace(std::vector<Incident> open, qint64 nextId);
+    /// The same for all incidents of one finding.
+    static QString identityOf(const Incident &incident);
 
     /// Processes a snapshot and returns the resulting changes, oldest first. Calling it once per interval is enough.
     /// `isUnbroken`: snapshots were skipped since the last one, but the cluster was watched throughout.

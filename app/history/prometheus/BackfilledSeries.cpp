@@ -16,6 +16,7 @@ BackfilledSeries::BackfilledSeries(SeriesSource &own, SeriesSource &foreign, con
     : SeriesSource(parent), m_own(own), m_foreign(foreign), m_clock(clock)
 {
     connect(&own, &SeriesSource::grown, this, &SeriesSource::grown);
+    connect(&own, &SeriesSource::backfilled, this, &SeriesSource::backfilled);
     connect(&foreign, &SeriesSource::backfilled, this, &BackfilledSeries::renew);
     renew();
 }

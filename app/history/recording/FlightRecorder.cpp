@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/recording/FlightRecorder.h"
 
+#include "history/recording/ChangeRows.h"
 #include "history/recording/RecordingQueries.h"
 
 #include <QDir>
@@ -290,6 +291,25 @@ Job FlightRecorder::readSpan(std::function<void(RecordedSpan &&)> done)
             RecordedSpan span = worker->file().span();
             worker->say();
             return span;
+        },
+        std::move(done));
+}
+
+void FlightRecorder::reopen(Database::Mode mode)
+{
+    m_thread.post([worker = m_worker, mode] {
+        worker->file().reopen(mode);
+        worker->say();
+    });
+}
+
+Job FlightRecorder::fill(const ChangeRows &changes, std::function<void(bool &&)> done)
+{
+    return m_thread.ask<bool>(
+        [worker = m_worker, changes] {
+            const bool isDone = worker->file().fill(changes);
+            worker->drain();
+            return isDone;
         },
         std::move(done));
 }

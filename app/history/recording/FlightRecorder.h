@@ -53,6 +53,10 @@ public:
                     std::function<void(RecordingOutline &&)> done);
     /// The time range that can be exported.
     Job readSpan(std::function<void(RecordedSpan &&)> done);
+    /// See RecordingFile::reopen().
+    void reopen(Database::Mode mode);
+    /// Adds the changes that another recorder saw.
+    Job fill(const ChangeRows &changes, std::function<void(bool &&)> done);
 
     StoreTrouble trouble() const { return m_trouble; }
     QString detail() const { return m_detail; }

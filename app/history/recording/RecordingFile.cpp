@@ -7,6 +7,7 @@
 #include "health/state/PlannedWorkJson.h"
 #include "health/tracking/WorkInProgress.h"
 #include "health/wording/Wording.h"
+#include "history/recording/ChangeRows.h"
 #include "history/recording/PackedContent.h"
 #include "redaction/SettingValues.h"
 
@@ -121,7 +122,7 @@ bool RecordingFile::open()
         return false;
     m_database.reset();
     m_retryAt = m_newest + RetryEvery;
-    auto opened = Database::open(m_path, recordingSchema(), Database::Mode::Write);
+    auto opened = Database::open(m_path, recordingSchema(), m_mode);
     if (!opened) {
         const bool isTooNew = opened.error().code == u"history.too_new"_s;
         if (isTooNew)
@@ -156,6 +157,29 @@ void RecordingFile::close()
         query.exec(u"PRAGMA journal_mode = DELETE"_s);
     }
     m_database.reset();
+}
+
+void RecordingFile::reopen(Database::Mode mode)
+{
+    if (std::exchange(m_mode, mode) == mode && m_trouble != StoreTrouble::Locked)
+        return;
+    m_database.reset();
+    m_retryAt = 0;
+    m_session = 0;
+    m_outline.clear();
+    open();
+}
+
+bool RecordingFile::fill(const ChangeRows &given)
+{
+    if (given.rows.empty())
+        return true;
+    if (!open() || !m_database->canWrite() || !given.addTo(*m_database))
+        return false;
+    ++m_changesWritten;
+    if (changes(given.to, std::numeric_limits<qint64>::max(), 1).empty())
+        m_outline.clear(); // the newest change must tell the present state
+    return true;
 }
 
 bool runStatement(QSqlQuery &query, const QString &statement, const QVariantList &values, QSqlError &error)

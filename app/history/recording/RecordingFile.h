@@ -19,6 +19,8 @@ class QSqlQuery;
 
 namespace rollcall {
 
+struct ChangeRows;
+
 /// The schema of recordings, shared with their readers.
 const Database::Schema &recordingSchema();
 /// Type of a row in the table `entry`.
@@ -81,6 +83,9 @@ public:
     RecordingOutline outline(const QDateTime &from, const QDateTime &to, Milliseconds shortestGap);
     /// Leaves a single file, without a log beside it. The next use reopens it.
     void close();
+    /// Leaves the file to another copy of the program, or tries at once to take it over.
+    void reopen(Database::Mode mode);
+    bool fill(const ChangeRows &given);
 
     StoreTrouble trouble() const { return m_trouble; }
     /// English, with the path and a remedy; empty without trouble.
@@ -121,6 +126,7 @@ private:
 
     QString m_path;
     Options m_options;
+    Database::Mode m_mode = Database::Mode::Write;
     Redaction m_redaction; ///< finds secrets by their form; known secrets have already been removed
     std::unique_ptr<Database> m_database;
     std::map<QString, QSqlQuery> m_prepared; ///< by statement; only during a transaction

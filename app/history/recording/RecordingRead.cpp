@@ -95,7 +95,8 @@ std::vector<StateChange> RecordingFile::changes(qint64 from, qint64 to, int most
         changes.emplace_back();
     for (std::size_t i = 0; i + 1 < changes.size(); ++i) {
         const StateChange &earlier = changes[i + 1];
-        if (earlier.state && earlier.startedAt == changes[i].startedAt)
+        const bool isFetched = !changes[i].startedAt.isValid();
+        if (earlier.state && (isFetched || earlier.startedAt == changes[i].startedAt))
             changes[i].before = earlier.state->state;
     }
     changes.pop_back();

@@ -270,12 +270,6 @@ bool SampleCompactor::forgetNext(Job &job)
     return isGood;
 }
 
-bool SampleCompactor::writeChunk(Tier tier, qint64 series, qint64 period, const QByteArray &body)
-{
-    return m_tables.run("INSERT OR REPLACE INTO chunk(tier, series, period, body) VALUES (?, ?, ?, ?)",
-                        {static_cast<int>(tier), series, period, body});
-}
-
 bool SampleCompactor::mergeHour(qint64 series, qint64 hour, std::span<const RawSample> samples)
 {
     static constexpr const char *Insert = "INSERT OR IGNORE INTO chunk(tier, series, period, body) VALUES (?, ?, ?, ?)";
@@ -286,7 +280,7 @@ bool SampleCompactor::mergeHour(qint64 series, qint64 hour, std::span<const RawS
     std::vector<RawSample> all = m_reader.rawOf(series, hour, hour + HourMs - 1);
     all.insert(all.end(), samples.begin(), samples.end());
     putInOrder(all);
-    return writeChunk(Tier::Raw, series, hour, samplecodec::encodeRaw(all));
+    return m_tables.writeChunk(Tier::Raw, series, hour, samplecodec::encodeRaw(all));
 }
 
 bool SampleCompactor::rollUp(qint64 series, qint64 day, std::span<const qint64> restarts)
@@ -307,7 +301,7 @@ bool SampleCompactor::rollUp(qint64 series, qint64 day, std::span<const qint64> 
     if (points.empty())
         return true;
     const auto hours = rolledUp(points, HourMs);
-    return writeChunk(Tier::Minute, series, day, samplecodec::encodeSpans(rolledUp(points, MinuteMs))) &&
+    return m_tables.writeChunk(Tier::Minute, series, day, samplecodec::encodeSpans(rolledUp(points, MinuteMs))) &&
            mergeSpans(series, Tier::Hour, beginOf(day, periodOf(Tier::Hour)), day, day + DayMs, hours);
 }
 
@@ -337,7 +331,7 @@ bool SampleCompactor::mergeSpans(qint64 series, Tier tier, qint64 period, qint64
     std::erase_if(all, [&](const SeriesPoint &point) { return point.at >= begin && point.at < end; });
     all.insert(all.end(), points.begin(), points.end());
     std::ranges::stable_sort(all, {}, &SeriesPoint::at);
-    return writeChunk(tier, series, period, samplecodec::encodeSpans(all));
+    return m_tables.writeChunk(tier, series, period, samplecodec::encodeSpans(all));
 }
 
 } // namespace rollcall

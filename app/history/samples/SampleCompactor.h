@@ -65,7 +65,6 @@ private:
     std::optional<SeriesPoint> lastBefore(qint64 series, qint64 day);
     bool mergeSpans(qint64 series, Tier tier, qint64 period, qint64 begin, qint64 end,
                     std::span<const SeriesPoint> points);
-    bool writeChunk(Tier tier, qint64 series, qint64 period, const QByteArray &body);
 
     SampleTables &m_tables;
     SampleReader &m_reader;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "history/samples/SampleCompactor.h"
+#include "history/samples/SampleExcerpt.h"
 
 namespace rollcall {
 
@@ -40,6 +41,9 @@ public:
         return m_reader.read(query, waiting, events);
     }
     std::vector<SeriesInfo> catalogue() { return m_reader.catalogue(); }
+
+    SampleExcerpt excerpt(qint64 from, qint64 to) { return sampleExcerptOf(m_tables, from, to); }
+    bool fill(const SampleExcerpt &excerpt, qint64 now) { return fillSamples(m_tables, excerpt, now); }
 
 private:
     SampleFile(std::unique_ptr<Database> database, const Retention &retention, Hook hook);

@@ -31,7 +31,7 @@ public:
     void open()
     {
         m_file.reset();
-        auto file = SampleFile::open(m_options.path, m_options.retention, m_options.beforeWrite);
+        auto file = SampleFile::open(m_options.path, m_options.retention, m_options.beforeWrite, m_mode);
         if (!file) {
             report(file.error().code == u"history.damaged"_s   ? StoreTrouble::Damaged
                    : file.error().code == u"history.too_new"_s ? StoreTrouble::TooNew
@@ -41,6 +41,21 @@ public:
         }
         m_file = std::move(file).value();
         report(m_file->database().trouble(), m_file->database().detail());
+    }
+
+    void reopen(Database::Mode mode)
+    {
+        if (std::exchange(m_mode, mode) == mode && m_status.trouble != StoreTrouble::Locked)
+            return;
+        finish();
+        m_waiting.clear();
+        m_events.clear();
+        open();
+    }
+
+    bool fill(const SampleExcerpt &excerpt, qint64 now)
+    {
+        return m_file && m_file->database().canWrite() && m_file->fill(excerpt, now);
     }
 
     void add(std::vector<Sample> &&samples, std::vector<HistoryEvent> &&events)
@@ -175,6 +190,7 @@ private:
     Job::Link m_link;
     StoreThread::Post m_post;
     Options m_options;
+    Database::Mode m_mode = Database::Mode::Write;
     std::unique_ptr<SampleFile> m_file;
     std::vector<Sample> m_waiting;
     std::vector<HistoryEvent> m_events;
@@ -231,6 +247,18 @@ void SampleStore::flush(qint64 nowMs)
 void SampleStore::setRetention(const Retention &retention)
 {
     post([retention](Worker &worker) { worker.setRetention(retention); });
+}
+
+void SampleStore::reopen(Database::Mode mode)
+{
+    sendBatch();
+    post([mode](Worker &worker) { worker.reopen(mode); });
+}
+
+Job SampleStore::fill(const SampleExcerpt &excerpt, qint64 nowMs, std::function<void(bool &&)> done)
+{
+    return m_thread.ask<bool>([worker = m_worker, excerpt, nowMs] { return worker->fill(excerpt, nowMs); },
+                              std::move(done));
 }
 
 Job SampleStore::read(SeriesQuery query, std::function<void(SeriesAnswer &&)> done)

@@ -15,6 +15,8 @@ class QSqlDatabase;
 
 namespace rollcall {
 
+struct SampleExcerpt;
+
 /// The samples and events of one cluster, in one file, kept for the configured retention time. Slow work runs on a
 /// separate thread. If the file cannot be written, trouble() gives the reason, and existing data stays readable if
 /// possible. Belongs to the thread that created it. The destructor writes pending data and waits for that.
@@ -45,6 +47,10 @@ public:
     void flush(qint64 nowMs);
     /// Data beyond the new limits is deleted with the next flush.
     void setRetention(const Retention &retention);
+    /// Leaves the file to another copy of the program, or tries at once to take it over.
+    void reopen(Database::Mode mode);
+    /// See fillSamples().
+    Job fill(const SampleExcerpt &excerpt, qint64 nowMs, std::function<void(bool &&)> done);
 
     Job read(SeriesQuery query, std::function<void(SeriesAnswer &&)> done) override;
     Job catalogue(std::function<void(std::vector<SeriesInfo> &&)> done) override;

@@ -172,6 +172,19 @@ bool SampleTables::writeTail(const QString &target, std::span<const TailSample> 
     return true;
 }
 
+bool SampleTables::writeChunk(Tier tier, qint64 series, qint64 period, const QByteArray &body)
+{
+    return run("INSERT OR REPLACE INTO chunk(tier, series, period, body) VALUES (?, ?, ?, ?)",
+               {static_cast<int>(tier), series, period, body});
+}
+
+bool SampleTables::writeEvent(const HistoryEvent &event)
+{
+    return run("INSERT INTO event(at, kind, target, facts) VALUES (?, ?, ?, ?)",
+               {event.at, static_cast<int>(event.kind), event.target.isNull() ? u""_s : event.target,
+                QString::fromUtf8(QJsonDocument(event.facts).toJson(QJsonDocument::Compact))});
+}
+
 bool SampleTables::append(std::span<const Sample> samples, std::span<const HistoryEvent> events)
 {
     if (!begin())
@@ -193,12 +206,8 @@ bool SampleTables::append(std::span<const Sample> samples, std::span<const Histo
     std::map<QString, qint64> rows;
     for (const auto &[target, batch] : batches)
         isGood = isGood && writeTail(target, batch, &rows[target]);
-    for (const HistoryEvent &event : events) {
-        const QByteArray facts = QJsonDocument(event.facts).toJson(QJsonDocument::Compact);
-        isGood = isGood && run("INSERT INTO event(at, kind, target, facts) VALUES (?, ?, ?, ?)",
-                               {event.at, static_cast<int>(event.kind), event.target.isNull() ? u""_s : event.target,
-                                QString::fromUtf8(facts)});
-    }
+    for (const HistoryEvent &event : events)
+        isGood = isGood && writeEvent(event);
     if (!finish(isGood))
         return false;
     for (const auto &[target, batch] : batches) {

@@ -57,6 +57,12 @@ public:
     std::optional<qint64> number(const char *statement, const QVariantList &values);
     bool begin();
     bool finish(bool isGood);
+    // Within a transaction.
+    /// Adds the series if it is new.
+    std::optional<qint64> seriesOf(const SeriesKey &key);
+    bool writeChunk(Tier tier, qint64 series, qint64 period, const QByteArray &body);
+    bool writeEvent(const HistoryEvent &event);
+
     /// By the last run() of that statement without a result.
     int rowsAffected(const char *statement) const;
     int commits() const { return m_commits; }
@@ -68,7 +74,6 @@ public:
     std::map<QString, Target> &targets() { return m_targets; }
 
 private:
-    std::optional<qint64> seriesOf(const SeriesKey &key);
     void remember(qint64 series, const RawSample &sample);
     bool writeTail(const QString &target, std::span<const TailSample> samples, qint64 *row);
 

@@ -218,6 +218,7 @@ TEST(ClusterFile, ToJsonKeepsTheOrderOfTheContract)
     file.kubernetes = {u"context"_s, u"space"_s, u"a=b"_s};
     file.notify.push_back({.kind = u"chat"_s, .url = file.token});
     file.heartbeat = HeartbeatSettings{file.token};
+    file.recorder = RecorderSettings{u"ops@monitor"_s, u"production"_s};
     const QByteArray written = file.toJson();
     qsizetype last = 0;
     for (const QString &key : knownKeys(FileSection::Cluster)) {

@@ -65,6 +65,7 @@ const std::vector<std::pair<QString, FileSection>> Sections{{u"cluster"_s, FileS
                                                             {u"kubernetes"_s, FileSection::Kubernetes},
                                                             {u"prometheus"_s, FileSection::Prometheus},
                                                             {u"channel"_s, FileSection::Channel},
+                                                            {u"recorder"_s, FileSection::Recorder},
                                                             {u"heartbeat"_s, FileSection::Heartbeat},
                                                             {u"retention"_s, FileSection::Retention},
                                                             {u"rules"_s, FileSection::Rules},

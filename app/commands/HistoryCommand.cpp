@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "commands/HistoryCommand.h"
+
+#include "commands/CommandWatch.h"
+#include "commands/Output.h"
+#include "commands/WindowHistory.h"
+#include "history/transfer/HistoryExcerpt.h"
+#include "platform/BackgroundTask.h"
+
+#include <QFileInfo>
+#include <QStandardPaths>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+OptionRows HistoryCommand::options()
+{
+    return {{"from"_L1, "TIME"_L1, "start of the range, such as 2025-11-20T18:00:00Z"_L1},
+            {"to"_L1, "TIME"_L1, "end of the range; the default is now"_L1}};
+}
+
+Result<CommandMaker> HistoryCommand::readArguments(CommandArguments &arguments)
+{
+    const auto time = [&arguments](const QString &option, qint64 usual) {
+        const QDateTime given = QDateTime::fromString(arguments.value(option), Qt::ISODateWithMs);
+        return !arguments.isSet(option) ? usual : given.isValid() ? given.toMSecsSinceEpoch() : -1;
+    };
+    const Wish wish{time(u"from"_s, 0), time(u"to"_s, SystemClock().utc().toMSecsSinceEpoch())};
+    if (wish.from < 0 || wish.to <= wish.from)
+        return usageError(u"--from and --to take times such as 2025-11-20T18:00:00Z, the earlier one first"_s);
+    if (!arguments.takeOneFile())
+        return usageError(u"history takes one cluster file, or the name of a saved cluster"_s);
+    return MakerOf<HistoryCommand>::with(wish);
+}
+
+Result<void> HistoryCommand::start()
+{
+    const QString path = QFileInfo(m_cluster).isFile() || m_cluster.contains(u'/')
+                             ? m_cluster
+                             : u"%1/rollcall/clusters/%2.json"_s.arg(
+                                   QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation), m_cluster);
+    const Result<ClusterFile> file = loadCluster(path);
+    if (!file)
+        return file.error();
+    const QString folder = historyOf(path, file.value());
+    if (folder.isEmpty())
+        return Error{u"history.empty"_s, u"no history is kept for %1; watch it with --keep"_s.arg(path)};
+    m_reading = runInBackground<Result<HistoryExcerpt>>(
+        [folder, file, wish = m_wish, now = SystemClock().utc().toMSecsSinceEpoch()] {
+            return HistoryExcerpt::read(folder, file.value(), wish.from, wish.to, now);
+        },
+        [this](Result<HistoryExcerpt> &&excerpt) {
+            if (excerpt)
+                m_terminal.out.write(excerpt.value().toLine());
+            else
+                complain(m_terminal.errors, excerpt.error().message);
+            Q_EMIT finished(excerpt ? 0 : ExitUnknown);
+        });
+    return {};
+}
+
+void HistoryCommand::interrupt()
+{
+    if (std::exchange(m_reading, {}).isRunning())
+        Q_EMIT finished(ExitUnknown);
+}
+
+} // namespace rollcall

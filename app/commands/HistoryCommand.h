@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "commands/Command.h"
+#include "commands/CommandArguments.h"
+#include "platform/Job.h"
+
+namespace rollcall {
+
+/// `rollcall history`: prints a HistoryExcerpt, for a window on another machine.
+class HistoryCommand final : public Command
+{
+    Q_OBJECT
+
+public:
+    struct Wish
+    {
+        qint64 from = 0;
+        qint64 to = 0;
+    };
+    static OptionRows options();
+    static Result<CommandMaker> readArguments(CommandArguments &arguments);
+    HistoryCommand(const Invocation &invocation, Wish wish, Terminal terminal)
+        : m_cluster(invocation.file), m_wish(wish), m_terminal(terminal)
+    {}
+
+    Result<void> start() override;
+    void interrupt() override;
+
+private:
+    QString m_cluster;
+    Wish m_wish;
+    Terminal m_terminal;
+    Job m_reading;
+};
+
+} // namespace rollcall
