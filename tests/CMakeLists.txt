@@ -106,7 +106,7 @@ add_library(rollcall_test_state STATIC support/StateFixtures.cpp support/BeliefF
 target_link_libraries(rollcall_test_state PUBLIC rollcall_test_watch rollcall_test_health rollcall_models)
 target_precompile_headers(rollcall_test_state REUSE_FROM rollcall_test_health)
 
-rollcall_test(unit_period unit/period PRECOMPILED rollcall_test_health LIBRARIES rollcall_test_state)
+rollcall_test(unit_period unit/period PRECOMPILED rollcall_test_health LIBRARIES rollcall_test_state rollcall_report)
 rollcall_test(unit_alerts unit/alerts PRECOMPILED rollcall_test_health LIBRARIES rollcall_test_state)
 if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/models)
   rollcall_test(models models PRECOMPILED rollcall_test_health LIBRARIES rollcall_test_state Qt6::Test)
