@@ -23,8 +23,7 @@ PageKeeper::PageKeeper(QString path, QString history, std::function<void(const Q
 
 Result<void> PageKeeper::prepare(const QString &path)
 {
-    if (!QStringList{u"html"_s, u"htm"_s}.contains(QFileInfo(path).suffix().toLower()))
-        return Error{u"file.unwritable"_s, u"--page takes a file that ends in .html"_s};
+
     if (QSaveFile file(path); !file.open(QIODevice::WriteOnly))
         return Error{u"file.unwritable"_s, u"cannot write %1: %2"_s.arg(path, file.errorString())};
     return {};

@@ -19,7 +19,7 @@ public:
     /// each new trouble once.
     PageKeeper(QString path, QString history, std::function<void(const QString &)> complain);
 
-    /// Whether a page can be written there. Refuses to replace a file that is not HTML.
+    /// Whether a page can be written there.
     static Result<void> prepare(const QString &path);
     void take(const ClusterStatePtr &state, const std::vector<MaintenanceWindow> &maintenance);
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/ReportCommand.h"
+#include "base/Duration.h"
 #include "base/TypedText.h"
 #include "commands/CommandWatch.h"
 #include "commands/WindowHistory.h"
@@ -10,6 +11,7 @@
 #include "platform/SavedFile.h"
 #include "report/IncidentReport.h"
 #include "report/IncidentSource.h"
+#include "report/period/PeriodReport.h"
 #include "watch/replay/Replay.h"
 #include <QFileInfo>
 #include <QJsonArray>
@@ -62,6 +64,33 @@ bool isCaseCalled(const IncidentCase &of, const QString &id)
     return id.isEmpty() || fits(of.incident) || std::ranges::any_of(of.effects, fits);
 }
 
+Result<void> saveReport(const Invocation &invocation, const QString &path, const QByteArray &content)
+{
+    if (QFileInfo::exists(path) && QFileInfo(path) == QFileInfo(invocation.file))
+        return usageError(u"the report would replace its own source"_s);
+    if (const auto saved = saveFile(path, content); !saved)
+        return Error{saved.error().code, u"cannot write %1: %2"_s.arg(path, saved.error().message)};
+    return {};
+}
+
+Result<QString> reportPeriod(const Invocation &invocation, const ReportCommand::Wish &wish,
+                             const IncidentSource &source)
+{
+    if (!source.end().isValid())
+        return Error{u"report.no_history"_s, invocation.file + u" has no watched time yet"_s};
+    const qint64 end = source.end().toMSecsSinceEpoch();
+    const PeriodInput period = source.period(end - wish.period.count(), end);
+    const std::optional<ReportFormat> format = reportFormatOf(wish.output);
+    if (const auto saved = format ? saveReport(invocation, wish.output, periodReport(period, *format)) : Result<void>();
+        !saved)
+        return saved.error();
+    if (invocation.isJson)
+        return QString::fromUtf8(QJsonDocument(periodJson(period)).toJson());
+    if (!format)
+        return QString::fromUtf8(periodReport(period, ReportFormat::Markdown));
+    return invocation.isQuiet ? QString() : u"Wrote the summary to %1\n"_s.arg(wish.output);
+}
+
 /// Returns what to print.
 Result<QString> runReport(const Invocation &invocation, const ReportCommand::Wish &wish, QString &damage)
 {
@@ -70,10 +99,11 @@ Result<QString> runReport(const Invocation &invocation, const ReportCommand::Wis
     if (!source)
         return source.error();
     damage = source.value().damage();
+    if (wish.period.count() > 0)
+        return reportPeriod(invocation, wish, source.value());
     if (!format)
         return listOfCases(source.value(), invocation.isJson);
-    if (QFileInfo::exists(wish.output) && QFileInfo(wish.output) == QFileInfo(invocation.file))
-        return usageError(u"the report would replace its own source"_s);
+
     const std::vector<IncidentCase> &cases = source.value().cases();
     const auto found =
         std::ranges::find_if(cases, [&wish](const IncidentCase &each) { return isCaseCalled(each, wish.incident); });
@@ -81,8 +111,10 @@ Result<QString> runReport(const Invocation &invocation, const ReportCommand::Wis
         return Error{u"report.no_incident"_s,
                      invocation.file +
                          (cases.empty() ? u" has no incidents"_s : u" has no such incident; --list shows them all"_s)};
-    if (const auto saved = saveFile(wish.output, incidentReport(source.value().completed(*found), *format)); !saved)
-        return Error{saved.error().code, u"cannot write %1: %2"_s.arg(wish.output, saved.error().message)};
+    if (const auto saved =
+            saveReport(invocation, wish.output, incidentReport(source.value().completed(*found), *format));
+        !saved)
+        return saved.error();
     const QJsonObject json = caseJson(*found);
     if (invocation.isJson)
         return QString::fromUtf8(
@@ -100,6 +132,7 @@ OptionRows ReportCommand::options()
 {
     return {{"o"_L1, "FILE"_L1, "the report to write, ending in .html or .md"_L1},
             {"incident"_L1, "ID"_L1, "write up this incident instead of the latest"_L1},
+            {"period"_L1, "DURATION"_L1, "sum up availability and incidents of this span, such as 30d or 12h"_L1},
             {"list"_L1, {}, "list the incidents with their IDs, and write nothing"_L1}};
 }
 
@@ -111,7 +144,16 @@ Result<CommandMaker> ReportCommand::readArguments(CommandArguments &arguments)
     const bool isList = arguments.isSet(u"list"_s);
     if (isList && (arguments.isSet(u"o"_s) || arguments.isSet(u"incident"_s)))
         return usageError(u"--list cannot be combined with -o or --incident"_s);
-    if (!isList && !reportFormatOf(wish.output))
+    if (arguments.isSet(u"period"_s)) {
+        const auto period = parseDuration(arguments.value(u"period"_s));
+        if (!period || period.value() < std::chrono::seconds(1) || period.value() > std::chrono::years(10))
+            return usageError(u"--period takes a duration of up to 10 years, such as 30d or 12h"_s);
+        if (isList || arguments.isSet(u"incident"_s))
+            return usageError(u"--period cannot be combined with --list or --incident"_s);
+        wish.period = period.value();
+    }
+    const bool prints = isList || (wish.period.count() > 0 && !arguments.isSet(u"o"_s));
+    if (!prints && !reportFormatOf(wish.output))
         return usageError(u"report needs -o with a file that ends in .html or .md, or --list"_s);
     if (arguments.isSet(u"incident"_s) && wish.incident.isEmpty())
         return usageError(u"--incident needs an ID from --list"_s);

@@ -6,14 +6,15 @@
 
 namespace rollcall {
 
-/// `rollcall report`: writes up one incident of a recording or a stored history, or lists them all.
+/// `rollcall report`: writes up one incident of a recording or a stored history, lists them all, or sums up a period.
 class ReportCommand final : public Command
 {
 public:
     struct Wish
     {
-        QString output;   ///< empty: list the incidents
-        QString incident; ///< empty: the latest
+        QString output;                     ///< empty: list the incidents
+        QString incident;                   ///< empty: the latest
+        std::chrono::milliseconds period{}; ///< not zero: sum up that much time instead
     };
 
     static OptionRows options();

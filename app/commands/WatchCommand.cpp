@@ -11,6 +11,7 @@
 #include "history/HistoryHandover.h"
 #include "history/prometheus/OpenMetrics.h"
 #include "history/recording/FlightRecorder.h"
+#include "report/IncidentReport.h"
 #include "watch/GoroutineBaseline.h"
 
 #include <QFileInfo>
@@ -24,6 +25,7 @@ OptionRows WatchCommand::options()
 {
     return clusterOptions({
         {"keep"_L1, {}, "also write the history that the window and report read"_L1},
+        {"page"_L1, "FILE"_L1, "keep this HTML file current as a status page for users"_L1},
         {"record"_L1, "FILE"_L1, "save a recording for rollcall replay; appends to an existing one"_L1},
         {"metrics"_L1, "ADDRESS"_L1, "serve Prometheus metrics at this address, such as 127.0.0.1:9465"_L1},
     });
@@ -35,6 +37,10 @@ Result<CommandMaker> WatchCommand::readArguments(CommandArguments &arguments)
     wish.keeps = arguments.isSet(u"keep"_s);
     if (arguments.isSet(u"metrics"_s))
         wish.metrics = arguments.value(u"metrics"_s);
+    if (arguments.isSet(u"page"_s))
+        wish.page = expandHome(arguments.value(u"page"_s));
+    if (wish.page && reportFormatOf(*wish.page) != ReportFormat::Html)
+        return usageError(u"--page takes a file that ends in .html"_s);
     if (arguments.isSet(u"record"_s)) {
         wish.recording = expandHome(arguments.value(u"record"_s));
         if (wish.recording.isEmpty())
@@ -84,6 +90,8 @@ Result<void> WatchCommand::start()
         return serving;
     if (Result<void> keeping = m_wish.keeps ? keepHistory() : Result<void>(); !keeping)
         return keeping;
+    if (Result<void> paging = m_wish.page ? keepPage(*m_wish.page) : Result<void>(); !paging)
+        return paging;
     m_alerts = m_engine->sendAlerts(m_terminal.errors);
     learnFromPrometheus(m_engine->watch(), m_history.get());
     connect(&m_engine->watch(), &Watch::stateChanged, this, &WatchCommand::look);
@@ -115,6 +123,21 @@ Result<void> WatchCommand::keepHistory()
                 complain(m_terminal.errors, trouble);
         }
         printed = m_history->troubles();
+    });
+    return {};
+}
+
+Result<void> WatchCommand::keepPage(const QString &path)
+{
+    const Watch *watch = &m_engine->watch();
+    // A full disk must not stop the alerts. The keeper says so, and tries again.
+    if (Result<void> prepared = PageKeeper::prepare(path); !prepared && watch->file().notify.empty())
+        return prepared;
+    m_page = std::make_unique<PageKeeper>(path,
+                                          m_history ? m_history->folder() : historyOf(m_invocation.file, watch->file()),
+                                          [this](const QString &trouble) { complain(m_terminal.errors, trouble); });
+    connect(watch, &Watch::stateChanged, this, [this, watch] {
+        m_page->take(watch->state(), m_history ? m_history->maintenance() : std::vector<MaintenanceWindow>());
     });
     return {};
 }

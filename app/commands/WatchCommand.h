@@ -6,6 +6,7 @@
 #include "commands/Command.h"
 #include "commands/CommandWatch.h"
 #include "commands/MetricsServer.h"
+#include "commands/PageKeeper.h"
 #include "commands/TrustQuestion.h"
 #include "history/WatchObservers.h"
 #include "history/incidents/IncidentTracker.h"
@@ -22,6 +23,7 @@ struct WatchWish
 {
     QString recording;              ///< file to record to; empty: none
     std::optional<QString> metrics; ///< the address on which to serve metrics
+    std::optional<QString> page;    ///< the status page to keep current
     bool keeps = false;             ///< write the history that the window reads
 };
 
@@ -45,6 +47,7 @@ public:
 private:
     Result<void> serveMetrics();
     Result<void> keepHistory();
+    Result<void> keepPage(const QString &path);
     void look();
     void loseOutput();
     void finish();
@@ -64,6 +67,7 @@ private:
     IncidentTracker m_incidents;               ///< only for the metrics
     std::unique_ptr<MetricsServer> m_metrics;
     std::unique_ptr<ClusterAlerts> m_alerts;
+    std::unique_ptr<PageKeeper> m_page;
     ChangeLines m_lines;
     bool m_isOutputLost = false;
     bool m_isFinished = false;

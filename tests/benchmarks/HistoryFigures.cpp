@@ -1,14 +1,19 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Figures.h"
+#include "health/activities/Activity.h"
 #include "history/ClusterHistory.h"
 #include "history/StoredHistory.h"
+#include "history/incidents/IncidentStore.h"
 #include "history/recording/FlightRecorder.h"
+#include "history/samples/ObservationSamples.h"
 #include "history/samples/SampleFile.h"
 #include "history/samples/SampleLines.h"
 #include "history/samples/SampleStore.h"
 #include "history/transfer/HistoryExcerpt.h"
 #include "platform/SystemClock.h"
+#include "report/IncidentSource.h"
+#include "report/period/PeriodReport.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -130,7 +135,41 @@ private:
 
 SeriesKey keyOf(int node, int series)
 {
-    return {u"app%1"_s.arg(node), u"figure%1"_s.arg(series)};
+    static const QMap<int, QString> named{
+        {3, figures::Cpu}, {4, figures::UsersRequests}, {5, figures::Cores}, {9, figures::UsersErrors}};
+    return {u"app%1"_s.arg(node), named.value(series, u"figure%1"_s.arg(series))};
+}
+
+/// From the files to the finished HTML, with two incidents a day.
+Figure summaryFigure(const QString &folder, qint64 end)
+{
+    {
+        IncidentStore store(storedhistory::incidentsIn(folder));
+        UptimeSpan span;
+        for (const Activity &activity : allActivities())
+            span.seen += activity.id;
+        for (int step = 1; step <= RunDays * 48; ++step) {
+            span.from = end - step * HourMs / 2;
+            span.to = span.from + HourMs / 2;
+            span.level = step % 24 == 0 ? UptimeSpan::Level::Outage : UptimeSpan::Level::Served;
+            store.writeUptime(span);
+            if (span.level == UptimeSpan::Level::Served)
+                continue;
+            Incident incident;
+            incident.id = step;
+            incident.targets = {u"app1"_s};
+            incident.openedAt = QDateTime::fromMSecsSinceEpoch(span.from).toUTC();
+            incident.closedAt = QDateTime::fromMSecsSinceEpoch(span.to).toUTC();
+            store.write({incident});
+        }
+    }
+    QByteArray html;
+    const Took took = timeOf([&] {
+        html = periodReport(IncidentSource::ofHistory(folder, u"chat"_s).value().period(end - RunDays * DayMs, end),
+                            ReportFormat::Html);
+    });
+    const bool isRight = html.contains("95.83 %") && html.contains("busiest hour of each day");
+    return {u"the summary of 30 days of 20 nodes"_s, isRight ? took.wall : 1e9, u"ms"_s, 1000, u"60 incidents"_s};
 }
 
 /// What came before the raw samples, written as the roll-up would have: doing all of it would take a quarter of an
@@ -326,6 +365,7 @@ std::vector<Figure> historyFigures()
                            u"ms"_s, range == 40 * DayMs ? 250.0 : 100.0,
                            u"median of %1; %2 points"_s.arg(times.wall.size()).arg(points)});
     }
+    figures.push_back(summaryFigure(folder.path(), at));
     return figures;
 }
 

@@ -100,6 +100,8 @@ void comparePages(const MakeStage &make);
 void trendsPages(const MakeStage &make);
 /// Those of the incidents page.
 void incidentsPages(const MakeStage &make);
+/// The healthy board and the summary, with a month of history.
+void monthPages(const MakeStage &make);
 /// Those of a recording's window.
 void recordingPages(const MakeStage &make);
 /// Those of the guide.

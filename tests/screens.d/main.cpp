@@ -271,13 +271,14 @@ int main(int argc, char **argv)
     const auto make = [&arguments] { return std::make_unique<Stage>(arguments[1], arguments[2]); };
     // A fourth is the one part to be taken.
     const QString wanted = arguments.value(4);
-    const std::array<std::pair<QString, void (*)(const MakeStage &)>, 12> parts{{{u"shell"_s, shellPages},
+    const std::array<std::pair<QString, void (*)(const MakeStage &)>, 13> parts{{{u"shell"_s, shellPages},
                                                                                  {u"boards"_s, boards},
                                                                                  {u"corners"_s, corners},
                                                                                  {u"compare"_s, comparePages},
                                                                                  {u"gossip"_s, gossipPages},
                                                                                  {u"trends"_s, trendsPages},
                                                                                  {u"incidents"_s, incidentsPages},
+                                                                                 {u"month"_s, monthPages},
                                                                                  {u"recording"_s, recordingPages},
                                                                                  {u"trust"_s, trustPages},
                                                                                  {u"guide"_s, guidePages},

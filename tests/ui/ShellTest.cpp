@@ -226,14 +226,23 @@ TEST_F(ShellTest, TheBoardOfASmallClusterSaysWhatToDoAndWhatHappened)
     whole.run(3min);
     whole.settle();
     EXPECT_TRUE(child("whoSeesWhom").isVisible());
-    const auto moments = child("boardChanges").findChildren<QAbstractButton *>();
-    const auto outage = std::ranges::find_if(moments, [](const QWidget *each) {
-        return each->isVisible() && each->accessibleDescription().startsWith(u"app2 is down");
-    });
-    ASSERT_NE(outage, moments.end());
-    (*outage)->click();
-    whole.settle();
-    EXPECT_THAT(text("verdict"), StartsWith("app2 is down"));
+    ASSERT_TRUE(waitFor([this] { return text("boardChanges").find("· over") != std::string::npos; }));
+    EXPECT_THAT(text("boardChanges"), HasSubstr("app2 was down"));
+    EXPECT_THAT(text("whatHappened"), HasSubstr("100 %\navailable · watched for only"));
+    child("boardChanges").findChild<QAbstractButton *>(u"to.incidents"_s)->click();
+    EXPECT_EQ(page(), u"incidents"_s);
+    EXPECT_TRUE(waitFor([this] { return text("incidentDetails").find("app2") != std::string::npos; }));
+}
+
+TEST_F(ShellTest, TheBoardSaysWhatWasNotWatchedAndLeadsToTheUpgrade)
+{
+    whole.maker.pause(8h);
+    whole.run(1min);
+    whole.clusters.publish(whole.key);
+    EXPECT_TRUE(waitFor([this] { return text("boardChanges").find("(8 h)") != std::string::npos; }));
+    ASSERT_TRUE(waitFor([this] { return text("comingUp").find("Support for 10.11 ended") != std::string::npos; }));
+    child("comingUp").findChild<QAbstractButton *>(u"to.guide"_s)->click();
+    EXPECT_EQ(page(), u"guide"_s);
 }
 
 TEST_F(ShellTest, TheBoardsChartHasThresholdAndForecast)

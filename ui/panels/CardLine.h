@@ -15,7 +15,7 @@ struct CardLine
         Section,
         Text,
         Note,
-        Check,  ///< with the mark of `tone`
+        Check,  ///< with the mark of `tone`, and `note` below
         Key,    ///< the name of a setting
         Pair,   ///< a row of a table: `lead`, then `text`
         Event,  ///< `lead` is its time

@@ -98,7 +98,14 @@ private:
     void addMarked()
     {
         m_text = new MarkedLine(m_theme, Tone::Neutral, {}, this);
-        m_row->addWidget(m_text, 1);
+        m_note = new Label(m_theme, Role::Caption, {}, this);
+        m_note->setContentsMargins(m_text->contentsMargins());
+        m_note->hide();
+        auto *column = new QVBoxLayout;
+        column->setSpacing(2);
+        column->addWidget(m_text);
+        column->addWidget(m_note);
+        m_row->addLayout(column, 1);
         pad(0.25, 1);
     }
 

@@ -1,29 +1,51 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/HistoryPanel.h"
-#include "diagnosis/ProblemWording.h"
 #include "history/ClusterHistory.h"
-#include "history/recording/FlightRecorder.h"
-#include "ui/models/ChangesModel.h"
+#include "platform/BackgroundTask.h"
+#include "report/period/PeakLoad.h"
+#include "report/period/PeriodSummary.h"
+#include "ui/models/LocalPeriodStyle.h"
+#include "ui/models/PastReader.h"
 #include "ui/models/Timeline.h"
 #include "ui/models/Words.h"
 #include "ui/panels/CardLinesView.h"
+#include "ui/parts/BarStripView.h"
+#include "ui/parts/Label.h"
 #include "ui/parts/ScrollArea.h"
+#include <QAbstractButton>
+#include <QHBoxLayout>
 #include <QVBoxLayout>
+#include <map>
+#include <span>
 
 using namespace Qt::StringLiterals;
 
 namespace rollcall {
 
 HistoryPanel::HistoryPanel(const PageContext &context, QWidget *parent)
-    : Panel(context, u"whatHappened"_s, tr("What happened"), parent),
-      m_states(new CardLinesView(m_theme, u"boardChanges"_s, this)),
-      m_events(new CardLinesView(m_theme, u"boardEvents"_s, this)),
+    : Panel(context, u"whatHappened"_s, tr("Last 30 days"), parent),
+      m_share(new Label(m_theme, Label::Role::Heading)),
+      m_watched(new Label(m_theme, Label::Role::Muted)),
+      m_days(new BarStripView(m_theme, this)),
+      m_past(new CardLinesView(m_theme, u"boardChanges"_s, this)),
+      m_coming(new CardLinesView(m_theme, u"comingUp"_s, this)),
+      m_spare(new CardLinesView(m_theme, u"ifANodeFails"_s, this)),
       m_membership(new CardLinesView(m_theme, u"whoSeesWhom"_s, this))
 {
-    addLink(tr("Incidents"), u"incidents"_s);
-    ScrollArea *scroll = makeTextArea(tr("What happened"));
-    for (CardLinesView *lines : {m_states, m_events, m_membership}) {
+    connect(addButton(tr("Summary"), u"summary"_s), &QAbstractButton::clicked, this,
+            [this] { Q_EMIT wanted({.page = u"incidents"_s, .search = u"summary"_s}); });
+    ScrollArea *scroll = makeTextArea(tr("Last 30 days"));
+    auto *head = new QHBoxLayout;
+    scroll->body()->addLayout(head);
+    head->setSpacing(m_theme.unit());
+    head->setContentsMargins(0, 0, 0, m_theme.unit());
+    m_share->setWordWrap(false);
+    head->addWidget(m_share);
+    head->addWidget(m_watched, 1);
+    scroll->body()->addWidget(m_days);
+    scroll->body()->addSpacing(m_theme.unit());
+    for (CardLinesView *lines : {m_past, m_coming, m_spare, m_membership}) {
         scroll->body()->addWidget(lines);
         connect(lines, &CardLinesView::wanted, this, &Panel::wanted);
     }
@@ -33,34 +55,138 @@ HistoryPanel::HistoryPanel(const PageContext &context, QWidget *parent)
 
 void HistoryPanel::refresh(ClusterKey cluster)
 {
+    if (cluster != m_cluster)
+        follow(cluster);
     const ClusterStatePtr state = m_clusters.state(cluster);
     if (std::exchange(m_shown, state).lock() != state)
-        m_membership->setLines(membershipOf(*state));
+        showPresent();
+    read();
+}
 
-    ClusterHistory *history = m_clusters.history(cluster);
-    const qint64 until = m_clusters.isRecorded() ? state->utc.toMSecsSinceEpoch() : std::numeric_limits<qint64>::max();
-    const bool isOther = std::exchange(m_until, until) != until || history != m_history;
-    if (history != m_history || !history) {
-        m_history = history;
-        m_readingStates = {};
-        m_readingEvents = {};
-        m_states->setLines(
-            {{CardLine::Kind::Note, tr("Problems and changes appear here while the cluster is watched.")}});
-        m_events->setLines({});
-        disconnect(m_listening);
-        if (!history)
-            return;
-        m_listening = connect(&history->recorder(), &FlightRecorder::changed, this, [this] {
-            m_dueAt = TimePoint::min();
-            if (isVisible())
-                readStates();
+void HistoryPanel::follow(ClusterKey cluster)
+{
+    m_cluster = cluster;
+    m_reading = {};
+    m_dueAt = TimePoint::min();
+    m_releases = {};
+    m_share->hide();
+    m_watched->setText(tr("Reading the history…"));
+    m_days->setStrip({});
+    m_past->setLines({});
+    m_spare->setLines({});
+    m_readingReleases = runInBackground<Result<LoadedUpgradeData>>(
+        [product = m_clusters.state(cluster)->file->product] { return loadUpgradeData(product); },
+        [this](Result<LoadedUpgradeData> &&loaded) {
+            if (!loaded || !m_clusters.contains(m_cluster))
+                return;
+            m_releases = std::move(loaded).value().data;
+            showPresent();
         });
+    m_listening = std::make_unique<QObject>();
+    if (const ClusterHistory *history = m_clusters.history(cluster))
+        connect(history, &ClusterHistory::incidentsChanged, m_listening.get(), [this] {
+            m_dueAt = TimePoint::min();
+            if (isVisible() && m_clusters.contains(m_cluster))
+                read();
+        });
+}
+
+/// One reading at a time, however fast the time strip is dragged.
+void HistoryPanel::read()
+{
+    using namespace std::chrono_literals;
+    const ClusterStatePtr state = m_clusters.state(m_cluster);
+    const QDateTime until = m_clusters.isRecorded() ? state->utc : QDateTime();
+    if (m_reading.isRunning() || (until == m_until && m_clusters.now() < m_dueAt))
+        return;
+    m_until = until;
+    m_dueAt = m_clusters.now() + (state->startedAt.secsTo(state->utc) < 30 ? 10s : 60s);
+    m_reading = readPeriod(m_clusters, m_cluster, state->utc.addDays(-30).toMSecsSinceEpoch(),
+                           state->utc.toMSecsSinceEpoch(), [this](PeriodInput &&period) {
+                               if (!m_clusters.contains(m_cluster))
+                                   return;
+                               showPeriod(period);
+                               read();
+                           });
+}
+
+void HistoryPanel::showPeriod(const PeriodInput &period)
+{
+    const PeriodStyle style = localPeriodStyle();
+    const Availability availability(period.uptime, period.from, period.to, style.zone);
+    const UptimeTally &total = availability.total();
+    m_share->setTextOrHide(total.share() ? total.percent(style) : QString());
+    if (!total.share())
+        m_watched->setText(tr("Availability appears here once the cluster has been watched."));
+    else if (availability.unwatched() > total.watched)
+        m_watched->setText(tr("available · watched for only %1").arg(style.length(total.watched)));
+    else
+        m_watched->setText(tr("available · not watched for %1").arg(style.length(availability.unwatched())));
+    m_days->setStrip(availability.strips(style).front());
+    m_past->setLines(pastOf(period));
+    const OutlookLine spare = spareCapacity(period.load, m_clusters.state(m_cluster)->file->nodes.size(), style);
+    m_spare->setLines({{CardLine::Kind::Section, tr("If a node fails")},
+                       {CardLine::Kind::Check, spare.text, {}, spare.note, toneOf(spare.state)}});
+}
+
+/// Each kind of line has its own limit, so that restarts cannot crowd out the night's outage.
+CardLines HistoryPanel::pastOf(const PeriodInput &period) const
+{
+    const PeriodStyle style = localPeriodStyle();
+    const QDateTime now = QDateTime::fromMSecsSinceEpoch(period.to);
+    const auto when = [&](const QDateTime &at) {
+        return at.toLocalTime().date() == now.date() ? at.toLocalTime().toString(u"HH:mm")
+                                                     : style.time(at.toMSecsSinceEpoch());
+    };
+    std::multimap<QDateTime, CardLine, std::greater<>> byTime;
+    std::vector<AccountRow> rows = period.rows;
+    std::stable_partition(rows.begin(), rows.end(),
+                          [&now](const AccountRow &row) { return !row.impact.isEmpty() && row.end.daysTo(now) <= 3; });
+    rows.resize(std::min<std::size_t>(rows.size(), 3));
+    for (const AccountRow &row : rows) {
+
+        byTime.emplace(
+            row.begin,
+            CardLine{.kind = CardLine::Kind::Moment,
+                     .text = row.title,
+                     .lead = when(row.begin),
+                     .note = row.isOngoing || row.incident == 0 ? row.length : tr("%1 · over").arg(row.length),
+                     .tone = row.incident == 0 ? Tone::Accent : toneOf(row.severity),
+                     .link = {.page = u"incidents"_s, .incident = row.incident, .search = row.procedure}});
     }
-    if (isOther || m_clusters.now() >= m_dueAt) {
-        m_dueAt = m_clusters.now() + std::chrono::seconds(30);
-        readStates();
-        readEvents();
+    const std::vector<ChangeLine> changes = latestChanges(period, style.wording);
+    for (const ChangeLine &change : std::span(changes).last(std::min<std::size_t>(changes.size(), 2)))
+        byTime.emplace(change.at, CardLine{CardLine::Kind::Check, change.text, {}, when(change.at), Tone::Accent});
+    if (const auto gaps = notableGaps(period); !gaps.empty())
+        byTime.emplace(QDateTime::fromMSecsSinceEpoch(gaps.front().first),
+                       CardLine{CardLine::Kind::Check, gapText(gaps.front(), style), {}, {}, Tone::Unknown});
+    CardLines lines{{CardLine::Kind::Section, tr("What happened")}};
+    for (const auto &[at, line] : byTime)
+        lines.push_back(line);
+    if (period.rows.empty())
+        lines.push_back({CardLine::Kind::Note, tr("No incident was seen.")});
+    else if (period.rows.size() > rows.size())
+        lines.push_back({.kind = CardLine::Kind::Link,
+                         .text = tr("Show all %1").arg(period.rows.size()),
+                         .link = {.page = u"incidents"_s, .search = u"summary"_s}});
+    return lines;
+}
+
+void HistoryPanel::showPresent()
+{
+    const ClusterStatePtr state = m_clusters.state(m_cluster);
+    CardLines lines;
+    for (const OutlookLine &each : comingUp(*state, m_releases, localPeriodStyle())) {
+        lines.push_back({CardLine::Kind::Check, each.text, {}, each.note, toneOf(each.state)});
+        if (!each.upgradeTo.isEmpty() && !m_clusters.isRecorded())
+            lines.push_back({.kind = CardLine::Kind::Link,
+                             .text = tr("Plan the upgrade to %1").arg(each.upgradeTo),
+                             .link = {.page = u"guide"_s, .search = u"upgrade"_s}});
     }
+    if (!lines.empty())
+        lines.insert(lines.begin(), {CardLine::Kind::Section, tr("Coming up")});
+    m_coming->setLines(lines);
+    m_membership->setLines(membershipOf(*state));
 }
 
 CardLines HistoryPanel::membershipOf(const ClusterState &state) const
@@ -80,53 +206,6 @@ CardLines HistoryPanel::membershipOf(const ClusterState &state) const
             {.kind = CardLine::Kind::Check,
              .text = lines.front().text,
              .tone = state.isPaused || state.isOffline ? Tone::Unknown : toneOf(lines.front().state)}};
-}
-
-void HistoryPanel::readStates()
-{
-    constexpr int MostRead = 30;
-    constexpr std::size_t MostShown = 8;
-    m_readingStates =
-        m_history->recorder().readChanges(0, m_until, MostRead, [this](std::vector<StateChange> &&changes) {
-            if (changes.empty())
-                return;
-            const QDateTime now = m_history->utc();
-            CardLines lines;
-            for (const StateChange &change : changes) {
-                const QString text =
-                    change.isWhole ? headlineOf(*change.state, words::wording()) : ChangesModel::sentence(change);
-                // Consequences come and go without changing the headline. Its first time is kept.
-                if (!lines.empty() && lines.back().text == text)
-                    lines.pop_back();
-                if (lines.size() == MostShown)
-                    break;
-                lines.push_back({.kind = CardLine::Kind::Moment,
-                                 .text = text,
-                                 .lead = words::moment(change.utc, now.toLocalTime().date()),
-                                 .tone = toneOf(change.state->state),
-                                 .link = Link::at(change.utc, now, {u"board"_s})});
-            }
-            m_states->setLines(lines);
-        });
-}
-
-void HistoryPanel::readEvents()
-{
-    const qint64 to = std::min(m_until, m_history->utc().toMSecsSinceEpoch());
-    const qint64 from = to - Milliseconds(std::chrono::days(1)).count();
-    m_readingEvents = m_history->series().read({{}, from, to}, [this](SeriesAnswer &&answer) {
-        constexpr std::ptrdiff_t MostGrouped = 200;
-        std::vector<HistoryEvent> &events = answer.events;
-        std::erase_if(events, [](const HistoryEvent &event) { return changeText(event, u""_s, {}).isEmpty(); });
-        events.erase(events.begin(), events.end() - std::min(MostGrouped, std::ssize(events)));
-        CardLines lines{{CardLine::Kind::Section, tr("Recent changes")}};
-        for (const ChangeLine &change : changeLines(events, words::wording()))
-            lines.insert(lines.begin() + 1, {CardLine::Kind::Event, change.text,
-                                             words::moment(change.at, m_history->utc().toLocalTime().date())});
-        if (events.empty())
-            lines.push_back({CardLine::Kind::Note, tr("No restart, upgrade or change of settings was seen.")});
-        m_events->setLines(lines);
-    });
 }
 
 } // namespace rollcall

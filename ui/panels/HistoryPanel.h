@@ -2,16 +2,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "guide/plan/UpgradeData.h"
+#include "report/period/PeriodInput.h"
 #include "ui/panels/CardLine.h"
 #include "ui/panels/Panel.h"
-#include <QPointer>
 
 namespace rollcall {
 
+class BarStripView;
 class CardLinesView;
 
-/// The side card while nothing is wrong: the latest problems and recoveries, each leading to the board of its moment;
-/// what changed in the last day; and who sees whom.
+/// The side card while nothing is wrong: availability, what happened lately, what is coming, and whether the cluster
+/// could lose a node.
 class HistoryPanel final : public Panel
 {
     Q_OBJECT
@@ -22,20 +24,28 @@ public:
     void refresh(ClusterKey cluster) override;
 
 private:
-    void readStates();
-    void readEvents();
+    void follow(ClusterKey cluster);
+    void read();
+    void showPeriod(const PeriodInput &period);
+    void showPresent();
+    CardLines pastOf(const PeriodInput &period) const;
     CardLines membershipOf(const ClusterState &state) const;
 
-    QPointer<ClusterHistory> m_history;
-    QMetaObject::Connection m_listening;
-    qint64 m_until = 0; ///< the moment shown, in UTC milliseconds
-    TimePoint m_dueAt;  ///< of the next reading
+    ClusterKey m_cluster;
+    std::unique_ptr<QObject> m_listening;
+    QDateTime m_until; ///< the past moment that was read; invalid: the present
+    TimePoint m_dueAt; ///< of the next reading
     std::weak_ptr<const ClusterState> m_shown;
-    CardLinesView *m_states;
-    CardLinesView *m_events;
+    UpgradeData m_releases;
+    Label *m_share;
+    Label *m_watched;
+    BarStripView *m_days;
+    CardLinesView *m_past;
+    CardLinesView *m_coming;
+    CardLinesView *m_spare;
     CardLinesView *m_membership;
-    Job m_readingStates;
-    Job m_readingEvents;
+    Job m_reading;
+    Job m_readingReleases;
 };
 
 } // namespace rollcall

@@ -62,18 +62,19 @@ std::vector<OutlookLine> comingUp(const ClusterState &state, const UpgradeData &
                                     {{"count", phrases.figure(double(days))}});
         byDate.emplace(end, std::move(line));
     };
-    if (first.version && !releases.releases.empty()) {
+    if (first.version) {
         OutlookLine line;
         for (const VersionOffer &offer : versionOffers(releases, version, today)) {
             if (offer.isRecommended && !version.isSameRelease(offer.release.minor))
                 line.upgradeTo = offer.release.latest.toString();
         }
-        if (const Release *release = releases.release(version))
+        const auto dated =
+            std::ranges::find_if(releases.releases, [](const Release &each) { return each.supportEnds.isValid(); });
+        if (dated != releases.releases.end() && version < dated->minor && dated->supportEnds < today)
+            add(dated->supportEnds, "", QT_TRANSLATE_NOOP("Wording", "Support for {version} has ended"), line);
+        else if (const Release *release = releases.release(version))
             add(release->supportEnds, QT_TRANSLATE_NOOP("Wording", "Support for {version} ends on {date}"),
                 QT_TRANSLATE_NOOP("Wording", "Support for {version} ended on {date}"), line);
-        else if (const Release &oldest = releases.releases.front();
-                 version < oldest.minor && oldest.supportEnds < today)
-            add(oldest.supportEnds, "", QT_TRANSLATE_NOOP("Wording", "Support for {version} has ended"), line);
     }
     add(first.certificate.toTimeZone(style.zone).date(),
         QT_TRANSLATE_NOOP("Wording", "The certificate of {host} expires on {date}"),

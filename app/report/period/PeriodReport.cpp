@@ -21,12 +21,14 @@ namespace {
 ReportWriter::Row periodRow(const AccountRow &row)
 {
     const PeriodStyle style;
-    QStringList when{style.time(row.begin.toMSecsSinceEpoch()), style.length(row.begin.msecsTo(row.end))};
+    QStringList when{style.time(row.begin.toMSecsSinceEpoch()), row.length};
     if (row.isOngoing)
         when += u"not over"_s;
     if (row.incident != 0)
         when += severityName(row.severity);
-    QStringList what{row.title + u'.', row.impact};
+    QStringList what{row.title + u'.'};
+    if (!row.title.startsWith(row.impact.left(row.impact.size() - 1)))
+        what += row.impact;
     if (row.failedRequests > 0)
         what += u"Failed requests: %1."_s.arg(QLocale(QLocale::English).toString(row.failedRequests.value_or(0)));
     return {{when.join(u" · "_s), u"label"_s}, {what.join(u' ').simplified()}};

@@ -56,11 +56,49 @@ TEST_F(ReportCommand, ReadsTheHistoryOfAnEarlierRelease)
     EXPECT_THAT(written(), testing::AllOf(HasSubstr("its stored history"), HasSubstr("aria-label=\"Latency\"")));
 }
 
+TEST_F(ReportCommand, SumsUpThePeriodOfARecording)
+{
+    const QJsonDocument day = QJsonDocument::fromJson(run({recording, u"--period"_s, u"1d"_s, u"--json"_s}, 0));
+    EXPECT_GT(day[u"watchedSeconds"].toDouble(), 10);
+    EXPECT_NEAR(day[u"watchedSeconds"].toDouble() + day[u"unwatchedSeconds"].toDouble(), 86400, 0.001);
+    EXPECT_TRUE(day[u"incidents"] ==
+                QJsonDocument::fromJson(run({recording, u"--list"_s, u"--json"_s}, 0))[u"incidents"]);
+}
+
+TEST_F(ReportCommand, AnOutageReachesTheStatusPageAndTheSummary)
+{
+    DemoProgram demo;
+    const QString file = demo.file();
+    Program watch({u"watch"_s, file, u"--trust"_s, u"--keep"_s, u"--page"_s, output},
+                  {u"XDG_DATA_HOME="_s + folder.path()});
+    const auto shows = [this](const char *text) {
+        return waitUntil([&] { return written().find(text) != std::string::npos; });
+    };
+    ASSERT_TRUE(shows("The service is working")) << watch.errors.toStdString();
+    for (const char *node : {"node1", "node2", "node3"})
+        demo.say("fault node-crash:"_ba + node);
+    ASSERT_TRUE(shows("The service is not available"));
+    ASSERT_TRUE(shows("failed for"));
+    EXPECT_THAT(written(), testing::Not(testing::AnyOf(HasSubstr("127.0"), HasSubstr("node1"))));
+    QJsonDocument hour;
+    EXPECT_TRUE(waitUntil([&] {
+        hour = QJsonDocument::fromJson(run({file, u"--period"_s, u"1h"_s, u"--json"_s}, 0));
+        return hour[u"outageSeconds"].toDouble() > 0;
+    }));
+    EXPECT_GT(hour[u"availability"].toDouble(), 0);
+    EXPECT_LT(hour[u"availability"].toDouble(), 1);
+
+    Program refused({u"watch"_s, file, u"--page"_s, file});
+    EXPECT_EQ(refused.status(), 3) << "it would replace the cluster file";
+}
+
 TEST_F(ReportCommand, SaysWhyItWritesNothing)
 {
     const std::vector<std::pair<QStringList, const char *>> rows{
         {{recording, u"-o"_s, folder.filePath(u"incident.pdf"_s)}, ".html or .md"},
         {{recording, u"-o"_s, output, u"--incident"_s, u"999"_s}, "no such incident"},
+        {{recording, u"--period"_s, u"30"_s}, "such as 30d"},
+        {{recording, u"--period"_s, u"30d"_s, u"--list"_s}, "cannot be combined"},
         {{recording, u"-o"_s, folder.filePath(u"no/folder.md"_s)}, "cannot write"},
         {{stored.filePath(u"bundle.zip"_s), u"-o"_s, output}, "needs a recording or a cluster file"},
         {{stored.filePath(u"production.json"_s), u"-o"_s, output}, "no stored history"}};

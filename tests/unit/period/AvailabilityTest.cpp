@@ -169,7 +169,8 @@ TEST_F(Uptime, TheReportNamesGapsAndKeepsTextAsText)
                                .title = u"<script>"_s,
                                .begin = clock.utc(),
                                .end = clock.utc().addSecs(360),
-                               .failedRequests = 1204}}};
+                               .failedRequests = 1204,
+                               .length = u"6 min"_s}}};
     for (const ReportFormat format : {ReportFormat::Html, ReportFormat::Markdown})
         EXPECT_THAT(periodReport(period, format).toStdString(),
                     AllOf(HasSubstr("Not watched from 1 Jan 01:00 to 09:00 (8 h)."), HasSubstr("6 min"),
