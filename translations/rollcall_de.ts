@@ -1439,6 +1439,22 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>a cluster file must be JSON, not YAML or TOML</source>
         <translation>eine Clusterdatei muss JSON sein, nicht YAML oder TOML</translation>
     </message>
+    <message>
+        <source>an object with ssh and cluster</source>
+        <translation>ein Objekt mit ssh und cluster</translation>
+    </message>
+    <message>
+        <source>Recorder</source>
+        <translation>Rekorder</translation>
+    </message>
+    <message>
+        <source>Cluster on the recorder</source>
+        <translation>Cluster auf dem Rekorder</translation>
+    </message>
+    <message>
+        <source>The name of its file there, without .json</source>
+        <translation>Der Name seiner Datei dort, ohne .json</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -1545,6 +1561,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Database %1</source>
         <translation>Datenbank %1</translation>
+    </message>
+    <message>
+        <source>Fetches over ssh what another machine recorded while this one was off</source>
+        <translation>Holt über ssh, was ein anderer Rechner aufgezeichnet hat, während dieser aus war</translation>
     </message>
 </context>
 <context>
@@ -3465,77 +3485,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Those marked [automatic] run by themselves, some also while all is well.</source>
         <translation>Die mit [automatic] markierten laufen von selbst, einige auch, wenn alles in Ordnung ist.</translation>
-    </message>
-</context>
-<context>
-    <name>IncidentAccount</name>
-    <message>
-        <source>%1 min %2 s</source>
-        <translation>%1 min %2 s</translation>
-    </message>
-    <message>
-        <source>Open for</source>
-        <translation>Offen seit</translation>
-    </message>
-    <message>
-        <source>Lasted</source>
-        <translation>Dauer</translation>
-    </message>
-    <message>
-        <source>Requests failed, at worst</source>
-        <translation>Höchste Fehlerquote</translation>
-    </message>
-    <message>
-        <source>Began</source>
-        <translation>Beginn</translation>
-    </message>
-    <message>
-        <source>Times</source>
-        <translation>Anzahl</translation>
-    </message>
-    <message>
-        <source>Acknowledged</source>
-        <translation>Bestätigt</translation>
-    </message>
-    <message>
-        <source>The severity changed: %1</source>
-        <translation>Der Schweregrad hat sich geändert: %1</translation>
-    </message>
-    <message>
-        <source>The problem came back</source>
-        <translation>Das Problem trat erneut auf</translation>
-    </message>
-    <message>
-        <source>The problem went away</source>
-        <translation>Das Problem verschwand</translation>
-    </message>
-    <message>
-        <source>The incident ended</source>
-        <translation>Der Vorfall endete</translation>
-    </message>
-    <message>
-        <source>%1 (may be a coincidence)</source>
-        <translation>%1 (kann Zufall sein)</translation>
-    </message>
-    <message>
-        <source>The incident began</source>
-        <translation>Der Vorfall begann</translation>
-    </message>
-    <message>
-        <source>Further findings with this cause: %1</source>
-        <translation>Weitere Befunde mit dieser Ursache: %1</translation>
-    </message>
-    <message>
-        <source>Acknowledged by %1: “%2”</source>
-        <translation>Bestätigt von %1: „%2“</translation>
-    </message>
-    <message>
-        <source>At its worst: %1</source>
-        <translation>Schlimmster Stand: %1</translation>
-    </message>
-    <message>
-        <source>Unknown: %1</source>
-        <translation>Unbekannt: %1</translation>
     </message>
 </context>
 <context>
@@ -15182,6 +15131,513 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>Complete. At least one comparison was inconclusive.</source>
         <translation>Abgeschlossen. Mindestens ein Vergleich blieb ohne klares Ergebnis.</translation>
     </message>
+    <message>
+        <source>Failed requests of users, in all: {value}.</source>
+        <translation>Fehlgeschlagene Benutzeranfragen insgesamt: {value}.</translation>
+    </message>
+    <message>
+        <source>The incident began</source>
+        <translation>Der Vorfall begann</translation>
+    </message>
+    <message>
+        <source>at least {time}</source>
+        <translation>mindestens {time}</translation>
+    </message>
+    <message>
+        <source>Open for</source>
+        <translation>Offen seit</translation>
+    </message>
+    <message>
+        <source>Lasted</source>
+        <translation>Dauer</translation>
+    </message>
+    <message>
+        <source>Requests failed</source>
+        <translation>Fehlgeschlagene Anfragen</translation>
+    </message>
+    <message>
+        <source>Worst failure rate</source>
+        <translation>Höchste Fehlerquote</translation>
+    </message>
+    <message>
+        <source>Times</source>
+        <translation>Häufigkeit</translation>
+    </message>
+    <message>
+        <source>Last reported as: “{finding}”</source>
+        <translation>Zuletzt gemeldet als: „{finding}“</translation>
+    </message>
+    <message>
+        <source>The report lists the checks of that time, in English.</source>
+        <translation>Die damaligen Prüfungen stehen auf Englisch im Bericht.</translation>
+    </message>
+    <message>
+        <source>“{finding}”</source>
+        <translation>„{finding}“</translation>
+    </message>
+    <message>
+        <source>First sign of what was later reported as “{finding}”</source>
+        <translation>Erstes Anzeichen für die spätere Meldung „{finding}“</translation>
+    </message>
+    <message>
+        <source>Rollcall found the cause</source>
+        <translation>Rollcall fand die Ursache</translation>
+    </message>
+    <message>
+        <source>Further findings with this cause: {count}</source>
+        <translation>Weitere Befunde mit dieser Ursache: {count}</translation>
+    </message>
+    <message>
+        <source>Acknowledged by {name}: “{reason}”</source>
+        <translation>Bestätigt von {name}: „{reason}“</translation>
+    </message>
+    <message>
+        <source>Not watched for {time}</source>
+        <translation>{time} lang nicht überwacht</translation>
+    </message>
+    <message>
+        <source>The severity changed: {severity}</source>
+        <translation>Der Schweregrad änderte sich: {severity}</translation>
+    </message>
+    <message>
+        <source>The problem came back</source>
+        <translation>Das Problem trat wieder auf</translation>
+    </message>
+    <message>
+        <source>The problem went away</source>
+        <translation>Das Problem verschwand</translation>
+    </message>
+    <message>
+        <source>The problem was gone when the watch resumed</source>
+        <translation>Als die Überwachung weiterging, bestand das Problem nicht mehr</translation>
+    </message>
+    <message>
+        <source>The incident ended</source>
+        <translation>Der Vorfall endete</translation>
+    </message>
+    <message>
+        <source>{hours} h {minutes} min</source>
+        <translation>{hours} h {minutes} min</translation>
+    </message>
+    <message>
+        <source>{minutes} min {number} s</source>
+        <translation>{minutes} min {number} s</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was down</source>
+        <translation>
+            <numerusform>{nodes} war ausgefallen</numerusform>
+            <numerusform>{nodes} waren ausgefallen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no answer from {nodes}</source>
+        <translation>keine Antwort: {nodes}</translation>
+    </message>
+    <message>
+        <source>a failed health check on {nodes}</source>
+        <translation>eine fehlgeschlagene Zustandsprüfung auf {nodes}</translation>
+    </message>
+    <message>
+        <source>repeated restarts of {nodes}</source>
+        <translation>wiederholte Neustarts von {nodes}</translation>
+    </message>
+    <message>
+        <source>a crash of {nodes}</source>
+        <translation>ein Absturz von {nodes}</translation>
+    </message>
+    <message>
+        <source>a failed start of {nodes}</source>
+        <translation>ein fehlgeschlagener Start von {nodes}</translation>
+    </message>
+    <message>
+        <source>lack of memory on {nodes}</source>
+        <translation>Speichermangel auf {nodes}</translation>
+    </message>
+    <message>
+        <source>a full disk on {nodes}</source>
+        <translation>eine volle Festplatte auf {nodes}</translation>
+    </message>
+    <message>
+        <source>the cluster was split</source>
+        <translation>der Cluster war gespalten</translation>
+    </message>
+    <message>
+        <source>the cluster lost contact with {nodes}</source>
+        <translation>der Cluster verlor den Kontakt zu {nodes}</translation>
+    </message>
+    <message>
+        <source>the nodes ran different versions</source>
+        <translation>auf den Knoten liefen verschiedene Versionen</translation>
+    </message>
+    <message>
+        <source>the nodes had different settings</source>
+        <translation>die Knoten hatten verschiedene Einstellungen</translation>
+    </message>
+    <message>
+        <source>the guide held a change that made things worse</source>
+        <translation>die Anleitung hielt eine Änderung an, die zu einer Verschlechterung führte</translation>
+    </message>
+    <message>
+        <source>a wrong clock on {nodes}</source>
+        <translation>eine falsch gehende Uhr auf {nodes}</translation>
+    </message>
+    <message>
+        <source>errors at the proxy</source>
+        <translation>Fehler am Proxy</translation>
+    </message>
+    <message>
+        <source>WebSockets were refused by {nodes}</source>
+        <translation>WebSockets wurden abgelehnt ({nodes})</translation>
+    </message>
+    <message>
+        <source>slow answers from {nodes}</source>
+        <translation>langsame Antworten ({nodes})</translation>
+    </message>
+    <message>
+        <source>errors on {nodes}</source>
+        <translation>Fehler auf {nodes}</translation>
+    </message>
+    <message>
+        <source>goroutines piled up on {nodes}</source>
+        <translation>auf {nodes} stauten sich Goroutinen</translation>
+    </message>
+    <message>
+        <source>the cluster was overloaded</source>
+        <translation>der Cluster war überlastet</translation>
+    </message>
+    <message>
+        <source>a lock on {nodes}</source>
+        <translation>eine Sperre auf {nodes}</translation>
+    </message>
+    <message>
+        <source>the database took no writes</source>
+        <translation>die Datenbank nahm keine Schreibzugriffe an</translation>
+    </message>
+    <message>
+        <source>replication to {nodes} fell behind</source>
+        <translation>die Replikation zu {nodes} geriet in Rückstand</translation>
+    </message>
+    <message>
+        <source>a shortage of database connections</source>
+        <translation>zu wenige freie Datenbankverbindungen</translation>
+    </message>
+    <message>
+        <source>a fault in “{part}”</source>
+        <translation>eine Störung bei „{part}“</translation>
+    </message>
+    <message>
+        <source>“{reason}” was reported</source>
+        <translation>„{reason}“ wurde gemeldet</translation>
+    </message>
+    <message>
+        <source>“{reason}” was reported for {nodes}</source>
+        <translation>„{reason}“ wurde gemeldet ({nodes})</translation>
+    </message>
+    <message>
+        <source>requests were slow</source>
+        <translation>Anfragen waren langsam</translation>
+    </message>
+    <message>
+        <source>requests failed</source>
+        <translation>Anfragen schlugen fehl</translation>
+    </message>
+    <message>
+        <source>an outage</source>
+        <translation>ein Ausfall</translation>
+    </message>
+    <message>
+        <source>degraded service</source>
+        <translation>eingeschränkter Betrieb</translation>
+    </message>
+    <message>
+        <source>failed for {time}</source>
+        <translation>{time} ausgefallen</translation>
+    </message>
+    <message>
+        <source>degraded for {time}</source>
+        <translation>{time} eingeschränkt</translation>
+    </message>
+    <message>
+        <source>planned downtime of {time}</source>
+        <translation>{time} geplante Ausfallzeit</translation>
+    </message>
+    <message>
+        <source>impact unknown for {time}</source>
+        <translation>{time} mit unbekannter Auswirkung</translation>
+    </message>
+    <message>
+        <source>watched for {time}</source>
+        <translation>{time} überwacht</translation>
+    </message>
+    <message>
+        <source>not watched</source>
+        <translation>nicht überwacht</translation>
+    </message>
+    <message>
+        <source>d MMM</source>
+        <translation>d. MMM</translation>
+    </message>
+    <message>
+        <source>Overall</source>
+        <translation>Gesamt</translation>
+    </message>
+    <message numerus="yes">
+        <source>In {count} day</source>
+        <translation>
+            <numerusform>In {count} Tag</numerusform>
+            <numerusform>In {count} Tagen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Support for {version} has ended</source>
+        <translation>Der Support für {version} ist ausgelaufen</translation>
+    </message>
+    <message>
+        <source>Support for {version} ends on {date}</source>
+        <translation>Der Support für {version} endet am {date}</translation>
+    </message>
+    <message>
+        <source>Support for {version} ended on {date}</source>
+        <translation>Der Support für {version} endete am {date}</translation>
+    </message>
+    <message>
+        <source>The certificate of {host} expires on {date}</source>
+        <translation>Das Zertifikat von {host} läuft am {date} ab</translation>
+    </message>
+    <message>
+        <source>The certificate of {host} expired on {date}</source>
+        <translation>Das Zertifikat von {host} ist am {date} abgelaufen</translation>
+    </message>
+    <message>
+        <source>The licence expires on {date}</source>
+        <translation>Die Lizenz läuft am {date} ab</translation>
+    </message>
+    <message>
+        <source>The licence expired on {date}</source>
+        <translation>Die Lizenz ist am {date} abgelaufen</translation>
+    </message>
+    <message>
+        <source>There is no other node to take over</source>
+        <translation>Es gibt keinen anderen Knoten, der übernehmen könnte</translation>
+    </message>
+    <message>
+        <source>It is not known whether the others could carry the load</source>
+        <translation>Ob die anderen die Last tragen könnten, ist unbekannt</translation>
+    </message>
+    <message>
+        <source>This needs the CPU time and the number of cores from the metrics of every node.</source>
+        <translation>Dafür müssen die Metriken jedes Knotens die CPU-Zeit und die Zahl der Kerne enthalten.</translation>
+    </message>
+    <message>
+        <source>Too little load has been recorded so far.</source>
+        <translation>Die Last wurde noch nicht lange genug aufgezeichnet.</translation>
+    </message>
+    <message>
+        <source>About {share} of each {cores}-core node, estimated from {hour}. Hours with data: {hours}.</source>
+        <translation>Etwa {share} je {cores}-Kern-Knoten, geschätzt nach der Last am {hour}. Stunden mit Daten: {hours}.</translation>
+    </message>
+    <message>
+        <source>The others lack the CPU for your busiest hour</source>
+        <translation>Die CPU der anderen reicht nicht für Ihre Spitzenstunde</translation>
+    </message>
+    <message>
+        <source>The others barely have the CPU for your busiest hour</source>
+        <translation>Die CPU der anderen reicht nur knapp für Ihre Spitzenstunde</translation>
+    </message>
+    <message>
+        <source>The others have the CPU for the load seen so far</source>
+        <translation>Die CPU der anderen reicht für die bisher gesehene Last</translation>
+    </message>
+    <message>
+        <source>The others have the CPU for your busiest hour</source>
+        <translation>Die CPU der anderen reicht für Ihre Spitzenstunde</translation>
+    </message>
+    <message>
+        <source>No availability was recorded in this period.</source>
+        <translation>In diesem Zeitraum wurde keine Verfügbarkeit aufgezeichnet.</translation>
+    </message>
+    <message>
+        <source>The record of availability begins on {time}.</source>
+        <translation>Die Aufzeichnung der Verfügbarkeit beginnt am {time}.</translation>
+    </message>
+    <message>
+        <source>For {time} there was a critical problem whose impact on users is unknown. That time does not count as an outage.</source>
+        <translation>{time} lang bestand ein kritisches Problem mit unbekannter Auswirkung auf die Benutzer. Diese Zeit zählt nicht als Ausfall.</translation>
+    </message>
+    <message>
+        <source>These are the longest of {count} gaps.</source>
+        <translation>Das sind die längsten von {count} Lücken.</translation>
+    </message>
+    <message>
+        <source>{first} to {last}</source>
+        <translation>{first} bis {last}</translation>
+    </message>
+    <message>
+        <source>Available, of the time watched</source>
+        <translation>Verfügbar in der überwachten Zeit</translation>
+    </message>
+    <message>
+        <source>Outage</source>
+        <translation>Ausfall</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>Eingeschränkt</translation>
+    </message>
+    <message>
+        <source>Watched</source>
+        <translation>Überwacht</translation>
+    </message>
+    <message>
+        <source>Not watched</source>
+        <translation>Nicht überwacht</translation>
+    </message>
+    <message>
+        <source>Planned downtime</source>
+        <translation>Geplante Ausfallzeit</translation>
+    </message>
+    <message>
+        <source>Requests a second, busiest hour of each day</source>
+        <translation>Anfragen pro Sekunde, Spitzenstunde jedes Tages</translation>
+    </message>
+    <message>
+        <source>Requests a second at the busiest times</source>
+        <translation>Anfragen pro Sekunde zu Spitzenzeiten</translation>
+    </message>
+    <message>
+        <source>Requests a second</source>
+        <translation>Anfragen pro Sekunde</translation>
+    </message>
+    <message>
+        <source>All nodes</source>
+        <translation>Alle Knoten</translation>
+    </message>
+    <message>
+        <source>Not watched from {first} to {last} ({time})</source>
+        <translation>Nicht überwacht von {first} bis {last} ({time})</translation>
+    </message>
+    <message>
+        <source>Rollback from {from} to {to}</source>
+        <translation>Rollback von {from} auf {to}</translation>
+    </message>
+    <message>
+        <source>Upgrade from {from} to {to}</source>
+        <translation>Upgrade von {from} auf {to}</translation>
+    </message>
+    <message>
+        <source>{title} (aborted)</source>
+        <translation>{title} (abgebrochen)</translation>
+    </message>
+    <message>
+        <source>{title} (not finished)</source>
+        <translation>{title} (nicht abgeschlossen)</translation>
+    </message>
+    <message>
+        <source>The procedure was completed</source>
+        <translation>Der Ablauf wurde abgeschlossen</translation>
+    </message>
+    <message>
+        <source>The procedure was aborted</source>
+        <translation>Der Ablauf wurde abgebrochen</translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} incident</source>
+        <translation>
+            <numerusform>{count} Vorfall</numerusform>
+            <numerusform>{count} Vorfälle</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} upgrade</source>
+        <translation>
+            <numerusform>{count} Upgrade</numerusform>
+            <numerusform>{count} Upgrades</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} procedure</source>
+        <translation>
+            <numerusform>{count} Ablauf</numerusform>
+            <numerusform>{count} Abläufe</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>downloads failed</source>
+        <translation>Downloads schlugen fehl</translation>
+    </message>
+    <message>
+        <source>downloads were slow</source>
+        <translation>Downloads waren langsam</translation>
+    </message>
+    <message>
+        <source>integrations failed</source>
+        <translation>Integrationen schlugen fehl</translation>
+    </message>
+    <message>
+        <source>integrations were slow</source>
+        <translation>Integrationen waren langsam</translation>
+    </message>
+    <message>
+        <source>logging in was slow</source>
+        <translation>die Anmeldung war langsam</translation>
+    </message>
+    <message>
+        <source>mail was not sent</source>
+        <translation>E-Mails wurden nicht gesendet</translation>
+    </message>
+    <message>
+        <source>posting was slow</source>
+        <translation>das Senden war langsam</translation>
+    </message>
+    <message>
+        <source>push notifications failed</source>
+        <translation>Push-Benachrichtigungen schlugen fehl</translation>
+    </message>
+    <message>
+        <source>reading posts was slow</source>
+        <translation>Nachrichten luden langsam</translation>
+    </message>
+    <message>
+        <source>search was slow</source>
+        <translation>die Suche war langsam</translation>
+    </message>
+    <message>
+        <source>searches failed</source>
+        <translation>Suchen schlugen fehl</translation>
+    </message>
+    <message>
+        <source>some posts could not be read</source>
+        <translation>manche Nachrichten ließen sich nicht laden</translation>
+    </message>
+    <message>
+        <source>some posts were not sent</source>
+        <translation>manche Nachrichten wurden nicht gesendet</translation>
+    </message>
+    <message>
+        <source>some users could not log in</source>
+        <translation>manche Benutzer konnten sich nicht anmelden</translation>
+    </message>
+    <message>
+        <source>uploads failed</source>
+        <translation>Uploads schlugen fehl</translation>
+    </message>
+    <message>
+        <source>uploads were slow</source>
+        <translation>Uploads waren langsam</translation>
+    </message>
+    <message>
+        <source>users could not log in</source>
+        <translation>Benutzer konnten sich nicht anmelden</translation>
+    </message>
+    <message>
+        <source>users could not post</source>
+        <translation>Benutzer konnten nichts senden</translation>
+    </message>
+    <message>
+        <source>users could not read posts</source>
+        <translation>Benutzer konnten keine Nachrichten lesen</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -15605,6 +16061,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
             <numerusform>%n weiterer Hinweis. Wählen Sie einen Cluster, um seine Hinweise zu sehen.</numerusform>
             <numerusform>%n weitere Hinweise. Wählen Sie einen Cluster, um seine Hinweise zu sehen.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Fetching the history from the recorder needs your consent.</source>
+        <translation>Um den Verlauf vom Rekorder zu holen, ist Ihre Zustimmung nötig.</translation>
     </message>
 </context>
 <context>
@@ -18377,24 +18837,56 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Letzte Ereignisse</translation>
     </message>
     <message>
-        <source>Incidents</source>
-        <translation>Vorfälle</translation>
-    </message>
-    <message>
-        <source>Problems and changes appear here while the cluster is watched.</source>
-        <translation>Hier erscheinen Probleme und Änderungen, solange der Cluster überwacht wird.</translation>
-    </message>
-    <message>
         <source>Who sees whom</source>
         <translation>Wer sieht wen</translation>
     </message>
     <message>
-        <source>Recent changes</source>
-        <translation>Letzte Änderungen</translation>
+        <source>Last 30 days</source>
+        <translation>Letzte 30 Tage</translation>
     </message>
     <message>
-        <source>No restart, upgrade or change of settings was seen.</source>
-        <translation>Es wurden keine Neustarts, Upgrades oder geänderten Einstellungen beobachtet.</translation>
+        <source>Summary</source>
+        <translation>Zusammenfassung</translation>
+    </message>
+    <message>
+        <source>Reading the history…</source>
+        <translation>Der Verlauf wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Availability appears here once the cluster has been watched.</source>
+        <translation>Hier erscheint die Verfügbarkeit, sobald der Cluster überwacht wurde.</translation>
+    </message>
+    <message>
+        <source>available · watched for only %1</source>
+        <translation>verfügbar · nur %1 überwacht</translation>
+    </message>
+    <message>
+        <source>available · not watched for %1</source>
+        <translation>verfügbar · %1 nicht überwacht</translation>
+    </message>
+    <message>
+        <source>If a node fails</source>
+        <translation>Wenn ein Knoten ausfällt</translation>
+    </message>
+    <message>
+        <source>%1 · over</source>
+        <translation>%1 · vorbei</translation>
+    </message>
+    <message>
+        <source>No incident was seen.</source>
+        <translation>Es wurde kein Vorfall beobachtet.</translation>
+    </message>
+    <message>
+        <source>Show all %1</source>
+        <translation>Alle %1 anzeigen</translation>
+    </message>
+    <message>
+        <source>Plan the upgrade to %1</source>
+        <translation>Upgrade auf %1 planen</translation>
+    </message>
+    <message>
+        <source>Coming up</source>
+        <translation>Demnächst</translation>
     </message>
 </context>
 <context>
@@ -18426,6 +18918,18 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>The command was copied.</source>
         <translation>Der Befehl wurde kopiert.</translation>
+    </message>
+    <message>
+        <source>Began</source>
+        <translation>Beginn</translation>
+    </message>
+    <message>
+        <source>Unknown: %1</source>
+        <translation>Unbekannt: %1</translation>
+    </message>
+    <message>
+        <source>Checked at the time</source>
+        <translation>Damals geprüft</translation>
     </message>
 </context>
 <context>
@@ -18497,6 +19001,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>still open</source>
         <translation>noch offen</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Zusammenfassung</translation>
     </message>
 </context>
 <context>
@@ -18646,16 +19154,8 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Keine Vorfälle</translation>
     </message>
     <message>
-        <source>A finding becomes an incident when it lasts. Choose a longer span to see earlier ones.</source>
-        <translation>Ein Befund wird zum Vorfall, wenn er anhält. Wählen Sie einen längeren Zeitraum, um frühere zu sehen.</translation>
-    </message>
-    <message>
         <source>Re&amp;port…</source>
         <translation>Beri&amp;cht…</translation>
-    </message>
-    <message>
-        <source>Saves a report of this incident as HTML or Markdown, in English</source>
-        <translation>Speichert einen englischen Bericht über diesen Vorfall als HTML oder Markdown</translation>
     </message>
     <message>
         <source>Save the report as .html or .md</source>
@@ -18664,6 +19164,18 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Cannot save the report</source>
         <translation>Der Bericht lässt sich nicht speichern</translation>
+    </message>
+    <message>
+        <source>Saves a report of the selection, in English</source>
+        <translation>Speichert einen Bericht zur Auswahl, auf Englisch</translation>
+    </message>
+    <message>
+        <source>Last 30 days</source>
+        <translation>Letzte 30 Tage</translation>
+    </message>
+    <message>
+        <source>Reading the recording…</source>
+        <translation>Die Aufzeichnung wird gelesen…</translation>
     </message>
 </context>
 <context>
@@ -20106,6 +20618,73 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     </message>
 </context>
 <context>
+    <name>rollcall::RecorderFetch</name>
+    <message>
+        <source>It did not answer in time.</source>
+        <translation>Der Rekorder hat nicht rechtzeitig geantwortet.</translation>
+    </message>
+    <message>
+        <source>ssh cannot be started on this computer.</source>
+        <translation>ssh lässt sich auf diesem Rechner nicht starten.</translation>
+    </message>
+    <message>
+        <source>Fetching the history from %1: %2 %</source>
+        <translation>Der Verlauf wird von %1 geholt: %2 %</translation>
+    </message>
+    <message>
+        <source>Its answer is too large.</source>
+        <translation>Die Antwort ist zu groß.</translation>
+    </message>
+    <message>
+        <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
+        <translation>Der Rekorder verwendet ein neueres Format. Aktualisieren Sie Rollcall auf diesem Rechner.</translation>
+    </message>
+    <message>
+        <source>Its answer cannot be read.</source>
+        <translation>Die Antwort ist nicht lesbar.</translation>
+    </message>
+    <message>
+        <source>“%1” is another cluster there: no node has the same name and address.</source>
+        <translation>„%1“ ist dort ein anderer Cluster: Kein Knoten hat denselben Namen und dieselbe Adresse.</translation>
+    </message>
+    <message>
+        <source>Its clock and this computer&apos;s differ by %L1 s. Correct the one that is wrong.</source>
+        <translation>Die Uhren der beiden Rechner weichen um %L1 s voneinander ab. Korrigieren Sie die, die falsch geht.</translation>
+    </message>
+    <message>
+        <source>When asked, the recorder %1 had not seen the cluster since %2. Is its service running?</source>
+        <translation>Bei der Abfrage hatte der Rekorder %1 den Cluster seit %2 nicht mehr gesehen. Läuft sein Dienst?</translation>
+    </message>
+    <message>
+        <source>The history on this computer cannot be written.</source>
+        <translation>Der Verlauf auf diesem Rechner lässt sich nicht schreiben.</translation>
+    </message>
+    <message>
+        <source>Rollcall is not installed there.</source>
+        <translation>Rollcall ist dort nicht installiert.</translation>
+    </message>
+    <message>
+        <source>Its Rollcall is too old. Upgrade it, and restart its service.</source>
+        <translation>Rollcall ist dort zu alt. Aktualisieren Sie es und starten Sie den Dienst neu.</translation>
+    </message>
+    <message>
+        <source>The transfer was cut off, and will be tried again.</source>
+        <translation>Die Übertragung brach ab und wird erneut versucht.</translation>
+    </message>
+    <message>
+        <source>ssh failed: %1</source>
+        <translation>ssh ist fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>It answered: %1</source>
+        <translation>Die Antwort war: %1</translation>
+    </message>
+    <message>
+        <source>The history cannot be fetched from %1. %2</source>
+        <translation>Der Verlauf lässt sich nicht von %1 holen. %2</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::RecordingDialog</name>
     <message>
         <source>Export Recording – %1</source>
@@ -20848,6 +21427,13 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     </message>
 </context>
 <context>
+    <name>rollcall::SummaryView</name>
+    <message>
+        <source>The summary of the period</source>
+        <translation>Die Zusammenfassung des Zeitraums</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::TextGridView</name>
     <message>
         <source>differs</source>
@@ -21358,6 +21944,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>Your consent could not be saved, so you will be asked again.</source>
         <translation>Ihre Zustimmung konnte nicht gespeichert werden, Sie werden also wieder gefragt.</translation>
     </message>
+    <message>
+        <source>A read-only command over ssh, to fetch the recorder&apos;s history</source>
+        <translation>Ein nur lesender Befehl über ssh, der den Verlauf des Rekorders holt</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::UsersModel</name>
@@ -21594,10 +22184,6 @@ Freie Software: GNU General Public License, Version 3 oder neuer. Kein Konto, ke
     <message>
         <source>&amp;Close Recording</source>
         <translation>Aufzeichnung &amp;schließen</translation>
-    </message>
-    <message>
-        <source>This is a recording: it keeps no incidents. The timeline shows the changes.</source>
-        <translation>Eine Aufzeichnung enthält keine Vorfälle. Die Zeitleiste zeigt die Änderungen.</translation>
     </message>
     <message>
         <source>G&amp;uide</source>

@@ -195,6 +195,41 @@
             <numerusform>and {count} more servers unlike these</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>{nodes} was down</source>
+        <translation>
+            <numerusform>{nodes} was down</numerusform>
+            <numerusform>{nodes} were down</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>In {count} day</source>
+        <translation>
+            <numerusform>In {count} day</numerusform>
+            <numerusform>In {count} days</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} incident</source>
+        <translation>
+            <numerusform>{count} incident</numerusform>
+            <numerusform>{count} incidents</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} upgrade</source>
+        <translation>
+            <numerusform>{count} upgrade</numerusform>
+            <numerusform>{count} upgrades</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} procedure</source>
+        <translation>
+            <numerusform>{count} procedure</numerusform>
+            <numerusform>{count} procedures</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -1439,6 +1439,22 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>a cluster file must be JSON, not YAML or TOML</source>
         <translation>un archivo de clúster debe ser JSON, no YAML ni TOML</translation>
     </message>
+    <message>
+        <source>an object with ssh and cluster</source>
+        <translation>un objeto con ssh y cluster</translation>
+    </message>
+    <message>
+        <source>Recorder</source>
+        <translation>Grabador</translation>
+    </message>
+    <message>
+        <source>Cluster on the recorder</source>
+        <translation>Clúster en el grabador</translation>
+    </message>
+    <message>
+        <source>The name of its file there, without .json</source>
+        <translation>El nombre de su archivo allí, sin .json</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -1545,6 +1561,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Database %1</source>
         <translation>Base de datos %1</translation>
+    </message>
+    <message>
+        <source>Fetches over ssh what another machine recorded while this one was off</source>
+        <translation>Obtiene por ssh lo que grabó otra máquina mientras esta estaba apagada</translation>
     </message>
 </context>
 <context>
@@ -3465,77 +3485,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Those marked [automatic] run by themselves, some also while all is well.</source>
         <translation>Los marcados con [automatic] se ejecutan solos, algunos también cuando todo va bien.</translation>
-    </message>
-</context>
-<context>
-    <name>IncidentAccount</name>
-    <message>
-        <source>%1 min %2 s</source>
-        <translation>%1 min %2 s</translation>
-    </message>
-    <message>
-        <source>Open for</source>
-        <translation>Abierto desde hace</translation>
-    </message>
-    <message>
-        <source>Lasted</source>
-        <translation>Duración</translation>
-    </message>
-    <message>
-        <source>Requests failed, at worst</source>
-        <translation>Tasa máxima de fallos</translation>
-    </message>
-    <message>
-        <source>Began</source>
-        <translation>Inicio</translation>
-    </message>
-    <message>
-        <source>Times</source>
-        <translation>Veces</translation>
-    </message>
-    <message>
-        <source>Acknowledged</source>
-        <translation>Reconocido</translation>
-    </message>
-    <message>
-        <source>The severity changed: %1</source>
-        <translation>La gravedad cambió: %1</translation>
-    </message>
-    <message>
-        <source>The problem came back</source>
-        <translation>El problema reapareció</translation>
-    </message>
-    <message>
-        <source>The problem went away</source>
-        <translation>El problema desapareció</translation>
-    </message>
-    <message>
-        <source>The incident ended</source>
-        <translation>El incidente terminó</translation>
-    </message>
-    <message>
-        <source>%1 (may be a coincidence)</source>
-        <translation>%1 (puede ser casualidad)</translation>
-    </message>
-    <message>
-        <source>The incident began</source>
-        <translation>El incidente comenzó</translation>
-    </message>
-    <message>
-        <source>Further findings with this cause: %1</source>
-        <translation>Otros hallazgos con esta causa: %1</translation>
-    </message>
-    <message>
-        <source>Acknowledged by %1: “%2”</source>
-        <translation>Reconocido por %1: «%2»</translation>
-    </message>
-    <message>
-        <source>At its worst: %1</source>
-        <translation>En el peor momento: %1</translation>
-    </message>
-    <message>
-        <source>Unknown: %1</source>
-        <translation>Desconocido: %1</translation>
     </message>
 </context>
 <context>
@@ -15182,6 +15131,513 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>Complete. At least one comparison was inconclusive.</source>
         <translation>Completado. Al menos una comparación no fue concluyente.</translation>
     </message>
+    <message>
+        <source>Failed requests of users, in all: {value}.</source>
+        <translation>Total de solicitudes fallidas de usuarios: {value}.</translation>
+    </message>
+    <message>
+        <source>The incident began</source>
+        <translation>Comenzó el incidente</translation>
+    </message>
+    <message>
+        <source>at least {time}</source>
+        <translation>al menos {time}</translation>
+    </message>
+    <message>
+        <source>Open for</source>
+        <translation>Abierto desde hace</translation>
+    </message>
+    <message>
+        <source>Lasted</source>
+        <translation>Duración</translation>
+    </message>
+    <message>
+        <source>Requests failed</source>
+        <translation>Solicitudes fallidas</translation>
+    </message>
+    <message>
+        <source>Worst failure rate</source>
+        <translation>Tasa máxima de fallos</translation>
+    </message>
+    <message>
+        <source>Times</source>
+        <translation>Veces</translation>
+    </message>
+    <message>
+        <source>Last reported as: “{finding}”</source>
+        <translation>Último aviso: «{finding}»</translation>
+    </message>
+    <message>
+        <source>The report lists the checks of that time, in English.</source>
+        <translation>El informe recoge, en inglés, las comprobaciones de entonces.</translation>
+    </message>
+    <message>
+        <source>“{finding}”</source>
+        <translation>«{finding}»</translation>
+    </message>
+    <message>
+        <source>First sign of what was later reported as “{finding}”</source>
+        <translation>Primer indicio de lo que luego se notificó como «{finding}»</translation>
+    </message>
+    <message>
+        <source>Rollcall found the cause</source>
+        <translation>Rollcall encontró la causa</translation>
+    </message>
+    <message>
+        <source>Further findings with this cause: {count}</source>
+        <translation>Otros hallazgos con esta causa: {count}</translation>
+    </message>
+    <message>
+        <source>Acknowledged by {name}: “{reason}”</source>
+        <translation>Reconocido por {name}: «{reason}»</translation>
+    </message>
+    <message>
+        <source>Not watched for {time}</source>
+        <translation>Sin supervisar durante {time}</translation>
+    </message>
+    <message>
+        <source>The severity changed: {severity}</source>
+        <translation>La gravedad cambió: {severity}</translation>
+    </message>
+    <message>
+        <source>The problem came back</source>
+        <translation>El problema reapareció</translation>
+    </message>
+    <message>
+        <source>The problem went away</source>
+        <translation>El problema desapareció</translation>
+    </message>
+    <message>
+        <source>The problem was gone when the watch resumed</source>
+        <translation>El problema había desaparecido al reanudarse la supervisión</translation>
+    </message>
+    <message>
+        <source>The incident ended</source>
+        <translation>Terminó el incidente</translation>
+    </message>
+    <message>
+        <source>{hours} h {minutes} min</source>
+        <translation>{hours} h {minutes} min</translation>
+    </message>
+    <message>
+        <source>{minutes} min {number} s</source>
+        <translation>{minutes} min {number} s</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was down</source>
+        <translation>
+            <numerusform>{nodes} estuvo caído</numerusform>
+            <numerusform>{nodes} estuvieron caídos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no answer from {nodes}</source>
+        <translation>sin respuesta: {nodes}</translation>
+    </message>
+    <message>
+        <source>a failed health check on {nodes}</source>
+        <translation>una comprobación de estado fallida en {nodes}</translation>
+    </message>
+    <message>
+        <source>repeated restarts of {nodes}</source>
+        <translation>reinicios repetidos de {nodes}</translation>
+    </message>
+    <message>
+        <source>a crash of {nodes}</source>
+        <translation>un cierre inesperado de {nodes}</translation>
+    </message>
+    <message>
+        <source>a failed start of {nodes}</source>
+        <translation>un arranque fallido de {nodes}</translation>
+    </message>
+    <message>
+        <source>lack of memory on {nodes}</source>
+        <translation>falta de memoria en {nodes}</translation>
+    </message>
+    <message>
+        <source>a full disk on {nodes}</source>
+        <translation>un disco lleno en {nodes}</translation>
+    </message>
+    <message>
+        <source>the cluster was split</source>
+        <translation>el clúster estuvo dividido</translation>
+    </message>
+    <message>
+        <source>the cluster lost contact with {nodes}</source>
+        <translation>el clúster perdió el contacto con {nodes}</translation>
+    </message>
+    <message>
+        <source>the nodes ran different versions</source>
+        <translation>los nodos ejecutaban versiones distintas</translation>
+    </message>
+    <message>
+        <source>the nodes had different settings</source>
+        <translation>los nodos tenían ajustes distintos</translation>
+    </message>
+    <message>
+        <source>the guide held a change that made things worse</source>
+        <translation>la guía detuvo un cambio que empeoraba el servicio</translation>
+    </message>
+    <message>
+        <source>a wrong clock on {nodes}</source>
+        <translation>un reloj desajustado en {nodes}</translation>
+    </message>
+    <message>
+        <source>errors at the proxy</source>
+        <translation>errores en el proxy</translation>
+    </message>
+    <message>
+        <source>WebSockets were refused by {nodes}</source>
+        <translation>se rechazaron WebSockets en {nodes}</translation>
+    </message>
+    <message>
+        <source>slow answers from {nodes}</source>
+        <translation>respuestas lentas en {nodes}</translation>
+    </message>
+    <message>
+        <source>errors on {nodes}</source>
+        <translation>errores en {nodes}</translation>
+    </message>
+    <message>
+        <source>goroutines piled up on {nodes}</source>
+        <translation>se acumularon goroutines en {nodes}</translation>
+    </message>
+    <message>
+        <source>the cluster was overloaded</source>
+        <translation>el clúster estuvo sobrecargado</translation>
+    </message>
+    <message>
+        <source>a lock on {nodes}</source>
+        <translation>un bloqueo en {nodes}</translation>
+    </message>
+    <message>
+        <source>the database took no writes</source>
+        <translation>la base de datos no aceptaba escrituras</translation>
+    </message>
+    <message>
+        <source>replication to {nodes} fell behind</source>
+        <translation>la replicación hacia {nodes} se retrasó</translation>
+    </message>
+    <message>
+        <source>a shortage of database connections</source>
+        <translation>falta de conexiones a la base de datos</translation>
+    </message>
+    <message>
+        <source>a fault in “{part}”</source>
+        <translation>un fallo en «{part}»</translation>
+    </message>
+    <message>
+        <source>“{reason}” was reported</source>
+        <translation>se notificó «{reason}»</translation>
+    </message>
+    <message>
+        <source>“{reason}” was reported for {nodes}</source>
+        <translation>se notificó «{reason}» en {nodes}</translation>
+    </message>
+    <message>
+        <source>requests were slow</source>
+        <translation>las solicitudes fueron lentas</translation>
+    </message>
+    <message>
+        <source>requests failed</source>
+        <translation>fallaron solicitudes</translation>
+    </message>
+    <message>
+        <source>an outage</source>
+        <translation>una interrupción</translation>
+    </message>
+    <message>
+        <source>degraded service</source>
+        <translation>servicio degradado</translation>
+    </message>
+    <message>
+        <source>failed for {time}</source>
+        <translation>falló durante {time}</translation>
+    </message>
+    <message>
+        <source>degraded for {time}</source>
+        <translation>degradado durante {time}</translation>
+    </message>
+    <message>
+        <source>planned downtime of {time}</source>
+        <translation>parada planificada de {time}</translation>
+    </message>
+    <message>
+        <source>impact unknown for {time}</source>
+        <translation>impacto desconocido durante {time}</translation>
+    </message>
+    <message>
+        <source>watched for {time}</source>
+        <translation>supervisado durante {time}</translation>
+    </message>
+    <message>
+        <source>not watched</source>
+        <translation>sin supervisar</translation>
+    </message>
+    <message>
+        <source>d MMM</source>
+        <translation>d MMM</translation>
+    </message>
+    <message>
+        <source>Overall</source>
+        <translation>General</translation>
+    </message>
+    <message numerus="yes">
+        <source>In {count} day</source>
+        <translation>
+            <numerusform>Dentro de {count} día</numerusform>
+            <numerusform>Dentro de {count} días</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Support for {version} has ended</source>
+        <translation>El soporte de {version} ha terminado</translation>
+    </message>
+    <message>
+        <source>Support for {version} ends on {date}</source>
+        <translation>El soporte de {version} termina el {date}</translation>
+    </message>
+    <message>
+        <source>Support for {version} ended on {date}</source>
+        <translation>El soporte de {version} terminó el {date}</translation>
+    </message>
+    <message>
+        <source>The certificate of {host} expires on {date}</source>
+        <translation>El certificado de {host} caduca el {date}</translation>
+    </message>
+    <message>
+        <source>The certificate of {host} expired on {date}</source>
+        <translation>El certificado de {host} caducó el {date}</translation>
+    </message>
+    <message>
+        <source>The licence expires on {date}</source>
+        <translation>La licencia caduca el {date}</translation>
+    </message>
+    <message>
+        <source>The licence expired on {date}</source>
+        <translation>La licencia caducó el {date}</translation>
+    </message>
+    <message>
+        <source>There is no other node to take over</source>
+        <translation>No hay otro nodo que tome el relevo</translation>
+    </message>
+    <message>
+        <source>It is not known whether the others could carry the load</source>
+        <translation>No se sabe si los demás soportarían la carga</translation>
+    </message>
+    <message>
+        <source>This needs the CPU time and the number of cores from the metrics of every node.</source>
+        <translation>Hacen falta el tiempo de CPU y el número de núcleos en las métricas de cada nodo.</translation>
+    </message>
+    <message>
+        <source>Too little load has been recorded so far.</source>
+        <translation>Aún no hay suficientes datos de carga.</translation>
+    </message>
+    <message>
+        <source>About {share} of each {cores}-core node, estimated from {hour}. Hours with data: {hours}.</source>
+        <translation>Alrededor del {share} por nodo (núcleos: {cores}), según la carga del {hour}. Horas con datos: {hours}.</translation>
+    </message>
+    <message>
+        <source>The others lack the CPU for your busiest hour</source>
+        <translation>A los demás les falta CPU para la hora punta</translation>
+    </message>
+    <message>
+        <source>The others barely have the CPU for your busiest hour</source>
+        <translation>Los demás tienen la CPU justa para la hora punta</translation>
+    </message>
+    <message>
+        <source>The others have the CPU for the load seen so far</source>
+        <translation>Los demás tienen CPU suficiente para la carga vista hasta ahora</translation>
+    </message>
+    <message>
+        <source>The others have the CPU for your busiest hour</source>
+        <translation>Los demás tienen CPU suficiente para la hora punta</translation>
+    </message>
+    <message>
+        <source>No availability was recorded in this period.</source>
+        <translation>No se registró la disponibilidad en este periodo.</translation>
+    </message>
+    <message>
+        <source>The record of availability begins on {time}.</source>
+        <translation>El registro de disponibilidad empieza el {time}.</translation>
+    </message>
+    <message>
+        <source>For {time} there was a critical problem whose impact on users is unknown. That time does not count as an outage.</source>
+        <translation>Durante {time} hubo un problema crítico cuyo impacto en los usuarios se desconoce. Ese tiempo no cuenta como interrupción.</translation>
+    </message>
+    <message>
+        <source>These are the longest of {count} gaps.</source>
+        <translation>Son los más largos de {count} huecos.</translation>
+    </message>
+    <message>
+        <source>{first} to {last}</source>
+        <translation>Del {first} al {last}</translation>
+    </message>
+    <message>
+        <source>Available, of the time watched</source>
+        <translation>Disponible, del tiempo supervisado</translation>
+    </message>
+    <message>
+        <source>Outage</source>
+        <translation>Interrupción</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>Degradado</translation>
+    </message>
+    <message>
+        <source>Watched</source>
+        <translation>Supervisado</translation>
+    </message>
+    <message>
+        <source>Not watched</source>
+        <translation>Sin supervisar</translation>
+    </message>
+    <message>
+        <source>Planned downtime</source>
+        <translation>Parada planificada</translation>
+    </message>
+    <message>
+        <source>Requests a second, busiest hour of each day</source>
+        <translation>Solicitudes por segundo, hora punta de cada día</translation>
+    </message>
+    <message>
+        <source>Requests a second at the busiest times</source>
+        <translation>Solicitudes por segundo en horas punta</translation>
+    </message>
+    <message>
+        <source>Requests a second</source>
+        <translation>Solicitudes por segundo</translation>
+    </message>
+    <message>
+        <source>All nodes</source>
+        <translation>Todos los nodos</translation>
+    </message>
+    <message>
+        <source>Not watched from {first} to {last} ({time})</source>
+        <translation>Sin supervisar: {first} – {last} ({time})</translation>
+    </message>
+    <message>
+        <source>Rollback from {from} to {to}</source>
+        <translation>Reversión de {from} a {to}</translation>
+    </message>
+    <message>
+        <source>Upgrade from {from} to {to}</source>
+        <translation>Actualización de {from} a {to}</translation>
+    </message>
+    <message>
+        <source>{title} (aborted)</source>
+        <translation>{title} (se canceló)</translation>
+    </message>
+    <message>
+        <source>{title} (not finished)</source>
+        <translation>{title} (sin terminar)</translation>
+    </message>
+    <message>
+        <source>The procedure was completed</source>
+        <translation>Se completó el procedimiento</translation>
+    </message>
+    <message>
+        <source>The procedure was aborted</source>
+        <translation>Se canceló el procedimiento</translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} incident</source>
+        <translation>
+            <numerusform>{count} incidente</numerusform>
+            <numerusform>{count} incidentes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} upgrade</source>
+        <translation>
+            <numerusform>{count} actualización</numerusform>
+            <numerusform>{count} actualizaciones</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} procedure</source>
+        <translation>
+            <numerusform>{count} procedimiento</numerusform>
+            <numerusform>{count} procedimientos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>downloads failed</source>
+        <translation>las descargas fallaron</translation>
+    </message>
+    <message>
+        <source>downloads were slow</source>
+        <translation>las descargas fueron lentas</translation>
+    </message>
+    <message>
+        <source>integrations failed</source>
+        <translation>las integraciones fallaron</translation>
+    </message>
+    <message>
+        <source>integrations were slow</source>
+        <translation>las integraciones fueron lentas</translation>
+    </message>
+    <message>
+        <source>logging in was slow</source>
+        <translation>el inicio de sesión fue lento</translation>
+    </message>
+    <message>
+        <source>mail was not sent</source>
+        <translation>no se envió el correo</translation>
+    </message>
+    <message>
+        <source>posting was slow</source>
+        <translation>publicar fue lento</translation>
+    </message>
+    <message>
+        <source>push notifications failed</source>
+        <translation>las notificaciones push fallaron</translation>
+    </message>
+    <message>
+        <source>reading posts was slow</source>
+        <translation>los mensajes tardaron en cargar</translation>
+    </message>
+    <message>
+        <source>search was slow</source>
+        <translation>la búsqueda fue lenta</translation>
+    </message>
+    <message>
+        <source>searches failed</source>
+        <translation>las búsquedas fallaron</translation>
+    </message>
+    <message>
+        <source>some posts could not be read</source>
+        <translation>algunos mensajes no se pudieron leer</translation>
+    </message>
+    <message>
+        <source>some posts were not sent</source>
+        <translation>algunos mensajes no se enviaron</translation>
+    </message>
+    <message>
+        <source>some users could not log in</source>
+        <translation>algunos usuarios no pudieron iniciar sesión</translation>
+    </message>
+    <message>
+        <source>uploads failed</source>
+        <translation>las subidas fallaron</translation>
+    </message>
+    <message>
+        <source>uploads were slow</source>
+        <translation>las subidas fueron lentas</translation>
+    </message>
+    <message>
+        <source>users could not log in</source>
+        <translation>los usuarios no pudieron iniciar sesión</translation>
+    </message>
+    <message>
+        <source>users could not post</source>
+        <translation>los usuarios no pudieron publicar</translation>
+    </message>
+    <message>
+        <source>users could not read posts</source>
+        <translation>los usuarios no pudieron leer mensajes</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -15605,6 +16061,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>overview, home, dashboard, nodes, what to do, do this now</source>
         <translation>resumen, inicio, tablero, dashboard, nodos, qué hacer ahora</translation>
+    </message>
+    <message>
+        <source>Fetching the history from the recorder needs your consent.</source>
+        <translation>Hace falta su consentimiento para obtener el historial del grabador.</translation>
     </message>
 </context>
 <context>
@@ -18377,24 +18837,56 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Últimos eventos</translation>
     </message>
     <message>
-        <source>Incidents</source>
-        <translation>Incidentes</translation>
-    </message>
-    <message>
-        <source>Problems and changes appear here while the cluster is watched.</source>
-        <translation>Los problemas y los cambios aparecen aquí mientras se supervisa el clúster.</translation>
-    </message>
-    <message>
         <source>Who sees whom</source>
         <translation>Quién ve a quién</translation>
     </message>
     <message>
-        <source>Recent changes</source>
-        <translation>Cambios recientes</translation>
+        <source>Last 30 days</source>
+        <translation>Últimos 30 días</translation>
     </message>
     <message>
-        <source>No restart, upgrade or change of settings was seen.</source>
-        <translation>No se ha observado ningún reinicio, actualización ni cambio de ajustes.</translation>
+        <source>Summary</source>
+        <translation>Resumen</translation>
+    </message>
+    <message>
+        <source>Reading the history…</source>
+        <translation>Leyendo el historial…</translation>
+    </message>
+    <message>
+        <source>Availability appears here once the cluster has been watched.</source>
+        <translation>La disponibilidad aparece aquí cuando se ha supervisado el clúster.</translation>
+    </message>
+    <message>
+        <source>available · watched for only %1</source>
+        <translation>disponible · supervisado solo %1</translation>
+    </message>
+    <message>
+        <source>available · not watched for %1</source>
+        <translation>disponible · %1 sin supervisar</translation>
+    </message>
+    <message>
+        <source>If a node fails</source>
+        <translation>Si falla un nodo</translation>
+    </message>
+    <message>
+        <source>%1 · over</source>
+        <translation>%1 · terminado</translation>
+    </message>
+    <message>
+        <source>No incident was seen.</source>
+        <translation>No se observó ningún incidente.</translation>
+    </message>
+    <message>
+        <source>Show all %1</source>
+        <translation>Mostrar los %1</translation>
+    </message>
+    <message>
+        <source>Plan the upgrade to %1</source>
+        <translation>Planear la actualización a %1</translation>
+    </message>
+    <message>
+        <source>Coming up</source>
+        <translation>Próximamente</translation>
     </message>
 </context>
 <context>
@@ -18426,6 +18918,18 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>The command was copied.</source>
         <translation>Se ha copiado el comando.</translation>
+    </message>
+    <message>
+        <source>Began</source>
+        <translation>Inicio</translation>
+    </message>
+    <message>
+        <source>Unknown: %1</source>
+        <translation>Desconocido: %1</translation>
+    </message>
+    <message>
+        <source>Checked at the time</source>
+        <translation>Comprobado entonces</translation>
     </message>
 </context>
 <context>
@@ -18497,6 +19001,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>still open</source>
         <translation>sigue abierto</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Resumen</translation>
     </message>
 </context>
 <context>
@@ -18646,16 +19154,8 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>No hay incidentes</translation>
     </message>
     <message>
-        <source>A finding becomes an incident when it lasts. Choose a longer span to see earlier ones.</source>
-        <translation>Un hallazgo se convierte en incidente cuando persiste. Elija un periodo más largo para ver los anteriores.</translation>
-    </message>
-    <message>
         <source>Re&amp;port…</source>
         <translation>&amp;Informe…</translation>
-    </message>
-    <message>
-        <source>Saves a report of this incident as HTML or Markdown, in English</source>
-        <translation>Guarda un informe de este incidente en HTML o Markdown, en inglés</translation>
     </message>
     <message>
         <source>Save the report as .html or .md</source>
@@ -18664,6 +19164,18 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Cannot save the report</source>
         <translation>No se puede guardar el informe</translation>
+    </message>
+    <message>
+        <source>Saves a report of the selection, in English</source>
+        <translation>Guarda un informe de la selección, en inglés</translation>
+    </message>
+    <message>
+        <source>Last 30 days</source>
+        <translation>Últimos 30 días</translation>
+    </message>
+    <message>
+        <source>Reading the recording…</source>
+        <translation>Leyendo la grabación…</translation>
     </message>
 </context>
 <context>
@@ -20106,6 +20618,73 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
 </context>
 <context>
+    <name>rollcall::RecorderFetch</name>
+    <message>
+        <source>It did not answer in time.</source>
+        <translation>El grabador no respondió a tiempo.</translation>
+    </message>
+    <message>
+        <source>ssh cannot be started on this computer.</source>
+        <translation>No se puede iniciar ssh en este equipo.</translation>
+    </message>
+    <message>
+        <source>Fetching the history from %1: %2 %</source>
+        <translation>Obteniendo el historial de %1: %2 %</translation>
+    </message>
+    <message>
+        <source>Its answer is too large.</source>
+        <translation>La respuesta es demasiado grande.</translation>
+    </message>
+    <message>
+        <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
+        <translation>El grabador usa un formato más reciente. Actualice Rollcall en este equipo.</translation>
+    </message>
+    <message>
+        <source>Its answer cannot be read.</source>
+        <translation>No se puede leer la respuesta.</translation>
+    </message>
+    <message>
+        <source>“%1” is another cluster there: no node has the same name and address.</source>
+        <translation>«%1» es allí otro clúster: ningún nodo tiene el mismo nombre y la misma dirección.</translation>
+    </message>
+    <message>
+        <source>Its clock and this computer&apos;s differ by %L1 s. Correct the one that is wrong.</source>
+        <translation>Los relojes de las dos máquinas difieren en %L1 s. Corrija el que esté mal.</translation>
+    </message>
+    <message>
+        <source>When asked, the recorder %1 had not seen the cluster since %2. Is its service running?</source>
+        <translation>Al consultarlo, el grabador %1 no veía el clúster desde el %2. ¿Está en marcha su servicio?</translation>
+    </message>
+    <message>
+        <source>The history on this computer cannot be written.</source>
+        <translation>No se puede escribir el historial en este equipo.</translation>
+    </message>
+    <message>
+        <source>Rollcall is not installed there.</source>
+        <translation>Rollcall no está instalado allí.</translation>
+    </message>
+    <message>
+        <source>Its Rollcall is too old. Upgrade it, and restart its service.</source>
+        <translation>Su versión de Rollcall es demasiado antigua. Actualícela y reinicie el servicio.</translation>
+    </message>
+    <message>
+        <source>The transfer was cut off, and will be tried again.</source>
+        <translation>La transferencia se cortó y se volverá a intentar.</translation>
+    </message>
+    <message>
+        <source>ssh failed: %1</source>
+        <translation>ssh falló: %1</translation>
+    </message>
+    <message>
+        <source>It answered: %1</source>
+        <translation>Respondió: %1</translation>
+    </message>
+    <message>
+        <source>The history cannot be fetched from %1. %2</source>
+        <translation>No se puede obtener el historial de %1. %2</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::RecordingDialog</name>
     <message>
         <source>Export Recording – %1</source>
@@ -20848,6 +21427,13 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
 </context>
 <context>
+    <name>rollcall::SummaryView</name>
+    <message>
+        <source>The summary of the period</source>
+        <translation>El resumen del periodo</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::TextGridView</name>
     <message>
         <source>differs</source>
@@ -21358,6 +21944,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>Your consent could not be saved, so you will be asked again.</source>
         <translation>No se pudo guardar su autorización, así que se le volverá a pedir.</translation>
     </message>
+    <message>
+        <source>A read-only command over ssh, to fetch the recorder&apos;s history</source>
+        <translation>Un comando de solo lectura por ssh, para obtener el historial del grabador</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::UsersModel</name>
@@ -21650,10 +22240,6 @@ Software libre: Licencia Pública General de GNU, versión 3 o posterior. Sin cu
     <message>
         <source>No recent clusters</source>
         <translation>No hay clústeres recientes</translation>
-    </message>
-    <message>
-        <source>This is a recording: it keeps no incidents. The timeline shows the changes.</source>
-        <translation>Es una grabación: no guarda incidentes. La línea de tiempo muestra los cambios.</translation>
     </message>
     <message>
         <source>Logs</source>

@@ -1439,6 +1439,22 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>a cluster file must be JSON, not YAML or TOML</source>
         <translation>un fichier de cluster doit être en JSON, et non en YAML ou TOML</translation>
     </message>
+    <message>
+        <source>an object with ssh and cluster</source>
+        <translation>un objet avec ssh et cluster</translation>
+    </message>
+    <message>
+        <source>Recorder</source>
+        <translation>Enregistreur</translation>
+    </message>
+    <message>
+        <source>Cluster on the recorder</source>
+        <translation>Cluster sur l’enregistreur</translation>
+    </message>
+    <message>
+        <source>The name of its file there, without .json</source>
+        <translation>Le nom de son fichier sur cette machine, sans .json</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -1545,6 +1561,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Database %1</source>
         <translation>Base %1</translation>
+    </message>
+    <message>
+        <source>Fetches over ssh what another machine recorded while this one was off</source>
+        <translation>Récupère par ssh ce qu’une autre machine a enregistré pendant que celle-ci était éteinte</translation>
     </message>
 </context>
 <context>
@@ -3465,77 +3485,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Those marked [automatic] run by themselves, some also while all is well.</source>
         <translation>Celles marquées [automatic] s’exécutent d’elles-mêmes, certaines même quand tout va bien.</translation>
-    </message>
-</context>
-<context>
-    <name>IncidentAccount</name>
-    <message>
-        <source>%1 min %2 s</source>
-        <translation>%1 min %2 s</translation>
-    </message>
-    <message>
-        <source>Open for</source>
-        <translation>Ouvert depuis</translation>
-    </message>
-    <message>
-        <source>Lasted</source>
-        <translation>Durée</translation>
-    </message>
-    <message>
-        <source>Requests failed, at worst</source>
-        <translation>Taux d’échec maximal</translation>
-    </message>
-    <message>
-        <source>Began</source>
-        <translation>Début</translation>
-    </message>
-    <message>
-        <source>Times</source>
-        <translation>Nombre</translation>
-    </message>
-    <message>
-        <source>Acknowledged</source>
-        <translation>Acquitté</translation>
-    </message>
-    <message>
-        <source>The severity changed: %1</source>
-        <translation>La gravité a changé : %1</translation>
-    </message>
-    <message>
-        <source>The problem came back</source>
-        <translation>Le problème est revenu</translation>
-    </message>
-    <message>
-        <source>The problem went away</source>
-        <translation>Le problème a disparu</translation>
-    </message>
-    <message>
-        <source>The incident ended</source>
-        <translation>L’incident a pris fin</translation>
-    </message>
-    <message>
-        <source>%1 (may be a coincidence)</source>
-        <translation>%1 (peut-être une coïncidence)</translation>
-    </message>
-    <message>
-        <source>The incident began</source>
-        <translation>L’incident a commencé</translation>
-    </message>
-    <message>
-        <source>Further findings with this cause: %1</source>
-        <translation>Autres constats ayant cette cause : %1</translation>
-    </message>
-    <message>
-        <source>Acknowledged by %1: “%2”</source>
-        <translation>Acquitté par %1 : « %2 »</translation>
-    </message>
-    <message>
-        <source>At its worst: %1</source>
-        <translation>Au plus fort : %1</translation>
-    </message>
-    <message>
-        <source>Unknown: %1</source>
-        <translation>Inconnu : %1</translation>
     </message>
 </context>
 <context>
@@ -15182,6 +15131,513 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>Complete. At least one comparison was inconclusive.</source>
         <translation>Terminé. Au moins une comparaison n’a pas été concluante.</translation>
     </message>
+    <message>
+        <source>Failed requests of users, in all: {value}.</source>
+        <translation>Total des requêtes d’utilisateurs en échec&#xa0;: {value}.</translation>
+    </message>
+    <message>
+        <source>The incident began</source>
+        <translation>L’incident a commencé</translation>
+    </message>
+    <message>
+        <source>at least {time}</source>
+        <translation>au moins {time}</translation>
+    </message>
+    <message>
+        <source>Open for</source>
+        <translation>Ouvert depuis</translation>
+    </message>
+    <message>
+        <source>Lasted</source>
+        <translation>Durée</translation>
+    </message>
+    <message>
+        <source>Requests failed</source>
+        <translation>Requêtes en échec</translation>
+    </message>
+    <message>
+        <source>Worst failure rate</source>
+        <translation>Taux d’échec maximal</translation>
+    </message>
+    <message>
+        <source>Times</source>
+        <translation>Occurrences</translation>
+    </message>
+    <message>
+        <source>Last reported as: “{finding}”</source>
+        <translation>Dernier signalement&#xa0;: «&#xa0;{finding}&#xa0;»</translation>
+    </message>
+    <message>
+        <source>The report lists the checks of that time, in English.</source>
+        <translation>Le rapport liste, en anglais, les vérifications faites à ce moment-là.</translation>
+    </message>
+    <message>
+        <source>“{finding}”</source>
+        <translation>«&#xa0;{finding}&#xa0;»</translation>
+    </message>
+    <message>
+        <source>First sign of what was later reported as “{finding}”</source>
+        <translation>Premier signe de ce qui a ensuite été signalé ainsi&#xa0;: «&#xa0;{finding}&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Rollcall found the cause</source>
+        <translation>Rollcall a trouvé la cause</translation>
+    </message>
+    <message>
+        <source>Further findings with this cause: {count}</source>
+        <translation>Autres constats ayant cette cause&#xa0;: {count}</translation>
+    </message>
+    <message>
+        <source>Acknowledged by {name}: “{reason}”</source>
+        <translation>Acquitté par {name}&#xa0;: «&#xa0;{reason}&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Not watched for {time}</source>
+        <translation>Non surveillé pendant {time}</translation>
+    </message>
+    <message>
+        <source>The severity changed: {severity}</source>
+        <translation>La gravité a changé&#xa0;: {severity}</translation>
+    </message>
+    <message>
+        <source>The problem came back</source>
+        <translation>Le problème est réapparu</translation>
+    </message>
+    <message>
+        <source>The problem went away</source>
+        <translation>Le problème a disparu</translation>
+    </message>
+    <message>
+        <source>The problem was gone when the watch resumed</source>
+        <translation>Le problème avait disparu à la reprise de la surveillance</translation>
+    </message>
+    <message>
+        <source>The incident ended</source>
+        <translation>L’incident a pris fin</translation>
+    </message>
+    <message>
+        <source>{hours} h {minutes} min</source>
+        <translation>{hours} h {minutes} min</translation>
+    </message>
+    <message>
+        <source>{minutes} min {number} s</source>
+        <translation>{minutes} min {number} s</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was down</source>
+        <translation>
+            <numerusform>{nodes} était en panne</numerusform>
+            <numerusform>{nodes} étaient en panne</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no answer from {nodes}</source>
+        <translation>aucune réponse&#xa0;: {nodes}</translation>
+    </message>
+    <message>
+        <source>a failed health check on {nodes}</source>
+        <translation>un contrôle de santé en échec sur {nodes}</translation>
+    </message>
+    <message>
+        <source>repeated restarts of {nodes}</source>
+        <translation>des redémarrages répétés de {nodes}</translation>
+    </message>
+    <message>
+        <source>a crash of {nodes}</source>
+        <translation>un plantage de {nodes}</translation>
+    </message>
+    <message>
+        <source>a failed start of {nodes}</source>
+        <translation>un échec du démarrage de {nodes}</translation>
+    </message>
+    <message>
+        <source>lack of memory on {nodes}</source>
+        <translation>un manque de mémoire sur {nodes}</translation>
+    </message>
+    <message>
+        <source>a full disk on {nodes}</source>
+        <translation>un disque plein sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the cluster was split</source>
+        <translation>le cluster était scindé</translation>
+    </message>
+    <message>
+        <source>the cluster lost contact with {nodes}</source>
+        <translation>le cluster a perdu le contact avec {nodes}</translation>
+    </message>
+    <message>
+        <source>the nodes ran different versions</source>
+        <translation>les nœuds exécutaient des versions différentes</translation>
+    </message>
+    <message>
+        <source>the nodes had different settings</source>
+        <translation>les nœuds avaient des paramètres différents</translation>
+    </message>
+    <message>
+        <source>the guide held a change that made things worse</source>
+        <translation>le guide a suspendu un changement qui dégradait le service</translation>
+    </message>
+    <message>
+        <source>a wrong clock on {nodes}</source>
+        <translation>une horloge déréglée sur {nodes}</translation>
+    </message>
+    <message>
+        <source>errors at the proxy</source>
+        <translation>des erreurs au niveau du proxy</translation>
+    </message>
+    <message>
+        <source>WebSockets were refused by {nodes}</source>
+        <translation>les WebSockets ont été refusés par {nodes}</translation>
+    </message>
+    <message>
+        <source>slow answers from {nodes}</source>
+        <translation>des réponses lentes ({nodes})</translation>
+    </message>
+    <message>
+        <source>errors on {nodes}</source>
+        <translation>des erreurs sur {nodes}</translation>
+    </message>
+    <message>
+        <source>goroutines piled up on {nodes}</source>
+        <translation>des goroutines se sont accumulées sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the cluster was overloaded</source>
+        <translation>le cluster était surchargé</translation>
+    </message>
+    <message>
+        <source>a lock on {nodes}</source>
+        <translation>un verrou sur {nodes}</translation>
+    </message>
+    <message>
+        <source>the database took no writes</source>
+        <translation>la base de données refusait les écritures</translation>
+    </message>
+    <message>
+        <source>replication to {nodes} fell behind</source>
+        <translation>la réplication vers {nodes} a pris du retard</translation>
+    </message>
+    <message>
+        <source>a shortage of database connections</source>
+        <translation>un manque de connexions à la base de données</translation>
+    </message>
+    <message>
+        <source>a fault in “{part}”</source>
+        <translation>une panne de «&#xa0;{part}&#xa0;»</translation>
+    </message>
+    <message>
+        <source>“{reason}” was reported</source>
+        <translation>«&#xa0;{reason}&#xa0;» a été signalé</translation>
+    </message>
+    <message>
+        <source>“{reason}” was reported for {nodes}</source>
+        <translation>«&#xa0;{reason}&#xa0;» a été signalé pour {nodes}</translation>
+    </message>
+    <message>
+        <source>requests were slow</source>
+        <translation>les requêtes étaient lentes</translation>
+    </message>
+    <message>
+        <source>requests failed</source>
+        <translation>des requêtes ont échoué</translation>
+    </message>
+    <message>
+        <source>an outage</source>
+        <translation>une panne</translation>
+    </message>
+    <message>
+        <source>degraded service</source>
+        <translation>service dégradé</translation>
+    </message>
+    <message>
+        <source>failed for {time}</source>
+        <translation>en panne pendant {time}</translation>
+    </message>
+    <message>
+        <source>degraded for {time}</source>
+        <translation>dégradé pendant {time}</translation>
+    </message>
+    <message>
+        <source>planned downtime of {time}</source>
+        <translation>interruption planifiée de {time}</translation>
+    </message>
+    <message>
+        <source>impact unknown for {time}</source>
+        <translation>impact inconnu pendant {time}</translation>
+    </message>
+    <message>
+        <source>watched for {time}</source>
+        <translation>surveillé pendant {time}</translation>
+    </message>
+    <message>
+        <source>not watched</source>
+        <translation>non surveillé</translation>
+    </message>
+    <message>
+        <source>d MMM</source>
+        <translation>d MMM</translation>
+    </message>
+    <message>
+        <source>Overall</source>
+        <translation>Ensemble</translation>
+    </message>
+    <message numerus="yes">
+        <source>In {count} day</source>
+        <translation>
+            <numerusform>Dans {count} jour</numerusform>
+            <numerusform>Dans {count} jours</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Support for {version} has ended</source>
+        <translation>Le support de la version {version} a pris fin</translation>
+    </message>
+    <message>
+        <source>Support for {version} ends on {date}</source>
+        <translation>Le support de la version {version} prend fin le {date}</translation>
+    </message>
+    <message>
+        <source>Support for {version} ended on {date}</source>
+        <translation>Le support de la version {version} a pris fin le {date}</translation>
+    </message>
+    <message>
+        <source>The certificate of {host} expires on {date}</source>
+        <translation>Le certificat de {host} expire le {date}</translation>
+    </message>
+    <message>
+        <source>The certificate of {host} expired on {date}</source>
+        <translation>Le certificat de {host} a expiré le {date}</translation>
+    </message>
+    <message>
+        <source>The licence expires on {date}</source>
+        <translation>La licence expire le {date}</translation>
+    </message>
+    <message>
+        <source>The licence expired on {date}</source>
+        <translation>La licence a expiré le {date}</translation>
+    </message>
+    <message>
+        <source>There is no other node to take over</source>
+        <translation>Aucun autre nœud ne peut prendre le relais</translation>
+    </message>
+    <message>
+        <source>It is not known whether the others could carry the load</source>
+        <translation>On ne sait pas si les autres tiendraient la charge</translation>
+    </message>
+    <message>
+        <source>This needs the CPU time and the number of cores from the metrics of every node.</source>
+        <translation>Il faut pour cela le temps CPU et le nombre de cœurs dans les métriques de chaque nœud.</translation>
+    </message>
+    <message>
+        <source>Too little load has been recorded so far.</source>
+        <translation>La charge n’a pas encore été enregistrée assez longtemps.</translation>
+    </message>
+    <message>
+        <source>About {share} of each {cores}-core node, estimated from {hour}. Hours with data: {hours}.</source>
+        <translation>Environ {share} par nœud (cœurs&#xa0;: {cores}), d’après la charge du {hour}. Heures avec données&#xa0;: {hours}.</translation>
+    </message>
+    <message>
+        <source>The others lack the CPU for your busiest hour</source>
+        <translation>Les autres manquent de CPU pour votre heure de pointe</translation>
+    </message>
+    <message>
+        <source>The others barely have the CPU for your busiest hour</source>
+        <translation>Les autres ont tout juste assez de CPU pour votre heure de pointe</translation>
+    </message>
+    <message>
+        <source>The others have the CPU for the load seen so far</source>
+        <translation>Les autres ont assez de CPU pour la charge observée jusqu’ici</translation>
+    </message>
+    <message>
+        <source>The others have the CPU for your busiest hour</source>
+        <translation>Les autres ont assez de CPU pour votre heure de pointe</translation>
+    </message>
+    <message>
+        <source>No availability was recorded in this period.</source>
+        <translation>La disponibilité n’a pas été enregistrée sur cette période.</translation>
+    </message>
+    <message>
+        <source>The record of availability begins on {time}.</source>
+        <translation>Le relevé de disponibilité commence le {time}.</translation>
+    </message>
+    <message>
+        <source>For {time} there was a critical problem whose impact on users is unknown. That time does not count as an outage.</source>
+        <translation>Un problème critique dont l’impact sur les utilisateurs est inconnu a duré {time}. Ce temps ne compte pas comme une panne.</translation>
+    </message>
+    <message>
+        <source>These are the longest of {count} gaps.</source>
+        <translation>Ce sont les plus longues des {count} lacunes.</translation>
+    </message>
+    <message>
+        <source>{first} to {last}</source>
+        <translation>Du {first} au {last}</translation>
+    </message>
+    <message>
+        <source>Available, of the time watched</source>
+        <translation>Disponible, sur le temps surveillé</translation>
+    </message>
+    <message>
+        <source>Outage</source>
+        <translation>Panne</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>Dégradé</translation>
+    </message>
+    <message>
+        <source>Watched</source>
+        <translation>Surveillé</translation>
+    </message>
+    <message>
+        <source>Not watched</source>
+        <translation>Non surveillé</translation>
+    </message>
+    <message>
+        <source>Planned downtime</source>
+        <translation>Interruption planifiée</translation>
+    </message>
+    <message>
+        <source>Requests a second, busiest hour of each day</source>
+        <translation>Requêtes par seconde, heure de pointe de chaque jour</translation>
+    </message>
+    <message>
+        <source>Requests a second at the busiest times</source>
+        <translation>Requêtes par seconde aux heures de pointe</translation>
+    </message>
+    <message>
+        <source>Requests a second</source>
+        <translation>Requêtes par seconde</translation>
+    </message>
+    <message>
+        <source>All nodes</source>
+        <translation>Tous les nœuds</translation>
+    </message>
+    <message>
+        <source>Not watched from {first} to {last} ({time})</source>
+        <translation>Non surveillé&#xa0;: {first} – {last} ({time})</translation>
+    </message>
+    <message>
+        <source>Rollback from {from} to {to}</source>
+        <translation>Retour de {from} à {to}</translation>
+    </message>
+    <message>
+        <source>Upgrade from {from} to {to}</source>
+        <translation>Mise à niveau de {from} vers {to}</translation>
+    </message>
+    <message>
+        <source>{title} (aborted)</source>
+        <translation>{title} (abandon)</translation>
+    </message>
+    <message>
+        <source>{title} (not finished)</source>
+        <translation>{title} (procédure inachevée)</translation>
+    </message>
+    <message>
+        <source>The procedure was completed</source>
+        <translation>La procédure s’est terminée</translation>
+    </message>
+    <message>
+        <source>The procedure was aborted</source>
+        <translation>La procédure a été abandonnée</translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} incident</source>
+        <translation>
+            <numerusform>{count} incident</numerusform>
+            <numerusform>{count} incidents</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} upgrade</source>
+        <translation>
+            <numerusform>{count} mise à niveau</numerusform>
+            <numerusform>{count} mises à niveau</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} procedure</source>
+        <translation>
+            <numerusform>{count} procédure</numerusform>
+            <numerusform>{count} procédures</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>downloads failed</source>
+        <translation>les téléchargements échouaient</translation>
+    </message>
+    <message>
+        <source>downloads were slow</source>
+        <translation>les téléchargements étaient lents</translation>
+    </message>
+    <message>
+        <source>integrations failed</source>
+        <translation>les intégrations échouaient</translation>
+    </message>
+    <message>
+        <source>integrations were slow</source>
+        <translation>les intégrations étaient lentes</translation>
+    </message>
+    <message>
+        <source>logging in was slow</source>
+        <translation>la connexion était lente</translation>
+    </message>
+    <message>
+        <source>mail was not sent</source>
+        <translation>les e-mails ne partaient pas</translation>
+    </message>
+    <message>
+        <source>posting was slow</source>
+        <translation>la publication était lente</translation>
+    </message>
+    <message>
+        <source>push notifications failed</source>
+        <translation>les notifications push échouaient</translation>
+    </message>
+    <message>
+        <source>reading posts was slow</source>
+        <translation>les messages se chargeaient lentement</translation>
+    </message>
+    <message>
+        <source>search was slow</source>
+        <translation>la recherche était lente</translation>
+    </message>
+    <message>
+        <source>searches failed</source>
+        <translation>les recherches échouaient</translation>
+    </message>
+    <message>
+        <source>some posts could not be read</source>
+        <translation>certains messages ne se chargeaient pas</translation>
+    </message>
+    <message>
+        <source>some posts were not sent</source>
+        <translation>certains messages ne partaient pas</translation>
+    </message>
+    <message>
+        <source>some users could not log in</source>
+        <translation>certains utilisateurs ne pouvaient pas se connecter</translation>
+    </message>
+    <message>
+        <source>uploads failed</source>
+        <translation>les envois de fichiers échouaient</translation>
+    </message>
+    <message>
+        <source>uploads were slow</source>
+        <translation>les envois de fichiers étaient lents</translation>
+    </message>
+    <message>
+        <source>users could not log in</source>
+        <translation>les utilisateurs ne pouvaient pas se connecter</translation>
+    </message>
+    <message>
+        <source>users could not post</source>
+        <translation>les utilisateurs ne pouvaient pas publier</translation>
+    </message>
+    <message>
+        <source>users could not read posts</source>
+        <translation>les utilisateurs ne pouvaient pas lire les messages</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -15605,6 +16061,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>overview, home, dashboard, nodes, what to do, do this now</source>
         <translation>vue d’ensemble, accueil, tableau de bord, nœuds, noeuds, que faire, à faire maintenant</translation>
+    </message>
+    <message>
+        <source>Fetching the history from the recorder needs your consent.</source>
+        <translation>Votre accord est nécessaire pour récupérer l’historique de l’enregistreur.</translation>
     </message>
 </context>
 <context>
@@ -18377,24 +18837,56 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Derniers événements</translation>
     </message>
     <message>
-        <source>Incidents</source>
-        <translation>Incidents</translation>
-    </message>
-    <message>
-        <source>Problems and changes appear here while the cluster is watched.</source>
-        <translation>Les problèmes et les changements apparaissent ici tant que le cluster est surveillé.</translation>
-    </message>
-    <message>
         <source>Who sees whom</source>
         <translation>Qui voit qui</translation>
     </message>
     <message>
-        <source>Recent changes</source>
-        <translation>Changements récents</translation>
+        <source>Last 30 days</source>
+        <translation>30 derniers jours</translation>
     </message>
     <message>
-        <source>No restart, upgrade or change of settings was seen.</source>
-        <translation>Aucun redémarrage, aucune mise à niveau ni aucun changement de paramètres n’a été observé.</translation>
+        <source>Summary</source>
+        <translation>Résumé</translation>
+    </message>
+    <message>
+        <source>Reading the history…</source>
+        <translation>Lecture de l’historique…</translation>
+    </message>
+    <message>
+        <source>Availability appears here once the cluster has been watched.</source>
+        <translation>La disponibilité apparaît ici dès que le cluster a été surveillé.</translation>
+    </message>
+    <message>
+        <source>available · watched for only %1</source>
+        <translation>disponible · surveillé seulement %1</translation>
+    </message>
+    <message>
+        <source>available · not watched for %1</source>
+        <translation>disponible · non surveillé pendant %1</translation>
+    </message>
+    <message>
+        <source>If a node fails</source>
+        <translation>Si un nœud tombe en panne</translation>
+    </message>
+    <message>
+        <source>%1 · over</source>
+        <translation>%1 · terminé</translation>
+    </message>
+    <message>
+        <source>No incident was seen.</source>
+        <translation>Aucun incident n’a été observé.</translation>
+    </message>
+    <message>
+        <source>Show all %1</source>
+        <translation>Afficher les %1</translation>
+    </message>
+    <message>
+        <source>Plan the upgrade to %1</source>
+        <translation>Planifier le passage à %1</translation>
+    </message>
+    <message>
+        <source>Coming up</source>
+        <translation>À venir</translation>
     </message>
 </context>
 <context>
@@ -18426,6 +18918,18 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>The command was copied.</source>
         <translation>La commande a été copiée.</translation>
+    </message>
+    <message>
+        <source>Began</source>
+        <translation>Début</translation>
+    </message>
+    <message>
+        <source>Unknown: %1</source>
+        <translation>Inconnu&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Checked at the time</source>
+        <translation>Vérifié à ce moment-là</translation>
     </message>
 </context>
 <context>
@@ -18497,6 +19001,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>still open</source>
         <translation>en cours</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Résumé</translation>
     </message>
 </context>
 <context>
@@ -18646,16 +19154,8 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Aucun incident</translation>
     </message>
     <message>
-        <source>A finding becomes an incident when it lasts. Choose a longer span to see earlier ones.</source>
-        <translation>Un constat devient un incident lorsqu’il dure. Choisissez une période plus longue pour voir les précédents.</translation>
-    </message>
-    <message>
         <source>Re&amp;port…</source>
         <translation>Rapp&amp;ort…</translation>
-    </message>
-    <message>
-        <source>Saves a report of this incident as HTML or Markdown, in English</source>
-        <translation>Enregistre un rapport de cet incident en HTML ou Markdown, en anglais</translation>
     </message>
     <message>
         <source>Save the report as .html or .md</source>
@@ -18664,6 +19164,18 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Cannot save the report</source>
         <translation>Impossible d’enregistrer le rapport</translation>
+    </message>
+    <message>
+        <source>Saves a report of the selection, in English</source>
+        <translation>Enregistre un rapport sur la sélection, en anglais</translation>
+    </message>
+    <message>
+        <source>Last 30 days</source>
+        <translation>30 derniers jours</translation>
+    </message>
+    <message>
+        <source>Reading the recording…</source>
+        <translation>Lecture de l’enregistrement…</translation>
     </message>
 </context>
 <context>
@@ -20106,6 +20618,73 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
 </context>
 <context>
+    <name>rollcall::RecorderFetch</name>
+    <message>
+        <source>It did not answer in time.</source>
+        <translation>L’enregistreur n’a pas répondu à temps.</translation>
+    </message>
+    <message>
+        <source>ssh cannot be started on this computer.</source>
+        <translation>Impossible de lancer ssh sur cet ordinateur.</translation>
+    </message>
+    <message>
+        <source>Fetching the history from %1: %2 %</source>
+        <translation>Récupération de l’historique depuis %1&#xa0;: %2 %</translation>
+    </message>
+    <message>
+        <source>Its answer is too large.</source>
+        <translation>La réponse est trop volumineuse.</translation>
+    </message>
+    <message>
+        <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
+        <translation>L’enregistreur utilise un format plus récent. Mettez Rollcall à niveau sur cet ordinateur.</translation>
+    </message>
+    <message>
+        <source>Its answer cannot be read.</source>
+        <translation>La réponse est illisible.</translation>
+    </message>
+    <message>
+        <source>“%1” is another cluster there: no node has the same name and address.</source>
+        <translation>«&#xa0;%1&#xa0;» y désigne un autre cluster&#xa0;: aucun nœud n’a le même nom et la même adresse.</translation>
+    </message>
+    <message>
+        <source>Its clock and this computer&apos;s differ by %L1 s. Correct the one that is wrong.</source>
+        <translation>Les horloges des deux machines diffèrent de %L1 s. Corrigez celle qui est déréglée.</translation>
+    </message>
+    <message>
+        <source>When asked, the recorder %1 had not seen the cluster since %2. Is its service running?</source>
+        <translation>Lors de la requête, l’enregistreur %1 n’avait pas vu le cluster depuis le %2. Son service tourne-t-il&#xa0;?</translation>
+    </message>
+    <message>
+        <source>The history on this computer cannot be written.</source>
+        <translation>Impossible d’écrire l’historique sur cet ordinateur.</translation>
+    </message>
+    <message>
+        <source>Rollcall is not installed there.</source>
+        <translation>Rollcall n’y est pas installé.</translation>
+    </message>
+    <message>
+        <source>Its Rollcall is too old. Upgrade it, and restart its service.</source>
+        <translation>Sa version de Rollcall est trop ancienne. Mettez-la à niveau, puis redémarrez le service.</translation>
+    </message>
+    <message>
+        <source>The transfer was cut off, and will be tried again.</source>
+        <translation>Le transfert a été interrompu et sera retenté.</translation>
+    </message>
+    <message>
+        <source>ssh failed: %1</source>
+        <translation>Échec de ssh&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>It answered: %1</source>
+        <translation>Réponse reçue&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>The history cannot be fetched from %1. %2</source>
+        <translation>Impossible de récupérer l’historique depuis %1. %2</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::RecordingDialog</name>
     <message>
         <source>Export Recording – %1</source>
@@ -20848,6 +21427,13 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
 </context>
 <context>
+    <name>rollcall::SummaryView</name>
+    <message>
+        <source>The summary of the period</source>
+        <translation>Le résumé de la période</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::TextGridView</name>
     <message>
         <source>differs</source>
@@ -21358,6 +21944,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>Your consent could not be saved, so you will be asked again.</source>
         <translation>Votre accord n’a pas pu être enregistré&#xa0;; il vous sera redemandé.</translation>
     </message>
+    <message>
+        <source>A read-only command over ssh, to fetch the recorder&apos;s history</source>
+        <translation>Une commande en lecture seule par ssh, pour récupérer l’historique de l’enregistreur</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::UsersModel</name>
@@ -21650,10 +22240,6 @@ Logiciel libre&#xa0;: GNU General Public License, version 3 ou ultérieure. Ni c
     <message>
         <source>No recent clusters</source>
         <translation>Aucun cluster récent</translation>
-    </message>
-    <message>
-        <source>This is a recording: it keeps no incidents. The timeline shows the changes.</source>
-        <translation>Ceci est un enregistrement&#xa0;: il ne conserve pas d’incidents. La frise montre les changements.</translation>
     </message>
     <message>
         <source>Logs</source>

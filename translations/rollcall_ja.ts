@@ -1435,6 +1435,22 @@ Or, after step 1 and mmctl auth login:</source>
         <source>a cluster file must be JSON, not YAML or TOML</source>
         <translation>クラスターファイルはYAMLやTOMLではなくJSONで記述してください</translation>
     </message>
+    <message>
+        <source>an object with ssh and cluster</source>
+        <translation>ssh と cluster を含むオブジェクト</translation>
+    </message>
+    <message>
+        <source>Recorder</source>
+        <translation>レコーダー</translation>
+    </message>
+    <message>
+        <source>Cluster on the recorder</source>
+        <translation>レコーダー上のクラスター</translation>
+    </message>
+    <message>
+        <source>The name of its file there, without .json</source>
+        <translation>レコーダー上のファイル名（.json を除く）</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -1541,6 +1557,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Database %1</source>
         <translation>データベース %1</translation>
+    </message>
+    <message>
+        <source>Fetches over ssh what another machine recorded while this one was off</source>
+        <translation>このコンピューターの停止中に別のマシンが記録した内容を ssh で取得します</translation>
     </message>
 </context>
 <context>
@@ -3453,77 +3473,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Those marked [automatic] run by themselves, some also while all is well.</source>
         <translation>[automatic] の付いたものは自動で実行されます。一部は正常時にも実行されます。</translation>
-    </message>
-</context>
-<context>
-    <name>IncidentAccount</name>
-    <message>
-        <source>%1 min %2 s</source>
-        <translation>%1 分 %2 秒</translation>
-    </message>
-    <message>
-        <source>Open for</source>
-        <translation>経過時間</translation>
-    </message>
-    <message>
-        <source>Lasted</source>
-        <translation>継続時間</translation>
-    </message>
-    <message>
-        <source>Requests failed, at worst</source>
-        <translation>最大失敗率</translation>
-    </message>
-    <message>
-        <source>Began</source>
-        <translation>開始</translation>
-    </message>
-    <message>
-        <source>Times</source>
-        <translation>回数</translation>
-    </message>
-    <message>
-        <source>Acknowledged</source>
-        <translation>確認済み</translation>
-    </message>
-    <message>
-        <source>The severity changed: %1</source>
-        <translation>重大度が変わりました: %1</translation>
-    </message>
-    <message>
-        <source>The problem came back</source>
-        <translation>問題が再発しました</translation>
-    </message>
-    <message>
-        <source>The problem went away</source>
-        <translation>問題が解消しました</translation>
-    </message>
-    <message>
-        <source>The incident ended</source>
-        <translation>インシデントが終了しました</translation>
-    </message>
-    <message>
-        <source>%1 (may be a coincidence)</source>
-        <translation>%1 (偶然の可能性があります)</translation>
-    </message>
-    <message>
-        <source>The incident began</source>
-        <translation>インシデントが発生しました</translation>
-    </message>
-    <message>
-        <source>Further findings with this cause: %1</source>
-        <translation>同じ原因によるその他の検出事項: %1</translation>
-    </message>
-    <message>
-        <source>Acknowledged by %1: “%2”</source>
-        <translation>%1 が確認:「%2」</translation>
-    </message>
-    <message>
-        <source>At its worst: %1</source>
-        <translation>ピーク時: %1</translation>
-    </message>
-    <message>
-        <source>Unknown: %1</source>
-        <translation>不明: %1</translation>
     </message>
 </context>
 <context>
@@ -14973,6 +14922,508 @@ No output: nothing since the last boot points to memory.</source>
         <source>Complete. At least one comparison was inconclusive.</source>
         <translation>完了しました。結論が出なかった比較があります。</translation>
     </message>
+    <message>
+        <source>Failed requests of users, in all: {value}.</source>
+        <translation>失敗したユーザーリクエストの合計: {value}。</translation>
+    </message>
+    <message>
+        <source>The incident began</source>
+        <translation>インシデントが発生しました</translation>
+    </message>
+    <message>
+        <source>at least {time}</source>
+        <translation>{time}以上</translation>
+    </message>
+    <message>
+        <source>Open for</source>
+        <translation>経過時間</translation>
+    </message>
+    <message>
+        <source>Lasted</source>
+        <translation>継続時間</translation>
+    </message>
+    <message>
+        <source>Requests failed</source>
+        <translation>失敗したリクエスト</translation>
+    </message>
+    <message>
+        <source>Worst failure rate</source>
+        <translation>最大失敗率</translation>
+    </message>
+    <message>
+        <source>Times</source>
+        <translation>回数</translation>
+    </message>
+    <message>
+        <source>Last reported as: “{finding}”</source>
+        <translation>最後の報告: 「{finding}」</translation>
+    </message>
+    <message>
+        <source>The report lists the checks of that time, in English.</source>
+        <translation>当時のチェック内容はレポートに英語で記載されています。</translation>
+    </message>
+    <message>
+        <source>“{finding}”</source>
+        <translation>「{finding}」</translation>
+    </message>
+    <message>
+        <source>First sign of what was later reported as “{finding}”</source>
+        <translation>後に「{finding}」と報告された問題の最初の兆候</translation>
+    </message>
+    <message>
+        <source>Rollcall found the cause</source>
+        <translation>Rollcall が原因を特定しました</translation>
+    </message>
+    <message>
+        <source>Further findings with this cause: {count}</source>
+        <translation>同じ原因によるその他の検出結果: {count}</translation>
+    </message>
+    <message>
+        <source>Acknowledged by {name}: “{reason}”</source>
+        <translation>{name} が確認済み: 「{reason}」</translation>
+    </message>
+    <message>
+        <source>Not watched for {time}</source>
+        <translation>未監視の時間: {time}</translation>
+    </message>
+    <message>
+        <source>The severity changed: {severity}</source>
+        <translation>重大度が変わりました: {severity}</translation>
+    </message>
+    <message>
+        <source>The problem came back</source>
+        <translation>問題が再発しました</translation>
+    </message>
+    <message>
+        <source>The problem went away</source>
+        <translation>問題が解消しました</translation>
+    </message>
+    <message>
+        <source>The problem was gone when the watch resumed</source>
+        <translation>監視の再開時には問題は解消していました</translation>
+    </message>
+    <message>
+        <source>The incident ended</source>
+        <translation>インシデントが終了しました</translation>
+    </message>
+    <message>
+        <source>{hours} h {minutes} min</source>
+        <translation>{hours} 時間 {minutes} 分</translation>
+    </message>
+    <message>
+        <source>{minutes} min {number} s</source>
+        <translation>{minutes} 分 {number} 秒</translation>
+    </message>
+    <message numerus="yes">
+        <source>{nodes} was down</source>
+        <translation>
+            <numerusform>{nodes} が停止していました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no answer from {nodes}</source>
+        <translation>{nodes} からの応答なし</translation>
+    </message>
+    <message>
+        <source>a failed health check on {nodes}</source>
+        <translation>{nodes} のヘルスチェック失敗</translation>
+    </message>
+    <message>
+        <source>repeated restarts of {nodes}</source>
+        <translation>{nodes} の度重なる再起動</translation>
+    </message>
+    <message>
+        <source>a crash of {nodes}</source>
+        <translation>{nodes} のクラッシュ</translation>
+    </message>
+    <message>
+        <source>a failed start of {nodes}</source>
+        <translation>{nodes} の起動失敗</translation>
+    </message>
+    <message>
+        <source>lack of memory on {nodes}</source>
+        <translation>{nodes} のメモリ不足</translation>
+    </message>
+    <message>
+        <source>a full disk on {nodes}</source>
+        <translation>{nodes} のディスク容量不足</translation>
+    </message>
+    <message>
+        <source>the cluster was split</source>
+        <translation>クラスターが分断されていました</translation>
+    </message>
+    <message>
+        <source>the cluster lost contact with {nodes}</source>
+        <translation>クラスターと {nodes} の通信が途絶えました</translation>
+    </message>
+    <message>
+        <source>the nodes ran different versions</source>
+        <translation>ノード間でバージョンが異なっていました</translation>
+    </message>
+    <message>
+        <source>the nodes had different settings</source>
+        <translation>ノード間で設定が異なっていました</translation>
+    </message>
+    <message>
+        <source>the guide held a change that made things worse</source>
+        <translation>状況を悪化させた変更をガイドが保留しました</translation>
+    </message>
+    <message>
+        <source>a wrong clock on {nodes}</source>
+        <translation>{nodes} の時刻のずれ</translation>
+    </message>
+    <message>
+        <source>errors at the proxy</source>
+        <translation>プロキシでのエラー</translation>
+    </message>
+    <message>
+        <source>WebSockets were refused by {nodes}</source>
+        <translation>{nodes} が WebSocket を拒否しました</translation>
+    </message>
+    <message>
+        <source>slow answers from {nodes}</source>
+        <translation>{nodes} の応答遅延</translation>
+    </message>
+    <message>
+        <source>errors on {nodes}</source>
+        <translation>{nodes} でのエラー</translation>
+    </message>
+    <message>
+        <source>goroutines piled up on {nodes}</source>
+        <translation>{nodes} で goroutine が滞留しました</translation>
+    </message>
+    <message>
+        <source>the cluster was overloaded</source>
+        <translation>クラスターが過負荷でした</translation>
+    </message>
+    <message>
+        <source>a lock on {nodes}</source>
+        <translation>{nodes} のロック</translation>
+    </message>
+    <message>
+        <source>the database took no writes</source>
+        <translation>データベースに書き込めませんでした</translation>
+    </message>
+    <message>
+        <source>replication to {nodes} fell behind</source>
+        <translation>{nodes} へのレプリケーションが遅延しました</translation>
+    </message>
+    <message>
+        <source>a shortage of database connections</source>
+        <translation>データベース接続の不足</translation>
+    </message>
+    <message>
+        <source>a fault in “{part}”</source>
+        <translation>「{part}」の障害</translation>
+    </message>
+    <message>
+        <source>“{reason}” was reported</source>
+        <translation>「{reason}」が報告されました</translation>
+    </message>
+    <message>
+        <source>“{reason}” was reported for {nodes}</source>
+        <translation>{nodes} で「{reason}」が報告されました</translation>
+    </message>
+    <message>
+        <source>requests were slow</source>
+        <translation>リクエストに時間がかかりました</translation>
+    </message>
+    <message>
+        <source>requests failed</source>
+        <translation>リクエストが失敗しました</translation>
+    </message>
+    <message>
+        <source>an outage</source>
+        <translation>サービス停止</translation>
+    </message>
+    <message>
+        <source>degraded service</source>
+        <translation>サービス品質の低下</translation>
+    </message>
+    <message>
+        <source>failed for {time}</source>
+        <translation>停止 {time}</translation>
+    </message>
+    <message>
+        <source>degraded for {time}</source>
+        <translation>品質低下 {time}</translation>
+    </message>
+    <message>
+        <source>planned downtime of {time}</source>
+        <translation>計画停止 {time}</translation>
+    </message>
+    <message>
+        <source>impact unknown for {time}</source>
+        <translation>影響不明 {time}</translation>
+    </message>
+    <message>
+        <source>watched for {time}</source>
+        <translation>監視 {time}</translation>
+    </message>
+    <message>
+        <source>not watched</source>
+        <translation>未監視</translation>
+    </message>
+    <message>
+        <source>d MMM</source>
+        <translation>M月d日</translation>
+    </message>
+    <message>
+        <source>Overall</source>
+        <translation>全体</translation>
+    </message>
+    <message numerus="yes">
+        <source>In {count} day</source>
+        <translation>
+            <numerusform>あと {count} 日</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Support for {version} has ended</source>
+        <translation>{version} のサポートは終了しています</translation>
+    </message>
+    <message>
+        <source>Support for {version} ends on {date}</source>
+        <translation>{version} のサポートは {date} に終了します</translation>
+    </message>
+    <message>
+        <source>Support for {version} ended on {date}</source>
+        <translation>{version} のサポートは {date} に終了しました</translation>
+    </message>
+    <message>
+        <source>The certificate of {host} expires on {date}</source>
+        <translation>{host} の証明書は {date} に期限切れになります</translation>
+    </message>
+    <message>
+        <source>The certificate of {host} expired on {date}</source>
+        <translation>{host} の証明書は {date} に期限切れになりました</translation>
+    </message>
+    <message>
+        <source>The licence expires on {date}</source>
+        <translation>ライセンスは {date} に期限切れになります</translation>
+    </message>
+    <message>
+        <source>The licence expired on {date}</source>
+        <translation>ライセンスは {date} に期限切れになりました</translation>
+    </message>
+    <message>
+        <source>There is no other node to take over</source>
+        <translation>処理を引き継げるノードがありません</translation>
+    </message>
+    <message>
+        <source>It is not known whether the others could carry the load</source>
+        <translation>残りのノードで負荷を処理できるかは不明です</translation>
+    </message>
+    <message>
+        <source>This needs the CPU time and the number of cores from the metrics of every node.</source>
+        <translation>全ノードのメトリクスに CPU 時間とコア数が必要です。</translation>
+    </message>
+    <message>
+        <source>Too little load has been recorded so far.</source>
+        <translation>負荷の記録がまだ足りません。</translation>
+    </message>
+    <message>
+        <source>About {share} of each {cores}-core node, estimated from {hour}. Hours with data: {hours}.</source>
+        <translation>{hour} の負荷からの推定で、各ノード（{cores} コア）の約 {share}。データは {hours} 時間分です。</translation>
+    </message>
+    <message>
+        <source>The others lack the CPU for your busiest hour</source>
+        <translation>残りのノードではピーク時の CPU が足りません</translation>
+    </message>
+    <message>
+        <source>The others barely have the CPU for your busiest hour</source>
+        <translation>残りのノードではピーク時の CPU にほとんど余裕がありません</translation>
+    </message>
+    <message>
+        <source>The others have the CPU for the load seen so far</source>
+        <translation>これまでの負荷なら残りのノードの CPU で足ります</translation>
+    </message>
+    <message>
+        <source>The others have the CPU for your busiest hour</source>
+        <translation>ピーク時も残りのノードの CPU で足ります</translation>
+    </message>
+    <message>
+        <source>No availability was recorded in this period.</source>
+        <translation>この期間の可用性は記録されていません。</translation>
+    </message>
+    <message>
+        <source>The record of availability begins on {time}.</source>
+        <translation>可用性の記録は {time} からです。</translation>
+    </message>
+    <message>
+        <source>For {time} there was a critical problem whose impact on users is unknown. That time does not count as an outage.</source>
+        <translation>ユーザーへの影響が不明な重大な問題が {time} 続きました。この時間は停止時間に含まれません。</translation>
+    </message>
+    <message>
+        <source>These are the longest of {count} gaps.</source>
+        <translation>全 {count} 件の空白期間のうち、長いものを示しています。</translation>
+    </message>
+    <message>
+        <source>{first} to {last}</source>
+        <translation>{first}～{last}</translation>
+    </message>
+    <message>
+        <source>Available, of the time watched</source>
+        <translation>監視時間中の可用性</translation>
+    </message>
+    <message>
+        <source>Outage</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>品質低下</translation>
+    </message>
+    <message>
+        <source>Watched</source>
+        <translation>監視済み</translation>
+    </message>
+    <message>
+        <source>Not watched</source>
+        <translation>未監視</translation>
+    </message>
+    <message>
+        <source>Planned downtime</source>
+        <translation>計画停止</translation>
+    </message>
+    <message>
+        <source>Requests a second, busiest hour of each day</source>
+        <translation>毎秒のリクエスト数（各日のピーク時）</translation>
+    </message>
+    <message>
+        <source>Requests a second at the busiest times</source>
+        <translation>ピーク時の毎秒のリクエスト数</translation>
+    </message>
+    <message>
+        <source>Requests a second</source>
+        <translation>毎秒のリクエスト数</translation>
+    </message>
+    <message>
+        <source>All nodes</source>
+        <translation>全ノード</translation>
+    </message>
+    <message>
+        <source>Not watched from {first} to {last} ({time})</source>
+        <translation>{first}～{last} は未監視（{time}）</translation>
+    </message>
+    <message>
+        <source>Rollback from {from} to {to}</source>
+        <translation>{from} から {to} へのロールバック</translation>
+    </message>
+    <message>
+        <source>Upgrade from {from} to {to}</source>
+        <translation>{from} から {to} へのアップグレード</translation>
+    </message>
+    <message>
+        <source>{title} (aborted)</source>
+        <translation>{title}（中止）</translation>
+    </message>
+    <message>
+        <source>{title} (not finished)</source>
+        <translation>{title}（未完了）</translation>
+    </message>
+    <message>
+        <source>The procedure was completed</source>
+        <translation>手順が完了しました</translation>
+    </message>
+    <message>
+        <source>The procedure was aborted</source>
+        <translation>手順が中止されました</translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} incident</source>
+        <translation>
+            <numerusform>インシデント {count} 件</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} upgrade</source>
+        <translation>
+            <numerusform>アップグレード {count} 件</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{count} procedure</source>
+        <translation>
+            <numerusform>手順 {count} 件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>downloads failed</source>
+        <translation>ダウンロードが失敗しました</translation>
+    </message>
+    <message>
+        <source>downloads were slow</source>
+        <translation>ダウンロードに時間がかかりました</translation>
+    </message>
+    <message>
+        <source>integrations failed</source>
+        <translation>連携機能が失敗しました</translation>
+    </message>
+    <message>
+        <source>integrations were slow</source>
+        <translation>連携機能に時間がかかりました</translation>
+    </message>
+    <message>
+        <source>logging in was slow</source>
+        <translation>ログインに時間がかかりました</translation>
+    </message>
+    <message>
+        <source>mail was not sent</source>
+        <translation>メールが送信されませんでした</translation>
+    </message>
+    <message>
+        <source>posting was slow</source>
+        <translation>投稿に時間がかかりました</translation>
+    </message>
+    <message>
+        <source>push notifications failed</source>
+        <translation>プッシュ通知が失敗しました</translation>
+    </message>
+    <message>
+        <source>reading posts was slow</source>
+        <translation>投稿の読み込みに時間がかかりました</translation>
+    </message>
+    <message>
+        <source>search was slow</source>
+        <translation>検索に時間がかかりました</translation>
+    </message>
+    <message>
+        <source>searches failed</source>
+        <translation>検索が失敗しました</translation>
+    </message>
+    <message>
+        <source>some posts could not be read</source>
+        <translation>一部の投稿を読み込めませんでした</translation>
+    </message>
+    <message>
+        <source>some posts were not sent</source>
+        <translation>一部の投稿が送信されませんでした</translation>
+    </message>
+    <message>
+        <source>some users could not log in</source>
+        <translation>一部のユーザーがログインできませんでした</translation>
+    </message>
+    <message>
+        <source>uploads failed</source>
+        <translation>アップロードが失敗しました</translation>
+    </message>
+    <message>
+        <source>uploads were slow</source>
+        <translation>アップロードに時間がかかりました</translation>
+    </message>
+    <message>
+        <source>users could not log in</source>
+        <translation>ユーザーがログインできませんでした</translation>
+    </message>
+    <message>
+        <source>users could not post</source>
+        <translation>ユーザーが投稿できませんでした</translation>
+    </message>
+    <message>
+        <source>users could not read posts</source>
+        <translation>ユーザーが投稿を読めませんでした</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -15393,6 +15844,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>overview, home, dashboard, nodes, what to do, do this now</source>
         <translation>概要, ホーム, ダッシュボード, ノード, 対処方法, 今すぐ行う対処, board, overview</translation>
+    </message>
+    <message>
+        <source>Fetching the history from the recorder needs your consent.</source>
+        <translation>レコーダーから履歴を取得するには同意が必要です。</translation>
     </message>
 </context>
 <context>
@@ -18154,24 +18609,56 @@ No output: nothing since the last boot points to memory.</source>
         <translation>事象</translation>
     </message>
     <message>
-        <source>Incidents</source>
-        <translation>インシデント</translation>
-    </message>
-    <message>
-        <source>Problems and changes appear here while the cluster is watched.</source>
-        <translation>クラスターの監視中に起きた問題と変更がここに表示されます。</translation>
-    </message>
-    <message>
         <source>Who sees whom</source>
         <translation>ノード間の認識状況</translation>
     </message>
     <message>
-        <source>Recent changes</source>
-        <translation>最近の変更</translation>
+        <source>Last 30 days</source>
+        <translation>過去 30 日間</translation>
     </message>
     <message>
-        <source>No restart, upgrade or change of settings was seen.</source>
-        <translation>再起動、アップグレード、設定変更は確認されていません。</translation>
+        <source>Summary</source>
+        <translation>サマリー</translation>
+    </message>
+    <message>
+        <source>Reading the history…</source>
+        <translation>履歴を読み込んでいます…</translation>
+    </message>
+    <message>
+        <source>Availability appears here once the cluster has been watched.</source>
+        <translation>クラスターを監視すると、ここに可用性が表示されます。</translation>
+    </message>
+    <message>
+        <source>available · watched for only %1</source>
+        <translation>稼働 · 監視は %1 のみ</translation>
+    </message>
+    <message>
+        <source>available · not watched for %1</source>
+        <translation>稼働 · 未監視 %1</translation>
+    </message>
+    <message>
+        <source>If a node fails</source>
+        <translation>ノードが 1 台停止した場合</translation>
+    </message>
+    <message>
+        <source>%1 · over</source>
+        <translation>%1 · 終了</translation>
+    </message>
+    <message>
+        <source>No incident was seen.</source>
+        <translation>インシデントは確認されていません。</translation>
+    </message>
+    <message>
+        <source>Show all %1</source>
+        <translation>全 %1 件を表示</translation>
+    </message>
+    <message>
+        <source>Plan the upgrade to %1</source>
+        <translation>%1 へのアップグレードを計画</translation>
+    </message>
+    <message>
+        <source>Coming up</source>
+        <translation>今後の予定</translation>
     </message>
 </context>
 <context>
@@ -18203,6 +18690,18 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>The command was copied.</source>
         <translation>コマンドをコピーしました。</translation>
+    </message>
+    <message>
+        <source>Began</source>
+        <translation>開始</translation>
+    </message>
+    <message>
+        <source>Unknown: %1</source>
+        <translation>不明: %1</translation>
+    </message>
+    <message>
+        <source>Checked at the time</source>
+        <translation>当時のチェック</translation>
     </message>
 </context>
 <context>
@@ -18274,6 +18773,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>still open</source>
         <translation>継続中</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>サマリー</translation>
     </message>
 </context>
 <context>
@@ -18423,16 +18926,8 @@ No output: nothing since the last boot points to memory.</source>
         <translation>インシデントはありません</translation>
     </message>
     <message>
-        <source>A finding becomes an incident when it lasts. Choose a longer span to see earlier ones.</source>
-        <translation>検出事項が続くとインシデントになります。以前のものを見るには、より長い期間を選んでください。</translation>
-    </message>
-    <message>
         <source>Re&amp;port…</source>
         <translation>レポート(&amp;P)…</translation>
-    </message>
-    <message>
-        <source>Saves a report of this incident as HTML or Markdown, in English</source>
-        <translation>このインシデントのレポート（英語）をHTMLまたはMarkdownで保存します</translation>
     </message>
     <message>
         <source>Save the report as .html or .md</source>
@@ -18441,6 +18936,18 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Cannot save the report</source>
         <translation>レポートを保存できません</translation>
+    </message>
+    <message>
+        <source>Saves a report of the selection, in English</source>
+        <translation>選択した項目のレポートを英語で保存します</translation>
+    </message>
+    <message>
+        <source>Last 30 days</source>
+        <translation>過去 30 日間</translation>
+    </message>
+    <message>
+        <source>Reading the recording…</source>
+        <translation>記録を読み込んでいます…</translation>
     </message>
 </context>
 <context>
@@ -19880,6 +20387,73 @@ No output: nothing since the last boot points to memory.</source>
     </message>
 </context>
 <context>
+    <name>rollcall::RecorderFetch</name>
+    <message>
+        <source>It did not answer in time.</source>
+        <translation>時間内に応答がありませんでした。</translation>
+    </message>
+    <message>
+        <source>ssh cannot be started on this computer.</source>
+        <translation>このコンピューターで ssh を起動できません。</translation>
+    </message>
+    <message>
+        <source>Fetching the history from %1: %2 %</source>
+        <translation>%1 から履歴を取得中: %2 %</translation>
+    </message>
+    <message>
+        <source>Its answer is too large.</source>
+        <translation>応答が大きすぎます。</translation>
+    </message>
+    <message>
+        <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
+        <translation>より新しい形式が使われています。このコンピューターの Rollcall をアップグレードしてください。</translation>
+    </message>
+    <message>
+        <source>Its answer cannot be read.</source>
+        <translation>応答を読み取れません。</translation>
+    </message>
+    <message>
+        <source>“%1” is another cluster there: no node has the same name and address.</source>
+        <translation>レコーダー上の「%1」は別のクラスターです。名前とアドレスが一致するノードがありません。</translation>
+    </message>
+    <message>
+        <source>Its clock and this computer&apos;s differ by %L1 s. Correct the one that is wrong.</source>
+        <translation>このコンピューターと時刻が %L1 秒ずれています。誤っているほうを修正してください。</translation>
+    </message>
+    <message>
+        <source>When asked, the recorder %1 had not seen the cluster since %2. Is its service running?</source>
+        <translation>問い合わせの時点で、レコーダー %1 は %2 以降クラスターを確認できていませんでした。サービスは動作していますか？</translation>
+    </message>
+    <message>
+        <source>The history on this computer cannot be written.</source>
+        <translation>このコンピューターの履歴に書き込めません。</translation>
+    </message>
+    <message>
+        <source>Rollcall is not installed there.</source>
+        <translation>接続先に Rollcall がインストールされていません。</translation>
+    </message>
+    <message>
+        <source>Its Rollcall is too old. Upgrade it, and restart its service.</source>
+        <translation>接続先の Rollcall が古すぎます。アップグレードしてサービスを再起動してください。</translation>
+    </message>
+    <message>
+        <source>The transfer was cut off, and will be tried again.</source>
+        <translation>転送が中断されました。後で再試行します。</translation>
+    </message>
+    <message>
+        <source>ssh failed: %1</source>
+        <translation>ssh が失敗しました: %1</translation>
+    </message>
+    <message>
+        <source>It answered: %1</source>
+        <translation>応答: %1</translation>
+    </message>
+    <message>
+        <source>The history cannot be fetched from %1. %2</source>
+        <translation>%1 から履歴を取得できません。%2</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::RecordingDialog</name>
     <message>
         <source>Export Recording – %1</source>
@@ -20621,6 +21195,13 @@ No output: nothing since the last boot points to memory.</source>
     </message>
 </context>
 <context>
+    <name>rollcall::SummaryView</name>
+    <message>
+        <source>The summary of the period</source>
+        <translation>期間のサマリー</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::TextGridView</name>
     <message>
         <source>differs</source>
@@ -21129,6 +21710,10 @@ No output: nothing since the last boot points to memory.</source>
         <source>Your consent could not be saved, so you will be asked again.</source>
         <translation>同意を保存できなかったため、次回も確認します。</translation>
     </message>
+    <message>
+        <source>A read-only command over ssh, to fetch the recorder&apos;s history</source>
+        <translation>レコーダーの履歴を取得するための、ssh 経由の読み取り専用コマンド</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::UsersModel</name>
@@ -21420,10 +22005,6 @@ Free software: GNU General Public License, version 3 or later. No account, no te
     <message>
         <source>No recent clusters</source>
         <translation>最近使ったクラスターなし</translation>
-    </message>
-    <message>
-        <source>This is a recording: it keeps no incidents. The timeline shows the changes.</source>
-        <translation>記録にはインシデントが含まれません。状態変化はタイムラインで確認できます。</translation>
     </message>
     <message>
         <source>Logs</source>
