@@ -23,6 +23,7 @@ struct CardLine
         Quote,  ///< from a log; `lead` is its time
         Bar,    ///< `lead` is its figure, `note` that of the peer
         Link,
+        Remedy, ///< a link that belongs to the marked line above it
     };
 
     Kind kind = Kind::Text;

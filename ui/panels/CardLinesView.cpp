@@ -154,6 +154,9 @@ private:
             m_lead = add(Role::Strong, 0);
             m_note = add(Role::Muted, 0);
             return pad(0.25, 1.75);
+        case Kind::Remedy:
+            addButton();
+            return m_row->setContentsMargins(m_theme.unit(2.5), 0, 0, m_theme.unit());
         case Kind::Link:
             addButton();
             return pad(0.25, 0.25);

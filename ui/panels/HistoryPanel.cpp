@@ -177,9 +177,13 @@ void HistoryPanel::showPresent()
     const ClusterStatePtr state = m_clusters.state(m_cluster);
     CardLines lines;
     for (const OutlookLine &each : comingUp(*state, m_releases, localPeriodStyle())) {
-        lines.push_back({CardLine::Kind::Check, each.text, {}, each.note, toneOf(each.state)});
+        lines.push_back({CardLine::Kind::Check,
+                         each.text,
+                         {},
+                         each.note,
+                         each.state == State::Warning ? Tone::Warning : Tone::Neutral});
         if (!each.upgradeTo.isEmpty() && !m_clusters.isRecorded())
-            lines.push_back({.kind = CardLine::Kind::Link,
+            lines.push_back({.kind = CardLine::Kind::Remedy,
                              .text = tr("Plan the upgrade to %1").arg(each.upgradeTo),
                              .link = {.page = u"guide"_s, .search = u"upgrade"_s}});
     }

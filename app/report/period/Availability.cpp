@@ -108,7 +108,8 @@ void UptimeTally::add(UptimeSpan::Level level, bool isPlanned, qint64 length)
 
 std::optional<double> UptimeTally::share() const
 {
-    return watched > planned ? std::optional(1 - double(outage) / double(watched - planned)) : std::nullopt;
+    return watched > planned && !showsOnlyHarm ? std::optional(1 - double(outage) / double(watched - planned))
+                                               : std::nullopt;
 }
 
 QString UptimeTally::percent(const PeriodStyle &style) const
@@ -142,6 +143,8 @@ Availability::Availability(const std::vector<UptimeSpan> &uptime, qint64 from, q
                 row.bars[i].add(*level, span.isPlanned,
                                 std::min(span.to, edges[i + 1]) - std::max(span.from, edges[i]));
         }
+        row.total.showsOnlyHarm =
+            row.total.watched == row.total.outage + row.total.planned && row.total.watched < total().watched;
     }
 }
 

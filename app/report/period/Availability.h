@@ -33,6 +33,7 @@ struct UptimeTally
     qint64 degraded = 0;
     qint64 unclear = 0;
     qint64 planned = 0;
+    bool showsOnlyHarm = false; ///< like mail, whose successes are not counted, so there is no share
 
     void add(UptimeSpan::Level level, bool isPlanned, qint64 length);
     /// Of the watched time without planned downtime; absent if there is none.

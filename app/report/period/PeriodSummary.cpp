@@ -20,7 +20,8 @@ std::vector<LineChart::Point> busiestRates(const PeriodInput &period, const Avai
     const std::vector<qint64> &edges = availability.edges;
     std::vector<LineChart::Point> points;
     bool isAfterGap = false;
-    for (std::size_t i = 1; i < edges.size(); ++i) {
+    // The first bar is cut, and may lack its busy hours.
+    for (std::size_t i = 2; i < edges.size(); ++i) {
         const auto end = rates.lower_bound(edges[i]);
         const auto peak = std::ranges::max_element(rates.lower_bound(edges[i - 1]), end, {},
                                                    [](const auto &each) { return each.second; });

@@ -108,7 +108,7 @@ void writeFeltIncidents(const StatusPage &page, const PeriodStyle &style, HtmlWr
         const bool isOver = !isFelt || each.to < page.present.value_or(each).from;
         QString length = style.length(each.to - each.from) + (isOver ? u""_s : u" so far"_s);
         const qint64 outage = Availability(page.uptime, each.from, each.to).total().outage;
-        if (outage > 0 && outage < (each.to - each.from) * 9 / 10)
+        if (outage > 0 && outage < each.to - each.from - 60'000)
             length += u", with an outage of "_s + style.length(outage);
         out.beginCard(harmWord(each), {{style.time(each.from)}, {length}});
         out.paragraph({harmedActivities(each, isOver)});

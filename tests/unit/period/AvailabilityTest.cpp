@@ -122,6 +122,14 @@ TEST_F(Uptime, IsNeverRoundedUpToAHundredNorCountedTwice)
     EXPECT_TRUE(periodJson({.to = DayMs})[u"availability"].isNull());
 }
 
+TEST_F(Uptime, GivesNoShareForWhatIsSeenOnlyWhileItFails)
+{
+    const UptimeSpan mail{0, HourMs, UptimeSpan::Level::Degraded, false, {u"mail"_s}, {u"mail"_s}};
+    const BarStrip strip = Availability({mail, spanOf(Well, HourMs, DayMs)}, 0, DayMs).strips({}).back();
+    EXPECT_EQ(strip.figure, u"–"_s);
+    EXPECT_EQ(strip.bars.at(0).mark, BarStrip::Mark::Outage);
+}
+
 TEST_F(Uptime, KeepsAnnouncedDowntimeApart)
 {
     ClusterState state = *fixture(ProxyDead).state();
