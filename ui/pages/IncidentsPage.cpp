@@ -214,12 +214,14 @@ void IncidentsPage::showCluster(ClusterKey cluster)
     disconnect(m_listening);
     disconnect(m_listeningMaintenance);
     disconnect(m_listeningChanges);
+    disconnect(m_listeningTroubles);
     if (ClusterHistory *of = history()) {
         const auto follow = [this] {
             if (isVisibleTo(window()))
                 read();
         };
         m_listening = connect(of, &ClusterHistory::incidentsChanged, this, follow);
+        m_listeningTroubles = connect(of, &ClusterHistory::troublesChanged, this, follow);
         m_listeningMaintenance = connect(of, &ClusterHistory::maintenanceChanged, this, follow);
         m_listeningChanges = connect(&of->recorder(), &FlightRecorder::changed, this, [this, follow] {
             if (showsChanges())

@@ -85,6 +85,7 @@ private:
     QMetaObject::Connection m_listening;
     QMetaObject::Connection m_listeningMaintenance;
     QMetaObject::Connection m_listeningChanges;
+    QMetaObject::Connection m_listeningTroubles;
     QMetaObject::Connection m_awaitingMaintenance;
     IncidentsModel m_model;
     std::shared_ptr<const IncidentSource> m_source; ///< of what is listed; null until it has been read

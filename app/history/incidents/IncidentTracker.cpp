@@ -140,8 +140,10 @@ void IncidentTracker::restore(std::vector<Incident> open, qint64 nextId)
 void IncidentTracker::replace(std::vector<Incident> open, qint64 nextId)
 {
     for (auto &[key, track] : m_tracks) {
-        if (std::exchange(track.incident, std::nullopt))
+        if (std::exchange(track.incident, std::nullopt)) {
             track.since = m_utc;
+            track.first.reset();
+        }
     }
     std::erase_if(m_tracks, [](const auto &entry) { return !entry.second.since.isValid(); });
     restore(std::move(open), nextId);
@@ -190,8 +192,15 @@ void IncidentTracker::see(const ClusterState &state, const Finding &finding, boo
         track.since = finding.since.isValid() ? std::min(finding.since, state.utc) : state.utc;
         track.first = {state.utc, targets, finding.evidence, english.message(*state.file, finding)};
     }
-    if (track.absentSince.isValid() && track.incident)
-        ++track.incident->times;
+    if (track.absentSince.isValid() && track.incident) {
+        // A new watch needs a moment to confirm what the last one knew.
+        const bool wasUnconfirmed = track.incident->openedAt < state.startedAt && track.incident->course.size() > 1 &&
+                                    state.startedAt.msecsTo(state.utc) < calmOf(*state.file).count();
+        if (wasUnconfirmed && !track.incident->course.back().severity)
+            track.incident->course.pop_back();
+        else
+            ++track.incident->times;
+    }
     track.absentSince = {};
     sample(state, track, true, changes);
 

@@ -165,6 +165,7 @@ void RecordingFile::reopen(Database::Mode mode)
         return;
     m_database.reset();
     m_retryAt = 0;
+    m_hasTakenOver = true;
     m_session = 0;
     m_outline.clear();
     open();
@@ -439,7 +440,11 @@ bool RecordingFile::writeState(const ClusterState &state)
         m_file = state.file;
         forgetBases();
     }
-    const int flags = (state.isFirstSweep ? WasFirstSweep : 0) | (state.isPaused ? WasPaused : 0);
+    // A replay lacks the answers from before a takeover, so it must not judge until all have come again.
+    if (std::exchange(m_hasTakenOver, false))
+        m_completeAt = state.at + 2 * state.file->interval + state.file->retryAfter;
+    const int flags =
+        (state.isFirstSweep || state.at < m_completeAt ? WasFirstSweep : 0) | (state.isPaused ? WasPaused : 0);
     // With every snapshot, so that a replay can begin anywhere. Older programs do not look at this content.
     std::optional<Packed> work = Packed{};
     if (!state.plannedWork.isEmpty())

@@ -146,6 +146,8 @@ private:
     qint64 m_baseBytes = 0;
     qint64 m_session = 0;
     TimePoint m_epoch;
+    bool m_hasTakenOver = false; ///< and no snapshot was written since
+    TimePoint m_completeAt = TimePoint::min();
     std::shared_ptr<const ClusterFile> m_file;
     QString m_outline;
     qint64 m_changesWritten = 0;

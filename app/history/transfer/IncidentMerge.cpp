@@ -133,6 +133,8 @@ private:
         if (rest.end <= m_gap.to + WatchSettles)
             return;
         rest.incident.id = m_nextId++;
+        rest.incident.first.reset();
+        rest.incident.failedRequests = 0; // they stay with the first part
         rest.begin = m_gap.to;
         rest.isChanged = true;
         alike.push_back(std::move(rest));

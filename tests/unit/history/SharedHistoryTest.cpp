@@ -269,6 +269,12 @@ TEST_F(SharedHistory, PassesBetweenServiceAndWindowAndLosesNothing)
     ASSERT_TRUE(
         comesTo([&] { return window->history.isWriter() && service->history.openIncidents().at(0).acknowledgement; }));
     EXPECT_EQ(service->history.troubles() + window->history.troubles(), QStringList());
+    window->startedAt = clock.utc();
+    const QDateTime since = std::exchange(downSince, {});
+    tick(1s); // the window's watch has yet to confirm it
+    downSince = since;
+    tick(1s);
+    EXPECT_EQ(window->history.openIncidents().at(0).times, 1);
     pass(false);
 
     window->handover.setPaused(window->isAsleep = true);
