@@ -122,6 +122,7 @@ SeriesLine SampleReader::lineOf(const SeriesKey &key, const SeriesQuery &query, 
     const qint64 from = query.from;
     const qint64 to = query.to;
     std::vector<RawSample> raw;
+    qint64 coveredUntil = from; // the end of the last span that was taken
     const auto id = m_tables.ids().find(key);
     if (id != m_tables.ids().end()) {
         const qint64 series = id->second;
@@ -133,7 +134,7 @@ SeriesLine SampleReader::lineOf(const SeriesKey &key, const SeriesQuery &query, 
         qint64 rawFrom = wanted == Tier::Raw ? rawBegin.value_or(rolled) : rolled;
         rawFrom = std::min(rawFrom, rolled == 0 ? rawFrom : rolled);
         const qint64 minuteFrom = wanted == Tier::Hour ? rawFrom : std::min(minuteBegin.value_or(rawFrom), rawFrom);
-        qint64 coveredUntil = from; // the end of the last span that was taken
+
         const auto take = [&](Tier tier, qint64 begin, qint64 end) {
             begin = std::max(begin, beginOf(from, lengthOf(tier)));
             end = std::min(end, to + 1);
@@ -178,7 +179,7 @@ SeriesLine SampleReader::lineOf(const SeriesKey &key, const SeriesQuery &query, 
     const auto points = pointsOf(raw);
     line.points.insert(line.points.end(), points.begin(), points.end());
     const auto own = restarts.find(key.target);
-    markBreaks(line.points, begin, lengthOf(line.tier),
+    markBreaks(line.points, begin, begin == 0 ? 0 : coveredUntil - line.points[begin - 1].at,
                own == restarts.end() ? std::span<const qint64>() : std::span(own->second),
                key.metric.endsWith(u"_total"_s));
     line.points = inColumns(std::move(line.points), from, to, query.columns);
