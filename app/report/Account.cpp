@@ -80,6 +80,8 @@ public:
 private:
     QString bounded(const QString &length) const
     {
+        if (!m_case.unwatched.empty() && watchedSeconds(m_case) == 0)
+            return m_wording.stateWord(State::Unknown);
         return m_case.unwatched.empty()
                    ? length
                    : m_phrases.say({QT_TRANSLATE_NOOP("Wording", "at least {time}")}, {{"time", length}});
@@ -140,7 +142,18 @@ private:
         std::vector<const Incident *> all = m_case.all();
         std::ranges::sort(all.begin() + 1, all.end(), {},
                           [](const Incident *each) { return std::pair(each->openedAt, each->id); });
-        for (const Incident *each : std::span(all).first(std::min(Most, all.size()))) {
+        std::vector<const Incident *> told;
+        QDateTime lastUntold;
+        for (const Incident *each : all) {
+            const auto isAlike = [each](const Incident *other) {
+                return other->code == each->code && subjectOf(other->evidence) == subjectOf(each->evidence) &&
+                       std::abs(other->openedAt.secsTo(each->openedAt)) < 15;
+            };
+            if (told.size() == Most || std::ranges::any_of(told, isAlike)) {
+                lastUntold = std::max(lastUntold, each->first ? each->first->at : each->openedAt);
+                continue;
+            }
+            told.push_back(each);
             const Argument finding{"finding", asHeadline(incidentSentence(*each, m_wording, each->first), 400)};
             if (each->first)
                 addLine(each->first->at, QT_TRANSLATE_NOOP("Wording", "“{finding}”"), {finding});
@@ -151,10 +164,9 @@ private:
             else if (m_case.begin().secsTo(each->openedAt) > 0)
                 addLine(each->openedAt, QT_TRANSLATE_NOOP("Wording", "Rollcall found the cause"));
         }
-        if (all.size() > Most)
-            addLine(all.back()->first ? all.back()->first->at : all.back()->openedAt,
-                    QT_TRANSLATE_NOOP("Wording", "Further findings with this cause: {count}"),
-                    {{"count", m_phrases.figure(double(all.size() - Most))}});
+        if (lastUntold.isValid())
+            addLine(lastUntold, QT_TRANSLATE_NOOP("Wording", "Further findings with this cause: {count}"),
+                    {{"count", m_phrases.figure(double(all.size() - told.size()))}});
         for (const Incident *each : all) {
             if (const auto &known = each->acknowledgement)
                 addLine(known->at, QT_TRANSLATE_NOOP("Wording", "Acknowledged by {name}: “{reason}”"),

@@ -40,6 +40,13 @@ void IncidentCase::findUnwatched(const std::vector<UptimeSpan> &uptime)
         std::ranges::copy_if(unwatchedWithin(uptime, std::max(from, first), std::min(to, last)),
                              std::back_inserter(unwatched),
                              [](const auto &gap) { return gap.second - gap.first > 30'000; });
+    if (!isOngoing() || incident.course.empty())
+        return;
+    // An interruption is stored only with the incident's next change.
+    const qint64 known = std::max(incident.course.back().at.toMSecsSinceEpoch(),
+                                  incident.interruptions.empty() ? first : incident.interruptions.back().second);
+    std::ranges::copy_if(unwatchedWithin(uptime, known, last), std::back_inserter(unwatched),
+                         [last](const auto &gap) { return gap.second < last && gap.second - gap.first > 120'000; });
 }
 
 std::vector<const Incident *> IncidentCase::all() const

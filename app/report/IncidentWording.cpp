@@ -98,7 +98,9 @@ QString pastCause(const Incident &incident, const StoredFinding &stored, const W
     const PartKind *part = partNamed(incident.problem[u"parts"][0].toString(u"?"_s));
     if (part &&
         (incident.code == Code::ComponentFailed || incident.code == Code::ErrorsHigh || isOfActivity(incident.code)))
-        return phrases.say({QT_TRANSLATE_NOOP("Wording", "a fault in “{part}”")},
+        return phrases.say({part->id == u"database"      ? QT_TRANSLATE_NOOP("Wording", "a fault of the database")
+                            : part->kind == u"filestore" ? QT_TRANSLATE_NOOP("Wording", "a fault of the file store")
+                                                         : QT_TRANSLATE_NOOP("Wording", "a fault in “{part}”")},
                            {{"part", phrases.text({part->title.constData()})}});
     if (text.one && (!targets.empty() || !QByteArray(text.one).contains("{nodes}")))
         return phrases.say(text, text.many ? int(targets.size()) : -1, {nodes});
@@ -146,11 +148,13 @@ QStringList incidentLosses(const IncidentCase &of, const Wording &wording)
 {
     const Phrases phrases(wording.language(), nullptr);
     const UserImpact worst = of.worstImpact();
+    // While several problems end, an effect may be filed under another one. The stored problem knows its own.
+    const QJsonValue own = of.incident.problem[u"activities"];
     std::vector<Finding> findings;
     for (const Incident *each : of.all()) {
         Finding finding{each->code, each->severity, {}, each->evidence, each->openedAt};
         const Activity *activity = activityOf(finding);
-        if (!activity || (of.isOngoing() && !each->isOpen()))
+        if (!activity || own == QJsonArray() || (of.isOngoing() && !each->isOpen()))
             continue;
         // The last evidence is that of the recovery.
         const auto wasMost = [activity](const QJsonValue &row) {
@@ -161,6 +165,15 @@ QStringList incidentLosses(const IncidentCase &of, const Wording &wording)
              std::any_of(worst.activities.begin(), worst.activities.end(), wasMost)))
             finding.evidence[u"most"] = true;
         findings.push_back(std::move(finding));
+    }
+    for (const QJsonValue row : worst.activities) {
+        const bool isSlow = row[u"state"] == "slow"_L1;
+        if (!of.isOngoing() && own.toArray().contains(row[u"id"]) && (isSlow || row[u"state"] == "failing"_L1))
+            findings.push_back({isSlow ? Code::ActivitySlow : Code::ActivityFailing,
+                                Severity::Warning,
+                                {},
+                                {{u"activity"_s, row[u"id"]}},
+                                of.end()});
     }
     QStringList losses;
     while (const Finding *loss = leadingLoss({&findings})) {
@@ -186,10 +199,9 @@ QString incidentTitle(const IncidentCase &of, const Wording &wording)
     const Phrases phrases(wording.language(), &stored.file);
     const QString loss = incidentLosses(of, wording).value(0);
     const QString cause = pastCause(incident, stored, wording);
-    QString title = loss + cause;
-    if (title.isEmpty())
-        title = phrases.text({QT_TRANSLATE_NOOP("Wording", "degraded service")});
-    else if (!loss.isEmpty() && !cause.isEmpty())
+    const QString vague = phrases.text({QT_TRANSLATE_NOOP("Wording", "degraded service")});
+    QString title = !cause.isEmpty() ? cause : !loss.isEmpty() ? loss : vague;
+    if (!cause.isEmpty() && !loss.isEmpty() && loss != vague)
         title = phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")}, {{"clause", loss}, {"why", cause}});
     return asHeadline(phrases.sentence({title}), 160);
 }

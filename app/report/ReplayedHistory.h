@@ -6,6 +6,7 @@
 #include "history/incidents/Incident.h"
 #include "history/samples/Series.h"
 #include "history/uptime/UptimeSpan.h"
+#include <functional>
 
 namespace rollcall {
 

@@ -44,6 +44,7 @@ public:
         m_stage.clock.advance(std::chrono::seconds(seconds));
         ClusterState state = *m_stage.clusters.state(m_key);
         state.isFirstSweep = false;
+        state.at = m_stage.clock.now();
         state.utc = m_stage.clock.utc();
         for (Finding &each : findings)
             each.since = state.utc;

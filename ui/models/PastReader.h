@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "platform/Job.h"
 #include "report/IncidentSource.h"
 #include "ui/models/OpenClusters.h"
 

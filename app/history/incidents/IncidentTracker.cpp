@@ -402,6 +402,8 @@ void IncidentTracker::fold(const ClusterState &state, const std::set<const Track
         });
         collect(problem.effects);
         for (Track *track : tracks) {
+            if (!seen.contains(track) && !track->incident->isRoot())
+                continue; // an effect that is over keeps its cause
             if (track != tracks.front())
                 setCause(*track->incident, tracks.front()->incident->id, changes);
             else if (seen.contains(track))

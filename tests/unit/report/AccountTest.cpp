@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/Account.h"
 #include "base/Utc.h"
+#include "guide/rollout/Impact.h"
 #include "history/CborMap.h"
 #include "history/StoredHistory.h"
 #include "history/incidents/IncidentJson.h"
@@ -11,6 +12,7 @@
 #include "report/IncidentSource.h"
 #include "support/Places.h"
 #include "support/RecordingMaker.h"
+#include "watch/replay/Replay.h"
 
 #include <QJsonArray>
 #include <QTemporaryDir>
@@ -61,6 +63,29 @@ TEST(Account, ARealLockIsToldInThePastWithTheTotalOfTheNodesCounters)
     EXPECT_EQ(incidentFrom(toJson(lock.incident)), lock.incident);
 }
 
+TEST(Account, ALossStaysWithTheProblemThatCausedIt)
+{
+    IncidentCase lock = realLock().cases().at(0);
+    lock.incident.closedAt = lock.knownUntil;
+    IncidentCase other = lock;
+    other.incident.code = Code::ClusterSplit;
+    other.incident.problem = {{u"activities"_s, QJsonArray()}};
+    lock.effects.clear();
+    EXPECT_EQ(accountRowOf(other).title.toStdString(), "The cluster was split");
+    EXPECT_THAT(accountRowOf(lock).title.toStdString(), HasSubstr("post"));
+}
+
+TEST(Account, AProcedureHasOneLineForALockAndTheSameTotal)
+{
+    const auto replay = Replay::open(test::dataPath(u"mattermost/posts-locked.recording"_s));
+    ImpactMeter meter;
+    while (replay.value()->next().value())
+        meter.observe(*replay.value()->state());
+    ASSERT_EQ(meter.impact().incidents.size(), 1);
+    EXPECT_TRUE(meter.impact().incidents.front().startsWith(u"Session 31082"));
+    EXPECT_EQ(meter.impact().failedOfUsers, accountRowOf(realLock().cases().at(0)).failedRequests);
+}
+
 TEST(Account, StoredEnglishIsNotMixedIntoAnotherLanguage)
 {
     const Wording other({[](const char *, int) { return u"…"_s; }});
@@ -90,6 +115,7 @@ TEST(Account, ALineHasTheFiguresOfItsTime)
     EXPECT_THAT(toldOf(accountOf(leak)), testing::ContainsRegex("\n0 “[^\n]*688"));
     leak.incident.first.reset();
     leak.effects = {leak.incident};
+    leak.incident.code = Code::NodeUnhealthy;
     EXPECT_THAT(toldOf(accountOf(leak)), testing::ContainsRegex("later reported as “[^\n]*1406"));
 }
 
@@ -105,6 +131,7 @@ TEST(Account, TimeThatWasNotWatchedDoesNotCount)
             maker.mend(1);
         maker.pause(8h);
         maker.run(1min);
+        EXPECT_EQ(IncidentSource::ofHistory(folder.path(), {}).value().cases().at(0).unwatched.size(), 1U);
         maker.mend(1);
         maker.run(3min);
         maker.finish();

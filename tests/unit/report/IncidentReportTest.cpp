@@ -58,7 +58,7 @@ TEST(IncidentReport, TellsEachIncidentOfARealRecording)
     const std::vector<IncidentCase> &cases = source.value().cases();
     ASSERT_EQ(cases.size(), 2U);
     EXPECT_THAT(markdownOf(source.value().completed(cases[0])),
-                AllOf(HasSubstr("app3 was down\n"), HasSubstr("at its worst"), Not(HasSubstr("app2 is down"))));
+                AllOf(HasSubstr("# app3 was down"), HasSubstr("at its worst"), Not(HasSubstr("app2 is down"))));
     EXPECT_THAT(markdownOf(source.value().completed(cases[1])),
                 AllOf(HasSubstr("# app2 was down"), HasSubstr("| Latency |"), HasSubstr("app2 restarted"),
                       HasSubstr("The incident ended"), Not(HasSubstr("raw answers")), Not(HasSubstr("no readings"))));
@@ -184,5 +184,5 @@ TEST(IncidentReport, SaysWhatALargeIncidentLeavesOut)
         addLine(of, {u"app%1"_s.arg(i), figures::Latency}, {1, 2});
     of.effects.assign(149, of.incident);
     EXPECT_THAT(markdownOf(of), AllOf(HasSubstr("| app8 |"), HasSubstr("Not drawn: app6 and app7."),
-                                      HasSubstr("with this cause: 137")));
+                                      HasSubstr("with this cause: 149")));
 }
