@@ -28,6 +28,15 @@ qint64 deepestCause(const Incident &incident, const std::map<qint64, const Incid
     return incident.id; // they explain each other
 }
 
+/// A lock may show on a replica first, and only then on the primary that holds it.
+bool continuesLock(const IncidentCase &later, const IncidentCase &earlier)
+{
+    const QJsonValue problem = later.incident.problem[u"id"];
+    return later.incident.code == Code::DatabaseBlocked && earlier.incident.code == Code::DatabaseBlocked &&
+           problem.isString() && problem == earlier.incident.problem[u"id"] && !earlier.isOngoing() &&
+           std::abs(earlier.goneAt().secsTo(later.incident.openedAt)) < 30;
+}
+
 } // namespace
 
 void IncidentCase::findUnwatched(const std::vector<UptimeSpan> &uptime)
@@ -140,8 +149,14 @@ std::vector<IncidentCase> casesOf(const std::vector<Incident> &incidents)
     }
     std::vector<IncidentCase> cases;
     cases.reserve(byRoot.size());
-    for (auto &entry : byRoot)
-        cases.push_back(std::move(entry.second));
+    for (auto &[id, each] : byRoot) {
+        if (!cases.empty() && continuesLock(each, cases.back())) {
+            for (const Incident *earlier : cases.back().all())
+                each.effects.push_back(*earlier);
+            cases.pop_back();
+        }
+        cases.push_back(std::move(each));
+    }
     std::ranges::stable_sort(cases, std::greater(), [](const IncidentCase &each) {
         return std::pair(each.begin().toSecsSinceEpoch(), each.severity());
     });

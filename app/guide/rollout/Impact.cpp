@@ -88,7 +88,9 @@ void ImpactMeter::noteIncidents(const ClusterState &state)
         for (const std::vector<Finding> *findings : {&problem.roots, &problem.effects}) {
             for (const Finding &each : *findings) {
                 isNew |= std::ranges::count(earlier, m_open.emplace_back(each.code, each.severity, each.targets)) == 0;
-                const TargetId owner = isShared(each.code) || each.targets.empty() ? TargetId() : each.targets.front();
+                const TargetId owner = isShared(each.code) || each.code == Code::DatabaseBlocked || each.targets.empty()
+                                           ? TargetId()
+                                           : each.targets.front();
                 keys << QStringList{codeName(each.code), owner.isValid() ? state.file->targetName(owner) : QString(),
                                     subjectOf(each)}
                             .join(u' ')

@@ -51,6 +51,7 @@ TEST(Account, ARealLockIsToldInThePastWithTheTotalOfTheNodesCounters)
     IncidentCase lock = realLock().completed(realLock().cases().at(0));
     EXPECT_TRUE(accountRowOf(lock).title.startsWith(u"Users cannot post"));
     lock.incident.closedAt = lock.knownUntil;
+    EXPECT_EQ(realLock().cases().size(), 1U) << "it showed on the replica first";
     double counted = 0;
     for (const SeriesLine &line : lock.series.lines) {
         if (line.key.metric == figures::UsersErrors)
