@@ -318,7 +318,10 @@ void IncidentsPage::read()
 void IncidentsPage::showPast(const ClusterPast &past)
 {
     const ClusterHistory *of = history();
-    m_notices->setNotices(of ? of->troubles() : QStringList());
+    QStringList notices =
+        of ? of->troubles() : QStringList{m_clusters.caption(), past.source ? past.source->damage() : QString()};
+    notices.removeAll(QString());
+    m_notices->setNotices(notices);
     m_source = past.source;
     m_isSummaryRead = false;
     m_readingSummary = {};
