@@ -48,8 +48,7 @@ constexpr std::array Commands{
                    "Exit status, from the last state: 0 ok, 1 warning, 2 critical, 3 unknown.\n"_L1,
         .examples = {{{"Record the cluster to replay it later"_L1, "watch production.json --record night.recording"_L1},
                       {"Keep the history, and a status page for users"_L1,
-                       "watch production.json --keep --page status.html"_L1},
-                      {"Serve the findings to Prometheus"_L1, "watch production.json --metrics 127.0.0.1:9465"_L1}}}},
+                       "watch production.json --keep --page status.html"_L1}}}},
     CommandRow{
         .name = "notify"_L1,
         .options = NotifyCommand::options,
@@ -139,11 +138,10 @@ constexpr std::array Commands{
                .usage = "report SOURCE -o FILE"_L1,
                .summary = "Write up an incident, or the availability of a period"_L1,
                .details =
-                   "SOURCE is a recording, or a cluster file that the window has watched. No node is contacted.\n\n"
+                   "SOURCE is a recording, or a cluster file with a history. No node is contacted.\n\n"
                    "Exit status: 0 written or listed, 3 no such incident, or a file cannot be read or written.\n"_L1,
                .examples = {{{"Write up the latest incident"_L1, "report outage.recording -o incident.html"_L1},
-                             {"Sum up 30 days"_L1, "report outage.recording --period 30d -o month.html"_L1},
-                             {"List all incidents"_L1, "report outage.recording --list"_L1}}}},
+                             {"Sum up 30 days"_L1, "report outage.recording --period 30d -o month.html"_L1}}}},
     CommandRow{.name = "goroutines"_L1,
                .options = GoroutinesCommand::options,
                .read = GoroutinesCommand::readArguments,
@@ -288,10 +286,8 @@ QString helpText(const QString &topic)
         return generalHelp();
     QString text = u"Usage: rollcall %1 [options]\n\n%2.\n%3%4\nExamples:\n"_s.arg(row->usage, row->summary,
                                                                                    row->details, UsageStatus);
-    for (const CommandRow::Example &example : row->examples) {
-        if (!example.purpose.isEmpty())
-            text += u"  # %1\n  $ rollcall %2\n"_s.arg(example.purpose, example.arguments);
-    }
+    for (const CommandRow::Example &example : row->examples)
+        text += u"  # %1\n  $ rollcall %2\n"_s.arg(example.purpose, example.arguments);
     text += u"\nOptions:\n"_s + optionLines(commandOptions(*row));
     if (row->moreHelp)
         text += row->moreHelp();
