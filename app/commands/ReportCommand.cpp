@@ -33,8 +33,7 @@ Result<IncidentSource> incidentSourceAt(const QString &path)
     const QString folder = historyOf(path, file.value());
     if (folder.isEmpty())
         return Error{u"report.no_history"_s,
-                     path +
-                         u" has no stored history; watch it in the window, or use a recording from watch --record"_s};
+                     path + u" has no stored history; watch it in the window or with watch --keep"_s};
     return IncidentSource::ofHistory(folder, file.value().name);
 }
 
@@ -61,7 +60,7 @@ bool isCaseCalled(const IncidentCase &of, const QString &id)
     const auto fits = [&id](const Incident &each) {
         return QString::number(each.id) == id || each.problem[u"id"].toString() == id;
     };
-    return id.isEmpty() || fits(of.incident) || std::ranges::any_of(of.effects, fits);
+    return fits(of.incident) || std::ranges::any_of(of.effects, fits);
 }
 
 Result<void> saveReport(const Invocation &invocation, const QString &path, const QByteArray &content)
@@ -105,8 +104,13 @@ Result<QString> runReport(const Invocation &invocation, const ReportCommand::Wis
         return listOfCases(source.value(), invocation.isJson);
 
     const std::vector<IncidentCase> &cases = source.value().cases();
-    const auto found =
-        std::ranges::find_if(cases, [&wish](const IncidentCase &each) { return isCaseCalled(each, wish.incident); });
+    const auto foundAt = [](const IncidentCase &each) {
+        return std::pair(each.incident.openedAt.toSecsSinceEpoch(), each.severity());
+    };
+    const auto found = wish.incident.isEmpty() ? std::ranges::max_element(cases, {}, foundAt)
+                                               : std::ranges::find_if(cases, [&wish](const IncidentCase &each) {
+                                                     return isCaseCalled(each, wish.incident);
+                                                 });
     if (found == cases.end())
         return Error{u"report.no_incident"_s,
                      invocation.file +

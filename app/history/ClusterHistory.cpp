@@ -156,11 +156,12 @@ void ClusterHistory::published(const ClusterStatePtr &state)
 }
 
 /// A finding that went away is no change until the calm is over, but readers of the file must not take it for present.
+/// Nor is a growing count of failures, which a kill must not lose.
 void ClusterHistory::saveCourses()
 {
     std::vector<Incident> turned = m_book.open();
     std::erase_if(turned, [this](const Incident &each) {
-        return each.course.empty() || each.course.back().at <= m_coursesSavedAt;
+        return each.failedRequests == 0 && (each.course.empty() || each.course.back().at <= m_coursesSavedAt);
     });
     m_coursesSavedAt = m_utc;
     m_incidents.write(std::move(turned));

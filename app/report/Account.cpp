@@ -9,6 +9,7 @@
 #include "history/incidents/IncidentStory.h"
 #include "redaction/Redaction.h"
 #include "report/IncidentWording.h"
+#include "report/period/Availability.h"
 #include <span>
 
 using namespace Qt::StringLiterals;
@@ -45,14 +46,14 @@ public:
 
     AccountRow row() const
     {
-        AccountRow made{
-            .incident = m_incident.id,
-            .title = incidentTitle(m_case, m_wording),
-            .severity = m_case.severity(),
-            .begin = m_case.begin(),
-            .end = m_case.end(),
-            .isOngoing = m_case.isOngoing(),
-            .length = bounded(m_phrases.duration(std::chrono::seconds(std::max<qint64>(1, watchedSeconds(m_case)))))};
+        AccountRow made{.incident = m_incident.id,
+                        .title = incidentTitle(m_case, m_wording),
+                        .severity = m_case.severity(),
+                        .begin = m_case.begin(),
+                        .end = m_case.end(),
+                        .isOngoing = m_case.isOngoing(),
+                        .length =
+                            bounded(PeriodStyle{m_wording}.length(std::max<qint64>(1, 1000 * watchedSeconds(m_case))))};
         const QStringList losses = incidentLosses(m_case, m_wording);
         if (losses.isEmpty())
             return made; // any failures of that time had another cause
@@ -78,11 +79,11 @@ public:
     }
 
 private:
-    QString bounded(const QString &length) const
+    QString bounded(const QString &length, bool isWhole = true) const
     {
         if (!m_case.unwatched.empty() && watchedSeconds(m_case) == 0)
             return m_wording.stateWord(State::Unknown);
-        return m_case.unwatched.empty()
+        return isWhole && m_case.unwatched.empty()
                    ? length
                    : m_phrases.say({QT_TRANSLATE_NOOP("Wording", "at least {time}")}, {{"time", length}});
     }
@@ -100,7 +101,8 @@ private:
         add(m_case.isOngoing() ? QT_TRANSLATE_NOOP("Wording", "Open for") : QT_TRANSLATE_NOOP("Wording", "Lasted"),
             bounded(exactLength(watchedSeconds(m_case), m_wording)));
         if (const auto failed = m_account.row.failedRequests)
-            add(QT_TRANSLATE_NOOP("Wording", "Requests failed"), m_phrases.figure(double(*failed)));
+            add(QT_TRANSLATE_NOOP("Wording", "Requests failed"),
+                bounded(m_phrases.figure(double(*failed)), m_incident.interruptions.empty()));
         if (const double share = m_case.worstImpact().failedShare.value_or(0); share > 0)
             add(QT_TRANSLATE_NOOP("Wording", "Worst failure rate"), m_phrases.percent(share));
         if (m_incident.times > 1)

@@ -142,7 +142,13 @@ private:
             if (worst.isFelt() && !m_account.row.failedRequests)
                 m_out.paragraph({u"Reported at its worst: “%1”"_s.arg(worst.text)});
             std::vector<ReportWriter::Row> rows;
-            for (const ActivityRow &row : activityRows(worst.activities))
+            // While requests reach no node, the figures are those from before.
+            std::vector<ActivityRow> activities = activityRows(worst.activities);
+            if (worst.level == UserImpact::Level::Outage && std::ranges::none_of(activities, &ActivityRow::suffers))
+                activities.clear();
+            std::erase_if(activities, [](const ActivityRow &row) { return row.state == u"unknown"; });
+            rows.reserve(activities.size());
+            for (const ActivityRow &row : activities)
                 rows.push_back({{row.title},
                                 {capitalised(row.state), row.suffers() ? u"warning"_s : row.state},
                                 {row.rate},

@@ -110,6 +110,9 @@ private:
     {
         m_history.cluster = state.file->name;
         m_interval = state.file->interval;
+        // Each run of the watch has its own digests of hidden settings.
+        if (std::exchange(m_startedAt, state.startedAt) != state.startedAt)
+            m_detector = {};
         std::ranges::move(m_detector.take(state), std::back_inserter(m_history.series.events));
         // Like a watch, which looks once a second unless there is news.
         const std::tuple look(state.utc.toSecsSinceEpoch(), stableOf(state).state, stableOf(state).findings.size(),
@@ -133,6 +136,7 @@ private:
     IncidentTracker m_tracker;
     UptimeTracker m_uptime;
     EventDetector m_detector;
+    QDateTime m_startedAt;
     std::map<SeriesKey, std::vector<SeriesPoint>> m_points;
     ReplayedHistory m_history;
 };

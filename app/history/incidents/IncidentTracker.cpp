@@ -41,6 +41,11 @@ QStringList ownersOf(Code code, const QStringList &targets, const QJsonObject &e
     return entryOf(code).scope == Scope::Cluster || isOfUse ? QStringList{} : targets;
 }
 
+bool isOfDowntime(Code code)
+{
+    return code == Code::ProxyUnreachable || code == Code::ProxyError;
+}
+
 /// How long a finding must be gone before its incident closes.
 milliseconds calmOf(const ClusterFile &file)
 {
@@ -205,6 +210,10 @@ void IncidentTracker::see(const ClusterState &state, const Finding &finding, boo
     sample(state, track, true, changes);
 
     if (!track.incident) {
+        // The guide may see the end of its downtime before this watch does.
+        if (!track.first && isOfDowntime(finding.code) &&
+            track.since.msecsTo(state.utc) < 2 * state.file->interval.count())
+            return;
         if (!isDue && track.since.msecsTo(state.utc) < holdOf(finding.code, *state.file).count())
             return;
         Incident incident;
@@ -331,6 +340,16 @@ std::vector<IncidentChange> IncidentTracker::take(const ClusterState &state, boo
         noteInterruption(state, isUnbroken);
     countFailures(state);
     std::set<const Track *> seen;
+    // If announced downtime overruns, the incident begins where the announcement ends.
+    for (const Finding &finding : stableOf(state).findings) {
+        if (!finding.isPlanned || !isOfDowntime(finding.code))
+            continue;
+        if (Track &track = m_tracks[keyOf(finding, namesOf(*state.file, finding))]; !track.incident) {
+            track = {};
+            track.since = state.utc;
+            seen.insert(&track);
+        }
+    }
     const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
     for (const Problem &problem : diagnosis->problems) {
         // An effect that has lasted is proof enough of its cause.

@@ -21,8 +21,10 @@ bool isHarmAnnounced(const ClusterState &state, const std::vector<MaintenanceWin
                                    [&](const MaintenanceWindow &each) { return each.holds(state.utc, target); });
     };
     const auto isDue = [&state](const PlannedWork::Work &work) { return state.utc < work.until; };
+    const bool isAtWork =
+        std::ranges::any_of(state.plannedWork.works, isDue) || std::ranges::any_of(state.plannedWork.drains, isDue);
     const auto &nodes = state.file->nodes;
-    return (!state.plannedWork.isRolling && std::ranges::any_of(state.plannedWork.works, isDue)) || isMaintained({}) ||
+    return (!state.plannedWork.isRolling && isAtWork) || isMaintained({}) ||
            (!nodes.empty() && std::ranges::all_of(nodes, isMaintained, &Node::name));
 }
 
@@ -63,14 +65,22 @@ std::optional<UptimeSpan> uptimeOf(const ClusterState &state, const std::vector<
     };
     if (!impact.isFelt() && std::ranges::none_of(stable.targets, answers))
         return std::nullopt;
+    // A stalled VPN looks the same as a dead site. A gap lets the recorder settle that.
+    const auto isSilent = [](const TargetStatePtr &each) {
+        return !each->facts.reachability.isLive() && each->facts.reachability.failure == NetFailure::Timeout;
+    };
+    if (state.file->recorder && std::ranges::all_of(stable.targets, isSilent))
+        return std::nullopt;
     UptimeSpan span{.from = state.utc.toMSecsSinceEpoch(), .to = state.utc.toMSecsSinceEpoch()};
     if (impact.isFelt())
         span.level =
             impact.level == UserImpact::Level::Outage ? UptimeSpan::Level::Outage : UptimeSpan::Level::Degraded;
     else if (impact.level == UserImpact::Level::Unknown && stable.state == State::Critical)
         span.level = UptimeSpan::Level::Unclear;
-    span.isPlanned = span.level != UptimeSpan::Level::Served && isHarmAnnounced(state, maintenance);
     addActivities(state, span);
+    if (!span.failing.isEmpty() || !span.slow.isEmpty())
+        span.level = std::max(span.level, UptimeSpan::Level::Degraded);
+    span.isPlanned = span.level != UptimeSpan::Level::Served && isHarmAnnounced(state, maintenance);
     return span;
 }
 
@@ -79,9 +89,13 @@ std::optional<UptimeSpan> UptimeTracker::take(const ClusterState &state,
 {
     std::optional<UptimeSpan> now = uptimeOf(state, maintenance);
     const bool isSameWatch = std::exchange(m_startedAt, state.startedAt) == state.startedAt;
-    const qint64 longestPause = 5000 + (2 * state.file->interval + state.file->timeout).count();
+    // The guide may see the end of its downtime before this watch does.
+    const qint64 grace = m_current && m_current->isPlanned ? 2 * state.file->interval.count() : 0;
+    const qint64 longestPause = grace + 5000 + (2 * state.file->interval + state.file->timeout).count();
     if (now && m_current && isSameWatch && now->to >= m_current->to &&
         (isUnbroken || now->to - m_current->to <= longestPause)) {
+        if (now->level != UptimeSpan::Level::Served && !now->isPlanned && now->to - m_current->to < grace)
+            return std::nullopt;
         m_current->to = now->to;
         const auto harmOf = [](const UptimeSpan &span) {
             return std::tie(span.level, span.isPlanned, span.failing, span.slow);

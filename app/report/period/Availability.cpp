@@ -6,6 +6,7 @@
 #include "health/activities/ActivityStates.h"
 #include "health/wording/Phrases.h"
 #include "history/samples/SampleLines.h"
+#include "report/Account.h"
 
 #include <algorithm>
 #include <cmath>
@@ -89,6 +90,8 @@ QString PeriodStyle::time(qint64 utcMs) const
 QString PeriodStyle::length(qint64 ms) const
 {
     const Phrases phrases(wording.language(), nullptr);
+    if (const qint64 minutes = (ms + MinuteMs / 2) / MinuteMs; ms > 2 * HourMs && ms < 3 * DayMs && minutes % 60 != 0)
+        return exactLength(60 * minutes, wording);
     return ms <= 0 ? phrases.say({QT_TRANSLATE_NOOP("Wording", "{number} min")}, {{"number", phrases.figure(0)}})
                    : phrases.duration(std::chrono::seconds(std::max<qint64>(1, (ms + 500) / 1000)));
 }

@@ -27,10 +27,14 @@ ReportWriter::Row periodRow(const AccountRow &row)
     if (row.incident != 0)
         when += severityName(row.severity);
     QStringList what{row.title + u'.'};
-    if (!row.title.startsWith(row.impact.left(row.impact.size() - 1)))
+    // An incident's title begins with the first clause of its impact.
+    if (row.incident == 0 || row.isOngoing)
         what += row.impact;
+    else if (const QString others = row.impact.section(u"; "_s, 1); !others.isEmpty())
+        what += u"Also, "_s + others;
     if (row.failedRequests > 0)
-        what += u"Failed requests: %1."_s.arg(QLocale(QLocale::English).toString(row.failedRequests.value_or(0)));
+        what +=
+            u"Failed requests counted: %1."_s.arg(QLocale(QLocale::English).toString(row.failedRequests.value_or(0)));
     return {{when.join(u" · "_s), u"label"_s}, {what.join(u' ').simplified()}};
 }
 

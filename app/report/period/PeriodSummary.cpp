@@ -104,7 +104,8 @@ std::vector<ChangeLine> latestChanges(const PeriodInput &period, const Wording &
         const auto covers = [at = event->at](const AccountRow &row) {
             return row.incident == 0 && row.begin.toMSecsSinceEpoch() <= at && at <= row.end.toMSecsSinceEpoch();
         };
-        if (event->at >= period.from && event->at <= period.to &&
+        // 0.2.0 took the version of whichever node answered for that of the proxy.
+        if (event->target != u"proxy" && event->at >= period.from && event->at <= period.to &&
             !changeText(*event, QStringLiteral(""), wording).isEmpty() && std::ranges::none_of(period.rows, covers))
             events.push_back(*event);
     }

@@ -54,8 +54,7 @@ ReportWriter::Cell presentWord(const StatusPage &page)
         return {u"The state is unknown: the service cannot be checked right now"_s, u"unknown"_s};
     if (page.present->level >= UptimeSpan::Level::Degraded || page.present->isPlanned)
         return harmWord(*page.present);
-    if (page.present->level == UptimeSpan::Level::Unclear || !page.present->failing.isEmpty() ||
-        !page.present->slow.isEmpty())
+    if (page.present->level == UptimeSpan::Level::Unclear)
         return {u"There is a problem that may affect you"_s, u"warning"_s};
     return {userImpactOf(*page.state).level == UserImpact::Level::None
                 ? u"The service is working"_s

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/StoredHistory.h"
 #include "history/incidents/IncidentStore.h"
+#include "history/incidents/IncidentTracker.h"
 #include "history/samples/SampleLines.h"
 #include "history/uptime/UptimeTracker.h"
 #include "report/period/PeriodReport.h"
@@ -137,7 +138,7 @@ TEST_F(Uptime, KeepsAnnouncedDowntimeApart)
     EXPECT_FALSE(uptimeOf(state, {window}).value().isPlanned) << "one node's maintenance excuses no outage";
     window.targets.clear();
     EXPECT_TRUE(uptimeOf(state, {window}).value().isPlanned);
-    state.plannedWork.works = {{u"app1"_s, window.to}};
+    state.plannedWork.drains = {{u"app1"_s, window.to}};
     UptimeSpan span = uptimeOf(state).value();
     state.plannedWork.isRolling = true;
     EXPECT_FALSE(uptimeOf(state).value().isPlanned);
@@ -148,6 +149,52 @@ TEST_F(Uptime, KeepsAnnouncedDowntimeApart)
         now() + DayMs);
     EXPECT_EQ(day.total().planned, HourMs);
     EXPECT_EQ(day.total().share(), 0.75);
+}
+
+TEST_F(Uptime, DowntimeThatTheGuideSawEndFirstIsNoOutageUnlessItLasts)
+{
+    for (const int overrun : {1, 5}) {
+        ClusterState state = *fixture(ProxyDead).state();
+        state.findings.at(0).since = state.utc;
+        const qint64 step = state.file->interval.count();
+        UptimeTracker uptime;
+        IncidentTracker incidents;
+        std::vector<UptimeSpan> spans;
+        for (int i = -3; i <= overrun + 1; ++i, state.utc = state.utc.addMSecs(step)) {
+            state.plannedWork.drains.assign(i <= 0 ? 1 : 0, {u"app1"_s, state.utc.addDays(1)});
+            state.findings.at(0).isPlanned = i <= 0;
+            state.findings.at(0).severity = i <= 0 ? Severity::Info : Severity::Critical;
+            state.findings.resize(i > overrun ? 0 : 1);
+            state.state = i > 0 && i <= overrun ? State::Critical : State::Ok;
+            spans.push_back(uptime.take(state).value_or(UptimeSpan()));
+            incidents.take(state);
+        }
+        const Availability day(spans, now(), now() + DayMs);
+        EXPECT_EQ(day.total().planned, 5 * step);
+        EXPECT_EQ(day.total().outage, (overrun - 1) * step);
+        ASSERT_EQ(incidents.open().size(), overrun == 1 ? 0U : 1U);
+        for (const Incident &each : incidents.open())
+            EXPECT_EQ(each.openedAt.toMSecsSinceEpoch(), now() + 3 * step);
+    }
+}
+
+TEST_F(Uptime, LeavesTotalSilenceToTheRecorder)
+{
+    ClusterFixture silent = fixture(ProxyDead);
+    for (TargetState &target : silent.targets) {
+        target.facts.reachability.kind = Reachability::Kind::Down;
+        target.facts.reachability.failure = NetFailure::Timeout;
+    }
+    EXPECT_EQ(uptimeOf(*silent.state()).value().level, UptimeSpan::Level::Outage);
+    silent.file.recorder.emplace();
+    EXPECT_FALSE(uptimeOf(*silent.state()));
+}
+
+TEST_F(Uptime, ASplitIsDegradedAndLongTimesKeepTheirMinutes)
+{
+    EXPECT_EQ(uptimeOf(*fixture(Well).add(Code::ClusterSplit, {0, 1}).state()).value().level,
+              UptimeSpan::Level::Degraded);
+    EXPECT_EQ(PeriodStyle().length(149 * MinuteMs), u"2 h 29 min"_s);
 }
 
 TEST_F(Uptime, DoesNotCallSilenceGood)
