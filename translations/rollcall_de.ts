@@ -15638,6 +15638,14 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>users could not read posts</source>
         <translation>Benutzer konnten keine Nachrichten lesen</translation>
     </message>
+    <message>
+        <source>a fault of the database</source>
+        <translation>eine Störung der Datenbank</translation>
+    </message>
+    <message>
+        <source>a fault of the file store</source>
+        <translation>eine Störung des Dateispeichers</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -15638,6 +15638,14 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>users could not read posts</source>
         <translation>los usuarios no pudieron leer mensajes</translation>
     </message>
+    <message>
+        <source>a fault of the database</source>
+        <translation>un fallo de la base de datos</translation>
+    </message>
+    <message>
+        <source>a fault of the file store</source>
+        <translation>un fallo del almacén de archivos</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -15638,6 +15638,14 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>users could not read posts</source>
         <translation>les utilisateurs ne pouvaient pas lire les messages</translation>
     </message>
+    <message>
+        <source>a fault of the database</source>
+        <translation>une panne de la base de données</translation>
+    </message>
+    <message>
+        <source>a fault of the file store</source>
+        <translation>une panne du stockage de fichiers</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

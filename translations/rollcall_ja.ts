@@ -15424,6 +15424,14 @@ No output: nothing since the last boot points to memory.</source>
         <source>users could not read posts</source>
         <translation>ユーザーが投稿を読めませんでした</translation>
     </message>
+    <message>
+        <source>a fault of the database</source>
+        <translation>データベースの障害</translation>
+    </message>
+    <message>
+        <source>a fault of the file store</source>
+        <translation>ファイルストアの障害</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
