@@ -100,7 +100,9 @@ void HistoryPanel::read()
     if (m_reading.isRunning() || (until == m_until && m_clusters.now() < m_dueAt))
         return;
     m_until = until;
-    m_dueAt = m_clusters.now() + (state->startedAt.secsTo(state->utc) < 30 ? 10s : 60s);
+    // A reading costs more with each node.
+    const std::chrono::seconds pause = 60s * std::clamp(int(state->file->nodes.size() / 5), 1, 30);
+    m_dueAt = m_clusters.now() + (state->startedAt.secsTo(state->utc) < 30 ? 10s : pause);
     m_reading = readPeriod(m_clusters, m_cluster, state->utc.addDays(-30).toMSecsSinceEpoch(),
                            state->utc.toMSecsSinceEpoch(), [this](PeriodInput &&period) {
                                if (!m_clusters.contains(m_cluster))
