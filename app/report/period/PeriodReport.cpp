@@ -27,8 +27,8 @@ ReportWriter::Row periodRow(const AccountRow &row)
     if (row.incident != 0)
         when += severityName(row.severity);
     QStringList what{row.title + u'.'};
-    // An incident's title begins with the first clause of its impact.
-    if (row.incident == 0 || row.isOngoing)
+    // A title may begin with the first clause of the impact.
+    if (!row.title.startsWith(row.impact.section(u';', 0, 0).remove(u'.')))
         what += row.impact;
     else if (const QString others = row.impact.section(u"; "_s, 1); !others.isEmpty())
         what += u"Also, "_s + others;
