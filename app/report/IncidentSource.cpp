@@ -110,9 +110,9 @@ SeriesAnswer IncidentSource::series(SeriesQuery query, bool (*isWanted)(const QS
     const auto file = SampleFile::open(storedhistory::samplesIn(m_path), {}, {}, Database::Mode::ReadOnly);
     if (!file)
         return {};
-    for (const SeriesInfo &each : file.value()->catalogue()) {
-        if (isWanted(each.key.metric))
-            query.keys.push_back(each.key);
+    for (const auto &[key, id] : file.value()->ids()) {
+        if (isWanted(key.metric))
+            query.keys.push_back(key);
     }
     return file.value()->read(query, {}, {});
 }

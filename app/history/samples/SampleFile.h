@@ -41,6 +41,8 @@ public:
         return m_reader.read(query, waiting, events);
     }
     std::vector<SeriesInfo> catalogue() { return m_reader.catalogue(); }
+    /// Unlike the catalogue, this reads nothing.
+    const std::map<SeriesKey, qint64> &ids() const { return m_tables.ids(); }
 
     SampleExcerpt excerpt(qint64 from, qint64 to) { return sampleExcerptOf(m_tables, from, to); }
     bool fill(const SampleExcerpt &excerpt, qint64 now) { return fillSamples(m_tables, excerpt, now); }

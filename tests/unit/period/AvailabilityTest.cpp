@@ -103,7 +103,7 @@ TEST_F(Uptime, MatchesASeededMonth)
     EXPECT_EQ(json[u"degradedSeconds"].toInteger(), seconds[SearchSlow]);
     EXPECT_DOUBLE_EQ(json[u"availability"].toDouble(), 1 - double(outage) / double(watched));
     std::map<QString, qint64> failed;
-    for (const QJsonValue &each : json[u"activities"].toArray())
+    for (const QJsonValue each : json[u"activities"].toArray())
         failed[each[u"id"].toString()] = each[u"outageSeconds"].toInteger();
     EXPECT_EQ(failed[u"post"_s], outage);
     EXPECT_EQ(failed[u"search"_s], seconds[ProxyDead]);
