@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "unit/products/VendorBench.h"
+#include <QJsonDocument>
 
 using namespace rollcall;
 using namespace rollcall::test;
