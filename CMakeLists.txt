@@ -1,16 +1,24 @@
 # SPDX-FileCopyrightText: 2026 The Rollcall authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 3.25)
-if(NOT DEFINED CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
+set(quick OFF)
+if(DEFINED CACHE{ROLLCALL_MOLD}) # a build folder of 0.4.0 or earlier keeps its tools
+  set(quick ON)
+endif()
+option(ROLLCALL_QUICK_BUILD "Use clang, mold and ccache if installed, and optimise cold code for size" ${quick})
+if(ROLLCALL_QUICK_BUILD AND NOT DEFINED CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
   find_program(CMAKE_CXX_COMPILER NAMES clang++ c++ REQUIRED) # clang builds Rollcall faster than g++
 endif()
 project(rollcall VERSION 0.4.0 LANGUAGES CXX)
+if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
+  set_property(CACHE CMAKE_BUILD_TYPE PROPERTY VALUE Release)
+endif()
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/installer/cmake)
 option(ROLLCALL_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
 option(ROLLCALL_ALL_CHECKS "With sanitizers, also check alignment, dynamic types and pointer arithmetic" OFF)
 option(ROLLCALL_FUZZ "Build the fuzz targets (needs clang)" OFF)
-option(ROLLCALL_TESTS "Build the tests" ON)
+option(ROLLCALL_TESTS "Build the tests" OFF)
 option(ROLLCALL_BENCHMARKS "Build the benchmarks" OFF)
 option(ROLLCALL_UNITY "Compile the files of a library together" ON)
 option(ROLLCALL_WERROR "Treat warnings as errors" OFF)
@@ -25,6 +33,7 @@ if(NOT ROLLCALL_FUZZ)
 endif()
 
 include(RollcallFlags)
+include(RollcallSqlite)
 include(RollcallMoc)
 include(RollcallUnity)
 include(RollcallRooms)

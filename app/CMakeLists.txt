@@ -37,11 +37,10 @@ rollcall_room(health health DEPENDS rollcall_probe rollcall_gossip rollcall_stac
 rollcall_room(diagnosis diagnosis DEPENDS rollcall_health rollcall_redaction)
 rollcall_room(history history DEPENDS rollcall_health rollcall_diagnosis rollcall_redaction Qt6::Sql)
 find_package(ZLIB REQUIRED)
-find_library(ROLLCALL_SQLITE sqlite3 REQUIRED) # the one that Qt's driver uses
 target_link_libraries(rollcall_history PRIVATE ZLIB::ZLIB ${ROLLCALL_SQLITE})
 find_library(ROLLCALL_ZSTD zstd REQUIRED)
 find_path(ROLLCALL_ZSTD_INCLUDE zstd.h REQUIRED)
-target_include_directories(rollcall_history SYSTEM PRIVATE ${ROLLCALL_ZSTD_INCLUDE})
+target_include_directories(rollcall_history SYSTEM PRIVATE ${ROLLCALL_SQLITE_INCLUDE} ${ROLLCALL_ZSTD_INCLUDE})
 target_link_libraries(rollcall_history PRIVATE ${ROLLCALL_ZSTD})
 if(NOT ROLLCALL_FUZZ)
   rollcall_room(notify notify DEPENDS rollcall_history)

@@ -10,22 +10,26 @@ set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "desktop monitor for self-hosted clusters"
 set(CPACK_STRIP_FILES ON)
 set(CPACK_VERBATIM_VARIABLES ON)
 
-install(TARGETS rollcall RUNTIME DESTINATION bin)
-install(FILES installer/linux/rollcall.desktop DESTINATION share/applications)
-install(FILES installer/linux/rollcall.xml DESTINATION share/mime/packages)
-install(FILES installer/linux/rollcall-record@.service DESTINATION lib/systemd/user)
-install(FILES resources/icons/rollcall.svg DESTINATION share/icons/hicolor/scalable/apps)
-install(FILES resources/cluster-file.schema.json DESTINATION share/rollcall)
-install(DIRECTORY resources/monitoring DESTINATION share/rollcall)
-install(DIRECTORY resources/help resources/pictures DESTINATION share/doc/rollcall)
-install(FILES installer/deb/copyright DESTINATION share/doc/rollcall)
-install(FILES installer/deb/lintian-overrides DESTINATION share/lintian/overrides RENAME rollcall)
+include(GNUInstallDirs)
+install(TARGETS rollcall)
+install(FILES installer/linux/rollcall.desktop DESTINATION ${CMAKE_INSTALL_DATAROOTDIR}/applications)
+install(FILES installer/linux/rollcall.xml DESTINATION ${CMAKE_INSTALL_DATAROOTDIR}/mime/packages)
+install(FILES installer/linux/rollcall-record@.service DESTINATION lib/systemd/user) # never lib64
+install(FILES resources/icons/rollcall.svg DESTINATION ${CMAKE_INSTALL_DATAROOTDIR}/icons/hicolor/scalable/apps)
+install(FILES resources/cluster-file.schema.json DESTINATION ${CMAKE_INSTALL_DATADIR}/rollcall)
+install(DIRECTORY resources/monitoring DESTINATION ${CMAKE_INSTALL_DATADIR}/rollcall)
+install(DIRECTORY resources/help resources/pictures DESTINATION ${CMAKE_INSTALL_DOCDIR})
+install(FILES installer/deb/copyright DESTINATION ${CMAKE_INSTALL_DOCDIR})
+install(FILES installer/deb/lintian-overrides DESTINATION ${CMAKE_INSTALL_DATAROOTDIR}/lintian/overrides RENAME rollcall)
 # Generated while installing, so that an ordinary build needs none of the tools.
 set(generated ${CMAKE_BINARY_DIR}/generated-share)
 install(CODE "file(REMOVE_RECURSE [[${generated}]])
   execute_process(COMMAND [[${CMAKE_SOURCE_DIR}/installer/linux/generate]] [[$<TARGET_FILE:rollcall>]]
                           [[${generated}]] [[${ROLLCALL_MAINTAINER}]] COMMAND_ERROR_IS_FATAL ANY)")
-install(DIRECTORY ${generated}/ DESTINATION share)
+install(DIRECTORY ${generated}/man/ TYPE MAN)
+install(DIRECTORY ${generated}/doc/rollcall/ DESTINATION ${CMAKE_INSTALL_DOCDIR})
+install(DIRECTORY ${generated}/bash-completion ${generated}/icons ${generated}/metainfo
+        DESTINATION ${CMAKE_INSTALL_DATAROOTDIR})
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
