@@ -236,7 +236,7 @@ void Application::Private::joinRehearsal(const QString &release, bool isStarted)
         watchDemo(file ? file.value() : QByteArray(),
                   QT_TRANSLATE_NOOP("Application",
                                     "This is a demonstration. Break something in the Faults menu, or rehearse an "
-                                    "upgrade in the Guide. To watch your own, choose File > New Cluster."));
+                                    "upgrade in the Guide."));
     });
     // Queued, because the client cannot be deleted by its own signal.
     QObject::connect(
@@ -496,6 +496,7 @@ std::vector<ExtraAction> Application::Private::faultActions()
 void Application::Private::makeWindow()
 {
     link.reset();
+    const auto isDemo = [this](auto key) { return clusters.contains(key) ? clusters.path(key).isEmpty() : hasDemo(); };
     window = std::make_unique<MainWindow>(MainWindow::Parts{
         .clusters = clusters,
         .theme = theme,
@@ -503,7 +504,7 @@ void Application::Private::makeWindow()
         .settings = settings,
         .extraMenus = {{.title = QCoreApplication::translate("Application", "F&aults"),
                         .actions = [this] { return faultActions(); },
-                        .isVisible = [this] { return hasDemo(); }}},
+                        .isVisible = isDemo}},
         .tryBuiltIn = [this] { openDemo(u"mattermost"_s); },
         .notifications = &notifications,
         .openRecording = [this](const QString &path, MainWindow *asker) { recordings.open(path, asker); },
@@ -534,7 +535,6 @@ Application::Application(QApplication &application, const Invocation &invocation
     d->makeWindow();
     QObject::connect(
         &d->languages, &Languages::changed, &d->context, [p] { p->changeLanguage(); }, Qt::QueuedConnection);
-    QObject::connect(&d->notifications, &Notifications::quitWanted, &application, &QCoreApplication::quit);
     d->open(invocation);
     if (!d->bundles.opened().isOpen())
         d->window->shell().reset();

@@ -12,6 +12,7 @@
 #include <QPainter>
 #include <QStyledItemDelegate>
 #include <QVBoxLayout>
+#include <tuple>
 
 namespace rollcall {
 
@@ -115,7 +116,7 @@ int CommandPalette::score(const Entry &entry, const QString &words)
             sum += entry.keywords.startsWith(word, Qt::CaseInsensitive) ? 7 : 3;
         else if (entry.detail.contains(word, Qt::CaseInsensitive))
             sum += 1;
-        else
+        else if (!entry.text.contains(word, Qt::CaseInsensitive))
             return -1;
     }
     return sum;
@@ -123,19 +124,22 @@ int CommandPalette::score(const Entry &entry, const QString &words)
 
 void CommandPalette::find(const QString &text)
 {
-    std::vector<std::pair<int, int>> found;
+    std::vector<std::tuple<bool, int, qsizetype, int>> found;
     for (std::size_t i = 0; i < m_entries.size(); ++i) {
-        const int value = score(m_entries[i], text);
+        const Entry &entry = m_entries[i];
+        const int value = score(entry, text);
         if (value >= 0)
-            found.emplace_back(-value, static_cast<int>(i));
+            found.emplace_back(!entry.text.isEmpty(), -value,
+                               text.isEmpty() ? 0 : -entry.text.count(text, Qt::CaseInsensitive), static_cast<int>(i));
     }
     const std::size_t count = std::min<std::size_t>(Most, found.size());
     std::partial_sort(found.begin(), found.begin() + static_cast<std::ptrdiff_t>(count), found.end());
     m_list->clear();
     for (std::size_t i = 0; i < count; ++i) {
-        const Entry &entry = m_entries[static_cast<std::size_t>(found[i].second)];
+        const int index = std::get<3>(found[i]);
+        const Entry &entry = m_entries[static_cast<std::size_t>(index)];
         auto *item = new QListWidgetItem(entry.title, m_list);
-        item->setData(IndexRole, found[i].second);
+        item->setData(IndexRole, index);
         item->setData(DetailRole, entry.detail);
         item->setData(Qt::AccessibleTextRole, QString(entry.title + QStringLiteral(", ") + entry.detail));
         if (entry.state)

@@ -14,7 +14,7 @@ class QListWidget;
 
 namespace rollcall {
 
-/// Finds pages, nodes, clusters, actions and settings by a few letters. Opened with Ctrl+K.
+/// Finds pages, nodes, clusters, actions, settings and help by a few letters. Opened with Ctrl+K.
 class CommandPalette final : public QDialog
 {
     Q_OBJECT
@@ -27,12 +27,13 @@ public:
         std::optional<State> state;
         std::function<void()> run;
         QString keywords = {}; ///< other words that people use for it
+        QString text = {};     ///< of a help page, which is listed after all other matches
     };
 
     CommandPalette(const Theme &theme, std::vector<Entry> entries, QWidget *parent = nullptr);
 
-    /// How well `words` match; higher is better, -1 is no match. Each word must occur in the title, the keywords or the
-    /// detail.
+    /// How well `words` match; higher is better, -1 is no match. Each word must occur in the title, the keywords, the
+    /// detail or the text.
     static int score(const Entry &entry, const QString &words);
 
 protected:

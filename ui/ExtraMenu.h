@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/Ids.h"
+
 #include <QString>
 #include <algorithm>
 #include <functional>
@@ -29,8 +31,8 @@ struct ExtraMenu
     QString title;
     /// Called each time the menu opens. If it returns nothing, the menu remains visible but empty.
     std::function<std::vector<ExtraAction>()> actions;
-    /// Whether the menu is visible; an empty function means always. Called when a cluster is opened or closed.
-    std::function<bool()> isVisible;
+    /// Whether it belongs to the cluster that is shown (invalid: all or none). An empty function means always.
+    std::function<bool(ClusterKey)> isVisible;
 };
 
 } // namespace rollcall

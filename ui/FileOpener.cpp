@@ -51,7 +51,7 @@ void FileOpener::openFile(const QString &path)
 
 FileOpener::Kind FileOpener::kindOf(const QStringList &paths)
 {
-    if (paths.size() == 1 && Replay::isRecording(paths.front()))
+    if (paths.size() == 1 && (paths.front().endsWith(u".recording") || Replay::isRecording(paths.front())))
         return Kind::Recording;
     return std::ranges::all_of(paths, isBundleOrLog) ? Kind::Bundle : Kind::Cluster;
 }
@@ -76,9 +76,14 @@ void FileOpener::openAll(const QStringList &paths)
 
 void FileOpener::openAs(Kind kind, const QStringList &paths)
 {
-    if (kind == Kind::Bundle && m_parts.bundles) {
+    if (MainWindow &home = m_window.home(); &home != &m_window && kind != Kind::Recording) {
+        home.show();
+        home.raise();
+        home.activateWindow();
+        home.files().openAs(kind, paths);
+    } else if (kind == Kind::Bundle && m_parts.bundles) {
         m_parts.bundles->opened().open(paths);
-        m_window.showPage(u"bundle"_s);
+        m_window.shell().showFile();
     } else if (paths.size() > 1) {
         for (const QString &path : paths)
             openFile(path);
@@ -149,14 +154,6 @@ void FileOpener::askOpenFile()
                                     if (!path.isEmpty())
                                         openFile(path);
                                 });
-}
-
-void FileOpener::askOpenRecording()
-{
-    m_parts.prompts.askOpenFile(&m_window, tr("Open a recording"), [this](const QString &path) {
-        if (!path.isEmpty())
-            openRecording(path);
-    });
 }
 
 void FileOpener::discoverCluster(const QString &pasted)

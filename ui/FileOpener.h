@@ -21,11 +21,9 @@ public:
     void openFile(const QString &path);
     /// Several logs or archives are opened together, as one bundle.
     void openAll(const QStringList &paths);
-    void openRecording(const QString &path);
     /// The paths of recent clusters that are still readable, latest first.
     QStringList recentFiles() const;
     void askOpenFile();
-    void askOpenRecording();
     void newCluster() { discoverCluster({}); }
     /// Opens the setup, which starts with the addresses in `pasted`.
     void discoverCluster(const QString &pasted);
@@ -42,6 +40,7 @@ private:
     /// Reads their beginnings, so it may block. Several files are a Bundle, or else each its own kind.
     static Kind kindOf(const QStringList &paths);
     void openAs(Kind kind, const QStringList &paths);
+    void openRecording(const QString &path);
     void openCluster(const QString &absolute);
     void remember(const QString &path);
     void rememberOnceAsked(ClusterKey key);

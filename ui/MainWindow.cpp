@@ -14,7 +14,6 @@
 #include "ui/guide/GuidePage.h"
 #include "ui/logs/LogsPage.h"
 #include "ui/models/LiveTimeline.h"
-#include "ui/models/Words.h"
 #include "ui/pages/BoardPage.h"
 #include "ui/pages/IncidentsPage.h"
 #include "ui/pages/NodePage.h"
@@ -28,6 +27,7 @@
 #include "ui/widgets/TimeBar.h"
 
 #include <QAction>
+#include <QApplication>
 #include <QCloseEvent>
 #include <QMenuBar>
 #include <QScreen>
@@ -48,8 +48,9 @@ MainWindow::MainWindow(Parts parts, QWidget *parent) : QMainWindow(parent), m_pa
         m_liveTimeline = std::make_unique<LiveTimeline>(m_parts.clusters, clock);
         m_timeline = m_liveTimeline.get();
     }
-    m_shell = std::make_unique<Shell>(m_parts.clusters, *m_timeline, m_parts.theme, m_parts.guide,
-                                      m_parts.notifications, this);
+    m_shell =
+        std::make_unique<Shell>(m_parts.clusters, *m_timeline, m_parts.theme, m_parts.guide, m_parts.notifications,
+                                m_parts.bundles ? &m_parts.bundles->opened() : nullptr, this);
     setCentralWidget(m_shell.get());
     m_actions = std::make_unique<WindowActions>(*this, m_parts.extraMenus);
     m_actions->addMenu(tr("&Time"), m_shell->timeBar().timeActions());
@@ -58,7 +59,15 @@ MainWindow::MainWindow(Parts parts, QWidget *parent) : QMainWindow(parent), m_pa
     addPages();
     connectBoard();
 
-    connect(m_actions->back, &QAction::triggered, this, &MainWindow::goBack);
+    connect(m_actions->back, &QAction::triggered, this, [this] {
+        if (!takeEscape())
+            m_shell->goBack();
+    });
+    connect(m_actions->retrace, &QAction::triggered, this, [this] {
+        if (!takeEscape())
+            m_shell->retrace();
+    });
+    connect(m_shell.get(), &Shell::newClusterWanted, m_files.get(), &FileOpener::newCluster);
     connect(m_shell.get(), &Shell::changed, this, &MainWindow::refreshWindow);
     connect(m_shell.get(), &Shell::findWanted, this, &MainWindow::showPalette);
     connect(&m_shell->timeBar(), &TimeBar::announced, m_announcer.get(), &Announcer::say);
@@ -167,42 +176,33 @@ void MainWindow::showNode(ClusterKey cluster, TargetId target)
     m_shell->go({u"node"_s, cluster, target});
 }
 
-void MainWindow::goBack()
+bool MainWindow::takeEscape()
 {
     if (currentPage()->takeEscape())
-        return;
-    if (currentPage() == m_board && m_actions->wall->isChecked())
+        return true;
+    const bool isWall = currentPage() == m_board && m_actions->wall->isChecked();
+    if (isWall)
         m_actions->wall->setChecked(false);
-    else
-        m_shell->goBack();
+    return isWall;
+}
+
+MainWindow &MainWindow::home()
+{
+    for (QWidget *each : m_parts.opensClusters ? QWidgetList() : QApplication::topLevelWidgets()) {
+        if (auto *other = qobject_cast<MainWindow *>(each); other && other->m_parts.opensClusters)
+            return *other;
+    }
+    return *this;
+}
+
+bool MainWindow::offers(const ExtraMenu &menu) const
+{
+    return !menu.isVisible || (!m_shell->showsFile() && menu.isVisible(m_shell->shownCluster()));
 }
 
 ClusterKey MainWindow::currentCluster() const
 {
     return m_shell->currentCluster();
-}
-
-void MainWindow::closeCluster()
-{
-    const ClusterKey key = currentCluster();
-    if (!key.isValid())
-        return;
-    const auto close = [this, key] {
-        if (m_parts.clusters.contains(key))
-            m_parts.clusters.close(key);
-    };
-    const auto file = m_parts.clusters.state(key)->file;
-    if (file->environment != ClusterFile::Environment::Production || m_parts.clusters.isRecorded())
-        return close();
-    m_parts.prompts.confirm(this,
-                            {.title = tr("Close the cluster"),
-                             .text = tr("%1 is a production cluster. Once it is closed, Rollcall no longer watches it, "
-                                        "records it or notifies you.")
-                                         .arg(Wording::plain(file->name, 60)),
-                             .confirm = tr("Close Cluster"),
-                             .typed = {},
-                             .refuse = tr("Keep Watching")},
-                            close);
 }
 
 void MainWindow::probeNow()

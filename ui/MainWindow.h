@@ -81,8 +81,9 @@ public:
 
     /// The cluster that "close", "edit" and "pause" apply to; see Shell::currentCluster().
     ClusterKey currentCluster() const;
-    /// Asks first if it is production.
-    void closeCluster();
+    /// The window that watches the clusters: this one, unless it shows a recording and there is another.
+    MainWindow &home();
+    bool offers(const ExtraMenu &menu) const;
     void probeNow();
     void setPaused(bool isPaused);
     void setWall(bool isWall);
@@ -102,7 +103,7 @@ private:
     void addPages();
     void connectBoard();
     void restoreSize();
-    void goBack();
+    bool takeEscape();
     void refreshWindow();
 
     Parts m_parts;

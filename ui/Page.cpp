@@ -37,22 +37,6 @@ int Page::heightForWidth(int width) const
     return layout() ? std::max(layout()->minimumSize().height(), layout()->minimumHeightForWidth(width)) : -1;
 }
 
-Badge Page::findingsBadge(const std::vector<ClusterKey> &clusters, std::initializer_list<Code> codes) const
-{
-    int count = 0;
-    State worst = State::Ok;
-    for (const ClusterKey key : clusters) {
-        const ClusterStatePtr state = stableOf(m_clusters.state(key));
-        for (const Finding &finding : state->findings) {
-            if (finding.severity != Severity::Info && std::ranges::count(codes, finding.code) > 0) {
-                ++count;
-                worst = std::max(worst, stateOf(finding.severity));
-            }
-        }
-    }
-    return count == 0 ? Badge{} : Badge{QString::number(count), worst};
-}
-
 PageHead *Page::makeHead(const QString &backName, const QString &titleName)
 {
     QPushButton *back = makeButton(tr("← Back"), backName, tr("Back to where you came from (Escape)"));

@@ -40,8 +40,9 @@ struct Link
     QDateTime from = {};   ///< the time of interest, for charts and bundles
     QDateTime to = {};
     qint64 incident = 0;
-    QString search = {}; ///< words for the settings, or the name of a node in place of `target`
-    qint64 logRow = -1;  ///< an entry in the logs of the bundle that is shown
+    QString search = {};   ///< words for the settings, or the name of a node in place of `target`
+    qint64 logRow = -1;    ///< an entry in the logs of the bundle that is shown
+    bool isOfFile = false; ///< leads to the opened file, even while a cluster is shown
 
     /// `place` at that moment, or the charts of that time if it is too old for the time strip.
     static Link at(const QDateTime &moment, const QDateTime &now, Link place);
@@ -98,8 +99,10 @@ public:
     /// The field that `/` focuses; nullptr if there is none.
     virtual QWidget *filterField() { return nullptr; }
     virtual void setWall(bool) {}
-    /// For the header, if the page shows something other than the cluster.
-    virtual std::optional<Headline> headline() const { return std::nullopt; }
+    /// Whether it can show the opened bundle or log in place of a cluster.
+    virtual bool canShowFile() const { return false; }
+    /// Called before showCluster(), with whether that file is chosen in the rail.
+    virtual void showFile(bool) {}
 
     /// The least height, so that the shell only scrolls a page that cannot shrink any more.
     int heightForWidth(int width) const override;
@@ -110,7 +113,6 @@ Q_SIGNALS:
     void wanted(const rollcall::Link &link);
     void nodeWanted(rollcall::ClusterKey cluster, rollcall::TargetId target);
     void backWanted();
-    void headlineChanged();
     void probeWanted();
     void openWanted();
     void editWanted(rollcall::ClusterKey cluster);
@@ -118,8 +120,6 @@ Q_SIGNALS:
     void announced(const QString &text);
 
 protected:
-    /// Counts the findings with these codes.
-    Badge findingsBadge(const std::vector<ClusterKey> &clusters, std::initializer_list<Code> codes) const;
     /// Creates a button for the page's header, which also reacts to Enter. `name` is its object name.
     QPushButton *makeButton(const QString &text, const QString &name, const QString &tip)
     {

@@ -5,6 +5,8 @@
 #include "ui/FileOpener.h"
 #include "ui/Languages.h"
 #include "ui/MainWindow.h"
+#include "ui/help/Help.h"
+#include "ui/models/BundleSessions.h"
 #include "ui/models/Words.h"
 #include "ui/pages/SettingsPage.h"
 #include "ui/shell/Shell.h"
@@ -71,6 +73,9 @@ std::vector<CommandPalette::Entry> paletteEntries(MainWindow &window, const QLis
                                target->state, follow({QStringLiteral("node"), key, target->id}), keywords.join(u' ')});
         }
     }
+    if (BundleSessions *bundles = window.parts().bundles; bundles && bundles->opened().isOpen())
+        entries.push_back({bundles->opened().name(), CommandPalette::tr("opened file"), std::nullopt,
+                           [&shell] { shell.showFile(); }});
     for (QAction *action : std::as_const(others)) {
         if (action->isEnabled())
             entries.push_back({withoutMnemonic(action->text()), action->shortcut().toString(QKeySequence::NativeText),
@@ -88,13 +93,18 @@ std::vector<CommandPalette::Entry> paletteEntries(MainWindow &window, const QLis
     }
     for (const ExtraMenu &menu : window.parts().extraMenus) {
         ExtraAction root;
-        if (!menu.isVisible || menu.isVisible())
+        if (window.offers(menu))
             root.children = menu.actions();
         addExtras(entries, withoutMnemonic(menu.title), root);
     }
     for (const QString &path : window.files().recentFiles())
         entries.push_back({QFileInfo(path).fileName(), CommandPalette::tr("open %1").arg(path), std::nullopt,
                            [&window, path] { window.files().openFile(path); }});
+    for (const HelpEntry &page : helpContents()) {
+        if (!page.topic.isEmpty())
+            entries.push_back({page.title, CommandPalette::tr("Help"), std::nullopt,
+                               [&window, page] { showHelp(window, page.topic); }, page.topic, helpText(page.topic)});
+    }
     return entries;
 }
 

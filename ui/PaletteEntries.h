@@ -11,7 +11,7 @@ namespace rollcall {
 class MainWindow;
 
 /// The entries of the command palette: pages, clusters and their nodes, enabled actions, settings, the entries of extra
-/// menus, and recent files. An action's keywords are its "What's This?" text.
+/// menus, recent files, and help pages. An action's keywords are its "What's This?" text.
 std::vector<CommandPalette::Entry> paletteEntries(MainWindow &window, const QList<QAction *> &actions);
 
 } // namespace rollcall

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/WindowActions.h"
 
+#include "ui/CloseQuestions.h"
 #include "ui/FileOpener.h"
 #include "ui/MainWindow.h"
 #include "ui/SecretQuestions.h"
-#include "ui/bundle/BundlePage.h"
 #include "ui/dialogs/RecordingDialog.h"
 #include "ui/help/Help.h"
 #include "ui/models/Words.h"
@@ -53,19 +53,11 @@ void WindowActions::makeFile()
     if (opensClusters) {
         connect(add(menu, u"new"_s, tr("&New Cluster…"), {QKeySequence::New}), &QAction::triggered, &m_window.files(),
                 &FileOpener::newCluster);
-        connect(add(menu, u"open"_s, tr("&Open…"), {QKeySequence::Open}), &QAction::triggered, &m_window.files(),
-                &FileOpener::askOpenFile);
     }
-    if (m_window.parts().openRecording) {
-        connect(add(menu, u"openRecording"_s, tr("Open Recor&ding…"), {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O)}),
-                &QAction::triggered, &m_window.files(), &FileOpener::askOpenRecording);
-    }
-    if (m_window.parts().bundles) {
-        connect(add(menu, u"openBundle"_s, tr("Open Bundle…"), {}), &QAction::triggered, this, [this] {
-            m_window.showPage(u"bundle"_s);
-            m_window.findChild<BundlePage *>()->askOpen();
-        });
-    }
+    QAction *open =
+        add(menu, u"open"_s, tr("&Open…"), {QKeySequence::Open, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O)});
+    open->setWhatsThis(tr("cluster file, recording, bundle, support packet, log"));
+    connect(open, &QAction::triggered, &m_window.files(), &FileOpener::askOpenFile);
     if (opensClusters) {
         m_recent = menu->addMenu(tr("Open &Recent"));
         connect(m_recent, &QMenu::aboutToShow, this, &WindowActions::fillRecent);
@@ -86,24 +78,27 @@ void WindowActions::makeFile()
                                 {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_E)});
         connect(m_exportRecording, &QAction::triggered, this, &WindowActions::exportRecording);
     }
+    auto *closing = new CloseQuestions(m_window);
     m_close = add(menu, u"close"_s, opensClusters ? tr("&Close Cluster") : tr("&Close Recording"),
                   {QKeySequence(Qt::CTRL | Qt::Key_W)});
-    connect(m_close, &QAction::triggered, &m_window, &MainWindow::closeCluster);
+    connect(m_close, &QAction::triggered, closing, &CloseQuestions::closeCluster);
     menu->addSeparator();
     connect(add(menu, u"quit"_s, tr("&Quit"), {QKeySequence(Qt::CTRL | Qt::Key_Q)}), &QAction::triggered, &m_window,
-            [] {
-                QApplication::closeAllWindows();
-                // If closing only hides the window in the tray, this quits the program.
-                if (!QApplication::quitOnLastWindowClosed())
-                    QCoreApplication::quit();
+            [closing] {
+                closing->confirmQuit([] {
+                    QApplication::closeAllWindows();
+                    // If closing only hides the window in the tray, this quits the program.
+                    if (!QApplication::quitOnLastWindowClosed())
+                        QCoreApplication::quit();
+                });
             });
 }
 
 QList<QAction *> WindowActions::clusterActions() const
 {
     QList<QAction *> actions;
-    for (const QString &name : {u"edit"_s, u"secrets"_s, u"pause"_s, u"maintenance"_s, u"close"_s, u"removeCluster"_s,
-                                u"new"_s, u"open"_s, u"openRecording"_s}) {
+    for (const QString &name :
+         {u"edit"_s, u"secrets"_s, u"pause"_s, u"maintenance"_s, u"close"_s, u"removeCluster"_s, u"new"_s, u"open"_s}) {
         if (const auto found = std::ranges::find(m_all, name, &QAction::objectName); found != m_all.end())
             actions << *found;
     }
@@ -139,7 +134,8 @@ void WindowActions::makeView()
 {
     QMenu *menu = m_window.menuBar()->addMenu(tr("&View"));
     menu->setToolTipsVisible(true);
-    back = add(menu, u"back"_s, tr("&Back"), {QKeySequence(Qt::Key_Escape), QKeySequence(Qt::ALT | Qt::Key_Left)});
+    back = add(menu, u"back"_s, tr("&Back"), {QKeySequence(Qt::Key_Escape)});
+    retrace = add(menu, u"retrace"_s, tr("Back Across Clusters"), {QKeySequence(Qt::ALT | Qt::Key_Left)});
     connect(add(menu, u"find"_s, tr("&Find…"), {QKeySequence(Qt::CTRL | Qt::Key_K)}), &QAction::triggered, &m_window,
             &MainWindow::showPalette);
     filter = add(menu, u"filter"_s, tr("Fi&lter"), {QKeySequence(Qt::Key_Slash)});
@@ -328,12 +324,14 @@ void WindowActions::refresh()
 {
     OpenClusters &clusters = m_window.parts().clusters;
     const ClusterKey current = m_window.currentCluster();
-    const bool isOpen = current.isValid() && clusters.contains(current);
+    const bool showsFile = m_window.shell().showsFile();
+    const bool isOpen = !showsFile && clusters.contains(current);
     if (m_edit != nullptr) {
+        m_close->setText(showsFile ? tr("&Close File") : tr("&Close Cluster"));
         m_edit->setEnabled(isOpen && !clusters.path(current).isEmpty());
         m_exportRecording->setEnabled(isOpen && clusters.history(current) != nullptr);
     }
-    m_close->setEnabled(isOpen);
+    m_close->setEnabled(isOpen || showsFile);
     m_allClusters->setEnabled(clusters.keys().size() > 1);
     m_maintenance->setEnabled(isOpen && clusters.history(current) != nullptr);
     const QString whyNot = isOpen ? clusters.whyNotAsked(current) : QString();
@@ -344,7 +342,7 @@ void WindowActions::refresh()
 
     pause->setChecked(isOpen && clusters.state(current)->isPaused);
     for (std::size_t i = 0; i < m_extra.size(); ++i)
-        m_extra[i]->menuAction()->setVisible(!m_extraMenus[i].isVisible || m_extraMenus[i].isVisible());
+        m_extra[i]->menuAction()->setVisible(m_window.offers(m_extraMenus[i]));
     for (QAction *action : m_themes->actions())
         action->setChecked(action->data().toInt() == static_cast<int>(m_window.parts().theme.choice()));
 }

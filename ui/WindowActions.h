@@ -37,6 +37,7 @@ public:
     QList<QAction *> clusterActions() const;
 
     QAction *back = nullptr;
+    QAction *retrace = nullptr;
     QAction *keysHelp = nullptr;
     QAction *filter = nullptr;
     QAction *pause = nullptr;

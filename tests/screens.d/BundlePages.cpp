@@ -7,6 +7,7 @@
 #include "support/WaitFor.h"
 #include "ui/bundle/BundlePage.h"
 #include "ui/parts/SegmentedSwitch.h"
+#include "ui/shell/Shell.h"
 
 #include <QPushButton>
 #include <QTableView>
@@ -65,6 +66,7 @@ void course(BundleStage &bundle, const QString &suffix)
     bundle.job().finishWriting();
     bundle.take(u"bundle-saved"_s + suffix);
     bundle.bundles.opened().open({dataPath(u"logs/replica-stopped.zip"_s)});
+    bundle.window->shell().showFile();
     waitFor([&bundle] { return !bundle.bundles.opened().isReading(); });
     bundle.take(u"bundle-opened"_s + suffix);
     bundle.window->findChild<SegmentedSwitch *>(u"bundleTabs"_s)->setCurrentIndex(1);

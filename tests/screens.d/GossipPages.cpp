@@ -24,7 +24,7 @@ void take(const MakeStage &make, const QString &name, const std::function<Cluste
     auto &page = *window.findChild<GossipPage *>();
     page.setView(view);
     if (!page.panels().empty() && row >= 0) {
-        BeliefMatrixView &matrix = page.panels().front()->firstView();
+        BeliefMatrixView &matrix = page.panels().front()->matrixView();
         matrix.setCurrentIndex(matrix.model()->index(row, column));
     }
     stage->take(name);

@@ -53,6 +53,7 @@ public:
         }
         Q_EMIT changed();
     }
+    void addItem(const BundleItem &item) { m_items.push_back(item); }
     void finishCollecting()
     {
         const QDateTime at = QDateTime::fromMSecsSinceEpoch(1797494400000, Utc);

@@ -10,6 +10,7 @@
 #include <QJsonArray>
 #include <QLabel>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QTableView>
 #include <gmock/gmock.h>
 
@@ -43,7 +44,7 @@ protected:
     }
 };
 
-TEST_F(BoardCardsTest, AmongFiftyNodesTheDeadOneAndTheChartAreInSight)
+TEST_F(BoardCardsTest, AmongFiftyNodesTheDeadOneAndAllOthersAreInSight)
 {
     const ClusterKey key = clusters.add(nodes(50).breakDown(46));
     settleLayouts();
@@ -51,7 +52,7 @@ TEST_F(BoardCardsTest, AmongFiftyNodesTheDeadOneAndTheChartAreInSight)
     EXPECT_GT(placeOf(key, 46).height(), 2 * placeOf(key, 0).height());
     EXPECT_TRUE(child<QLabel>("boardTitle").text().startsWith(u"1 need"));
     EXPECT_TRUE(view().captions().rest.startsWith(u"49 healthy")) << "the proxy is no node";
-    EXPECT_EQ(child<QWidget>("boardTrend").visibleRegion().boundingRect(), child<QWidget>("boardTrend").rect());
+    EXPECT_EQ(view().verticalScrollBar()->maximum(), 0);
 
     clusters.publish(key, nodes(50).unasked().state());
     EXPECT_TRUE(child<QLabel>("boardTitle").text().startsWith(u"50 node")) << "not checked is not healthy";
@@ -74,7 +75,7 @@ TEST_F(BoardCardsTest, AFaultMovesNoCardAndNoneOfAFewTiles)
     settleLayouts();
     EXPECT_GT(child<QWidget>("doThisNow").y(), view().geometry().bottom());
     EXPECT_TRUE(child<QWidget>("boardTrend").isVisible());
-    EXPECT_THAT(textOf("boardTrend"), testing::HasSubstr("appear"));
+    EXPECT_TRUE(child<QAbstractButton>("boardTrend.users").isChecked());
 }
 
 TEST_F(BoardCardsTest, TilesAndChipsAreAsWideAsTheirNames)
@@ -95,7 +96,8 @@ TEST_F(BoardCardsTest, TilesAndChipsAreAsWideAsTheirNames)
 TEST_F(BoardCardsTest, AChosenProblemStaysWhileOthersComeAndGo)
 {
     const ClusterKey key = clusters.add(nodes(5).breakDown(0).clockSkew(2));
-    EXPECT_THAT(textOf("boardWhy"), testing::HasSubstr("app1 is down"));
+    EXPECT_THAT(textOf("boardEvidence"), testing::HasSubstr("app1"));
+    EXPECT_THAT(textOf("boardWhy"), testing::Not(testing::HasSubstr("is down"))) << "the header says so";
     child<SegmentedSwitch>("problemSwitch").segment(1)->click();
     EXPECT_THAT(textOf("boardWhy"), testing::HasSubstr("clock of app3"));
     const QPointer step = &child<QWidget>("step1");
@@ -107,7 +109,8 @@ TEST_F(BoardCardsTest, AChosenProblemStaysWhileOthersComeAndGo)
     EXPECT_TRUE(QGuiApplication::clipboard()->text().startsWith(u"timedatectl"));
 
     clusters.publish(key, nodes(5).breakDown(0).state());
-    EXPECT_THAT(textOf("boardWhy"), testing::HasSubstr("app1 is down"));
+    EXPECT_THAT(textOf("boardEvidence"), testing::HasSubstr("app1"));
+    EXPECT_THAT(textOf("boardWhy"), testing::Not(testing::HasSubstr("is down"))) << "the header says so";
     EXPECT_FALSE(child<QWidget>("problemSwitch").isVisible());
 }
 
@@ -115,6 +118,7 @@ TEST_F(BoardCardsTest, AMismatchShowsItsValuesAndLeadsToCompare)
 {
     clusters.add(nodes(3).oldVersion(1, u"10.10.1"_s));
     EXPECT_THAT(textOf("boardEvidence"), testing::ContainsRegex("app2.*10.10.1.*app1.*10.11.2"));
+    EXPECT_TRUE(child<QAbstractButton>("boardTrend.users").isChecked()) << "no chart tells of it";
     EXPECT_EQ(linkOf("to.compare").page, u"compare"_s);
 }
 
@@ -130,6 +134,20 @@ TEST_F(BoardCardsTest, ALeakShowsItsGroupsAndLeadsToTheStacksAndARestart)
     EXPECT_EQ(linkOf("to.trends").search, u"goroutines"_s);
     EXPECT_EQ(linkOf("to.trends").target, TargetId{1});
     EXPECT_EQ(linkOf("doThisNow.primary").search, u"restart"_s);
+}
+
+TEST_F(BoardCardsTest, TheHeaderHasTheForecastOfALeakOnce)
+{
+    const ClusterKey key = clusters.add(nodes(3).goroutineLeak(1));
+    const auto forecasts = [this] {
+        return QString(child<QLabel>("verdict").text() + child<QLabel>("detail").text()).count(u"in about 8 min");
+    };
+    EXPECT_EQ(forecasts(), 1);
+    ClusterFixture young = nodes(3).add(Code::GoroutinesAbovePeers, {1},
+                                        {{u"goroutines"_s, 700}, {u"median"_s, 300}, {u"perMinute"_s, 100}});
+    young.file.rules.goroutineThreshold = 1500;
+    clusters.publish(key, young.state());
+    EXPECT_EQ(forecasts(), 1);
 }
 
 TEST_F(BoardCardsTest, ACauseFromALogIsQuotedAndLeadsThere)

@@ -67,7 +67,7 @@ TEST_F(BoardPartsTest, TheKeyboardLeadsFromAPartToItsProblem)
     EXPECT_THAT(speech::textIn(child(u"partFacts"_s)).toStdString(), testing::HasSubstr("It fails on app3"));
     press(Qt::Key_Escape);
     EXPECT_FALSE(child(u"partCard"_s).isVisible());
-    EXPECT_THAT(speech::textIn(child(u"boardWhy"_s)).toStdString(), testing::HasSubstr("app1"));
+    EXPECT_THAT(speech::textIn(child(u"boardEvidence"_s)).toStdString(), testing::HasSubstr("app1"));
 
     press(Qt::Key_Space);
     child(u"to.problem"_s).setFocus();

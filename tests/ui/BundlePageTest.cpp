@@ -7,9 +7,11 @@
 #include "support/ScriptedBundle.h"
 #include "support/ScriptedPrompts.h"
 #include "support/Settle.h"
+#include "support/StrictMessages.h"
 #include "support/WaitFor.h"
 #include "ui/FileOpener.h"
 #include "ui/MainWindow.h"
+#include "ui/bundle/BundleReport.h"
 #include "ui/bundle/FileViewer.h"
 #include "ui/bundle/FindingViewer.h"
 #include "ui/charts/TimeChart.h"
@@ -29,6 +31,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QListView>
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QTableView>
@@ -117,7 +120,7 @@ protected:
     void openFile(const QString &path)
     {
         bundles.opened().open({path});
-        window().showPage(u"bundle"_s);
+        window().shell().showFile();
         ASSERT_TRUE(waitFor([this] { return bundles.opened().content() != nullptr; }));
         settle();
     }
@@ -281,7 +284,7 @@ TEST_F(BundlePageTest, OpensAnArchiveFromElsewhere)
     EXPECT_TRUE(find<QPushButton>("bundleCollect").isVisible()) << "back to the cluster's own bundle";
 }
 
-TEST_F(BundlePageTest, NewBundleLeavesBothTheOpenedAndTheCollectedOne)
+TEST_F(BundlePageTest, ACollectedBundleOutlastsAnOpenedOneAndIsOnlyDiscardedOnRequest)
 {
     openCluster();
     open();
@@ -294,12 +297,11 @@ TEST_F(BundlePageTest, NewBundleLeavesBothTheOpenedAndTheCollectedOne)
     click("bundleAgain");
     EXPECT_EQ(job().phase(), BundleJob::Phase::Collected);
     prompts.confirms = true;
-    openFile(writeLog({}));
     click("bundleAgain");
     EXPECT_TRUE(find<QPushButton>("bundleCollect").isVisible());
 }
 
-TEST_F(BundlePageTest, TheBoardLeadsToANewBundleAndTheRailToTheOpenedOne)
+TEST_F(BundlePageTest, TheBoardLeadsToANewBundleWhileAFileIsOpen)
 {
     key = clusters.add(ClusterFixture(u"production"_s, 3, clock).breakDown(2));
     openFile(writeLog(entry("10:00:00", "one")));
@@ -312,6 +314,57 @@ TEST_F(BundlePageTest, TheBoardLeadsToANewBundleAndTheRailToTheOpenedOne)
     ASSERT_NE(link, nullptr);
     link->click();
     EXPECT_TRUE(find<QPushButton>("bundleCollect").isVisible());
+}
+
+TEST_F(BundlePageTest, AnOpenedFileIsItsOwnEntryInTheChooser)
+{
+    key = clusters.add(ClusterFixture(u"chat"_s, 3, clock).breakDown(2));
+    openFile(writeLog(entry("10:00:00", "one")));
+    auto &chooser = find<QAbstractButton>("rail.clusters");
+    EXPECT_EQ(chooser.accessibleName(), u"app1.log, Opened file"_s);
+    EXPECT_FALSE(find<QWidget>("rail.incidents").isVisible());
+    EXPECT_FALSE(find<QAction>("pause").isEnabled());
+    EXPECT_TRUE(speech::textIn(find<QWidget>("alert")).contains(u"A live cluster is critical: chat"));
+    window().showPage(u"logs"_s);
+    EXPECT_TRUE(showsLines(1));
+
+    window().showPage(u"board"_s);
+    window().showPage(u"logs"_s);
+    EXPECT_EQ(chooser.accessibleName(), u"chat, Production"_s);
+    EXPECT_TRUE(find<QLabel>("verdict").text().startsWith(u"app3 is down"));
+    EXPECT_TRUE(showsLines(0));
+
+    const ExpectWarning noGrab(u"does not support grabbing the keyboard"_s);
+    chooser.click();
+    find<QMenu>("clusterMenu").actions().at(1)->trigger();
+    EXPECT_TRUE(window().shell().showsFile());
+    find<QAction>("close").trigger();
+    EXPECT_FALSE(bundles.opened().isOpen());
+    EXPECT_EQ(chooser.accessibleName(), u"chat, Production"_s);
+}
+
+TEST_F(BundlePageTest, SaysBeforeSavingThatSshFailed)
+{
+    openCluster();
+    open();
+    click("bundleCollect");
+    for (const QString &node : {u"app1"_s, u"app2"_s, u"app3"_s})
+        job().addItem(
+            {.node = node, .name = u"machine"_s, .state = BundleItem::State::Failed, .reason = u"unknown host key"_s});
+    job().finishCollecting();
+    EXPECT_THAT(summary().toStdString(), testing::StartsWith("ssh failed on 3 node(s): unknown host key\nCollected"));
+}
+
+TEST_F(BundlePageTest, CountsEachProblemOnce)
+{
+    QWidget page;
+    BundleReport report([] { return nullptr; }, theme, &page);
+    report.setContent({{.severity = Severity::Critical, .problem = 0},
+                       {.severity = Severity::Warning, .problem = 0, .isEffect = true},
+                       {.severity = Severity::Warning},
+                       {.severity = Severity::Info}},
+                      {});
+    EXPECT_EQ(page.findChild<SegmentedSwitch *>(u"bundleTabs"_s)->segment(0)->text(), u"Findings: 2 problem(s)"_s);
 }
 
 TEST_F(BundlePageTest, ALinkKeepsAnUnsavedBundleButNotASavedOne)

@@ -12,6 +12,7 @@
 #include "ui/FileOpener.h"
 #include "ui/dialogs/ClusterEditor.h"
 #include "ui/models/WatchedClusters.h"
+#include "ui/models/Words.h"
 #include "watch/Watches.h"
 
 #include <QComboBox>
@@ -108,6 +109,31 @@ TEST_F(ClusterEditorTest, UndoesAcrossFormsAndSavesOnlyWhatChanged)
     click(editor, "save");
     EXPECT_EQ(contentOf(path), QByteArray(json).replace("\"x\"", "\"new name\""));
     settle();
+}
+
+TEST_F(ClusterEditorTest, HidesTheFieldsOfOtherProductsUnlessTheyAreSet)
+{
+    ClusterEditor editor(theme, prompts, path, json);
+    editor.show();
+    const auto shows = [&editor](const char *name) {
+        settle();
+        return in<QWidget>(editor, name).isVisible();
+    };
+    EXPECT_FALSE(shows("login.user"));
+    in<QComboBox>(editor, "product").setCurrentText(words::product(u"wso2-mi"_s));
+    EXPECT_FALSE(shows("token"));
+    EXPECT_TRUE(shows("login.user"));
+    in(editor, "login.user").setText(u"admin"_s);
+    in<QComboBox>(editor, "product").setCurrentText(words::product(u"mattermost"_s));
+    EXPECT_TRUE(shows("login.user"));
+    editor.showForm(u"network"_s);
+    EXPECT_TRUE(shows("proxy.site"));
+    EXPECT_FALSE(shows("proxy.statsUrl"));
+    editor.showForm(u"nodes[0]"_s);
+    for (const char *name : {"nodes[0].role", "nodes[0].portOffset", "nodes[0].healthToken"})
+        EXPECT_FALSE(shows(name)) << name;
+    in<QComboBox>(editor, "nodes[0].product").setCurrentText(words::product(u"wso2-apim"_s));
+    EXPECT_TRUE(shows("nodes[0].role"));
 }
 
 TEST_F(ClusterEditorTest, AsksBeforeDiscardingChanges)

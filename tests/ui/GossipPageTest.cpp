@@ -34,7 +34,7 @@ protected:
     }
     GossipPage &page() { return *window().findChild<GossipPage *>(); }
     BeliefPanel &panel(std::size_t index = 0) { return *page().panels().at(index); }
-    BeliefMatrixView &matrix() { return panel().firstView(); }
+    BeliefMatrixView &matrix() { return panel().matrixView(); }
     QString cellLine() { return child<QLabel>("cell").text(); }
     QString announced() { return window().findChild<Announcer *>()->text(); }
     QString emptyTitle() { return child<QLabel>("emptyTitle").text(); }
@@ -112,15 +112,12 @@ TEST_F(GossipPageTest, OneNodeAndTwo)
     settle();
     EXPECT_EQ(matrix().model()->rowCount(), 2);
     EXPECT_EQ(panel().lines().front().text, u"app2 does not see app1; app1 does see app2."_s);
-    EXPECT_TRUE(panel().isSideBySide());
 }
 
 TEST_F(GossipPageTest, ManyNodesStandInOneMatrixThatIsSeenAcross)
 {
     clusters.add(agreed(64));
     open();
-    EXPECT_FALSE(panel().isSideBySide());
-    EXPECT_TRUE(panel().secondView().isHidden() || !panel().secondView().isVisible());
     EXPECT_FALSE(matrix().horizontalHeader()->length() > matrix().viewport()->width());
     EXPECT_TRUE(matrix().geometryOfCells().isTurned);
     EXPECT_GE(matrix().geometryOfCells().cellWidth, 12);
@@ -134,11 +131,10 @@ TEST_F(GossipPageTest, TheSourcesAreSwitchedAndOneAloneNeedsNoSwitch)
 {
     const ClusterKey key = clusters.add(agreed(3).believe(0, 2, Belief::Dead));
     open();
-    EXPECT_TRUE(panel().isSideBySide());
-    EXPECT_TRUE(panel().secondView().isVisible());
+    EXPECT_EQ(panel().findChildren<BeliefMatrixView *>().size(), 1);
+    EXPECT_EQ(panel().view(), BeliefView::Both);
     page().setView(BeliefView::Gossip);
     settle();
-    EXPECT_FALSE(panel().secondView().isVisible());
     EXPECT_EQ(matrix().model()->index(0, 2).data().toString(), u"dead"_s);
     page().setView(BeliefView::Api);
     EXPECT_EQ(matrix().model()->index(0, 2).data().toString(), u"not seen"_s);
@@ -158,7 +154,6 @@ TEST_F(GossipPageTest, KeysMoveAndOpenNodes)
     press(Qt::Key_Right);
     press(Qt::Key_Down);
     EXPECT_EQ(matrix().currentIndex(), matrix().model()->index(1, 2));
-    EXPECT_EQ(panel().secondView().currentIndex().row(), 1);
     EXPECT_EQ(cellLine(), u"app2 sees app3, by its API, 4 s ago; app2 sees app3, by gossip, 6 s ago"_s);
     press(Qt::Key_Return);
     ASSERT_EQ(window().currentPage(), &node());

@@ -2,10 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "WindowFixture.h"
 
+#include "ui/CloseQuestions.h"
 #include "ui/CommandPalette.h"
 #include "ui/FileOpener.h"
+#include "ui/PaletteEntries.h"
 #include "ui/dialogs/ClusterEditor.h"
 
+#include <QCloseEvent>
 #include <QComboBox>
 #include <QFile>
 #include <QLabel>
@@ -184,7 +187,7 @@ TEST_F(MainWindowTest, ExtraMenusAreFilledWhenShown)
              crash.children = {{u"app1"_s, {}, true, true, false, [&] { triggered << u"app1"_s; }, {}}};
              return std::vector<ExtraAction>{crash};
          },
-         [&] { return isVisible; }});
+         [&](ClusterKey shown) { return isVisible && shown == clusters.keys().front(); }});
     window();
     QMenu *faults = menu(u"Faults"_s);
     ASSERT_NE(faults, nullptr);
@@ -198,6 +201,52 @@ TEST_F(MainWindowTest, ExtraMenusAreFilledWhenShown)
     EXPECT_TRUE(app1->isChecked());
     app1->trigger();
     EXPECT_EQ(triggered, QStringList{u"app1"_s});
+
+    const auto faultsFound = [this] {
+        return std::ranges::count(paletteEntries(window(), {}), u"Crash: app1"_s, &CommandPalette::Entry::title);
+    };
+    EXPECT_EQ(faultsFound(), 1);
+    clusters.add(nodes(1, u"own"_s));
+    EXPECT_FALSE(faults->menuAction()->isVisible());
+    EXPECT_EQ(faultsFound(), 0);
+}
+
+TEST_F(MainWindowTest, QuittingAsksOnlyIfAlertsWouldStop)
+{
+    const ClusterKey key = clusters.add(nodes(1, u"chat"_s));
+    prompts.confirms = false;
+    bool hasQuit = false;
+    window().findChild<CloseQuestions *>()->confirmQuit([&hasQuit] { hasQuit = true; });
+    EXPECT_TRUE(hasQuit);
+
+    clusters.fixture(key).file.notify.emplace_back();
+    clusters.publish(key);
+    press(Qt::Key_Q, Qt::ControlModifier);
+    EXPECT_TRUE(prompts.questions.value(0).startsWith(u"Alerts for chat stop"));
+    QApplication::setQuitOnLastWindowClosed(true);
+    QCloseEvent byButton;
+    QSpontaneKeyEvent::setSpontaneous(&byButton);
+    qApp->notify(&window(), &byButton);
+    EXPECT_FALSE(byButton.isAccepted());
+    EXPECT_TRUE(window().isVisible());
+    EXPECT_TRUE(window().close()) << "as after a signal";
+    EXPECT_EQ(prompts.questions.size(), 2);
+}
+
+TEST_F(MainWindowTest, OnlyTheBuiltInClusterOffersToAddYourOwn)
+{
+    clusters.add(nodes(1), scratch.filePath(u"own.json"_s));
+    auto &offer = child<QPushButton>("addOwnCluster");
+    EXPECT_FALSE(offer.isVisible());
+    clusters.add(nodes(1, u"demonstration"_s), {}, u"This is a demonstration."_s);
+    EXPECT_TRUE(offer.isVisible());
+    window().resize(800, 600);
+    settle();
+    auto *inBanner = child<QWidget>("clusterNote").findChild<QPushButton *>();
+    ASSERT_TRUE(inBanner && inBanner->isVisible());
+    QTest::keyClick(inBanner, Qt::Key_Space);
+    settle();
+    EXPECT_NE(topLevel<QWidget>(u"clusterEditor"_s), nullptr);
 }
 
 TEST_F(MainWindowTest, TextIsEnlargedAndThemesChangeLive)

@@ -139,7 +139,7 @@ TEST_F(RecordingWindowTest, SaysThatItIsNotLive)
     const auto *probe = shown.findChild<QPushButton *>(u"probeNow"_s);
     EXPECT_FALSE(probe->isEnabled());
     EXPECT_EQ(probe->toolTip(), u"This is a recording: no node can be probed."_s);
-    for (const char *name : {"new", "open", "edit"})
+    for (const char *name : {"new", "edit"})
         EXPECT_EQ(shown.findChild<QAction *>(QString::fromLatin1(name)), nullptr) << name;
 }
 
@@ -344,10 +344,12 @@ TEST_F(RecordingWindowTest, FitsAtTwiceTheSize)
 TEST_F(RecordingWindowTest, OpensByTheMenuAndLooksLikeOne)
 {
     prompts.filesToOpen = {*s_path, *s_path, *s_path};
-    window().files().askOpenRecording();
-    window().files().openRecording(*s_path); // while that is still being read
+    window();
+    press(Qt::Key_O, Qt::ControlModifier | Qt::ShiftModifier);
+    EXPECT_EQ(prompts.filesToOpen.size(), 2U);
+    window().files().openFile(*s_path); // while that is still being read
     ASSERT_TRUE(waitFor([this] { return recordings.windows().size() == 1; }));
-    // The usual dialog knows one, too; and it is not opened twice.
+    // It is not opened twice.
     int shown = 0;
     QObject::connect(&recordings, &Recordings::opened, &recordings, [&] { ++shown; });
     window().files().askOpenFile();
@@ -364,6 +366,15 @@ TEST_F(RecordingWindowTest, OpensByTheMenuAndLooksLikeOne)
     action("close").trigger();
     settle();
     EXPECT_TRUE(recordings.windows().empty());
+}
+
+TEST_F(RecordingWindowTest, HandsOtherFilesToTheMainWindow)
+{
+    window();
+    prompts.filesToOpen = {scratch.filePath(u"none.json"_s)};
+    action("open").trigger();
+    ASSERT_TRUE(waitFor([this] { return !prompts.errors.empty(); }));
+    EXPECT_EQ(prompts.errors.front().title, u"Cannot open the cluster file"_s);
 }
 
 TEST_F(RecordingWindowTest, OpensWhatIsDroppedOnTheWindow)
@@ -403,7 +414,7 @@ TEST_F(RecordingWindowTest, SaysInWordsWhyNothingOpens)
     QSqlDatabase::removeDatabase(u"newer"_s);
     int expected = 0;
     for (const QString &path : {damaged, empty, newer, scratch.filePath(u"none.recording"_s)}) {
-        window().files().openRecording(path);
+        window().files().openFile(path);
         ++expected;
         ASSERT_TRUE(waitFor([&] { return refused == expected; })) << path.toStdString();
         ASSERT_EQ(static_cast<int>(prompts.errors.size()), expected);

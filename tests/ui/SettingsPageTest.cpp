@@ -5,6 +5,7 @@
 #include "ui/parts/Card.h"
 #include "ui/parts/SegmentedSwitch.h"
 #include <QAction>
+#include <QMenu>
 #include <QPushButton>
 
 namespace rollcall {
@@ -37,11 +38,9 @@ TEST_F(SettingsPageTest, ControlsAndMenusFollowEachOther)
     EXPECT_EQ(theme.choice(), Theme::Choice::Dark);
     theme.setChoice(Theme::Choice::Light);
     EXPECT_EQ(choice.currentIndex(), 1);
-    auto &pause = child<QPushButton>("settings.pause");
-    pause.click();
-    EXPECT_TRUE(child<QAction>("pause").isChecked());
-    child<QAction>("pause").trigger();
-    EXPECT_FALSE(pause.isChecked());
+    const QMenu *menu = child<QPushButton>("settings.cluster").menu();
+    for (const char *name : {"edit", "pause", "close", "new", "open"})
+        EXPECT_TRUE(menu->actions().contains(&child<QAction>(name))) << name;
 }
 
 } // namespace

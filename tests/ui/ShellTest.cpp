@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The whole window over a real watch and history: rail, header, panels, the time strip and the ways between pages.
+#include "support/Places.h"
 #include "support/PrintTo.h"
 #include "support/ScriptedBundle.h"
 #include "support/StrictMessages.h"
@@ -118,7 +119,7 @@ TEST_F(ShellTest, TheRailLeadsToEveryPageWithTheVerdictInSight)
         EXPECT_EQ(child("timeSlider").isVisible(), id == "trends" || id == "compare" || id == "gossip" || id == "board")
             << id;
     }
-    EXPECT_EQ(child("rail.board").accessibleName(), u"Board, 1"_s);
+    EXPECT_EQ(child("rail.board").accessibleName(), u"Board"_s);
     EXPECT_EQ(child("rail.incidents").accessibleName(), u"Incidents, 1"_s);
     EXPECT_FALSE(window().shell().rail().isNarrow());
     window().resize(800, 600);
@@ -203,12 +204,13 @@ TEST_F(ShellTest, NoPageIsWiderThanASmallWindowOrMakesItGrow)
     }
 }
 
-TEST_F(ShellTest, AnEmptySearchFieldLeavesTheKeysOfPagesAlone)
+TEST_F(ShellTest, ASearchFieldLeavesTheKeysOfPagesAlone)
 {
     click("rail.settings");
     press(Qt::Key_D, Qt::ControlModifier);
     EXPECT_EQ(page(), u"audit"_s);
     click("rail.settings");
+    press(Qt::Key_X);
     press(Qt::Key_U, Qt::ControlModifier);
     EXPECT_EQ(page(), u"guide"_s);
 }
@@ -220,7 +222,7 @@ TEST_F(ShellTest, TheBoardOfASmallClusterSaysWhatToDoAndWhatHappened)
     whole.settle();
     EXPECT_THAT(child("doThisNow").findChild<QTextEdit *>()->toPlainText().toStdString(), HasSubstr("systemctl"));
 
-    EXPECT_EQ(child("boardTrend").findChild<TimeChart *>()->content().lines.size(), 3U);
+    EXPECT_FALSE(child("boardTrend").findChild<TimeChart *>()->isVisible());
 
     whole.maker.mend(1);
     whole.run(3min);
@@ -288,6 +290,42 @@ TEST_F(ShellTest, SilenceShowsInTheHeaderAndOnItsTilesUntilItEnds)
     EXPECT_EQ(tiles().tile(3)->silence, QString());
     press(Qt::Key_P, Qt::ControlModifier);
     EXPECT_EQ(text("silence"), "Paused");
+}
+
+TEST_F(ShellTest, AnAcknowledgementIsNamedUnderAnotherHeadline)
+{
+    crash();
+    ClusterHistory &history = whole.maker.history();
+    history.acknowledge(history.openIncidents().at(0).id, {u"mara"_s, u"on it"_s, history.utc(), {}});
+    EXPECT_EQ(text("silence"), "Acknowledged by mara");
+    whole.clusters.fixture(whole.key).clockSkew(2);
+    whole.clusters.publish(whole.key);
+    EXPECT_THAT(text("silence"), testing::MatchesRegex("“app2: .+” acknowledged by mara"));
+}
+
+TEST_F(ShellTest, EscapeInAnOpenListOnlyClosesIt)
+{
+    click("rail.settings");
+    const ExpectWarning noGrab(u"does not support grabbing the keyboard"_s);
+    auto &choice = child<QComboBox>("textSize");
+    choice.showPopup();
+    QTest::keyClick(choice.view(), Qt::Key_Escape);
+    EXPECT_TRUE(waitFor([&choice] { return !choice.view()->isVisible(); }));
+    EXPECT_EQ(page(), u"settings"_s);
+}
+
+TEST_F(ShellTest, AFileDroppedOnTheChartOpens)
+{
+    const TimeChart &chart = *child("boardTrend").findChild<TimeChart *>();
+    ASSERT_TRUE(chart.isVisible());
+    const QPoint at = chart.mapTo(&window(), chart.rect().center());
+    QMimeData data;
+    data.setUrls({QUrl::fromLocalFile(dataPath(u"logs/port-taken.log.xz"_s))});
+    QDragEnterEvent enter(at, Qt::CopyAction, &data, Qt::LeftButton, {});
+    QCoreApplication::sendEvent(window().windowHandle(), &enter);
+    QDropEvent drop(at, Qt::CopyAction, &data, Qt::LeftButton, {});
+    QCoreApplication::sendEvent(window().windowHandle(), &drop);
+    EXPECT_TRUE(waitFor([this] { return whole.bundles.opened().content() != nullptr; }));
 }
 
 TEST_F(ShellTest, ADragShowsTheStoredBoardFirstAndTheAnswersAfterIt)
@@ -438,6 +476,8 @@ TEST_F(ShellTest, BackRestoresSelectionAndScrollPositionAcrossClusters)
     window().shell().showCluster(whole.key);
     whole.settle();
     press(Qt::Key_Escape);
+    EXPECT_EQ(window().currentCluster(), whole.key) << "Escape never changes the cluster";
+    press(Qt::Key_Left, Qt::AltModifier);
     EXPECT_EQ(view().currentIndex().data().toString(), u"app400"_s);
     EXPECT_EQ(view().verticalScrollBar()->value(), 123);
 }
@@ -491,6 +531,7 @@ TEST_F(ShellTest, FindKnowsTheWordsThatPeopleUse)
     EXPECT_EQ(firstFound(u"quiet hours"_s), u"Notifications"_s);
     EXPECT_EQ(firstFound(u"refused"_s), u"app2"_s);
     EXPECT_EQ(firstFound(u"production"_s), u"production"_s);
+    EXPECT_THAT(firstFound(u"supported"_s).toStdString(), testing::Not(StartsWith("Nothing"))) << "only in the help";
     EXPECT_THAT(firstFound(u"zebra"_s).toStdString(), StartsWith("Nothing matches “zebra”"));
 }
 

@@ -57,8 +57,10 @@ BundlePage::BundlePage(const PageContext &context, BundleSessions &bundles, QWid
     : Page(context, parent), m_bundles(bundles)
 {
     QVBoxLayout *whole = makeBody();
-    m_report = new BundleReport([this] { return m_opened.isOpen() || !job() ? m_opened.content() : job()->content(); },
-                                m_theme, this);
+    m_report = new BundleReport(
+        [this] { return m_showsFile ? m_opened.content()
+                        : job()     ? job()->content()
+                                    : nullptr; }, m_theme, this);
     makeHeader(*whole);
     makeStatus(*whole);
     m_table = new Card(m_theme, tr("What is collected"), this);
@@ -77,11 +79,12 @@ BundlePage::BundlePage(const PageContext &context, BundleSessions &bundles, QWid
     connect(m_report, &BundleReport::announced, this, &Page::announced);
     connect(&m_opened, &OpenedBundle::grown, m_report, &BundleReport::forgetFile);
     connect(&m_opened, &OpenedBundle::changed, this, [this] {
+        if (!m_showsFile)
+            return;
         m_report->forgetFile();
-        isVisible() ? showCluster(m_cluster) : refresh();
+        refresh();
         if (isVisible() && m_opened.content())
             m_report->focusList();
-        Q_EMIT headlineChanged();
     });
     connect(&m_opened, &OpenedBundle::failed, this,
             [this](const QString &message) { m_prompts.showError(this, tr("Cannot open the bundle"), message, {}); });
@@ -115,17 +118,17 @@ void BundlePage::makeHeader(QBoxLayout &layout)
         connect(button, &QPushButton::clicked, this, pressed);
         return button;
     };
-    m_open = makeButton(tr("&Open Bundle…"), u"bundleOpen"_s,
-                        tr("Shows what is in a bundle, or in the vendor's support packet"));
+    m_open =
+        makeButton(tr("&Open…"), u"bundleOpen"_s, tr("Shows what is in a bundle, or in the vendor's support packet"));
     tools->addWidget(m_open);
-    connect(m_open, &QPushButton::clicked, this, &BundlePage::askOpen);
+    connect(m_open, &QPushButton::clicked, this, &Page::openWanted);
     m_folder = add(tr("Show Fol&der"), u"bundleFolder"_s, {}, &BundlePage::showFolder);
     m_again = add(tr("&New Bundle"), u"bundleAgain"_s, tr("Discards what was collected. A saved archive is kept."),
                   &BundlePage::startAgain);
     m_cancel = makeButton(tr("Ca&ncel"), u"bundleCancel"_s, {});
     tools->addWidget(m_cancel);
     connect(m_cancel, &QPushButton::clicked, this, [this] {
-        if (m_opened.isOpen())
+        if (m_showsFile)
             takeEscape();
         else if (BundleJob *running = job())
             running->cancel();
@@ -136,10 +139,7 @@ void BundlePage::makeHeader(QBoxLayout &layout)
         add(tr("&Save…"), u"bundleSave"_s, tr("Writes the archive, and searches it for secrets"), &BundlePage::save);
     m_close = makeButton(tr("Close"), u"bundleClose"_s, {});
     tools->addWidget(m_close);
-    connect(m_close, &QPushButton::clicked, this, [this] {
-        m_opened.close();
-        entered();
-    });
+    connect(m_close, &QPushButton::clicked, &m_opened, &OpenedBundle::close);
     for (QPushButton *next : {m_collect, m_save})
         setButtonRole(next, ButtonRole::Primary);
 }
@@ -196,12 +196,18 @@ void BundlePage::showWarnings(const QStringList &warnings)
         m_warnings->setPlainText(text);
 }
 
+void BundlePage::showFile(bool isShown)
+{
+    if (std::exchange(m_showsFile, isShown) != isShown)
+        m_report->forgetFile();
+}
+
 void BundlePage::showCluster(ClusterKey cluster)
 {
     if (m_cluster.set(cluster))
         m_report->forgetFile();
     m_form->setCluster(m_cluster);
-    if (m_cluster.isOpen() && !m_opened.isOpen())
+    if (m_cluster.isOpen() && !m_showsFile)
         m_bundles.prepare(m_cluster, m_form->options());
     refresh();
 }
@@ -209,7 +215,7 @@ void BundlePage::showCluster(ClusterKey cluster)
 void BundlePage::entered()
 {
     refresh();
-    if (m_opened.content())
+    if (m_showsFile && m_opened.content())
         m_report->focusList();
     else
         (m_collect->isVisible() ? m_collect : m_save->isVisible() ? m_save : m_open)->setFocus();
@@ -220,12 +226,11 @@ void BundlePage::reveal(const Link &link)
     if (link.to.isValid())
         setRange(link.from, link.to);
     else if (link.search == u"new")
-        leaveOldBundles();
+        leaveSavedBundle();
 }
 
-void BundlePage::leaveOldBundles()
+void BundlePage::leaveSavedBundle()
 {
-    m_opened.close();
     if (job() && job()->phase() == BundleJob::Phase::Finished)
         m_bundles.discard(m_cluster);
     showCluster(m_cluster);
@@ -244,7 +249,7 @@ void BundlePage::tick()
 
 bool BundlePage::takeEscape()
 {
-    if (!m_opened.isOpen())
+    if (!m_showsFile)
         return false;
     m_opened.close();
     return true;
@@ -252,14 +257,9 @@ bool BundlePage::takeEscape()
 
 void BundlePage::setRange(const QDateTime &from, const QDateTime &to)
 {
-    leaveOldBundles();
+    leaveSavedBundle();
     m_form->setRange(from, to);
     refresh();
-}
-
-std::optional<Headline> BundlePage::headline() const
-{
-    return m_opened.isOpen() ? std::optional(m_opened.headline()) : std::nullopt;
 }
 
 void BundlePage::setSummary(GuideMark mark, const QString &text)
@@ -272,24 +272,24 @@ void BundlePage::setSummary(GuideMark mark, const QString &text)
 
 void BundlePage::refresh()
 {
-    const BundleJob *const shown = m_opened.isOpen() ? nullptr : job();
+    const BundleJob *const shown = m_showsFile ? nullptr : job();
     const BundleJob::Phase phase = shown ? shown->phase() : BundleJob::Phase::Idle;
     const bool isIdle = shown && phase == BundleJob::Phase::Idle;
-    const bool isBusy =
-        m_opened.isReading() || phase == BundleJob::Phase::Collecting || phase == BundleJob::Phase::Writing;
+    const bool isBusy = (m_showsFile && m_opened.isReading()) || phase == BundleJob::Phase::Collecting ||
+                        phase == BundleJob::Phase::Writing;
     const bool isFinished = phase == BundleJob::Phase::Finished;
+    const bool hasArchive = m_showsFile && m_opened.content();
     m_open->setVisible(!isBusy);
     m_collect->setVisible(isIdle);
     m_cancel->setVisible(isBusy);
     m_save->setVisible(phase == BundleJob::Phase::Collected);
-    m_again->setVisible((m_opened.content() && m_cluster.isOpen()) || phase == BundleJob::Phase::Collected ||
-                        isFinished);
+    m_again->setVisible(phase == BundleJob::Phase::Collected || isFinished);
     m_folder->setVisible(isFinished && !shown->result().output.isEmpty());
     m_bar->setVisible(isBusy);
-    m_close->setVisible(m_opened.content() != nullptr);
+    m_close->setVisible(hasArchive);
     m_options->setVisible(isIdle);
     m_table->setVisible(isIdle || phase == BundleJob::Phase::Collecting);
-    m_report->setVisible(m_opened.content() || (shown && !m_table->isVisibleTo(this)));
+    m_report->setVisible(hasArchive || (shown && !m_table->isVisibleTo(this)));
     m_report->tabs()->setHidden(m_report->isHidden());
     m_title->setVisible(m_report->isHidden());
     m_title->setText(shown ? tr("Collect a bundle") : tr("Bundle"));
@@ -299,7 +299,7 @@ void BundlePage::refresh()
         m_report->forgetFile();
     showWarnings(shown ? shown->warnings() : QStringList());
 
-    if (m_opened.isOpen()) {
+    if (m_showsFile) {
         showArchive();
         return;
     }
@@ -355,10 +355,13 @@ void BundlePage::showJob(const BundleJob &job)
         for (const BundleFile &file : job.files())
             hidden += file.hidden.total();
         m_report->setContent(job.findings(), job.files());
-        setSummary(job.warnings().isEmpty() ? GuideMark::Good : GuideMark::Warning,
-                   hidden > 0 ? tr("Collected, but not saved yet. %n place(s) were hidden.", nullptr,
-                                   static_cast<int>(std::min<qint64>(hidden, std::numeric_limits<int>::max())))
-                              : tr("Collected, but not saved yet. There was nothing to hide."));
+        const QString collected = hidden > 0
+                                      ? tr("Collected, but not saved yet. %n place(s) were hidden.", nullptr,
+                                           static_cast<int>(std::min<qint64>(hidden, std::numeric_limits<int>::max())))
+                                      : tr("Collected, but not saved yet. There was nothing to hide.");
+        const QString gaps = gapsText(job);
+        setSummary(job.warnings().isEmpty() && gaps.isEmpty() ? GuideMark::Good : GuideMark::Warning,
+                   gaps.isEmpty() ? collected : QString(gaps + u'\n' + collected));
         break;
     }
     case BundleJob::Phase::Writing:
@@ -372,23 +375,52 @@ void BundlePage::showJob(const BundleJob &job)
         setSummary(result.output.isEmpty() ? GuideMark::Bad
                    : result.isComplete     ? GuideMark::Good
                                            : GuideMark::Warning,
-                   resultText(result));
+                   resultText(job));
         break;
     }
     }
 }
 
-QString BundlePage::resultText(const BundleResult &result) const
+QString BundlePage::gapsText(const BundleJob &job)
 {
+    QStringList unreached;
+    QStringList reasons;
+    bool hasOthers = false;
+    for (const BundleItem &item : job.items()) {
+        if (item.name != u"machine") {
+            hasOthers =
+                hasOthers || item.state == BundleItem::State::Failed || item.state == BundleItem::State::Cancelled;
+        } else if (item.state == BundleItem::State::Failed && item.bytes == 0) {
+            unreached << item.node;
+            reasons << item.reason;
+        }
+    }
+    int lacking = 0;
+    for (const BundleFile &file : job.files()) {
+        if (file.status == BundleFile::Status::Ok || (unreached.contains(file.node) && file.source.startsWith(u"ssh ")))
+            continue;
+        ++lacking;
+        hasOthers = hasOthers || file.status == BundleFile::Status::Refused;
+    }
+    reasons.removeDuplicates();
+    QStringList lines;
+    if (!unreached.isEmpty())
+        lines << tr("ssh failed on %n node(s): %1", nullptr, int(unreached.size()))
+                     .arg(Wording::plain(reasons.join(u"; "), 300));
+    const bool isUnexplained = job.phase() == BundleJob::Phase::Finished && lines.isEmpty();
+    if ((hasOthers && lacking > 0) || isUnexplained)
+        lines << tr("%n part(s) are missing or incomplete.", nullptr, lacking);
+    return lines.join(u'\n');
+}
+
+QString BundlePage::resultText(const BundleJob &job)
+{
+    const BundleResult &result = job.result();
     if (result.output.isEmpty())
         return tr("Nothing was saved: %1").arg(Wording::plain(result.error.message, 600));
     const QString saved = tr("Saved as %1 (%2). None of the secrets that Rollcall knows is in it.")
                               .arg(Wording::plain(result.output, 300), bundleSize(result.size));
-    const auto lacking = std::ranges::count_if(
-        result.files, [](const BundleFile &file) { return file.status != BundleFile::Status::Ok; });
-    return result.isComplete
-               ? saved
-               : saved + u' ' + tr("%n part(s) are missing or incomplete.", nullptr, static_cast<int>(lacking));
+    return result.isComplete ? saved : QString(saved + u'\n' + gapsText(job));
 }
 
 void BundlePage::showArchive()
@@ -437,7 +469,7 @@ void BundlePage::save()
 void BundlePage::startAgain()
 {
     if (!job() || job()->phase() != BundleJob::Phase::Collected)
-        return leaveOldBundles();
+        return leaveSavedBundle();
     m_prompts.confirm(this,
                       {.title = tr("New Bundle"),
                        .text = tr("The collected bundle is not saved yet. Discard it?"),
@@ -446,7 +478,7 @@ void BundlePage::startAgain()
                        .destroys = true},
                       [this, cluster = m_cluster] {
                           m_bundles.discard(cluster);
-                          leaveOldBundles();
+                          leaveSavedBundle();
                       });
 }
 
@@ -454,14 +486,6 @@ void BundlePage::showFolder()
 {
     if (const BundleJob *finished = job())
         QDesktopServices::openUrl(QUrl::fromLocalFile(QFileInfo(finished->result().output).absolutePath()));
-}
-
-void BundlePage::askOpen()
-{
-    m_prompts.askOpenFile(this, tr("Open Bundle"), [this](const QString &path) {
-        if (!path.isEmpty())
-            m_opened.open({path});
-    });
 }
 
 } // namespace rollcall

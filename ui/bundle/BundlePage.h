@@ -35,30 +35,31 @@ public:
     QString keywords() const override { return tr("support packet, logs, troubleshooting, diagnostics, zip"); }
     /// A link with a time range, or with `new` as its search, leads to a new bundle of the cluster.
     void reveal(const Link &link) override;
-    /// Asks for a bundle, and shows it.
-    void askOpen();
+    bool canShowFile() const override { return true; }
+    void showFile(bool isShown) override;
     void showCluster(ClusterKey cluster) override;
     void entered() override;
     void tick() override;
-    /// Closes the opened archive, if there is one.
+    /// Closes the opened archive, if it is shown.
     bool takeEscape() override;
     QWidget *filterField() override;
 
     /// Chooses the time range, such as that of an incident, if no bundle is being made.
     void setRange(const QDateTime &from, const QDateTime &to);
-    std::optional<Headline> headline() const override;
 
 private:
     void makeHeader(QBoxLayout &layout);
     void makeStatus(QBoxLayout &layout);
     void showWarnings(const QStringList &warnings);
-    /// Puts aside the opened files and a bundle that is already saved.
-    void leaveOldBundles();
+    /// Puts aside a bundle that is already saved.
+    void leaveSavedBundle();
     void refresh();
     void showJob(const BundleJob &job);
     void showArchive();
     void setSummary(GuideMark mark, const QString &text);
-    QString resultText(const BundleResult &result) const;
+    /// What could not be collected; empty if nothing failed.
+    static QString gapsText(const BundleJob &job);
+    static QString resultText(const BundleJob &job);
     void collect();
     void save();
     void startAgain();
@@ -66,7 +67,8 @@ private:
     BundleJob *job() const { return m_bundles.of(m_cluster); }
 
     BundleSessions &m_bundles;
-    OpenedBundle &m_opened = m_bundles.opened(); ///< shown in place of the cluster's own bundle
+    OpenedBundle &m_opened = m_bundles.opened();
+    bool m_showsFile = false; ///< that one, in place of the cluster's own bundle
     bool m_hasShownLines = false;
     BundleJob::Phase m_phase = BundleJob::Phase::Idle; ///< shown last
     BundleItemsModel m_items;

@@ -7,6 +7,7 @@
 #include "ui/parts/EmptyState.h"
 #include "ui/parts/SegmentedSwitch.h"
 #include <QBoxLayout>
+#include <QSet>
 
 using namespace Qt::StringLiterals;
 
@@ -61,10 +62,18 @@ void BundleReport::setContent(const std::vector<BundleFinding> &findings, const 
     m_files.setFiles(files);
     m_empty->setTexts(
         isJudged ? tr("No problems found in these files.") : tr("These files are not enough for a verdict."), {});
+    QSet<int> causes;
+    int problems = 0;
+    for (const BundleFinding &finding : findings) {
+        if (finding.problem >= 0)
+            causes << finding.problem;
+        else if (finding.severity != Severity::Info)
+            ++problems;
+    }
+    problems += int(causes.size());
+    m_tabs->segment(0)->setText(problems == 0 ? tr("Findings") : tr("Findings: %n problem(s)", nullptr, problems));
+    m_tabs->segment(1)->setText(files.empty() ? tr("Files") : u"%1 %L2"_s.arg(tr("Files")).arg(files.size()));
     for (BundleList *list : {m_findingList, m_fileList}) {
-        const int count = list->model()->rowCount();
-        m_tabs->segment(list == m_fileList ? 1 : 0)
-            ->setText(count == 0 ? list->accessibleName() : u"%1 %L2"_s.arg(list->accessibleName()).arg(count));
         if (!list->currentIndex().isValid())
             list->setCurrentIndex(list->model()->index(0, 0));
     }

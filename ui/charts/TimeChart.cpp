@@ -35,6 +35,8 @@ TimeChart::TimeChart(const Theme &theme, QWidget *parent) : QChartView(new QChar
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setFocusPolicy(Qt::StrongFocus);
+    setAcceptDrops(false); // a graphics view would keep dropped files from the window
+    viewport()->setAcceptDrops(false);
     setMouseTracking(true);
     viewport()->setMouseTracking(true);
     connect(&theme, &Theme::changed, this, &TimeChart::restyle);

@@ -329,6 +329,10 @@ void ClusterEditor::showFormFaults(const std::vector<FileFault> &faults)
     }
     for (ClusterEditorRow *row : std::as_const(m_rows)) {
         const QString &path = row->field().path;
+        // A field that was just emptied stays while it has the focus.
+        const bool isShown =
+            ClusterForms::applies(path, m_draft) || messages.contains(path) || row->isAncestorOf(focusWidget());
+        static_cast<QFormLayout *>(row->parentWidget()->layout())->setRowVisible(row, isShown);
         const bool isReference = row->field().kind == FormField::Kind::Reference && !isBlank(path);
         row->setMessage(messages.value(path, isReference
                                                  ? tr("The name is saved in the file, so do not paste the secret here.")

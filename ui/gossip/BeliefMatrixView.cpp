@@ -244,11 +244,6 @@ private:
     int m_hovered = -1;
 };
 
-int BeliefGeometry::easyWidth(const Needs &needs)
-{
-    return std::min(needs.longestRow, needs.unit * 20) + needs.columns * needs.unit * 11 / 4;
-}
-
 int BeliefGeometry::narrowestCell(const Needs &needs)
 {
     return std::max(needs.unit * 3 / 2, needs.line * 6 / 7);

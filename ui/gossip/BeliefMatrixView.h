@@ -31,8 +31,6 @@ struct BeliefGeometry
         int unit = 8;        ///< layout grid
     };
     static BeliefGeometry make(const Needs &needs, const QSize &room);
-    /// The smallest comfortable width. Two matrices are only placed side by side if each has at least this.
-    static int easyWidth(const Needs &needs);
     /// The smallest width that shows all columns without scrolling.
     static int narrowestWidth(const Needs &needs);
     static int narrowestCell(const Needs &needs);

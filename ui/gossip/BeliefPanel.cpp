@@ -11,9 +11,7 @@
 #include "ui/widgets/StateLines.h"
 #include "ui/widgets/WrappedLabel.h"
 
-#include <QHBoxLayout>
 #include <QPushButton>
-#include <QScrollBar>
 #include <QVBoxLayout>
 
 namespace rollcall {
@@ -31,30 +29,14 @@ BeliefPanel::BeliefPanel(const Theme &theme, QWidget *parent) : QWidget(parent),
     m_title->setWordWrap(false);
     left->addWidget(m_title);
 
-    auto *pair = new QHBoxLayout;
-    pair->setSpacing(theme.unit(3));
-    for (std::size_t i = 0; i < m_views.size(); ++i) {
-        auto *box = new QWidget(m_left);
-        auto *column = new QVBoxLayout(box);
-        column->setContentsMargins(0, 0, 0, 0);
-        column->setSpacing(theme.unit(0.5));
-        m_captions[i] = new Label(theme, Label::Role::Strong);
-        m_captions[i]->setWordWrap(false);
-        m_captions[i]->setMinimumWidth(1);
-        m_matrices[i] = new BeliefModel(i == 0 ? BeliefView::Both : BeliefView::Gossip, this);
-        m_views[i] = new BeliefMatrixView(*m_matrices[i], theme, box);
-        m_views[i]->setObjectName(i == 0 ? u"beliefs"_s : u"beliefsOfGossip"_s);
-        column->addWidget(m_captions[i]);
-        column->addWidget(m_views[i], 0, Qt::AlignLeft);
-        column->addStretch(1);
-        pair->addWidget(box);
-        if (i == 1)
-            m_second = box;
-        connect(m_views[i], &BeliefMatrixView::nodeWanted, this, &BeliefPanel::nodeWanted);
-        connect(m_views[i], &BeliefMatrixView::copyWanted, this, &BeliefPanel::copyWanted);
-    }
-    pair->addStretch(1);
-    left->addLayout(pair);
+    m_caption = new Label(theme, Label::Role::Strong);
+    m_caption->setWordWrap(false);
+    m_caption->setMinimumWidth(1);
+    m_model = new BeliefModel(BeliefView::Both, this);
+    m_view = new BeliefMatrixView(*m_model, theme, m_left);
+    m_view->setObjectName(u"beliefs"_s);
+    left->addWidget(m_caption);
+    left->addWidget(m_view, 0, Qt::AlignLeft);
     m_cell = new WrappedLabel(2, m_left);
     m_cell->setObjectName(u"cell"_s);
     left->addWidget(m_cell);
@@ -77,33 +59,13 @@ BeliefPanel::BeliefPanel(const Theme &theme, QWidget *parent) : QWidget(parent),
     m_layout->addWidget(m_right);
 
     connect(m_edit, &QPushButton::clicked, this, &BeliefPanel::editWanted);
-    for (const auto &[from, to] : {std::pair(0, 1), std::pair(1, 0)}) {
-        connect(m_views[static_cast<std::size_t>(from)], &BeliefMatrixView::cellShown, this, &BeliefPanel::showCell);
-        connect(m_views[static_cast<std::size_t>(from)]->selectionModel(), &QItemSelectionModel::currentChanged, this,
-                [this, from = from, to = to] { follow(from, to); });
-        connect(m_views[static_cast<std::size_t>(from)]->verticalScrollBar(), &QScrollBar::valueChanged,
-                m_views[static_cast<std::size_t>(to)]->verticalScrollBar(), &QScrollBar::setValue);
-        connect(m_views[static_cast<std::size_t>(from)]->horizontalScrollBar(), &QScrollBar::valueChanged,
-                m_views[static_cast<std::size_t>(to)]->horizontalScrollBar(), &QScrollBar::setValue);
-    }
+    connect(m_view, &BeliefMatrixView::nodeWanted, this, &BeliefPanel::nodeWanted);
+    connect(m_view, &BeliefMatrixView::copyWanted, this, &BeliefPanel::copyWanted);
+    connect(m_view, &BeliefMatrixView::cellShown, this, &BeliefPanel::showCell);
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &BeliefPanel::showCell);
     connect(&theme, &Theme::changed, this, &BeliefPanel::refit);
 }
 
-/// Selects the same cell in both matrices.
-void BeliefPanel::follow(int from, int to)
-{
-    if (m_isFollowing)
-        return;
-    m_isFollowing = true;
-    BeliefMatrixView &source = *m_views[static_cast<std::size_t>(from)];
-    BeliefMatrixView &other = *m_views[static_cast<std::size_t>(to)];
-    const QModelIndex at = source.currentIndex();
-    other.setCurrentIndex(at.isValid() ? other.model()->index(at.row(), at.column()) : QModelIndex());
-    showCell(at);
-    m_isFollowing = false;
-}
-
-/// Describes the cell according to both sources, even if its matrix shows only one.
 void BeliefPanel::showCell(const QModelIndex &index)
 {
     m_shown = index;
@@ -116,7 +78,7 @@ QString BeliefPanel::caption(BeliefView view) const
     case BeliefView::Api:
         return tr("API: the row lists the column");
     case BeliefView::Gossip:
-        return tr("Gossip: how the row holds the column");
+        return tr("Gossip: what the row reports about the column");
     case BeliefView::Both:
         return tr("API and gossip: the row sees the column");
     }
@@ -128,8 +90,7 @@ void BeliefPanel::setBlock(const ClusterState &state, const BeliefBlock &block, 
 {
     m_now = now;
     const auto matrix = std::make_shared<const BeliefMatrix>(BeliefMatrix::make(state, block));
-    for (BeliefModel *model : m_matrices)
-        model->setMatrix(matrix, now);
+    m_model->setMatrix(matrix, now);
     m_title->setText(title);
     m_title->setVisible(!title.isEmpty());
     m_lines = words::wording().beliefs(state, block);
@@ -154,8 +115,7 @@ void BeliefPanel::setView(BeliefView view)
 
 void BeliefPanel::setNow(TimePoint now)
 {
-    for (BeliefModel *model : m_matrices)
-        model->setNow(now);
+    m_model->setNow(now);
     m_now = now;
     showCell(m_shown);
 }
@@ -170,7 +130,7 @@ void BeliefPanel::refit()
 {
     if (matrix().rowCount() == 0)
         return;
-    const BeliefGeometry::Needs needs = m_views[0]->needs();
+    const BeliefGeometry::Needs needs = m_view->needs();
     // The sentences make room for a large matrix, down to a minimum width.
     const int bar = style()->pixelMetric(QStyle::PM_ScrollBarExtent, nullptr, this);
     const int padding = 2 * m_theme.padding();
@@ -190,26 +150,17 @@ void BeliefPanel::refit()
     const int across = (isBeside ? width() - aside - m_layout->spacing() : width()) - padding;
     const int title = m_title->isVisibleTo(this) ? m_title->sizeHint().height() + spacing : 0;
     const int below = 2 * m_cell->fontMetrics().lineSpacing() + m_legend->heightForWidth(across) + 2 * spacing;
-    const int caption = m_captions[0]->sizeHint().height() + m_theme.unit(0.5);
+    const int caption = m_caption->sizeHint().height() + spacing;
     const int down = (isBeside ? height() : height() * 3 / 4) - padding - title - below - caption;
-    const int gap = m_theme.unit(3);
-    m_isSideBySide = shown == BeliefView::Both &&
-                     2 * std::max(BeliefGeometry::easyWidth(needs),
-                                  m_captions[1]->fontMetrics().horizontalAdvance(this->caption(BeliefView::Gossip))) +
-                             gap <=
-                         across;
-    m_matrices[0]->setView(m_isSideBySide ? BeliefView::Api : shown);
-    for (std::size_t i = 0; i < m_views.size(); ++i) {
-        m_captions[i]->setText(this->caption(m_matrices[i]->view()));
-        m_views[i]->setAccessibleName(m_captions[i]->text());
-        m_views[i]->fit({m_isSideBySide ? (across - gap) / 2 : across, down});
-    }
-    m_second->setVisible(m_isSideBySide);
+    m_model->setView(shown);
+    m_caption->setText(this->caption(shown));
+    m_view->setAccessibleName(m_caption->text());
+    m_view->fit({across, down});
 }
 
 int BeliefPanel::wantedHeight() const
 {
-    const int rows = std::min(m_views[0]->needs().rows, 24);
+    const int rows = std::min(m_view->needs().rows, 24);
     return m_theme.unit(28) + rows * m_theme.unit(3);
 }
 

@@ -8,7 +8,6 @@
 
 #include <QPersistentModelIndex>
 #include <QWidget>
-#include <array>
 
 class QBoxLayout;
 class QPushButton;
@@ -22,8 +21,7 @@ class Label;
 class WrappedLabel;
 class StateLines;
 
-/// One block of nodes: its matrix, with the findings in words next to it. If both sources are selected and there is
-/// enough space, they are shown as two matrices side by side; otherwise one matrix shows both in each cell.
+/// One block of nodes: its matrix, with the findings in words next to it. Each cell shows all selected sources.
 class BeliefPanel final : public QWidget
 {
     Q_OBJECT
@@ -39,14 +37,12 @@ public:
     void setView(BeliefView view);
     void setNow(TimePoint now);
 
-    const BeliefMatrix &matrix() const { return m_matrices[0]->matrix(); }
-    /// The sources actually shown, in one or two matrices.
+    const BeliefMatrix &matrix() const { return m_model->matrix(); }
+    /// The sources actually shown.
     BeliefView view() const { return matrix().possible(m_wanted); }
     const std::vector<BeliefLine> &lines() const { return m_lines; }
-    BeliefMatrixView &firstView() { return *m_views[0]; }
-    BeliefMatrixView &secondView() { return *m_views[1]; }
-    bool isSideBySide() const { return m_isSideBySide; }
-    /// The visible matrices with their titles.
+    BeliefMatrixView &matrixView() { return *m_view; }
+    /// A matrix for each visible source, with its title.
     QString toText() const;
     QString toMarkdown() const;
     /// The height that shows many rows, for panels placed one below the other.
@@ -62,24 +58,20 @@ protected:
 
 private:
     void refit();
-    void follow(int from, int to);
     void showCell(const QModelIndex &index);
     QString caption(BeliefView view) const;
 
     const Theme &m_theme;
     BeliefView m_wanted = BeliefView::Both;
-    bool m_isSideBySide = false;
-    bool m_isFollowing = false;
     TimePoint m_now;
     QPersistentModelIndex m_shown; ///< the cell described below the matrix
     std::vector<BeliefLine> m_lines;
-    std::array<BeliefModel *, 2> m_matrices{};
-    std::array<BeliefMatrixView *, 2> m_views{};
-    std::array<Label *, 2> m_captions{};
+    BeliefModel *m_model = nullptr;
+    BeliefMatrixView *m_view = nullptr;
+    Label *m_caption = nullptr;
     QBoxLayout *m_layout = nullptr;
     Card *m_left = nullptr;
     Card *m_right = nullptr;
-    QWidget *m_second = nullptr;
     Label *m_title = nullptr;
     WrappedLabel *m_cell = nullptr;
     BeliefLegend *m_legend = nullptr;

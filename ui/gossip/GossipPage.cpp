@@ -106,13 +106,6 @@ QWidget *GossipPage::makeTools()
     return m_tools;
 }
 
-Badge GossipPage::badge(const std::vector<ClusterKey> &clusters) const
-{
-    return findingsBadge(clusters,
-                         {Code::ClusterNotFormed, Code::ClusterSplit, Code::ClusterAlone, Code::NodeMissingFromCluster,
-                          Code::NodeUnexpected, Code::GossipSuspect, Code::GossipDead});
-}
-
 void GossipPage::showCluster(ClusterKey cluster)
 {
     if (m_cluster.set(cluster))
@@ -126,7 +119,7 @@ void GossipPage::entered()
     if (m_panels.empty())
         m_empty->setFocus();
     else
-        m_panels.front()->firstView().setFocus();
+        m_panels.front()->matrixView().setFocus();
 }
 
 void GossipPage::tick()

@@ -30,7 +30,6 @@ public:
     QString id() const override { return QStringLiteral("gossip"); }
     QString title() const override { return tr("Gossip"); }
     QString keywords() const override { return tr("who sees whom, members, matrix, split brain, partition"); }
-    Badge badge(const std::vector<ClusterKey> &clusters) const override;
     void showCluster(ClusterKey cluster) override;
     void entered() override;
     void tick() override;

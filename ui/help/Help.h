@@ -3,11 +3,22 @@
 #pragma once
 
 #include <QString>
+#include <vector>
 
 class QWidget;
 
 namespace rollcall {
 
+/// A line of the manual's table of contents.
+struct HelpEntry
+{
+    QString title;
+    QString topic; ///< empty for the heading of a section
+};
+
+std::vector<HelpEntry> helpContents();
+/// Markdown; empty if there is no such page.
+QString helpText(const QString &topic);
 /// Opens `resources/help/TOPIC.md` in a window that belongs to `owner`, so that it can be used beside a modal dialog.
 void showHelp(QWidget &owner, const QString &topic);
 /// Makes F1 open that page while `dialog` is active.

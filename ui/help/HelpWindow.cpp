@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/help/HelpWindow.h"
 
+#include "ui/help/Help.h"
 #include "ui/help/HelpBrowser.h"
 #include "ui/parts/Card.h"
 #include "ui/parts/ItemViews.h"
@@ -9,11 +10,9 @@
 #include "ui/widgets/Speech.h"
 
 #include <QBoxLayout>
-#include <QFile>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QRegularExpression>
 #include <QScreen>
 #include <QShortcut>
 #include <QSplitter>
@@ -24,12 +23,6 @@ namespace rollcall {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-QString pageText(const QString &topic)
-{
-    QFile file(u":/help/%1.md"_s.arg(topic));
-    return file.open(QFile::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
-}
 
 QString topicOf(const QTreeWidgetItem *item)
 {
@@ -116,20 +109,17 @@ void HelpWindow::showTopic(const QString &topic)
 
 void HelpWindow::fillContents()
 {
-    static const QRegularExpression Entry(uR"(^(?:## (.+)|- \[(.+?)\]\((.+?)\.md\)))"_s,
-                                          QRegularExpression::MultilineOption);
     QFont bold;
     bold.setWeight(QFont::DemiBold);
     QTreeWidgetItem *section = m_contents->invisibleRootItem();
-    const QString index = pageText(u"index"_s);
-    for (const QRegularExpressionMatch &entry : Entry.globalMatch(index)) {
-        if (entry.hasCaptured(1)) {
-            section = new QTreeWidgetItem(m_contents, {entry.captured(1)});
+    for (const HelpEntry &entry : helpContents()) {
+        if (entry.topic.isEmpty()) {
+            section = new QTreeWidgetItem(m_contents, {entry.title});
             section->setFont(0, bold);
         } else {
-            auto *page = new QTreeWidgetItem(section, {entry.captured(2)});
+            auto *page = new QTreeWidgetItem(section, {entry.title});
             page->setToolTip(0, page->text(0));
-            page->setData(0, Qt::UserRole, entry.captured(3));
+            page->setData(0, Qt::UserRole, entry.topic);
         }
     }
     m_contents->expandAll();
@@ -140,7 +130,7 @@ void HelpWindow::search()
     const QStringList wanted = m_search->text().split(u' ', Qt::SkipEmptyParts);
     bool hasMatch = false;
     for (QTreeWidgetItemIterator it(m_contents); *it; ++it) {
-        const QString text = pageText(topicOf(*it));
+        const QString text = helpText(topicOf(*it));
         const bool matches = std::ranges::all_of(
             wanted, [&text](const QString &word) { return text.contains(word, Qt::CaseInsensitive); });
         (*it)->setHidden(!matches);

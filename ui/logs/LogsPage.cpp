@@ -61,12 +61,12 @@ LogsPage::LogsPage(const PageContext &context, BundleSessions &bundles, GuideSes
         askForHosts(this, m_prompts, m_clusters, m_clusters.awaitedForHosts(m_cluster), [this] { readLive(); });
     });
     connect(&bundles.opened(), &OpenedBundle::changed, this, [this] {
-        m_source->setCurrentIndex(m_bundles.opened().isOpen() ? 1 : 0);
+        if (!m_showsFile)
+            return;
         m_follow->setChecked(false);
         m_browser->clearFilters();
         refresh();
     });
-    m_source->setCurrentIndex(bundles.opened().isOpen() ? 1 : 0);
 }
 
 void LogsPage::showCluster(ClusterKey cluster)
@@ -86,7 +86,7 @@ void LogsPage::showCluster(ClusterKey cluster)
 void LogsPage::reveal(const Link &link)
 {
     const bool hasPlace = link.logRow >= 0 || link.from.isValid();
-    if (hasPlace)
+    if (hasPlace && !m_showsFile)
         m_source->setCurrentIndex(link.logRow >= 0 ? 1 : 0);
     readLive();
     if (hasPlace)
@@ -113,17 +113,18 @@ QWidget *LogsPage::filterField()
 LogIndexPtr LogsPage::bundleLogs() const
 {
     const BundleJob *job = m_bundles.of(m_cluster);
-    return m_bundles.opened().isOpen() || !job ? m_bundles.opened().logs() : job->logs();
+    return m_showsFile ? m_bundles.opened().logs() : job ? job->logs() : nullptr;
 }
 
 bool LogsPage::showsBundle() const
 {
-    return m_source->currentIndex() == 1 && (m_bundles.opened().isOpen() || bundleLogs());
+    return m_showsFile || (m_source->currentIndex() == 1 && bundleLogs());
 }
 
-std::optional<Headline> LogsPage::headline() const
+void LogsPage::showFile(bool isShown)
 {
-    return showsBundle() && m_bundles.opened().isOpen() ? std::optional(m_bundles.opened().headline()) : std::nullopt;
+    if (std::exchange(m_showsFile, isShown) != isShown)
+        m_browser->clearFilters();
 }
 
 void LogsPage::readLive()
@@ -137,20 +138,20 @@ void LogsPage::refresh()
 {
     OpenedBundle &opened = m_bundles.opened();
     const bool isLive = !showsBundle() && m_tails && m_cluster.isOpen();
-    m_source->setVisible(m_tails && bundleLogs());
-    const bool canGrow = showsBundle() && opened.canGrow();
+    m_source->setVisible(!m_showsFile && m_tails && bundleLogs());
+    const bool canGrow = m_showsFile && opened.canGrow();
+    const bool isReading = m_showsFile && opened.isReading();
     m_follow->setVisible(isLive || canGrow);
-    m_open->setVisible(!isLive && !opened.isReading());
+    m_open->setVisible(!isLive && !isReading);
     m_allow->setVisible(isLive && !m_clusters.awaitedForHosts(m_cluster).agreements.empty());
-    m_cancel->setVisible(opened.isReading());
-    m_bar->setVisible(opened.isReading());
+    m_cancel->setVisible(isReading);
+    m_bar->setVisible(isReading);
     m_bar->setValue(opened.percent());
     m_summary->setVisible(isLive && m_tails->index());
     opened.setFollowing(canGrow && m_follow->isChecked());
     m_browser->setFollowing((isLive || canGrow) && m_follow->isChecked());
     if (m_tails)
         m_tails->setFollowing(isLive && m_follow->isChecked());
-    Q_EMIT headlineChanged();
     isLive ? showLive() : showFiles();
 }
 
@@ -169,15 +170,17 @@ void LogsPage::showFiles()
 {
     const OpenedBundle &opened = m_bundles.opened();
     m_browser->emptyState().setTexts(
-        opened.isReading() ? opened.headline().verdict : tr("No log entries"),
+        m_showsFile && opened.isReading() ? opened.headline().verdict : tr("No log entries"),
         showsBundle() ? QString() : tr("Open a cluster, or drop a bundle or log files on this window."));
+    const BundleJudgement none;
+    const BundleJudgement &judgement = m_showsFile ? opened.judgement() : none;
     const QObject *source = &opened;
-    if (const BundleJob *job = m_bundles.of(m_cluster); job && !opened.isOpen())
+    if (const BundleJob *job = m_bundles.of(m_cluster); job && !m_showsFile)
         source = job;
-    m_browser->setLogs(source, showsBundle() ? bundleLogs() : nullptr, opened.judgement().focus,
-                       opened.isOpen() ? QStringList() : clusterNodes());
+    m_browser->setLogs(source, showsBundle() ? bundleLogs() : nullptr, judgement.focus,
+                       m_showsFile ? QStringList() : clusterNodes());
     std::map<qint64, QString> marks;
-    for (const BundleEvent &event : opened.judgement().timeline) {
+    for (const BundleEvent &event : judgement.timeline) {
         if (event.severity == Severity::Critical)
             marks[event.at.toMSecsSinceEpoch()] = event.text;
     }

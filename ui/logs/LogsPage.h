@@ -33,7 +33,8 @@ public:
     void reveal(const Link &link) override;
     bool takeEscape() override;
     QWidget *filterField() override;
-    std::optional<Headline> headline() const override;
+    bool canShowFile() const override { return true; }
+    void showFile(bool isShown) override;
 
 protected:
     void hideEvent(QHideEvent *event) override;
@@ -49,6 +50,7 @@ private:
 
     BundleSessions &m_bundles;
     GuideSessions *m_guide;
+    bool m_showsFile = false;
     QPointer<LogTails> m_tails;
     QComboBox *m_source;
     QPushButton *m_follow;

@@ -142,7 +142,8 @@ void BundleFindingsModel::setFindings(std::vector<BundleFinding> findings)
         row.key = QString::number(rows.size()) + finding.code;
         row.severity = static_cast<int>(finding.severity);
         row.cells = {Wording::plain(finding.message, 140),
-                     dottedLine({placeOf(finding.nodes.join(u", "_s)), words::moment(finding.since)})};
+                     dottedLine({finding.isEffect ? tr("Consequence") : QString(), placeOf(finding.nodes.join(u", "_s)),
+                                 words::moment(finding.since)})};
         rows.push_back(std::move(row));
     }
     m_findings = std::move(findings);

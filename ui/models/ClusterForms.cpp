@@ -4,10 +4,13 @@
 
 #include "cluster/FileText.h"
 #include "cluster/Operations.h"
+#include "cluster/ProductProfile.h"
 #include "health/wording/Wording.h"
 #include "ui/models/JsonEditing.h"
 
+#include <QHash>
 #include <QJsonArray>
+#include <functional>
 
 namespace rollcall {
 
@@ -63,6 +66,23 @@ QList<FormField> fieldsNamed(FileSection section, const QString &names)
 QList<FormField> formHeading(const QString &text)
 {
     return {{{}, text, {}, Kind::Heading}};
+}
+
+/// Whether a product has a use for a key of the cluster or of a node; null if all have.
+std::function<bool(const ProductProfile &)> productTest(const QString &key)
+{
+    using Needs = ProductProfile::Needs;
+    static const QHash<QString, std::function<bool(const ProductProfile &)>> Tests{
+        {u"token"_s, [](const ProductProfile &it) { return it.credential != Needs::Login; }},
+        {u"login"_s, [](const ProductProfile &it) { return it.credential != Needs::Token; }},
+        {u"portOffset"_s, [](const ProductProfile &it) { return it.portOffset.has_value(); }},
+        {u"healthToken"_s, [](const ProductProfile &) { return false; }}, // deprecated by its vendor
+        {u"role"_s, &ProductProfile::hasRoles},
+        {u"canary"_s, &ProductProfile::hasClientConfig},
+        {u"rules.deliverySlow"_s, &ProductProfile::hasClientConfig},
+        {u"install.config"_s, &ProductProfile::hasSettingsAudit},
+        {u"database.lagUnit"_s, &ProductProfile::hasSettingsAudit}};
+    return Tests.value(key);
 }
 
 } // namespace
@@ -199,6 +219,7 @@ QList<FormPage> ClusterForms::clusterPages()
 QList<FormPage> ClusterForms::pages(const ClusterDraft &draft)
 {
     QList<FormPage> all = clusterPages();
+    all.removeIf([&draft](const FormPage &page) { return !applies(page.id, draft); });
     for (const auto &[list, title] :
          {std::pair(u"nodes"_s, tr("Node %1")), std::pair(u"database.servers"_s, tr("Database %1")),
           std::pair(u"probes"_s, tr("Probe %1"))}) {
@@ -243,6 +264,31 @@ QList<FormField> ClusterForms::fields(const QString &page)
             field.path = page + u'.' + field.path;
     }
     return all;
+}
+
+bool ClusterForms::applies(const QString &path, const ClusterDraft &draft)
+{
+    if (const QString parent = path.section(u'.', 0, -2); parent.endsWith("login"_L1))
+        return applies(parent, draft);
+    if (!draft.value(path).isUndefined())
+        return true;
+    if (path.startsWith("proxy."_L1) && path != "proxy.kind"_L1) {
+        const Operations &proxy = Operations::ofProxy(draft.value(u"proxy.kind"_s).toString());
+        const QString key = path.section(u'.', 1);
+        return key == "statsUrl"_L1 || key == "login"_L1 ? proxy.hasStatistics : proxy.values.contains(key);
+    }
+    const bool isOfNode = path.startsWith("nodes["_L1);
+    const QString key = path.section(u'.', isOfNode ? 1 : 0);
+    const auto isUsedBy = productTest(key);
+    // The user's own probes can send either credential.
+    if (!isUsedBy || ((key == "token"_L1 || key == "login"_L1) && !draft.value(u"probes"_s).toArray().isEmpty()))
+        return true;
+    const QString usual = draft.value(u"product"_s).toString(ClusterFile().product);
+    const auto uses = [&](const QJsonValue &node) { return isUsedBy(profileOf(node["product"_L1].toString(usual))); };
+    if (isOfNode)
+        return uses(draft.value(path.section(u'.', 0, 0)));
+    const QJsonArray nodes = draft.value(u"nodes"_s).toArray();
+    return isUsedBy(profileOf(usual)) || std::any_of(nodes.begin(), nodes.end(), uses);
 }
 
 std::optional<ClusterForms::Place> ClusterForms::placeOf(const QString &path)

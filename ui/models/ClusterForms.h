@@ -40,6 +40,8 @@ class ClusterForms
 public:
     static QList<FormPage> pages(const ClusterDraft &draft);
     static QList<FormField> fields(const QString &page);
+    /// False for a key that only other products or proxies use, unless the file has it.
+    static bool applies(const QString &path, const ClusterDraft &draft);
 
     struct Place
     {

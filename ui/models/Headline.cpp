@@ -7,11 +7,13 @@
 #include "diagnosis/VerdictWording.h"
 #include "health/Healthy.h"
 #include "health/state/Coverage.h"
+#include "health/tracking/TargetTracker.h"
 #include "health/tracking/UserTraffic.h"
 #include "health/tracking/WorkInProgress.h"
 #include "health/wording/CoverageWording.h"
 #include "ui/models/Silence.h"
 #include "ui/models/Words.h"
+#include <cmath>
 
 namespace rollcall {
 
@@ -58,6 +60,35 @@ void tellRequests(Headline &line, const ClusterState &state)
         line.facts << Headline::tr("%1 requests a second").arg(words::count(sum));
 }
 
+/// Until a leak reaches its node's threshold; not positive if that is unknown or past.
+double secondsToThreshold(const ClusterState &state, const Finding &finding)
+{
+    const double pace = finding.evidence[u"perMinute"].toDouble();
+    if (finding.code != Code::GoroutinesAbovePeers || pace <= 0)
+        return finding.evidence[u"timeToThreshold"].toDouble();
+    // Too young for a fitted forecast, so its recent pace is carried on.
+    const double threshold =
+        goroutineThresholdOf(state.target(finding.targets.front()).facts, state.file->rules).value_or(0);
+    return 60 * std::ceil((threshold - finding.evidence[u"goroutines"].toDouble()) / pace);
+}
+
+void tellForecast(Headline &line, const ClusterState &state, const Problem &problem)
+{
+    if (familyOf(problem.cause().code) != Family::Load)
+        return;
+    const std::vector<TargetId> nodes = problem.affected();
+    std::optional<double> soonest;
+    for (const Finding &finding : state.findings) {
+        if (finding.targets.empty() || std::ranges::count(nodes, finding.targets.front()) == 0)
+            continue;
+        if (const double seconds = secondsToThreshold(state, finding); seconds > 0)
+            soonest = std::min(seconds, soonest.value_or(seconds));
+    }
+    const QString time = words::wording().duration(Milliseconds(qRound64(soonest.value_or(0) * 1000)));
+    if (soonest && !line.title.contains(time))
+        line.facts << Headline::tr("threshold reached in about %1").arg(time);
+}
+
 /// Leads with the worst problem, if there is one.
 void tellProblem(Headline &line, const ClusterState &state)
 {
@@ -73,6 +104,7 @@ void tellProblem(Headline &line, const ClusterState &state)
         line.facts << Headline::tr("%n more problem(s)", nullptr, more);
     if (line.state < State::Warning || line.isGrey)
         return;
+    tellForecast(line, state, worst);
     const UserImpact impact = userImpactOf(state, words::wording());
     static const QRegularExpression colon(QStringLiteral("\\s?: |："), QRegularExpression::UseUnicodePropertiesOption);
     QString text = impact.text.chopped(1);

@@ -3,6 +3,7 @@
 #include "ui/models/Silence.h"
 
 #include "history/ClusterHistory.h"
+#include "history/incidents/IncidentStory.h"
 #include "ui/models/Words.h"
 
 namespace rollcall {
@@ -15,6 +16,25 @@ QString timeText(const QDateTime &utc, const QDateTime &now)
 {
     const QDateTime local = utc.toLocalTime();
     return local.toString(local.date() == now.toLocalTime().date() ? u"HH:mm"_s : u"yyyy-MM-dd HH:mm"_s);
+}
+
+/// Names the incident, unless it is the one in the headline.
+QString acknowledgementText(const Incident &incident, const ClusterState &state, const QDateTime &now)
+{
+    const QString by = Wording::plain(incident.acknowledgement->by, 40);
+    const QDateTime &until = incident.acknowledgement->until;
+    const DiagnosisPtr diagnosis = diagnosisOf(state);
+    if (const Problem *own = problemOf(incident, *state.file, *diagnosis); own && own == diagnosis->problems.data())
+        return until.isValid() ? Silence::tr("acknowledged by %1 until %2").arg(by, timeText(until, now))
+                               : Silence::tr("acknowledged by %1").arg(by);
+    Finding finding;
+    finding.code = incident.code;
+    finding.evidence = incident.evidence;
+    QString what = words::wording().shortReason(finding);
+    if (incident.targets.size() == 1)
+        what = Silence::tr("%1: %2").arg(Wording::plain(incident.targets.front(), 40), what);
+    return until.isValid() ? Silence::tr("“%1” acknowledged by %2 until %3").arg(what, by, timeText(until, now))
+                           : Silence::tr("“%1” acknowledged by %2").arg(what, by);
 }
 
 } // namespace
@@ -53,12 +73,11 @@ Silence Silence::of(const OpenClusters &clusters, ClusterKey key)
     for (const Incident &incident : history->openIncidents()) {
         if (!incident.isAcknowledged(now))
             continue;
-        const Acknowledgement &given = *incident.acknowledgement;
-        const QString by = Wording::plain(given.by, 40);
-        const QString brief = tr("acknowledged by %1").arg(by);
-        silence.phrases << (given.until.isValid()
-                                ? tr("acknowledged by %1 until %2").arg(by, timeText(given.until, now))
-                                : brief);
+        if (incident.isRoot())
+            silence.phrases << acknowledgementText(incident, stableOf(*state), now);
+        if (!incident.course.empty() && !incident.course.back().severity)
+            continue; // mended: what its tiles show now is another problem
+        const QString brief = tr("acknowledged by %1").arg(Wording::plain(incident.acknowledgement->by, 40));
         for (const QString &target : incident.targets)
             silence.ofTarget.insert(target, brief);
     }

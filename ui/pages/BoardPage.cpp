@@ -89,19 +89,6 @@ TargetId BoardPage::target() const
     return at.isValid() ? m_model.target(at.row()) : TargetId{};
 }
 
-Badge BoardPage::badge(const std::vector<ClusterKey> &clusters) const
-{
-    StateCounts counts;
-    for (const ClusterKey key : clusters) {
-        const ClusterStatePtr state = m_clusters.state(key);
-        for (const TargetStatePtr &target : state->targets)
-            counts.add(target->state);
-    }
-    const int sick = counts.of(State::Critical) + counts.of(State::Warning);
-    return sick == 0 ? Badge{}
-                     : Badge{words::count(sick), counts.of(State::Critical) > 0 ? State::Critical : State::Warning};
-}
-
 void BoardPage::showCluster(ClusterKey cluster)
 {
     if (cluster == m_model.only())

@@ -30,7 +30,6 @@ public:
     QString id() const override { return QStringLiteral("board"); }
     QString title() const override { return tr("Board"); }
     QString keywords() const override { return tr("overview, home, dashboard, nodes, what to do, do this now"); }
-    Badge badge(const std::vector<ClusterKey> &clusters) const override;
     void showCluster(ClusterKey cluster) override;
     ClusterKey cluster() const override;
     TargetId target() const override;

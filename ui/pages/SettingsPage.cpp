@@ -15,12 +15,12 @@
 #include "ui/widgets/SettingRows.h"
 #include "ui/widgets/Speech.h"
 #include "ui/widgets/TabOrder.h"
-#include "ui/widgets/WrapLayout.h"
 
 #include <QAction>
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
 #include <QTimeEdit>
 #include <QVBoxLayout>
@@ -43,6 +43,10 @@ QString textOf(const QWidget &section)
         texts << label->text();
     for (const QAbstractButton *button : section.findChildren<QAbstractButton *>())
         texts << button->text();
+    for (const QMenu *menu : section.findChildren<QMenu *>()) {
+        for (const QAction *action : menu->actions())
+            texts << action->text();
+    }
     for (const QComboBox *choice : section.findChildren<QComboBox *>()) {
         for (int i = 0; i < choice->count(); ++i)
             texts << choice->itemText(i);
@@ -50,20 +54,17 @@ QString textOf(const QWidget &section)
     return withoutMnemonic(texts.join(u' '));
 }
 
-QPushButton *buttonFor(QAction &action)
+/// One button, which triggers the only action or opens a menu of all.
+QWidget *buttonFor(const QString &text, const QString &name, const QList<QAction *> &actions)
 {
-    const bool isDestructive = action.objectName() == "removeCluster"_L1;
-    QPushButton *button = newButton({}, u"settings."_s + action.objectName(),
-                                    isDestructive ? ButtonRole::Destructive : ButtonRole::Plain);
-    const auto follow = [button, &action] {
-        button->setText(withoutMnemonic(action.text()));
-        button->setEnabled(action.isEnabled());
-        button->setCheckable(action.isCheckable());
-        button->setChecked(action.isChecked());
-    };
-    follow();
-    QObject::connect(&action, &QAction::changed, button, follow);
-    QObject::connect(button, &QPushButton::clicked, &action, &QAction::trigger);
+    QPushButton *button = newButton(text, name, ButtonRole::Plain);
+    button->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    if (actions.size() == 1) {
+        QObject::connect(button, &QPushButton::clicked, actions.front(), &QAction::trigger);
+    } else {
+        button->setMenu(new QMenu(button));
+        button->menu()->addActions(actions);
+    }
     return button;
 }
 
@@ -104,10 +105,12 @@ SettingsPage::SettingsPage(const PageContext &context, Notifications *notificati
     if (!m_clusters.isRecorded()) {
         m_sections.push_back(
             {tr("Retention"), tr("history, keep, disk space, storage, days"), [this] { return makeRetention(); }});
-        m_sections.push_back({tr("Cluster"), tr("nodes, token, interval, timeout"),
-                              [this, clusterActions] { return makeButtons(clusterActions); }});
+        m_sections.push_back({tr("Cluster"), tr("nodes, token, interval, timeout"), [clusterActions] {
+                                  return buttonFor(tr("Manage Cluster"), u"settings.cluster"_s, clusterActions);
+                              }});
     }
-    m_sections.push_back({tr("Keyboard"), tr("keys, shortcuts"), [this, keys] { return makeButtons({keys}); }});
+    m_sections.push_back({tr("Keyboard"), tr("keys, shortcuts"),
+                          [keys] { return buttonFor(withoutMnemonic(keys->text()), u"settings.keys"_s, {keys}); }});
 }
 
 void SettingsPage::build()
@@ -220,18 +223,6 @@ QWidget *SettingsPage::makeRetention()
             showRetention();
     });
     return rows;
-}
-
-QWidget *SettingsPage::makeButtons(const QList<QAction *> &actions)
-{
-    auto *row = new QWidget(this);
-    auto *line = new WrapLayout(row);
-    line->setContentsMargins(0, 0, 0, 0);
-    line->setSpacing(m_theme.unit());
-    for (QAction *action : actions)
-        line->addWidget(buttonFor(*action));
-    line->addStretch();
-    return row;
 }
 
 void SettingsPage::showRetention()

@@ -54,7 +54,6 @@ private:
     QWidget *makeAppearance();
     QWidget *makeLanguage(Languages &languages);
     QWidget *makeRetention();
-    QWidget *makeButtons(const QList<QAction *> &actions);
     void showRetention();
     void changeRetention(std::size_t tier);
     void filter();

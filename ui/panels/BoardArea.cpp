@@ -101,12 +101,16 @@ void BoardArea::refresh()
                                       : QString());
 
     const QRect room = rect().adjusted(m_theme.padding(), m_theme.gap(), -m_theme.padding(), -m_theme.gap());
+    bool hasChart = false;
     if (hasCards) {
-        placeCards(room);
+        const TrendPanel::Relevance before = m_trend->relevance();
+        hasChart = placeCards(room);
         m_problem->refresh(cluster);
         m_part->refresh(cluster);
         m_trend->setSubject(m_problem->problem());
         m_trend->refresh(cluster);
+        if (m_trend->relevance() != before)
+            hasChart = placeCards(room);
         if (!m_problem->problem())
             m_history->refresh(cluster);
     } else {
@@ -115,7 +119,7 @@ void BoardArea::refresh()
     show(m_part, hasCards && m_parts->selected());
     show(m_problem, hasCards && !m_parts->selected() && m_problem->problem());
     show(m_history, hasCards && !m_parts->selected() && !m_problem->problem());
-    show(m_trend, hasCards);
+    show(m_trend, hasChart);
 }
 
 void BoardArea::placeTiles(const QRect &room, bool fills)
@@ -144,18 +148,24 @@ void BoardArea::placeTiles(const QRect &room, bool fills)
         update();
 }
 
-void BoardArea::placeCards(const QRect &room)
+bool BoardArea::placeCards(const QRect &room)
 {
     const int gap = m_theme.gap();
     QRect side = room;
     QRect chart = room;
+    const TrendPanel::Relevance relevance = m_trend->relevance();
+    bool hasChart = relevance != TrendPanel::Relevance::None;
     if (room.width() >= m_theme.unit(98) && m_view->density() != Density::List) {
         side.setLeft(room.right() + 1 - std::clamp(room.width() * 37 / 100, m_theme.unit(40), m_theme.unit(68)));
         chart.setRight(side.left() - gap - 1);
-        placeTiles(chart.adjusted(0, 0, 0, -m_theme.unit(22)), false);
+        const int least = m_theme.unit(22);
+        const bool givesWay = relevance != TrendPanel::Relevance::Telling &&
+                              m_clusters.state(m_model.only())->file->nodes.size() > BoardShape::MostNodes;
+        placeTiles(chart.adjusted(0, 0, 0, givesWay ? 0 : -least), false);
+        hasChart = hasChart && (!givesWay || room.bottom() - m_card.bottom() >= least);
     } else {
         placeTiles(room.adjusted(0, 0, 0, -std::max(m_theme.unit(25), room.height() * 2 / 5)), false);
-        side.setWidth(room.width() * 11 / 20);
+        side.setWidth(hasChart ? room.width() * 11 / 20 : room.width());
         side.setTop(m_card.bottom() + 1 + gap);
         chart.setLeft(side.right() + 1 + gap);
     }
@@ -163,7 +173,9 @@ void BoardArea::placeCards(const QRect &room)
     m_problem->setGeometry(side);
     m_history->setGeometry(side);
     m_part->setGeometry(side);
-    m_trend->setGeometry(chart);
+    if (hasChart)
+        m_trend->setGeometry(chart);
+    return hasChart;
 }
 
 void BoardArea::paintEvent(QPaintEvent *)

@@ -45,7 +45,8 @@ private:
     bool hasTools() const;
     /// The card takes all of `room`, or only the height that the tiles need.
     void placeTiles(const QRect &room, bool fills);
-    void placeCards(const QRect &room);
+    /// Returns whether the chart has a place.
+    bool placeCards(const QRect &room);
 
     OpenClusters &m_clusters;
     const Theme &m_theme;

@@ -124,6 +124,8 @@ void HistoryPanel::showPeriod(const PeriodInput &period)
         m_watched->setText(tr("available · watched for only %1").arg(style.length(total.watched)));
     else
         m_watched->setText(tr("available · not watched for %1").arg(style.length(availability.unwatched())));
+    if (total.share() && total.unclear > 0)
+        m_watched->setText(m_watched->text() + u" · " + tr("impact unknown for %1").arg(style.length(total.unclear)));
     m_days->setStrip(availability.strips(style).front());
     m_past->setLines(pastOf(period));
     const OutlookLine spare = spareCapacity(period.load, m_clusters.state(m_cluster)->file->nodes.size(), style);

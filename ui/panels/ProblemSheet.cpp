@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/ProblemSheet.h"
+#include "diagnosis/Diagnosis.h"
 #include "diagnosis/checks/DifferentSettings.h"
 #include "diagnosis/checks/GoroutineChecks.h"
 #include "health/catalogue/AdviceContext.h"
@@ -8,6 +9,7 @@
 #include "ui/models/Words.h"
 #include "ui/panels/Readings.h"
 #include <QJsonArray>
+#include <QRegularExpression>
 #include <set>
 
 using namespace Qt::StringLiterals;
@@ -38,15 +40,19 @@ public:
             addLink(ProblemSheet::tr("Compare the nodes"), {u"compare"_s});
         if (m_sheet.links.empty() && !m_problem.affected().empty())
             addLink(ProblemSheet::tr("Show the details"), {.page = u"node"_s, .target = m_problem.affected().front()});
-        m_sheet.why.push_back({Kind::Text, m_story.sentence});
+        QString why = beyondHeadline();
         if (hasFigure && familyOf(cause.code) == Family::Load && !m_story.evidence.empty() &&
             m_story.evidence.front().result == ProblemCheck::Result::Found) { // names the function
-            m_sheet.why.back().text += u' ' + m_story.evidence.front().text;
+            why += u' ' + m_story.evidence.front().text;
             m_story.evidence.erase(m_story.evidence.begin());
         }
+        if (!why.isEmpty())
+            m_sheet.why.push_back({Kind::Text, why.trimmed()});
         m_sheet.addStory(m_story, hasFigure ? 0 : m_sheet.evidence.empty() ? 2 : 1, m_state.utc.toLocalTime().date());
         if (m_sheet.evidence.empty())
             addAnswer();
+        if (why.isEmpty() && m_sheet.evidence.empty())
+            m_sheet.why.clear();
         if (isLive && advisesRestart())
             m_sheet.restart = cause.targets.front();
         return std::move(m_sheet);
@@ -71,6 +77,21 @@ private:
         std::erase_if(m_story.evidence, [&shown](const ProblemCheck &check) {
             return check.result == ProblemCheck::Result::Found && check.text.contains(shown);
         });
+    }
+
+    /// The cause, without what the header says already. That only names the worst problem.
+    QString beyondHeadline() const
+    {
+        const QString &sentence = m_story.sentence;
+        const DiagnosisPtr diagnosis = diagnosisOf(m_state);
+        if (sentence.isEmpty() || m_state.isOffline || diagnosis->problems.front().cause() != m_problem.cause())
+            return sentence;
+        if (m_story.headline.contains(sentence.chopped(1), Qt::CaseInsensitive))
+            return {};
+        static const QRegularExpression Rest(uR"(^\h?(?:[:;] |：)(.+)[.。]$)"_s);
+        const QRegularExpressionMatch rest = Rest.match(sentence.mid(m_story.headline.size()));
+        return sentence.startsWith(m_story.headline) && rest.hasMatch() ? m_phrases.sentence({rest.captured(1)})
+                                                                        : sentence;
     }
 
     bool addSettings()

@@ -7,6 +7,7 @@
 #include "history/samples/ObservationSamples.h"
 #include "ui/charts/TimeChart.h"
 #include "ui/charts/TrendContent.h"
+#include "ui/models/TrendCharts.h"
 #include "ui/panels/UsersTable.h"
 #include "ui/parts/Label.h"
 #include "ui/parts/SegmentedSwitch.h"
@@ -45,6 +46,7 @@ TrendPanel::TrendPanel(const PageContext &context, QWidget *parent)
 void TrendPanel::setSubject(const Problem *problem)
 {
     m_ofProblem.reset();
+    m_cause = problem ? std::optional(problem->cause().code) : std::nullopt;
     if (!problem)
         return m_model.setSubject({});
     const Code cause = problem->cause().code;
@@ -55,7 +57,7 @@ void TrendPanel::setSubject(const Problem *problem)
         m_ofProblem = Users;
         for (const auto *findings : {&problem->roots, &problem->effects})
             std::ranges::for_each(*findings, std::bind_front(&ChartedActivities::add, &activities));
-    } else if (isLeak || entryOf(cause).charts) {
+    } else if (isLeak || (entryOf(cause).charts && cause != Code::NodeUnreachable)) { // a dead node has no figures
         m_ofProblem = Chart;
     }
     m_model.setSubject(cause, activities);
@@ -71,8 +73,29 @@ void TrendPanel::refresh(ClusterKey cluster)
     m_views->currentIndex() == m_chosen.value_or(suggestedView()) ? showView() : showChart();
 }
 
+bool TrendPanel::tellsOfProblem() const
+{
+    if (!m_cause || !m_ofProblem)
+        return false;
+    if (m_ofProblem == Users || familyOf(*m_cause) == Family::Load)
+        return true;
+    // Without data of its own, the model falls back to the charts of a healthy cluster.
+    const TrendChart *chart = m_model.firstWithData();
+    return chart && trends::chartsAbout(m_cause, {}).contains(chart->id) &&
+           !trends::chartsAbout({}, {}).contains(chart->id);
+}
+
+TrendPanel::Relevance TrendPanel::relevance() const
+{
+    if (!m_cause || tellsOfProblem())
+        return Relevance::Telling;
+    return m_users.rowCount() > 0 ? Relevance::General : Relevance::None;
+}
+
 TrendPanel::View TrendPanel::suggestedView() const
 {
+    if (relevance() == Relevance::General)
+        return Users;
     return m_users.rowCount() == 0 ? Chart : m_ofProblem.value_or(m_users.isCounted() ? Users : Chart);
 }
 

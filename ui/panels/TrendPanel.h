@@ -23,6 +23,9 @@ public:
     /// The problem that it should tell about; null: all is well. Call before refresh().
     void setSubject(const Problem *problem);
     void refresh(ClusterKey cluster) override;
+    /// How much it has to say: about the problem or a healthy cluster, only about users in general, or nothing.
+    enum class Relevance { Telling, General, None };
+    Relevance relevance() const;
 
 Q_SIGNALS:
     void editWanted(rollcall::ClusterKey cluster);
@@ -31,6 +34,7 @@ private:
     enum View { Users, Chart };
 
     View suggestedView() const;
+    bool tellsOfProblem() const;
     void showView();
     void showChart();
     void makeChart();
@@ -42,6 +46,7 @@ private:
     TrendsModel m_model;
     UsersModel m_users;
     std::optional<View> m_chosen, m_ofProblem;
+    std::optional<Code> m_cause;
     int m_worstRow = 0;
 
     SegmentedSwitch *m_views;

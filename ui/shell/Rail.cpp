@@ -9,6 +9,7 @@
 #include <QLabel>
 #include <QMenu>
 #include <QPainter>
+#include <QPushButton>
 #include <QVBoxLayout>
 
 namespace rollcall {
@@ -21,7 +22,8 @@ Rail::Rail(const OpenClusters &clusters, const Theme &theme, QWidget *parent)
       m_theme(theme),
       m_column(new QVBoxLayout(this)),
       m_chooser(new RailButton(theme, u"clusters"_s, this)),
-      m_note(new QLabel(this))
+      m_note(new QLabel(this)),
+      m_offer(Page::makeButton(this, {}, u"addOwnCluster"_s, {}))
 {
     setObjectName(u"rail"_s);
     setAccessibleName(tr("Clusters and pages"));
@@ -35,6 +37,7 @@ Rail::Rail(const OpenClusters &clusters, const Theme &theme, QWidget *parent)
     m_note->setTextFormat(Qt::PlainText);
     m_note->setWordWrap(true);
     m_note->setAlignment(Qt::AlignBottom);
+    connect(m_offer, &QPushButton::clicked, this, &Rail::newClusterWanted);
     connect(m_chooser, &RailButton::clicked, this, &Rail::showChooser);
     addSeparator();
 }
@@ -58,14 +61,27 @@ void Rail::addSeparator()
 void Rail::addStretch()
 {
     m_column->addStretch(1);
+    auto *inset = new QHBoxLayout;
+    inset->setContentsMargins(m_theme.unit(), 0, m_theme.unit(), 0);
+    m_column->addLayout(inset);
+    inset->addWidget(m_offer);
 }
 
-bool Rail::showNote(const QString &note)
+void Rail::setFile(const QString &name, bool isShown)
 {
+    m_file = name;
+    m_showsFile = isShown;
+}
+
+bool Rail::showNote(const QString &note, const QString &offer)
+{
+    m_offer->setText(offer);
+    m_offer->setVisible(!m_isNarrow && !offer.isEmpty());
+    const int below = m_theme.unit(7) + (m_offer->isHidden() ? 0 : m_offer->sizeHint().height());
     const int side = m_theme.unit(2.25);
     const int free = height() - m_column->sizeHint().height() - side;
     m_note->setText(note);
-    m_note->setGeometry(side, height() - m_theme.unit(7) - free, width() - 2 * side, free);
+    m_note->setGeometry(side, height() - below - free, width() - 2 * side, free);
     const bool fits = !m_isNarrow && !note.isEmpty() && m_note->heightForWidth(m_note->width()) <= free;
     m_note->setVisible(fits);
     return fits;
@@ -84,8 +100,11 @@ void Rail::refresh(ClusterKey cluster, const QString &page)
     for (const auto &[each, button] : m_pages) {
         button->setChecked(each->id() == page);
         button->setLabel(each->title(), each->badge(shown));
+        button->setVisible(!m_showsFile || each->canShowFile() || each == m_pages.back().first);
     }
-    if (cluster.isValid()) {
+    if (m_showsFile) {
+        m_chooser->setCluster(m_file, tr("Opened file"), false);
+    } else if (cluster.isValid()) {
         const auto file = m_clusters.state(cluster)->file;
         m_chooser->setCluster(Wording::plain(file->name, 60), words::environment(file->environment),
                               file->environment == ClusterFile::Environment::Production && !m_clusters.isRecorded());
@@ -136,8 +155,11 @@ void Rail::showChooser()
             menu->addAction(tr("The whole group"), this, [this, group] { Q_EMIT groupWanted(group); });
         }
         menu->addAction(icon, label(state->file->name), this, [this, key] { Q_EMIT clusterWanted(key); })
-            ->setFont(m_theme.font(Theme::Text::Body, key == m_cluster));
+            ->setFont(m_theme.font(Theme::Text::Body, key == m_cluster && !m_showsFile));
     }
+    if (!m_file.isEmpty())
+        m_menu->addAction(tr("%1 (file)").arg(label(m_file)), this, &Rail::fileWanted)
+            ->setFont(m_theme.font(Theme::Text::Body, m_showsFile));
     m_menu->addSeparator();
     m_menu->addActions(m_actions);
     m_menu->popup(m_chooser->mapToGlobal(m_chooser->rect().bottomLeft()));

@@ -23,8 +23,10 @@ public:
     void addSeparator();
     /// The pages after it are at the bottom.
     void addStretch();
-    /// Shows a text in the free space, and returns whether it fits.
-    bool showNote(const QString &note);
+    /// Shows a text in the free space, and returns whether it fits. `offer` labels a button for a new cluster below it.
+    bool showNote(const QString &note, const QString &offer);
+    /// The opened bundle or log; empty: none. Call before refresh().
+    void setFile(const QString &name, bool isShown);
     /// The cluster and its environment, as the chooser names them.
     QString choice() const;
     /// What can be done with a cluster, below the clusters in the chooser's menu.
@@ -40,6 +42,8 @@ Q_SIGNALS:
     /// Empty: all clusters.
     void groupWanted(const QString &group);
     void clusterWanted(rollcall::ClusterKey cluster);
+    void fileWanted();
+    void newClusterWanted();
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -50,11 +54,14 @@ private:
     const OpenClusters &m_clusters;
     const Theme &m_theme;
     ClusterKey m_cluster;
+    QString m_file;
+    bool m_showsFile = false;
     bool m_isNarrow = false;
     QList<QAction *> m_actions;
     QVBoxLayout *m_column;
     RailButton *m_chooser;
     QLabel *m_note;
+    QPushButton *m_offer;
     QMenu *m_menu = nullptr;
     std::vector<std::pair<Page *, RailButton *>> m_pages;
     std::vector<QSpacerItem *> m_separators;

@@ -6,6 +6,7 @@
 #include "history/ClusterHistory.h"
 #include "ui/Notifications.h"
 #include "ui/models/BoardModel.h"
+#include "ui/models/OpenedBundle.h"
 #include "ui/models/Words.h"
 #include "ui/shell/Header.h"
 #include "ui/shell/PastFrame.h"
@@ -42,12 +43,13 @@ bool isAmong(const Finding &finding, const ClusterStatePtr &state)
 } // namespace
 
 Shell::Shell(OpenClusters &live, Timeline &timeline, const Theme &theme, GuideSessions *guide,
-             const Notifications *notifications, QWidget *parent)
+             const Notifications *notifications, const OpenedBundle *file, QWidget *parent)
     : QWidget(parent),
       m_live(live),
       m_timeline(timeline),
       m_theme(theme),
       m_notifications(notifications),
+      m_file(file),
       m_stack(new QStackedWidget),
       m_rail(new Rail(live, theme)),
       m_header(new Header(theme)),
@@ -78,6 +80,9 @@ Shell::Shell(OpenClusters &live, Timeline &timeline, const Theme &theme, GuideSe
 
     connect(m_rail, &Rail::pageWanted, this, [this](const QString &id) { go({id}); });
     connect(m_rail, &Rail::clusterWanted, this, &Shell::showCluster);
+    connect(m_rail, &Rail::fileWanted, this, &Shell::showFile);
+    connect(m_rail, &Rail::newClusterWanted, this, &Shell::newClusterWanted);
+    connect(m_note, &NoticeBar::actionWanted, this, &Shell::newClusterWanted);
     connect(m_rail, &Rail::groupWanted, this, &Shell::showGroup);
     connect(m_header, &Header::findWanted, this, &Shell::findWanted);
     connect(m_header, &Header::guideWanted, this, [this] { go({u"guide"_s}); });
@@ -86,7 +91,7 @@ Shell::Shell(OpenClusters &live, Timeline &timeline, const Theme &theme, GuideSe
             [this] { go({.page = u"board"_s, .cluster = m_alerted, .moment = Link::present()}); });
     connect(&theme, &Theme::changed, this, &Shell::fit);
     connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, QWidget *now) {
-        if (qobject_cast<QLineEdit *>(now) && isAncestorOf(now))
+        if (now && (now->window()->windowType() == Qt::Popup || (qobject_cast<QLineEdit *>(now) && isAncestorOf(now))))
             now->installEventFilter(this);
     });
     if (guide)
@@ -115,7 +120,6 @@ void Shell::addPage(Page *page)
     connect(page, &Page::nodeWanted, this, [this](ClusterKey cluster, TargetId target) {
         go({u"node"_s, cluster, target});
     });
-    connect(page, &Page::headlineChanged, this, &Shell::refresh);
     connect(page, &Page::backWanted, this, &Shell::goBack);
 }
 
@@ -130,6 +134,10 @@ void Shell::start()
     });
     connect(&m_live, &OpenClusters::closed, this, &Shell::leave);
     connect(&m_live, &OpenClusters::changed, this, &Shell::refresh);
+    if (m_file) {
+        connect(m_file, &OpenedBundle::changed, this, &Shell::followFile);
+        connect(m_file, &OpenedBundle::grown, this, &Shell::refresh);
+    }
     connect(&m_timeline, &Timeline::shown, this, [this] {
         if (m_timeline.isRewound() && !m_cluster.isValid()) // only one cluster can be rewound
             showCluster(currentCluster());
@@ -157,8 +165,24 @@ void Shell::leave(ClusterKey closed)
 {
     std::erase_if(m_visits, [closed](const Visit &visit) { return visit.place.cluster == closed; });
     if (closed == m_cluster || !m_cluster.isValid())
-        enter({currentPage()->id() == u"node" ? m_pages.front()->id() : currentPage()->id()});
+        enter({.page = currentPage()->id() == u"node" ? m_pages.front()->id() : currentPage()->id(),
+               .isOfFile = m_showsFile});
     refresh();
+}
+
+void Shell::followFile()
+{
+    if (!m_file->isOpen()) {
+        std::erase_if(m_visits, [](const Visit &visit) { return visit.place.isOfFile; });
+        if (m_showsFile)
+            enter({currentPage()->id(), m_cluster});
+    }
+    refresh();
+}
+
+void Shell::showFile()
+{
+    go({.page = u"bundle"_s, .isOfFile = true});
 }
 
 Page *Shell::currentPage() const
@@ -178,12 +202,13 @@ ClusterKey Shell::currentCluster() const
 
 void Shell::showCluster(ClusterKey cluster)
 {
-    if (cluster == m_cluster)
+    if (cluster == m_cluster && !m_showsFile)
         return;
-    if (m_live.keys().size() > 1)
+    if (m_live.keys().size() > 1 || m_showsFile)
         remember(m_cluster.isValid());
-    enter(
-        {!cluster.isValid() || currentPage()->id() == u"node" ? m_pages.front()->id() : currentPage()->id(), cluster});
+    enter({!cluster.isValid() || m_showsFile || currentPage()->id() == u"node" ? m_pages.front()->id()
+                                                                               : currentPage()->id(),
+           cluster});
 }
 
 void Shell::showGroup(const QString &group)
@@ -199,9 +224,12 @@ void Shell::go(const Link &link)
         place.cluster = m_cluster;
     else if (!m_live.contains(place.cluster))
         return;
-    if (std::ranges::find(m_pages, place.page, &Page::id) == m_pages.end())
+    const auto page = std::ranges::find(m_pages, place.page, &Page::id);
+    if (page == m_pages.end())
         return;
-    if (place.page != currentPage()->id() || place.cluster != m_cluster ||
+    place.isOfFile = m_file && m_file->isOpen() && (*page)->canShowFile() &&
+                     (link.isOfFile || (m_showsFile && !link.cluster.isValid()));
+    if (place.page != currentPage()->id() || place.cluster != m_cluster || place.isOfFile != m_showsFile ||
         (place.target.isValid() && place.target != currentPage()->target()))
         remember(place.moment.isValid() || place.cluster != m_cluster);
     enter(place);
@@ -216,23 +244,34 @@ void Shell::remember(bool isLeavingItsTime)
                              : m_timeline.isRecorded() ? m_timeline.moment()
                                                        : Link::present();
     // Nodes go by name, because their ids change with the cluster file.
-    m_visits.push_back(
-        {{.page = currentPage()->id(), .cluster = m_cluster, .moment = moment, .search = currentPage()->subject()},
-         ViewState(*m_stack->currentWidget())});
+    m_visits.push_back({{.page = currentPage()->id(),
+                         .cluster = m_cluster,
+                         .moment = moment,
+                         .search = currentPage()->subject(),
+                         .isOfFile = m_showsFile},
+                        ViewState(*m_stack->currentWidget())});
 }
 
 void Shell::goBack()
 {
-    if (!m_visits.empty()) {
-        const Visit visit = std::move(m_visits.back());
-        m_visits.pop_back();
-        enter(visit.place);
-        visit.view.restore();
-    } else if (currentPage() != m_pages.front()) {
-        enter({m_pages.front()->id(), m_cluster});
-    } else if (m_timeline.isRewound()) {
+    const Link *last = m_visits.empty() ? nullptr : &m_visits.back().place;
+    if (last && last->isOfFile == m_showsFile && (last->cluster == m_cluster || !last->cluster.isValid()))
+        retrace();
+    else if (currentPage() != m_pages.front())
+        enter(
+            {.page = m_showsFile ? u"bundle"_s : m_pages.front()->id(), .cluster = m_cluster, .isOfFile = m_showsFile});
+    else if (m_timeline.isRewound())
         m_timeline.toEnd();
-    }
+}
+
+void Shell::retrace()
+{
+    if (m_visits.empty())
+        return goBack();
+    const Visit visit = std::move(m_visits.back());
+    m_visits.pop_back();
+    enter(visit.place);
+    visit.view.restore();
 }
 
 void Shell::enter(const Link &place)
@@ -240,12 +279,14 @@ void Shell::enter(const Link &place)
     const auto found = std::ranges::find(m_pages, place.page, &Page::id);
     const bool canShowAll = found == m_pages.begin() && m_live.keys().size() > 1;
     m_cluster = m_live.contains(place.cluster) ? place.cluster : canShowAll ? ClusterKey{} : currentCluster();
-    if (!m_cluster.isValid() && m_timeline.endsLive())
+    m_showsFile = place.isOfFile;
+    if ((!m_cluster.isValid() || m_showsFile) && m_timeline.endsLive())
         m_timeline.toEnd();
     m_timeline.select(currentCluster());
     if (place.moment.isValid())
         m_timeline.setMoment(place.moment);
     Page *page = *found;
+    page->showFile(m_showsFile);
     page->showCluster(m_cluster);
     m_stack->setCurrentIndex(static_cast<int>(found - m_pages.begin()));
     page->entered();
@@ -292,18 +333,18 @@ void Shell::refresh()
     const ClusterKey current = currentCluster();
     m_timeline.select(current);
     const QString page = currentPage()->id();
+    m_rail->setFile(m_file && m_file->isOpen() ? m_file->name() : QString(), m_showsFile);
     m_rail->refresh(m_cluster, page == u"node" ? m_pages.front()->id() : page);
-    m_band->setShownPage(m_cluster, page == u"guide");
-    const auto [position, step] = m_band->stepOf(page == u"guide" ? ClusterKey{} : m_cluster);
+    m_band->setShownPage(m_showsFile ? ClusterKey{} : m_cluster, page == u"guide");
+    const auto [position, step] = m_band->stepOf(page == u"guide" || m_showsFile ? ClusterKey{} : m_cluster);
     m_header->setStep(position, step);
-    const std::optional<Headline> own = currentPage()->headline();
-    m_header->setVisible(own || current.isValid());
+    m_header->setVisible(m_showsFile || current.isValid());
     // While the header shows the past, the strip is the way back on every page.
     const bool isTimed = currentPage()->follows(m_timeline) || m_timeline.isRewound();
-    m_time->setVisible(!own && isTimed && m_timeline.end().isValid() && (!m_isWall || m_timeline.isRecorded()));
+    m_time->setVisible(!m_showsFile && isTimed && m_timeline.end().isValid() && (!m_isWall || m_timeline.isRecorded()));
     m_frame->setVisible(m_timeline.isRewound());
-    if (own) {
-        m_header->setHeadline(*own, {});
+    if (m_showsFile) {
+        m_header->setHeadline(m_file->headline(), {});
     } else if (current.isValid()) {
         const ClusterStatePtr state = m_timeline.state(current);
         const QDateTime now =
@@ -356,9 +397,11 @@ void Shell::showAlerts()
     }
     for (const ClusterKey key : m_cluster.isValid() ? m_live.keys() : std::vector<ClusterKey>()) {
         const ClusterStatePtr state = stableOf(m_live.state(key));
-        if (key != m_cluster && state->state == State::Critical && alerts.empty()) {
+        if ((key != m_cluster || m_showsFile) && state->state == State::Critical && alerts.empty()) {
             alerts.push_back(
-                {tr("Another cluster is critical: %1").arg(Wording::plain(state->file->name, 60)), tr("Show")});
+                {(m_showsFile ? tr("A live cluster is critical: %1") : tr("Another cluster is critical: %1"))
+                     .arg(Wording::plain(state->file->name, 60)),
+                 tr("Show")});
             m_alerted = key;
         }
     }
@@ -372,12 +415,18 @@ void Shell::showNote()
 {
     QStringList notes;
     for (const ClusterKey key : m_cluster.isValid() ? std::vector{m_cluster} : m_live.keys()) {
-        if (const QString note = m_timeline.endsLive() ? m_live.notice(key) : QString(); !note.isEmpty())
+        if (const QString note = m_timeline.endsLive() && !m_showsFile ? m_live.notice(key) : QString();
+            !note.isEmpty())
             notes << (m_cluster.isValid() ? note
                                           : tr("%1: %2").arg(Wording::plain(m_live.state(key)->file->name, 60), note));
     }
-    const bool isInRail = m_rail->showNote(notes.join(u'\n')) && !m_isWall;
-    m_note->setNotices(isInRail || currentPage() != m_pages.front() ? QStringList() : notes);
+    const bool isBuiltIn = !notes.isEmpty() && m_cluster.isValid() && m_live.path(m_cluster).isEmpty();
+    const QString offer = isBuiltIn && !m_isWall ? tr("Add Your Cluster…") : QString();
+    const bool isInRail = m_rail->showNote(notes.join(u'\n'), offer) && !m_isWall;
+    std::vector<NoticeBar::Notice> notices;
+    for (const QString &note : isInRail || currentPage() != m_pages.front() ? QStringList() : notes)
+        notices.push_back({note, m_rail->isNarrow() ? offer : QString()});
+    m_note->setNotices(notices);
 }
 
 void Shell::foldNotices()
@@ -402,13 +451,19 @@ void Shell::resizeEvent(QResizeEvent *)
     fit();
 }
 
-/// An empty field has no use for the editing keys that are also shortcuts of the window.
+/// Decides who gets a key that both the focused control and the window have a use for.
 bool Shell::eventFilter(QObject *watched, QEvent *event)
 {
-    static const QList<QKeyCombination> Keys{Qt::Key_End, Qt::KeypadModifier | Qt::Key_End, Qt::CTRL | Qt::Key_D,
-                                             Qt::CTRL | Qt::Key_E, Qt::CTRL | Qt::Key_U};
-    const auto *field = event->type() == QEvent::ShortcutOverride ? qobject_cast<QLineEdit *>(watched) : nullptr;
-    return field && field->text().isEmpty() && Keys.contains(static_cast<QKeyEvent *>(event)->keyCombination());
+    if (event->type() != QEvent::ShortcutOverride)
+        return false;
+    const QKeyCombination keys = static_cast<QKeyEvent *>(event)->keyCombination();
+    // An open list closes without claiming the key, so the window would go back as well.
+    if (keys.key() == Qt::Key_Escape && QApplication::activePopupWidget())
+        event->accept();
+    static const QList<QKeyCombination> OfPages{Qt::CTRL | Qt::Key_D, Qt::CTRL | Qt::Key_U};
+    static const QList<QKeyCombination> ToEnd{Qt::Key_End, Qt::KeypadModifier | Qt::Key_End, Qt::CTRL | Qt::Key_E};
+    const auto *field = qobject_cast<QLineEdit *>(watched);
+    return field && (OfPages.contains(keys) || (field->text().isEmpty() && ToEnd.contains(keys)));
 }
 
 bool Shell::focusNextPrevChild(bool next)

@@ -16,6 +16,7 @@ class GuideBand;
 class GuideSessions;
 class Header;
 class Notifications;
+class OpenedBundle;
 class PastFrame;
 class Rail;
 class TimeBar;
@@ -28,7 +29,7 @@ class Shell final : public QWidget
 public:
     /// All must outlive this object. `live` and `timeline` are the same for a recording. The pointers may be null.
     Shell(OpenClusters &live, Timeline &timeline, const Theme &theme, GuideSessions *guide,
-          const Notifications *notifications, QWidget *parent = nullptr);
+          const Notifications *notifications, const OpenedBundle *file, QWidget *parent = nullptr);
 
     ~Shell() override;
 
@@ -46,6 +47,9 @@ public:
     ClusterKey currentCluster() const;
     /// Invalid while the board shows all clusters.
     ClusterKey shownCluster() const { return m_cluster; }
+    /// Whether the opened bundle or log is shown in place of that cluster.
+    bool showsFile() const { return m_showsFile; }
+    void showFile();
     /// Shows the current page for another cluster; invalid: the board of all.
     void showCluster(ClusterKey cluster);
     /// Shows the board of a group of clusters; empty: of all.
@@ -53,8 +57,10 @@ public:
     /// Shows the board of all clusters, and forgets the way back.
     void reset();
     void go(const Link &link);
-    /// Returns to the previous page, cluster and moment; finally to the board and the present.
+    /// Returns to the previous page and moment, but never to another cluster; finally to the board and the present.
     void goBack();
+    /// Like goBack(), whichever cluster that leads to.
+    void retrace();
     void setWall(bool isWall);
     /// Updates the ages. Call every second.
     void tick();
@@ -63,6 +69,7 @@ Q_SIGNALS:
     /// The page, the cluster or its state has changed.
     void changed();
     void findWanted();
+    void newClusterWanted();
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -80,6 +87,7 @@ private:
     void enter(const Link &place);
     void follow(ClusterKey cluster);
     void leave(ClusterKey closed);
+    void followFile();
     void refresh();
     void showAlerts();
     void showNote();
@@ -90,6 +98,8 @@ private:
     Timeline &m_timeline;
     const Theme &m_theme;
     const Notifications *m_notifications;
+    const OpenedBundle *m_file;
+    bool m_showsFile = false;
     ClusterKey m_cluster; ///< invalid: all
     std::vector<Page *> m_pages;
     std::deque<Visit> m_visits;

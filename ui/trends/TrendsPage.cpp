@@ -103,12 +103,6 @@ void TrendsPage::reveal(const Link &link)
         m_model.showMoment(link.from.toMSecsSinceEpoch());
 }
 
-Badge TrendsPage::badge(const std::vector<ClusterKey> &clusters) const
-{
-    return findingsBadge(clusters,
-                         {Code::GoroutinesRising, Code::GoroutinesAbovePeers, Code::NodeGoroutinesOverThreshold});
-}
-
 void TrendsPage::tick()
 {
     m_model.tick();

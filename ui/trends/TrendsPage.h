@@ -32,7 +32,6 @@ public:
     {
         return tr("goroutines, charts, graphs, metrics, latency, memory, leak, last night, threshold");
     }
-    Badge badge(const std::vector<ClusterKey> &clusters) const override;
     void reveal(const Link &link) override;
     QString subject() const override { return showsStacks() ? QStringLiteral("goroutines") : QString(); }
     void entered() override;

@@ -78,8 +78,11 @@ TEST(EveryFault, ShowsCauseEvidenceAndFirstStepWithoutScrolling)
             EXPECT_EQ(tiles.tile(2)->reason, u"Waiting for db1"_s);
         }
         const ProblemStory story = storyOf(*state, diagnosisOf(*state)->problems.at(0), words::wording());
-        EXPECT_THAT(textInSight(card, u"boardWhy"_s),
-                    testing::HasSubstr(story.sentence.section(u':', 0, 0).toStdString()));
+        const QString why = QString::fromStdString(textInSight(card, u"boardWhy"_s));
+        const QString said = QString::fromStdString(textInSight(*whole.window, u"header"_s)) + why;
+        EXPECT_TRUE(said.contains(story.sentence.chopped(1).section(u':', 0, 0), Qt::CaseInsensitive))
+            << qPrintable(said);
+        EXPECT_FALSE(why.contains(story.headline + u"."_s) || why.contains(story.headline + u":"_s)) << qPrintable(why);
         EXPECT_NE(textInSight(card, u"boardEvidence"_s), "");
         EXPECT_THAT(textInSight(card, u"step1"_s), testing::HasSubstr(story.advice.at(0).text.toStdString()));
         EXPECT_EQ(clippedTexts(card).join(u'\n'), QString());

@@ -1,0 +1,99 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/CloseQuestions.h"
+
+#include "health/wording/Wording.h"
+#include "ui/Notifications.h"
+#include "ui/models/BundleSessions.h"
+#include "ui/shell/Shell.h"
+
+#include <QApplication>
+#include <QEvent>
+#include <QTimer>
+#include <algorithm>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+CloseQuestions::CloseQuestions(MainWindow &window) : QObject(&window), m_window(window), m_parts(window.parts())
+{
+    window.installEventFilter(this);
+    if (m_parts.notifications)
+        connect(m_parts.notifications, &Notifications::quitWanted, this,
+                [this] { confirmQuit(&QCoreApplication::quit); });
+}
+
+void CloseQuestions::closeCluster()
+{
+    if (m_window.shell().showsFile())
+        return m_parts.bundles->opened().close();
+    const ClusterKey key = m_window.currentCluster();
+    if (!key.isValid())
+        return;
+    const auto close = [this, key] {
+        if (m_parts.clusters.contains(key))
+            m_parts.clusters.close(key);
+    };
+    const auto file = m_parts.clusters.state(key)->file;
+    if (file->environment != ClusterFile::Environment::Production || m_parts.clusters.isRecorded())
+        return close();
+    m_parts.prompts.confirm(&m_window,
+                            {.title = tr("Close the cluster"),
+                             .text = tr("%1 is a production cluster. Once it is closed, Rollcall no longer watches it, "
+                                        "records it or notifies you.")
+                                         .arg(Wording::plain(file->name, 60)),
+                             .confirm = tr("Close Cluster"),
+                             .typed = {},
+                             .refuse = tr("Keep Watching")},
+                            close);
+}
+
+QStringList CloseQuestions::alertingClusters() const
+{
+    const OpenClusters &clusters = m_window.home().parts().clusters;
+    QStringList names;
+    for (const ClusterKey key : clusters.keys()) {
+        const auto file = clusters.state(key)->file;
+        if (!clusters.isRecorded() && (!file->notify.empty() || file->heartbeat))
+            names << Wording::plain(file->name, 60);
+    }
+    return names;
+}
+
+void CloseQuestions::confirmQuit(const std::function<void()> &quit)
+{
+    const QStringList names = alertingClusters();
+    if (names.isEmpty())
+        return quit();
+    m_window.setWindowState(m_window.windowState() & ~Qt::WindowMinimized);
+    m_window.show(); // it may be in the tray
+    m_parts.prompts.confirm(
+        &m_window,
+        {.title = tr("Quit Rollcall"),
+         .text = tr("Alerts for %1 stop when you quit, unless a recorder or “rollcall watch” also sends them.")
+                     .arg(Wording::plain(QLocale().createSeparatedList(names), 300)),
+         .confirm = tr("Quit"),
+         .typed = {},
+         .refuse = tr("Keep Watching"),
+         .help = u"record-overnight"_s},
+        quit);
+}
+
+/// Only the window's close button asks: a signal or a logout must not wait for an answer.
+bool CloseQuestions::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() != QEvent::Close || !event->spontaneous() || qApp->isSavingSession())
+        return false;
+    const auto staysOpen = [watched](const QWidget *each) {
+        return each != watched && each->isVisible() && qobject_cast<const MainWindow *>(each);
+    };
+    if (!QApplication::quitOnLastWindowClosed() || std::ranges::any_of(QApplication::topLevelWidgets(), staysOpen) ||
+        alertingClusters().isEmpty())
+        return false;
+    event->ignore();
+    confirmQuit([this] { QTimer::singleShot(0, &m_window, &QWidget::close); });
+    return true;
+}
+
+} // namespace rollcall
