@@ -19,13 +19,13 @@ std::vector<HelpEntry> helpContents()
     static const QRegularExpression Line(uR"(^(?:## (.+)|- \[(.+?)\]\((.+?)\.md\)))"_s,
                                          QRegularExpression::MultilineOption);
     std::vector<HelpEntry> entries;
-    const QString index = helpText(u"index"_s);
+    const QString index = helpMarkdown(u"index"_s);
     for (const QRegularExpressionMatch &line : Line.globalMatch(index))
         entries.push_back({line.captured(line.hasCaptured(1) ? 1 : 2), line.captured(3)});
     return entries;
 }
 
-QString helpText(const QString &topic)
+QString helpMarkdown(const QString &topic)
 {
     QFile file(u":/help/%1.md"_s.arg(topic));
     return file.open(QFile::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();

@@ -130,7 +130,7 @@ void HelpWindow::search()
     const QStringList wanted = m_search->text().split(u' ', Qt::SkipEmptyParts);
     bool hasMatch = false;
     for (QTreeWidgetItemIterator it(m_contents); *it; ++it) {
-        const QString text = helpText(topicOf(*it));
+        const QString text = helpMarkdown(topicOf(*it));
         const bool matches = std::ranges::all_of(
             wanted, [&text](const QString &word) { return text.contains(word, Qt::CaseInsensitive); });
         (*it)->setHidden(!matches);
