@@ -103,7 +103,8 @@ std::vector<CommandPalette::Entry> paletteEntries(MainWindow &window, const QLis
     for (const HelpEntry &page : helpContents()) {
         if (!page.topic.isEmpty())
             entries.push_back({page.title, CommandPalette::tr("Help"), std::nullopt,
-                               [&window, page] { showHelp(window, page.topic); }, page.topic, helpMarkdown(page.topic)});
+                               [&window, page] { showHelp(window, page.topic); }, page.topic,
+                               helpMarkdown(page.topic)});
     }
     return entries;
 }
