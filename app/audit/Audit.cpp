@@ -31,6 +31,8 @@ std::vector<Check> judge(const ClusterState &state, const HostAnswers &answers, 
         for (const AuditRow &row : rows) {
             if ((row.isOfMattermost && !hasSettingsAudit) || (matters != 0 && (row.matters & matters) == 0))
                 continue;
+            if (matters == 0) // a procedure must know of every node; a comparison needs two
+                input.setAsideDown(rows.data() == samenessChecks().data() ? 2 : 1);
             Verdict verdict = row.judge(input);
             Check check;
             check.id = QString::fromLatin1(row.id);

@@ -63,6 +63,30 @@ void AuditInput::leaveOut(const QString &node)
         std::erase_if(m_nodes, [&node](const TargetState *each) { return each->settings.name == node; });
 }
 
+void AuditInput::setAsideDown(std::size_t fewestLive)
+{
+    m_setAside.clear();
+    if (liveNodes().size() < fewestLive)
+        return;
+    for (const TargetState *node : m_nodes) {
+        if (node->facts.reachability.kind == Reachability::Kind::Down)
+            m_setAside.push_back(node->id);
+    }
+}
+
+bool AuditInput::isSetAside(TargetId node) const
+{
+    return std::ranges::count(m_setAside, node) > 0;
+}
+
+bool AuditInput::isSetAside(const Finding &finding) const
+{
+    constexpr std::array Signs{Code::NodeUnreachable, Code::NodeMissingFromCluster, Code::NodeUnasked,
+                               Code::GossipDead,      Code::GossipSuspect,          Code::ProxyNodeNotReached};
+    return std::ranges::count(Signs, finding.code) > 0 && !finding.targets.empty() &&
+           std::ranges::all_of(finding.targets, [this](TargetId node) { return isSetAside(node); });
+}
+
 std::vector<const TargetState *> AuditInput::liveNodes() const
 {
     std::vector<const TargetState *> live;
@@ -105,7 +129,7 @@ std::optional<Verdict> AuditInput::found(std::initializer_list<Code> codes) cons
 {
     for (const Finding &finding : m_state.findings) { // sorted, worst first
         const bool isMeant = std::find(codes.begin(), codes.end(), finding.code) != codes.end();
-        if (!isMeant || finding.isPlanned || finding.severity == Severity::Info)
+        if (!isMeant || finding.isPlanned || finding.severity == Severity::Info || isSetAside(finding))
             continue;
         QJsonObject evidence = finding.evidence;
         evidence.insert(u"finding"_s, codeName(finding.code));
@@ -130,9 +154,15 @@ Verdict Tally::verdict(const Texts &texts, Arguments arguments) const
 {
     const Phrases &phrases = m_input.phrases();
     Verdict verdict;
-    verdict.result = m_entries.empty() ? Grade::Unknown : Grade::Pass;
-    for (const Entry &entry : m_entries)
-        verdict.result = std::max(verdict.result, entry.result);
+    std::optional<Grade> worst;
+    std::vector<TargetId> uncounted = m_input.setAside();
+    for (const Entry &entry : m_entries) {
+        if (entry.result == Grade::Unknown && m_input.isSetAside(entry.node->id))
+            continue;
+        worst = std::max(worst.value_or(Grade::Pass), entry.result);
+        std::erase(uncounted, entry.node->id);
+    }
+    verdict.result = worst.value_or(Grade::Unknown);
 
     const auto withValue = [&phrases](const QString &nodes, const QString &value) {
         return value.isEmpty() ? nodes
@@ -170,6 +200,9 @@ Verdict Tally::verdict(const Texts &texts, Arguments arguments) const
         clauses.append(phrases.text({QT_TRANSLATE_NOOP("Wording", "no node answers")}));
     } else if (verdict.result == Grade::Pass) {
         tell(Grade::Pass, texts.pass);
+        if (!uncounted.empty())
+            clauses = {phrases.say({QT_TRANSLATE_NOOP("Wording", "not counting {nodes}, {clause}")},
+                                   {{"nodes", phrases.names(uncounted)}, {"clause", clauses.value(0)}})};
     } else {
         tell(Grade::Fail, texts.fail);
         tell(Grade::Warn, texts.warn);
@@ -189,7 +222,8 @@ Verdict Tally::verdict(const Texts &texts, Arguments arguments) const
         verdict.evidence.insert(u"nodes"_s, seen);
     if (!unknown.isEmpty()) {
         verdict.evidence.insert(u"unknown"_s, unknown);
-        verdict.evidence.insert(u"needs"_s, needName(texts.needs));
+        if (verdict.result != Grade::Pass)
+            verdict.evidence.insert(u"needs"_s, needName(texts.needs));
     }
     return verdict;
 }

@@ -43,6 +43,12 @@ public:
     AuditInput(const ClusterState &state, const HostAnswers &answers, const Wording &wording);
 
     void leaveOut(const QString &node);
+    /// Nodes that are down then fail only `nodes.answer`, provided that at least this many others run.
+    void setAsideDown(std::size_t fewestLive);
+    const std::vector<TargetId> &setAside() const { return m_setAside; }
+    bool isSetAside(TargetId node) const;
+    /// Whether it only says again that such nodes are down.
+    bool isSetAside(const Finding &finding) const;
 
     const ClusterState &state() const { return m_state; }
     const ClusterFile &file() const { return *m_state.file; }
@@ -68,6 +74,7 @@ private:
     const Wording &m_wording;
     Phrases m_phrases;
     std::vector<const TargetState *> m_nodes;
+    std::vector<TargetId> m_setAside;
 };
 
 /// Combines per-node results into one verdict. The worst result counts, and the message names the nodes.

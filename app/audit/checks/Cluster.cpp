@@ -154,7 +154,7 @@ public:
                 result = Grade::Fail;
             else if (tcp.has_value() && udp.has_value())
                 result = Grade::Pass;
-            tally.add(*node, result, {}, port);
+            tally.add(*node, input.isSetAside(node->id) ? Grade::Unknown : result, {}, port);
         }
         return tally.verdict(
             {.pass = {QT_TR_NOOP("the gossip port is open on every node")},

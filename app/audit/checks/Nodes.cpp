@@ -55,7 +55,7 @@ public:
                 tally.add(*node, Grade::Pass);
                 break;
             case Reachability::Kind::Down:
-                tally.add(*node, Grade::Fail, failureName(node->facts.reachability.failure));
+                tally.add(*node, Grade::Fail, {}, failureName(node->facts.reachability.failure));
                 break;
             case Reachability::Kind::Unknown:
             case Reachability::Kind::Doubtful:
@@ -64,9 +64,16 @@ public:
                 break;
             }
         }
-        return tally.verdict({.pass = {QT_TR_NOOP("every node answers")},
-                              .unknown = {QT_TR_NOOP("it is unknown whether {nodes} can be reached")},
-                              .fail = {QT_TR_N_NOOP("{nodes} does not answer"), "{nodes} do not answer"}});
+        Verdict verdict = tally.verdict({.pass = {QT_TR_NOOP("every node answers")},
+                                         .unknown = {QT_TR_NOOP("it is unknown whether {nodes} can be reached")},
+                                         .fail = {QT_TR_N_NOOP("{nodes} does not answer"), "{nodes} do not answer"}});
+        for (const Finding &finding : input.state().findings) { // nodes.findings leaves the reason to this check
+            if (finding.code == Code::NodeUnreachable && finding.targets == input.setAside() &&
+                input.liveNodes().size() + finding.targets.size() == input.nodes().size())
+                verdict.message =
+                    input.phrases().sentence(clausesWithCause(FindingText(input.phrases(), finding, finding.targets)));
+        }
+        return verdict;
     }
 
     static Verdict healthy(const AuditInput &input)
@@ -297,7 +304,7 @@ Verdict NodeChecks::findings(const AuditInput &input)
     QStringList codes;
     QStringList clauses;
     for (const Finding &finding : state.findings) {
-        if (finding.isPlanned || finding.severity == Severity::Info)
+        if (finding.isPlanned || finding.severity == Severity::Info || input.isSetAside(finding))
             continue;
         result = std::max(result, finding.severity == Severity::Critical  ? Grade::Fail
                                   : finding.severity == Severity::Warning ? Grade::Warn
@@ -310,6 +317,9 @@ Verdict NodeChecks::findings(const AuditInput &input)
     if (result == Grade::Pass && (state.isFirstSweep || state.isOffline || state.targets.empty()))
         return input.unknown(Needs::Answer, {QT_TR_NOOP("not every target has been checked yet")});
     const QJsonObject evidence{{u"codes"_s, QJsonArray::fromStringList(codes)}};
+    if (result == Grade::Pass && !input.setAside().empty())
+        return input.say(result, {QT_TR_NOOP("not counting {nodes}, the cluster has no open problems")},
+                         {{"nodes", input.phrases().names(input.setAside())}}, evidence);
     if (result == Grade::Pass)
         return input.say(result, {QT_TR_NOOP("the cluster has no open problems")}, {}, evidence);
     return input.say(result, {QT_TR_NOOP("there are open problems: {codes}")},

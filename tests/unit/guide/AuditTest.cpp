@@ -281,6 +281,30 @@ TEST(Audit, NothingIsKnownBeforeTheFirstAnswer)
             << check.id.toStdString() << ": " << check.message.toStdString();
 }
 
+TEST(Audit, ADeadNodeCountsOnce)
+{
+    AuditScenario scenario;
+    scenario.ways[2] = Way::Refuses;
+    scenario.hosts.erase(2);
+    const ClusterStatePtr state = scenario.state();
+    const std::vector<Check> checks = auditCluster(*state, scenario.hostAnswers());
+    for (const Check &check : checks)
+        EXPECT_EQ(check.result, check.id == u"nodes.answer" ? Fail : Check::Result::Pass)
+            << check.message.toStdString();
+    EXPECT_THAT(find(checks, u"nodes.answer"_s).message.toStdString(),
+                testing::StartsWith("app2 is down: connection refused"));
+    EXPECT_EQ(find(checks, u"nodes.healthy"_s).message, u"Not counting app2, every node reports itself healthy."_s);
+    EXPECT_EQ(find(preflightOf(u"upgrade"_s, *state, scenario.hostAnswers()), u"nodes.healthy"_s).result,
+              Check::Result::Unknown);
+}
+
+TEST(Audit, TheLastNodeIsNotComparedWithItself)
+{
+    AuditScenario scenario;
+    scenario.ways[2] = scenario.ways[3] = Way::Refuses;
+    EXPECT_EQ(scenario.check(u"same.version"_s).result, Check::Result::Unknown);
+}
+
 TEST(Audit, NamesEachNodeWithWhatWasSeen)
 {
     AuditScenario scenario;
