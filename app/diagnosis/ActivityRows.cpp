@@ -3,6 +3,8 @@
 #include "diagnosis/ActivityRows.h"
 
 #include "health/activities/ActivityStates.h"
+#include "health/wording/Phrases.h"
+#include "health/wording/Wording.h"
 
 using namespace Qt::StringLiterals;
 
@@ -15,11 +17,15 @@ std::vector<ActivityRow> activityRows(const QJsonArray &activities)
         return value.isDouble() ? QString(QString::number(number, 'f', number > 0 && number < 10 ? 1 : 0) + unit)
                                 : QString();
     };
+    const Wording english;
+    const Phrases phrases(english.language(), nullptr);
     std::vector<ActivityRow> rows;
     for (const QJsonValue each : activities) {
+        const QJsonValue share = each[u"failedShare"];
         const QJsonValue ms = each[u"meanMs"];
         ActivityRow row{activityTitles({each[u"id"]}), each[u"state"].toString(),
-                        figure(each[u"perMinute"], 1, u"/min"_s), figure(each[u"failedShare"], 100, u" %"_s),
+                        figure(each[u"perMinute"], 1, u"/min"_s),
+                        share.isDouble() ? phrases.percent(std::clamp(share.toDouble(), 0.0, 1.0)) : QString(),
                         ms.toDouble() < 1000 ? figure(ms, 1, u" ms"_s) : figure(ms, 0.001, u" s"_s)};
         if (!row.title.isEmpty() &&
             (row.suffers() || row.state == u"ok" || (row.state == u"unknown" && !row.rate.isEmpty())))

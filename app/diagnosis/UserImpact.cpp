@@ -72,6 +72,8 @@ public:
             if (finding.evidence.contains(u"standing") && finding.evidence.contains(u"status"))
                 return say(ImpactLevel::Degraded,
                            QT_TRANSLATE_NOOP("Wording", "Users get errors: the logs show failed requests."));
+            if (finding.code == Code::ClusterSplit && finding.isPlanned)
+                continue; // a node under work may have no users
             if (const char *text = entryOf(finding.code).hardship)
                 return say(ImpactLevel::Degraded, text, share());
         }

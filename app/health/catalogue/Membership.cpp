@@ -298,6 +298,7 @@ public:
          .hold = Hold::Cause,
          .needs = Need::Links,
          .breaks = Need::Links,
+         .hardship = QT_TR_NOOP("New messages show up live on only one side of the split."),
          .sentence = split,
          .brief = QT_TR_NOOP("the cluster is split"),
          .advice = divided},

@@ -65,8 +65,8 @@ QString Phrases::figure(double value, int decimals) const
 QString Phrases::percent(double part) const
 {
     const double value = part * 100;
-    return say({QT_TRANSLATE_NOOP("Wording", "{number} %")},
-               {{"number", figure(value, value < 10 && value != std::round(value) ? 1 : 0)}});
+    const bool hasTenths = (value < 10 || (value > 99 && value < 100)) && std::fmod(std::round(value * 10), 10) != 0;
+    return say({QT_TRANSLATE_NOOP("Wording", "{number} %")}, {{"number", figure(value, hasTenths ? 1 : 0)}});
 }
 
 QString Phrases::number(int n) const
@@ -91,8 +91,8 @@ QString Phrases::duration(Milliseconds duration) const
     const auto in = [ms](double unit) { return std::round(ms / unit); };
     if (ms < 1000)
         return say({QT_TRANSLATE_NOOP("Wording", "{number} ms")}, {{"number", figure(ms)}});
-    if (ms < 120000) {
-        const double seconds = in(100) / 10;
+    if (in(1000) < 120) {
+        const double seconds = ms < 10000 ? in(100) / 10 : in(1000);
         return say({QT_TRANSLATE_NOOP("Wording", "{number} s")},
                    {{"number", figure(seconds, seconds == std::floor(seconds) ? 0 : 1)}});
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Bench.h"
 #include "diagnosis/VerdictWording.h"
+#include "health/wording/Phrases.h"
 
 namespace rollcall {
 namespace {
@@ -411,12 +412,12 @@ TEST(Wording, FiguresAreWrittenAsTheReadersDo)
     EXPECT_EQ(
         both(Code::GoroutinesRising, {{u"perMinute"_s, 2600},
                                       {u"timeToThreshold"_s, 12},
-                                      {u"earliestSeconds"_s, 10.5},
+                                      {u"earliestSeconds"_s, 9.5},
                                       {u"latestSeconds"_s, 9e6}}),
         (QStringList{u"The goroutines of app1 rise by 2600 a minute and reach the threshold in about 12 s (between "
-                     "10.5 s and 104 days)."_s,
+                     "9.5 s and 104 days)."_s,
                      u"The goroutines of app1 rise by 2.600 a minute and reach the threshold in about 12 s (between "
-                     "10,5 s and 104 days)."_s}));
+                     "9,5 s and 104 days)."_s}));
     EXPECT_EQ(both(Code::TlsExpires, {{u"daysLeft"_s, 1234}}),
               (QStringList{u"The certificate of app1 expires in 1234 days."_s,
                            u"The certificate of app1 expires in 1.234 days."_s}));
@@ -476,6 +477,16 @@ TEST(Wording, ShortReasons)
     odd.ping(3, u"10.10.1"_s);
     odd.evaluate();
     EXPECT_EQ(Wording().shortReason(*odd.find(Code::VersionMismatch)), u"10.10.1 instead of 10.11.2"_s);
+}
+
+TEST(Rounding, TenthsAreShownOnlyWhereTheyMatter)
+{
+    const Wording english;
+    const Phrases phrases(english.language(), nullptr);
+    for (const auto &[ms, text] : {std::pair{4540, "4.5 s"}, {43900, "44 s"}, {119900, "2 min"}, {179000, "3 min"}})
+        EXPECT_EQ(phrases.duration(Milliseconds(ms)).toStdString(), text);
+    for (const auto &[part, text] : {std::pair{0.062, "6.2 %"}, {0.07, "7 %"}, {0.6401, "64 %"}, {0.996, "99.6 %"}})
+        EXPECT_EQ(phrases.percent(part).toStdString(), text);
 }
 
 TEST(Wording, Unknowns)
