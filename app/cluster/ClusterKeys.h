@@ -54,8 +54,4 @@ const QStringList &channelKindWords();
 /// The codes of findings, as `rules.severity` names them.
 const QStringList &codeWords();
 
-/// The candidate that `text` most likely misspells; empty if none is close enough. Up to a third of the letters may be
-/// wrong, missing, extra or swapped; case is ignored.
-QString nearestWord(const QString &text, const QStringList &candidates);
-
 } // namespace rollcall

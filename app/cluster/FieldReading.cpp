@@ -3,6 +3,7 @@
 #include "cluster/FieldReading.h"
 
 #include "base/Duration.h"
+#include "base/NearestWord.h"
 #include "base/TypedText.h"
 #include "cluster/FieldForms.h"
 #include "cluster/FileText.h"

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/FileWarnings.h"
 
+#include "base/NearestWord.h"
 #include "base/PlainText.h"
 #include "cluster/FieldReading.h"
 #include "cluster/FileText.h"

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/AddressCheck.h"
 #include "commands/CheckCommand.h"
+#include "commands/SourceKind.h"
+#include <QFileInfo>
 
 using namespace Qt::StringLiterals;
 
@@ -12,7 +14,8 @@ Result<CommandMaker> AddressCheck::readArguments(CommandArguments &arguments)
     Result<CommandMaker> check = CheckCommand::readArguments(arguments);
     const QString &given = arguments.invocation().file;
     if (!check ||
-        !(given.startsWith(u"http://", Qt::CaseInsensitive) || given.startsWith(u"https://", Qt::CaseInsensitive)))
+        !(given.startsWith(u"http://", Qt::CaseInsensitive) || given.startsWith(u"https://", Qt::CaseInsensitive) ||
+          (isBareAddress(given) && (!QFileInfo::exists(given) || QFileInfo(given).isDir()))))
         return check;
     const std::optional<PastedNode> address = readPastedAddress(given);
     if (!address)

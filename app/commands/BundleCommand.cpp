@@ -3,6 +3,7 @@
 #include "commands/BundleCommand.h"
 
 #include "base/Duration.h"
+#include "base/NearestWord.h"
 #include "base/TypedText.h"
 #include "bundle/archive/ArchiveReader.h"
 #include "bundle/archive/MemoryLimits.h"
@@ -101,7 +102,8 @@ Result<BundleWish> readBundleWish(const CommandArguments &arguments)
     if (arguments.isSet(u"redact"_s)) {
         const QString mode = arguments.value(u"redact"_s);
         if (mode != "secrets"_L1 && mode != "identities"_L1)
-            return usageError(u"--redact takes secrets or identities"_s);
+            return usageError(u"--redact takes secrets or identities"_s +
+                              didYouMean(mode, {u"secrets"_s, u"identities"_s}));
         wish.mode = mode == "identities"_L1 ? RedactionMode::Identities : RedactionMode::Secrets;
     }
     wish.encryptTo = arguments.value(u"encrypt-to"_s);
@@ -141,7 +143,7 @@ Result<CommandMaker> BundleCommand::readArguments(CommandArguments &arguments)
         if (files.value(0).isEmpty() || arguments.isSet(u"demo"_s) ||
             (files.size() > 1 && arguments.isSet(u"verify"_s)))
             return usageError(u"--verify takes one archive, and --open archives, folders or log files"_s);
-        arguments.takeFiles();
+        arguments.takeFiles(SavedNames::No);
     }
     return MakerOf<BundleCommand>::with(std::move(wish).value());
 }

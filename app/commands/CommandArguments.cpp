@@ -3,15 +3,37 @@
 #include "commands/CommandArguments.h"
 
 #include "audit/Version.h"
+#include "base/NearestWord.h"
 #include "base/TypedText.h"
+#include "commands/SourceKind.h"
 #include "demo/DemoCluster.h"
+#include "setup/ClusterSaver.h"
 
+#include <QDir>
 #include <QRegularExpression>
+#include <QStandardPaths>
 #include <cmath>
 
 namespace rollcall {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+QDir savedClusters()
+{
+    return {QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) + u"/rollcall/clusters"_s};
+}
+
+} // namespace
+
+QStringList savedClusterNames()
+{
+    QStringList names;
+    for (const QFileInfo &file : savedClusters().entryInfoList({u"*.json"_s}, QDir::Files))
+        names.append(file.completeBaseName());
+    return names;
+}
 
 OptionRows builtInOptions()
 {
@@ -59,7 +81,8 @@ Result<void> CommandArguments::readBuiltIn(bool isBuiltIn)
     if (isSet(u"product"_s)) {
         m_invocation.product = typedValue(value(u"product"_s)).toLower();
         if (!DemoCluster::products().contains(m_invocation.product))
-            return usageError(u"--product takes one of "_s + DemoCluster::products().join(u", "_s));
+            return usageError(u"--product takes one of "_s + DemoCluster::products().join(u", "_s) +
+                              didYouMean(m_invocation.product, DemoCluster::products()));
         if (!isBuiltIn)
             return usageError(u"--product needs --demo; otherwise set product in the cluster file"_s);
     }
@@ -67,7 +90,8 @@ Result<void> CommandArguments::readBuiltIn(bool isBuiltIn)
     if (isSet(u"gossip"_s)) {
         m_invocation.gossip = value(u"gossip"_s);
         if (!DemoCluster::gossipModes().contains(m_invocation.gossip))
-            return usageError(u"--gossip takes one of "_s + DemoCluster::gossipModes().join(u", "_s));
+            return usageError(u"--gossip takes one of "_s + DemoCluster::gossipModes().join(u", "_s) +
+                              didYouMean(m_invocation.gossip, DemoCluster::gossipModes()));
         if (!isBuiltIn)
             return usageError(u"--gossip needs --demo; otherwise set gossip in the cluster file"_s);
         if (!hasMattermost)
@@ -99,19 +123,37 @@ Result<void> CommandArguments::readCluster(const QStringList &files)
         return builtIn;
     if (files.size() != (m_invocation.isDemo ? 0 : 1) || files.contains(QString()))
         return usageError(m_invocation.command + u" takes one cluster file, or --demo"_s);
-    m_invocation.file = files.value(0);
+    m_invocation.file = resolved(files, SavedNames::AfterFiles).value(0);
     return {};
 }
 
-void CommandArguments::takeFiles()
+QStringList CommandArguments::resolved(QStringList paths, SavedNames names)
 {
-    m_invocation.files = paths();
+    for (QString &path : paths) {
+        if (names == SavedNames::No || path.isEmpty() || path == u"-" || path.contains(u'/'))
+            continue;
+        const QStringList saved = savedClusterNames();
+        const QFileInfo here(path);
+        if (saved.isEmpty() || (here.exists() && (!here.isDir() || names == SavedNames::AfterFolders)))
+            continue;
+        const QString name = saved.contains(path) || isBareAddress(path) ? path : ClusterSaver::fileNameOf(path);
+        if (saved.contains(name))
+            path = savedClusters().filePath(name + u".json"_s);
+        else if (paths.size() == 1 && !isBareAddress(path))
+            m_savedNameHint = didYouMean(path, saved);
+    }
+    return paths;
+}
+
+void CommandArguments::takeFiles(SavedNames names)
+{
+    m_invocation.files = resolved(paths(), names);
     m_invocation.file = m_invocation.files.value(0);
 }
 
-bool CommandArguments::takeOneFile()
+bool CommandArguments::takeOneFile(SavedNames names)
 {
-    takeFiles();
+    takeFiles(names);
     return m_invocation.files.size() == 1 && !m_invocation.file.isEmpty();
 }
 

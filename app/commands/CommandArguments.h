@@ -26,6 +26,10 @@ Error usageError(const QString &message);
 /// `50000000`, `50M`, `1.5G`: decimal multiples, as disks count them. Absent if it is no size.
 std::optional<qint64> parseSize(const QString &text);
 
+/// Whether an argument may name a saved cluster, and what of the same name comes first.
+enum class SavedNames { No, AfterFiles, AfterFolders };
+QStringList savedClusterNames();
+
 /// The arguments of one command. What several commands share is read into the invocation.
 class CommandArguments
 {
@@ -49,13 +53,18 @@ public:
     /// Reads `--demo` and what goes with it, or else takes the one cluster file in `files`.
     Result<void> readCluster(const QStringList &files);
     /// Takes all paths as the invocation's files.
-    void takeFiles();
+    void takeFiles(SavedNames names = SavedNames::AfterFolders);
     /// The same; false unless there is exactly one.
-    bool takeOneFile();
+    bool takeOneFile(SavedNames names = SavedNames::AfterFiles);
+    /// Replaces the name of a saved cluster by its file.
+    QStringList resolved(QStringList paths, SavedNames names);
+    /// didYouMean() if the only source does not exist, and resembles a saved name.
+    const QString &savedNameHint() const { return m_savedNameHint; }
 
 private:
     const QCommandLineParser &m_parser;
     Invocation &m_invocation;
+    QString m_savedNameHint;
 };
 
 } // namespace rollcall

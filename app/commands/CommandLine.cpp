@@ -3,12 +3,14 @@
 #include "commands/CommandLine.h"
 
 #include "base/Duration.h"
+#include "base/NearestWord.h"
 #include "base/TypedText.h"
 #include "commands/CommandTable.h"
+#include "commands/PlainManual.h"
 
 #include <QCommandLineParser>
 #include <QFileInfo>
-#include <array>
+#include <algorithm>
 
 namespace rollcall {
 
@@ -16,22 +18,40 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr std::array LogLevels{"debug"_L1, "info"_L1, "warning"_L1, "critical"_L1, "off"_L1};
-
 Error usage(const QString &message, const QString &command = {})
 {
     return {u"usage"_s,
             message + u"; see rollcall "_s + (command.isEmpty() ? QString() : QString(command + u' ')) + u"--help"_s};
 }
 
-Error unknownOption(const QStringList &names, const QString &command)
+Error unknownCommand(const QString &word)
 {
+    const QString hint = didYouMean(word, commandNames() + savedClusterNames());
+    return usageError(u"unknown command, and no such file"_s +
+                      (hint.isEmpty() ? u"; the commands are %1"_s.arg(commandNames().join(u", "_s)) : hint));
+}
+
+QString unknownOption(const QString &name, const CommandRow &command, const QStringList &arguments)
+{
+    const QString &first = arguments.first();
+    if (command.name.isEmpty() && !first.startsWith(u'-') && !QFileInfo::exists(first) &&
+        !savedClusterNames().contains(first) && !nearestWord(first, commandNames()).isEmpty())
+        return unknownCommand(first).message;
+    QStringList known;
+    for (const OptionRow &row : commandOptions(command))
+        known.append(row.name);
+    for (const QString &argument : arguments) { // the parser takes `-json` for four options
+        if (name.size() == 1 && argument.size() > 2 && argument.startsWith(u'-') && known.contains(argument.mid(1)))
+            return u"unknown option %1 (did you mean -%1?)"_s.arg(argument);
+    }
     // Repeat only what is clearly an option name, because it could be a misplaced secret.
-    const QString name = names.value(0);
     const bool isPlain = name.size() <= 20 && std::all_of(name.begin(), name.end(), [](QChar c) {
                              return c == u'-' || (c >= u'a' && c <= u'z');
                          });
-    return usage(isPlain ? QString(u"unknown option --"_s + name) : u"unknown option"_s, command);
+    const QString text =
+        isPlain ? u"unknown option %1%2"_s.arg(name.size() == 1 ? u"-"_s : u"--"_s, name) : u"unknown option"_s;
+    const QString nearest = nearestWord(name, known);
+    return nearest.size() < 2 ? text : u"%1 (did you mean --%2?)"_s.arg(text, nearest);
 }
 
 /// `--timeout`: positive and at most a day, so that calculations cannot overflow.
@@ -47,8 +67,10 @@ Result<Invocation> readHelp(Invocation invocation, const QStringList &topics)
 {
     invocation.kind = Invocation::Kind::Help;
     invocation.command = topics.value(0);
-    if (topics.size() > 1 || (!topics.isEmpty() && !commandNamed(invocation.command)))
-        return usage(u"help takes the name of one command"_s);
+    if (topics.size() > 1 ||
+        (!topics.isEmpty() && !commandNamed(invocation.command) && manualPage(invocation.command).isEmpty()))
+        return usage(u"help takes the name of one command or topic"_s +
+                     didYouMean(invocation.command, commandNames() + manualTopics()));
     return invocation;
 }
 
@@ -56,10 +78,11 @@ Result<CommandMaker> readWindow(CommandArguments &arguments)
 {
     if (const Result<void> builtIn = arguments.readBuiltIn(arguments.invocation().isDemo); !builtIn)
         return builtIn.error();
-    if (!std::ranges::all_of(arguments.paths(),
-                             [](const QString &file) { return QFileInfo(file).isFile() || QFileInfo(file).isDir(); }))
-        return usageError(u"unknown command, and no such file; the commands are "_s + commandNames());
     arguments.takeFiles();
+    for (const QString &file : arguments.invocation().files) {
+        if (!QFileInfo(file).isFile() && !QFileInfo(file).isDir())
+            return unknownCommand(file);
+    }
     return CommandMaker();
 }
 
@@ -73,14 +96,14 @@ Result<Invocation> readCommand(const CommandRow &command, const QStringList &arg
         parser.addOption(QCommandLineOption(QString(row.name), {}, QString(row.value)));
     if (!parser.parse(QStringList{u"rollcall"_s} + arguments)) {
         if (!parser.unknownOptionNames().isEmpty())
-            return unknownOption(parser.unknownOptionNames(), name);
+            return usage(unknownOption(parser.unknownOptionNames().first(), command, arguments), name);
         return usage(u"an option lacks its value, or has one that it does not take"_s, name);
     }
     if (parser.isSet(u"version"_s)) {
         invocation.kind = Invocation::Kind::Version;
         return invocation;
     }
-    if (parser.isSet(u"help"_s)) {
+    if (parser.isSet(u"help"_s) || parser.isSet(u"h"_s)) {
         invocation.kind = Invocation::Kind::Help;
         return invocation;
     }
@@ -98,14 +121,19 @@ Result<Invocation> readCommand(const CommandRow &command, const QStringList &arg
     }
     if (parser.isSet(u"log-level"_s)) {
         invocation.logLevel = parser.value(u"log-level"_s);
-        if (std::find(LogLevels.begin(), LogLevels.end(), invocation.logLevel) == LogLevels.end())
-            return usage(u"--log-level takes debug, info, warning, critical or off"_s, name);
+        const QStringList levels{u"debug"_s, u"info"_s, u"warning"_s, u"critical"_s, u"off"_s};
+        if (!levels.contains(invocation.logLevel))
+            return usage(u"--log-level takes debug, info, warning, critical or off"_s +
+                             didYouMean(invocation.logLevel, levels),
+                         name);
     }
     CommandArguments given(parser, invocation);
     invocation.isDemo = given.isSet(u"demo"_s);
     Result<CommandMaker> maker = command.read(given);
     if (!maker)
         return usage(maker.error().message, name);
+    if (!given.savedNameHint().isEmpty())
+        return usageError(u"no such file or saved cluster"_s + given.savedNameHint());
     invocation.make = std::move(maker).value();
     invocation.kind = invocation.make ? Invocation::Kind::Command : Invocation::Kind::Window;
     return invocation;

@@ -50,7 +50,7 @@ struct Invocation
 /// because that could be a misplaced secret. Needs no application object.
 Result<Invocation> readCommandLine(const QStringList &arguments);
 
-/// The output of `--help`; `topic` is a command, or empty for general help.
+/// The output of `--help`; `topic` is a command, a page of the manual, or empty for general help.
 QString helpText(const QString &topic);
 
 /// The output of `--version`.

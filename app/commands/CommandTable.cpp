@@ -14,6 +14,8 @@
 #include "commands/HistoryCommand.h"
 #include "commands/LogsCommand.h"
 #include "commands/NotifyCommand.h"
+#include "commands/PlainManual.h"
+#include "commands/PlainReport.h"
 #include "commands/ReplayCommand.h"
 #include "commands/ReportCommand.h"
 #include "commands/TrustCommand.h"
@@ -32,8 +34,8 @@ constexpr std::array Commands{
                .usage = "check (FILE | ADDRESS | --demo)"_L1,
                .summary = "Check every node once and print the verdict"_L1,
                .details =
-                   "FILE is a cluster file. ADDRESS is the http:// or https:// URL of a node or the proxy: Rollcall\n"
-                   "finds the other nodes, sends no secret and saves nothing.\n"
+                   "FILE is a cluster file. ADDRESS is the URL, IP address or HOST:PORT of a node or the proxy:\n"
+                   "Rollcall finds the other nodes, sends no secret and saves nothing.\n"
                    "The exit status works with Nagios and Icinga.\n\n"
                    "Exit status: 0 ok, 1 warning, 2 critical, 3 unknown.\n"_L1,
                .examples = {{{"Check a cluster"_L1, "check production.json"_L1},
@@ -205,9 +207,10 @@ constexpr std::array Commands{
                .examples = {{{"See what happened overnight"_L1, "replay night.recording"_L1},
                              {"Print one JSON object for each change"_L1, "replay night.recording --json"_L1}}}},
     CommandRow{.name = "help"_L1,
-               .usage = "help [COMMAND]"_L1,
-               .summary = "Show a command's options and examples"_L1,
-               .details = "For the full manual, press F1 in the window.\n"_L1,
+               .usage = "help [COMMAND | TOPIC]"_L1,
+               .summary = "Show a command's options, or a page of the manual"_L1,
+               .details =
+                   "The topic index lists all pages. For the manual with its pictures, press F1 in the window.\n"_L1,
                .examples = {{{"List the commands"_L1, "help"_L1}, {"Read about one of them"_L1, "help guide"_L1}}}},
 };
 
@@ -220,6 +223,7 @@ constexpr std::array CommonOptions{
     OptionRow{"log-level"_L1, "LEVEL"_L1, "log to standard error: debug, info, warning, critical or off"_L1},
     OptionRow{"version"_L1, {}, "print the version and exit"_L1},
     OptionRow{"help"_L1, {}, "print this help and exit"_L1},
+    OptionRow{"h"_L1, {}, "the same as --help"_L1},
 };
 
 constexpr auto UsageStatus = "A usage error or an invalid cluster file gives exit status 3.\n"_L1;
@@ -247,7 +251,9 @@ QString generalHelp()
     for (const CommandRow &row : Commands)
         line(row.usage, row.summary);
     return text + u"\nOptions:\n"_s + optionLines({CommonOptions.begin(), CommonOptions.end()}) +
-           u"\nExit status: 0 ok, 1 warning, 2 critical, 3 unknown.\n"_s + UsageStatus;
+           u"\nExit status: 0 ok, 1 warning, 2 critical, 3 unknown.\n"_s + UsageStatus +
+           u"\nThe name of a saved cluster can stand for its cluster file.\n\n"_s +
+           wrapped(u"Help topics: "_s + manualTopics().join(u", "_s), {});
 }
 
 } // namespace
@@ -261,15 +267,12 @@ const CommandRow *commandNamed(const QString &name)
     return nullptr;
 }
 
-QString commandNames()
+QStringList commandNames()
 {
     QStringList names;
-    for (const CommandRow &row : Commands) {
-        if (row.read)
-            names.append(row.name);
-    }
-    const QString last = names.takeLast();
-    return names.join(u", "_s) + u" and "_s + last;
+    for (const CommandRow &row : Commands)
+        names.append(row.name);
+    return names;
 }
 
 OptionRows commandOptions(const CommandRow &command)
@@ -283,7 +286,7 @@ QString helpText(const QString &topic)
 {
     const CommandRow *row = commandNamed(topic);
     if (!row)
-        return generalHelp();
+        return topic.isEmpty() ? generalHelp() : manualPage(topic);
     QString text = u"Usage: rollcall %1 [options]\n\n%2.\n%3%4\nExamples:\n"_s.arg(row->usage, row->summary,
                                                                                    row->details, UsageStatus);
     for (const CommandRow::Example &example : row->examples)

@@ -30,8 +30,7 @@ struct CommandRow
 /// Null if there is no such command.
 const CommandRow *commandNamed(const QString &name);
 
-/// `check, watch and …`
-QString commandNames();
+QStringList commandNames();
 
 OptionRows commandOptions(const CommandRow &command);
 

@@ -37,7 +37,7 @@ Result<CommandMaker> CompareCommand::readArguments(CommandArguments &arguments)
 {
     if (const Result<void> builtIn = arguments.readBuiltIn(arguments.invocation().isDemo); !builtIn)
         return builtIn.error();
-    Wish sources = arguments.paths();
+    Wish sources = arguments.resolved(arguments.paths(), SavedNames::AfterFolders);
     const bool hasEmpty = sources.contains(QString());
     if (arguments.invocation().isDemo)
         sources.append(QString());

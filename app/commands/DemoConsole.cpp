@@ -1,8 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/DemoConsole.h"
+#include "base/NearestWord.h"
 
 #include <QJsonArray>
+#include <QRegularExpression>
 #include <array>
 
 namespace rollcall {
@@ -149,7 +151,9 @@ Result<void> DemoConsole::change(const QStringList &words, const QString &line)
     QStringList known;
     for (const HelpRow &row : Help)
         known.append(QString(row.command));
-    return Error{u"demo.usage"_s, u"the commands are "_s + known.join(u", "_s)};
+    static const QRegularExpression between(u"(?:[^a-z]|proxy)+"_s);
+    const QString list = known.join(u", "_s);
+    return Error{u"demo.usage"_s, u"the commands are "_s + list + didYouMean(verb, list.split(between))};
 }
 
 QString DemoConsole::faults() const

@@ -4,6 +4,7 @@
 
 #include "audit/Audit.h"
 #include "base/Duration.h"
+#include "base/NearestWord.h"
 #include "base/TypedText.h"
 #include "guide/plan/PlanJson.h"
 #include "guide/plan/PlanPage.h"
@@ -195,7 +196,8 @@ Result<GuideWish> readGuide(const CommandArguments &arguments, const QStringList
     wish.procedure = words.value(0);
     wish.subjects = words.mid(1);
     if (!procedures.contains(wish.procedure))
-        return usageError(u"guide takes one cluster file (or --demo) and then one of "_s + procedures.join(u", "_s));
+        return usageError(u"guide takes one cluster file (or --demo) and then one of "_s + procedures.join(u", "_s) +
+                          didYouMean(wish.procedure, procedures));
     if (takesJournal) {
         if (wish.subjects.size() != (wish.resume.isEmpty() ? 1 : 0))
             return usageError(wish.procedure + u" takes the JOURNAL of a procedure"_s);
@@ -218,7 +220,8 @@ Result<GuideWish> readGuide(const CommandArguments &arguments, const QStringList
         if ((wish.procedure != "upgrade"_L1 && wish.procedure != "config-change"_L1) ||
             (strategy != "one-at-a-time"_L1 && strategy != "all-but-one"_L1))
             return usageError(
-                u"--strategy takes one-at-a-time or all-but-one, and only applies to upgrade and config-change"_s);
+                u"--strategy takes one-at-a-time or all-but-one, and only applies to upgrade and config-change"_s +
+                didYouMean(strategy, {u"one-at-a-time"_s, u"all-but-one"_s}));
         wish.strategy = strategy == "all-but-one"_L1 ? PlanInput::Strategy::AllButOne : PlanInput::Strategy::OneAtATime;
     }
     return wish;

@@ -8,9 +8,6 @@
 #include "history/transfer/HistoryExcerpt.h"
 #include "platform/BackgroundTask.h"
 
-#include <QFileInfo>
-#include <QStandardPaths>
-
 using namespace Qt::StringLiterals;
 
 namespace rollcall {
@@ -37,16 +34,12 @@ Result<CommandMaker> HistoryCommand::readArguments(CommandArguments &arguments)
 
 Result<void> HistoryCommand::start()
 {
-    const QString path = QFileInfo(m_cluster).isFile() || m_cluster.contains(u'/')
-                             ? m_cluster
-                             : u"%1/rollcall/clusters/%2.json"_s.arg(
-                                   QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation), m_cluster);
-    const Result<ClusterFile> file = loadCluster(path);
+    const Result<ClusterFile> file = loadCluster(m_cluster);
     if (!file)
         return file.error();
-    const QString folder = historyOf(path, file.value());
+    const QString folder = historyOf(m_cluster, file.value());
     if (folder.isEmpty())
-        return Error{u"history.empty"_s, u"no history is kept for %1; watch it with --keep"_s.arg(path)};
+        return Error{u"history.empty"_s, u"no history is kept for %1; watch it with --keep"_s.arg(m_cluster)};
     m_reading = runInBackground<Result<HistoryExcerpt>>(
         [folder, file, wish = m_wish, now = SystemClock().utc().toMSecsSinceEpoch()] {
             return HistoryExcerpt::read(folder, file.value(), wish.from, wish.to, now);

@@ -3,6 +3,7 @@
 #include "commands/LogsCommand.h"
 
 #include "base/Duration.h"
+#include "base/NearestWord.h"
 #include "base/PlainText.h"
 #include "bundle/archive/MemoryLimits.h"
 #include "bundle/archive/OpenedFiles.h"
@@ -113,7 +114,9 @@ Result<CommandMaker> LogsCommand::readArguments(CommandArguments &arguments)
         wish.since = since.value();
     }
     if (arguments.isSet(u"level"_s) && wish.least == LogLine::Level::Unknown)
-        return usageError(u"--level takes debug, info, warn, error or fatal"_s);
+        return usageError(
+            u"--level takes debug, info, warn, error or fatal"_s +
+            didYouMean(arguments.value(u"level"_s), {u"debug"_s, u"info"_s, u"warn"_s, u"error"_s, u"fatal"_s}));
     if (!wish.grep.isValid())
         return usageError(u"--grep takes a regular expression: "_s + wish.grep.errorString());
     if (wish.follows && wish.groups)
@@ -251,7 +254,8 @@ void LogsCommand::show(const LogIndex &index, const QStringList &unread, const L
         warnOnce(u"no log was read"_s);
     for (const QString &node : m_wish.nodes) {
         if (!index.nodes.contains(node)) {
-            warnOnce(u"no entries of %1; there are: %2"_s.arg(node, index.nodes.join(u", ")));
+            warnOnce(u"no entries of %1; there are: %2%3"_s.arg(node, index.nodes.join(u", "),
+                                                                didYouMean(node, index.nodes)));
             m_status = std::max(m_status, 1);
         }
     }

@@ -133,14 +133,13 @@ QString problemLines(const ClusterState &state, const std::vector<Problem> &prob
 
 } // namespace
 
-QString wrapped(const QString &text, const QString &indent)
+QString wrapped(const QString &text, const QString &indent, qsizetype width)
 {
-    constexpr qsizetype LongestLine = 100;
     QString result;
     QString line = indent;
     const QStringList words = text.split(u' ', Qt::SkipEmptyParts);
     for (const QString &word : words) {
-        if (line.size() > indent.size() && line.size() + word.size() >= LongestLine) {
+        if (line.size() > indent.size() && line.size() + word.size() >= width) {
             result += line.chopped(1) + u'\n';
             line = indent;
         }

@@ -14,6 +14,6 @@ namespace rollcall {
 QString plainReport(const ClusterState &state, const Output &output);
 
 /// Wraps text for a terminal, with the same indentation on every line.
-QString wrapped(const QString &text, const QString &indent);
+QString wrapped(const QString &text, const QString &indent, qsizetype width = 100);
 
 } // namespace rollcall

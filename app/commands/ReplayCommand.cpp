@@ -20,7 +20,7 @@ constexpr std::chrono::milliseconds Patience{700};
 
 Result<CommandMaker> ReplayCommand::readArguments(CommandArguments &arguments)
 {
-    if (!arguments.takeOneFile())
+    if (!arguments.takeOneFile(SavedNames::No))
         return usageError(u"replay takes one recording"_s);
     return CommandMaker([](const Invocation &invocation, Terminal terminal) {
         return std::make_unique<ReplayCommand>(invocation, terminal);

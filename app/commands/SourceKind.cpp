@@ -5,6 +5,7 @@
 #include "bundle/archive/OpenedFiles.h"
 #include "logs/LogLine.h"
 #include "platform/NamedFile.h"
+#include "setup/PastedNodes.h"
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
@@ -25,6 +26,12 @@ bool isClusterFile(const QStringList &paths)
         text.contains("\"nodes\""_L1) || (text.contains("\"kubernetes\""_L1) && text.contains("\"selector\""_L1));
     return (text.startsWith(u'{') ? namesNodes : text.left(4000).contains(yaml)) &&
            LogLine::timeOf(text.left(200).toUtf8()) == 0;
+}
+
+bool isBareAddress(const QString &word)
+{
+    static const QRegularExpression form(uR"(\A([\w.-]+:\d+|\[[[:xdigit:]:.]+\](:\d+)?)\z)"_s);
+    return isIpAddress(word) || word.contains(form);
 }
 
 } // namespace rollcall

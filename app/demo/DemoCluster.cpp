@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "demo/DemoCluster.h"
 
+#include "base/NearestWord.h"
 #include "demo/DemoProxy.h"
 #include "demo/ProductCluster.h"
 #include "platform/SystemClock.h"
@@ -101,7 +102,10 @@ struct DemoCluster::Private
                 return row;
             known.append(nameOf(row));
         }
-        return Error{u"demo.unknown_fault"_s, u"no fault of this name; there are "_s + known.join(u", "_s)};
+        const QString hint = didYouMean(fault, known);
+        return Error{u"demo.unknown_fault"_s,
+                     u"no fault of this name"_s +
+                         (hint.isEmpty() ? u"; there are %1"_s.arg(known.join(u", "_s)) : hint)};
     }
 
     QStringList nodesFor(const FaultRow &row) const
@@ -149,7 +153,8 @@ struct DemoCluster::Private
         const QStringList all = names();
         if (all.contains(node))
             return {};
-        return Error{u"demo.unknown_node"_s, u"no node of this name; there are "_s + all.join(u", "_s)};
+        return Error{u"demo.unknown_node"_s,
+                     u"no node of this name; there are "_s + all.join(u", "_s) + didYouMean(node, all)};
     }
 
     DemoProxy *proxy() const { return scenery ? scenery->proxy() : nullptr; }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/plan/Failover.h"
 
+#include "base/NearestWord.h"
 #include "base/PlainText.h"
 #include "guide/procedure/PlanValues.h"
 #include "health/state/Databases.h"
@@ -75,8 +76,12 @@ Result<QMap<QString, QString>> failoverValues(const ClusterState &state, const Q
 {
     const auto refusal = [&name](const QString &text) { return Error{u"procedure.node"_s, text.arg(plainText(name))}; };
     const TargetState *chosen = databaseNamed(state, name);
-    if (!chosen)
-        return refusal(u"database.servers in the cluster file has no server %1"_s);
+    if (!chosen) {
+        QStringList known;
+        for (const auto &server : state.file->database.servers)
+            known.append(server.name);
+        return refusal(u"database.servers in the cluster file has no server %1"_s + didYouMean(name, known));
+    }
     if (const QString obstacle = failoverObstacle(state); !obstacle.isEmpty())
         return Error{u"procedure.node"_s, obstacle};
     const DatabaseFact *status = statusOf(chosen->facts);

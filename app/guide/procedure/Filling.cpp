@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // From templates to the steps of one cluster: whom each is about, and every value in its place.
+#include "base/NearestWord.h"
 #include "base/ShellQuoting.h"
 #include "cluster/Operations.h"
 #include "cluster/Pods.h"
@@ -79,7 +80,8 @@ private:
         const QString named = m_procedure.needs.contains(u"node"_s) ? m_request.node : QString();
         for (const QString &name : QStringList(m_request.order + QStringList{m_request.keep, named})) {
             if (!name.isEmpty() && !known.contains(name))
-                return refusal("procedure.node", u"the cluster file has no %1 node %2"_s.arg(m_book.product, name));
+                return refusal("procedure.node", u"the cluster file has no %1 node %2%3"_s.arg(
+                                                     m_book.product, name, didYouMean(name, known)));
         }
         m_order = m_request.order;
         m_order.removeDuplicates();

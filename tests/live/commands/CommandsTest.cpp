@@ -76,6 +76,9 @@ TEST(Commands, RefusedUsageIsOneLineAndStatusThree)
     expectRefused({u"check"_s}, "one cluster file");
     expectRefused({u"check"_s, u"a"_s, u"--nope"_s}, "unknown option");
     expectRefused({u"nope"_s}, "unknown command");
+    expectRefused({u"check"_s, u"--demo"_s, u"--fault=node-crsh"_s}, "did you mean node-crash?");
+    expectRefused({u"guide"_s, u"--demo"_s, u"restart"_s, u"ndoe2"_s}, "did you mean node2?");
+    expectRefused({u"help"_s, u"alrets"_s}, "did you mean alerts?");
     expectRefused({u"gossip"_s}, "HOST:PORT");
     expectRefused({u"gossip"_s, u"127.0.0.1"_s, u"--key-env"_s, u"ROLLCALL_NO_SUCH_VARIABLE"_s}, "--key-env");
     expectRefused({u"bundle"_s, u"a"_s}, "takes -o");
@@ -137,6 +140,15 @@ TEST(Commands, WithoutRetryOneAttemptSuffices)
     const QJsonObject report = program.json();
     EXPECT_EQ(codes(report), QStringList{u"node.unreachable"_s});
     EXPECT_EQ(report["findings"_L1].toArray().first()["evidence"_L1]["attempts"_L1].toInt(), 1);
+}
+
+TEST(Commands, ASplitSaysWhatUsersNotice)
+{
+    Program program({u"check"_s, u"--demo"_s, u"--fault=gossip-split"_s, u"--json"_s});
+    EXPECT_EQ(program.status(), 2);
+    const QJsonObject impact = program.json()["impact"_L1].toObject();
+    EXPECT_EQ(impact["level"_L1].toString(), u"degraded"_s);
+    EXPECT_EQ(impact["text"_L1].toString(), u"New messages show up live on only one side of the split."_s);
 }
 
 TEST(Commands, WithoutRetryNoSplitIsSaid)
@@ -299,4 +311,19 @@ TEST(Demo, QuitEndsIt)
     demo.file();
     demo.process.write("quit\n");
     EXPECT_EQ(demo.status(), 0);
+}
+
+TEST(HelpTopics, EachIsPrintedWithoutMarkup)
+{
+    Program list({u"help"_s});
+    ASSERT_EQ(list.status(), 0);
+    const QStringList topics = QString::fromUtf8(list.out).section(u"Help topics:"_s, 1).simplified().split(u", "_s);
+    EXPECT_TRUE(topics.contains(u"alerts"_s));
+    for (const QString &topic : topics) {
+        Program page({u"help"_s, topic});
+        EXPECT_EQ(page.status(), 0);
+        EXPECT_TRUE(page.out.contains("\n===")) << topic.toStdString();
+        for (const char *markup : {"](", "```", "|---"})
+            EXPECT_FALSE(page.out.contains(markup)) << topic.toStdString() << markup;
+    }
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/FieldForms.h"
 
+#include "base/NearestWord.h"
 #include "cluster/ClusterKeys.h"
 #include "support/PrintTo.h"
 

@@ -2,13 +2,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/CommandLine.h"
 
+#include "commands/AddressCheck.h"
 #include "commands/BundleCommand.h"
 #include "commands/DemoCommand.h"
 #include "commands/GossipCommand.h"
+#include "commands/PlainManual.h"
+#include "commands/SourceKind.h"
 #include "support/PrintTo.h"
 #include "unit/commands/WishOf.h"
 
+#include <QDir>
 #include <QFile>
+#include <QScopeGuard>
+#include <QStandardPaths>
 #include <QTemporaryDir>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -139,9 +145,11 @@ TEST(CommandLine, OptionsMayComeBeforeTheCommand)
 TEST(CommandLine, HelpAndVersionStandOnEachCommand)
 {
     EXPECT_EQ(read({u"--help"_s}).kind, Kind::Help);
+    EXPECT_EQ(read({u"-h"_s}).kind, Kind::Help);
     EXPECT_EQ(read({u"--version"_s}).kind, Kind::Version);
     for (const QString &command : {u"check"_s, u"watch"_s, u"demo"_s}) {
         EXPECT_EQ(read({command, u"--help"_s}).command, command);
+        EXPECT_EQ(read({command, u"-h"_s}).kind, Kind::Help);
         EXPECT_EQ(read({command, u"--version"_s}).kind, Kind::Version);
         const std::string help = helpText(command).toStdString();
         for (const char *option :
@@ -160,7 +168,8 @@ TEST(CommandLine, HelpIsACommand)
     EXPECT_EQ(read({u"help"_s, u"guide"_s}).command, u"guide"_s);
     EXPECT_EQ(read({u"check"_s, u"help"_s}).file, u"help"_s);
     for (const QStringList &topics : {QStringList{u"s3cret"_s}, QStringList{u"check"_s, u"watch"_s}})
-        EXPECT_EQ(refusal(QStringList{u"help"_s} + topics), "help takes the name of one command; see rollcall --help");
+        EXPECT_EQ(refusal(QStringList{u"help"_s} + topics),
+                  "help takes the name of one command or topic; see rollcall --help");
 }
 
 TEST(CommandLine, RefusesWrongUsage)
@@ -249,4 +258,73 @@ TEST(CommandLine, RepeatsNoValue)
           QStringList{u"demo"_s, u"--gossip"_s, secret}, QStringList{u"demo"_s, u"--release"_s, secret},
           QStringList{u"demo"_s, u"--linger"_s, secret}})
         EXPECT_THAT(refusal(arguments), testing::Not(testing::HasSubstr(secret.toStdString())));
+}
+
+TEST(CommandLine, SuggestsWhatWasMeant)
+{
+    const std::pair<QString, std::string> rows[] = {
+        {u"chekc a"_s, "check"},
+        {u"chekc a --logs"_s, "check"},
+        {u"check a --jsno"_s, "--json"},
+        {u"-help"_s, "--help"},
+        {u"help gide"_s, "guide"},
+        {u"guide a restrat"_s, "restart"},
+        {u"guide a upgrade --to 11.7.9 --strategy all-but-on"_s, "all-but-one"},
+        {u"demo --product gitlib"_s, "gitlab"},
+        {u"demo --gossip plian"_s, "plain"},
+        {u"demo --log-level debgu"_s, "debug"},
+        {u"logs a --level fatl"_s, "fatal"},
+        {u"bundle a -o b --redact secret"_s, "secrets"}};
+    for (const auto &[line, meant] : rows)
+        EXPECT_THAT(refusal(line.split(u' ')), testing::HasSubstr("(did you mean " + meant + "?)"));
+    EXPECT_EQ(refusal({u"-x"_s}), "unknown option -x; see rollcall --help");
+}
+
+TEST(CommandLine, TakesTheNameOfASavedCluster)
+{
+    const QTemporaryDir home;
+    const auto restore = qScopeGuard([config = qgetenv("XDG_CONFIG_HOME"), folder = QDir::currentPath()] {
+        QStandardPaths::setTestModeEnabled(true);
+        qputenv("XDG_CONFIG_HOME", config);
+        QDir::setCurrent(folder);
+    });
+    QStandardPaths::setTestModeEnabled(false); // or the variable is ignored
+    qputenv("XDG_CONFIG_HOME", home.path().toUtf8());
+    const QString saved = home.filePath(u"rollcall/clusters/our-chat.json"_s);
+    ASSERT_TRUE(QDir::setCurrent(home.path()) && QDir().mkpath(u"rollcall/clusters"_s) &&
+                QFile(saved).open(QFile::WriteOnly));
+    for (const QString &line : {u"%1"_s, u"check %1"_s, u"watch %1"_s, u"audit %1"_s, u"guide %1 restart"_s,
+                                u"bundle %1 -o x"_s, u"logs %1"_s, u"goroutines %1"_s, u"report %1 --list"_s,
+                                u"trust %1"_s, u"notify %1 --test"_s, u"history %1"_s}) {
+        EXPECT_EQ(read(line.arg(u"our-chat").split(u' ')).file, saved);
+        EXPECT_THAT(refusal(line.arg(u"our-caht").split(u' ')), testing::HasSubstr("did you mean our-chat?"));
+    }
+    const QString name = u"our-chat"_s;
+    EXPECT_EQ(read({u"check"_s, u"our chat"_s}).file, saved);
+    EXPECT_EQ(read({u"replay"_s, name}).file, name);
+    ASSERT_TRUE(QDir().mkdir(name));
+    EXPECT_EQ(read({u"history"_s, name}).file, saved);
+    EXPECT_EQ(read({u"logs"_s, name}).file, name);
+    ASSERT_TRUE(QDir().rmdir(name) && QFile(name).open(QFile::WriteOnly));
+    EXPECT_EQ(read({u"check"_s, name}).file, name);
+}
+
+TEST(CommandLine, CheckTakesABareAddress)
+{
+    EXPECT_EQ(wishOf<AddressCheck>(read({u"check"_s, u"127.0.0.2"_s})).address.host, u"127.0.0.2"_s);
+    EXPECT_EQ(wishOf<AddressCheck>(read({u"check"_s, u"::1"_s})).address.host, u"::1"_s);
+    for (const QString &address : {u"app1:8065"_s, u"[::1]:8065"_s})
+        EXPECT_EQ(wishOf<AddressCheck>(read({u"check"_s, address})).address.port, 8065);
+    for (const QString &word : {u"chat.json"_s, u"chat"_s, u"10.11.2"_s, u"a/b:1"_s, u"admin:secret"_s})
+        EXPECT_FALSE(isBareAddress(word)) << word.toStdString();
+}
+
+TEST(PlainManual, IsReadableInATerminal)
+{
+    EXPECT_EQ(plainManual(u"# Hi\n\n![A board](../a.png)\n\n**See** [this](alerts.md#a), [that](guide.md), `**`."_s),
+              u"Hi\n==\n\nSee this (help alerts), that (help guide.md), `**`.\n"_s);
+    EXPECT_EQ(plainManual(u"| kind | sends |\n|---|---|\n| a | `b\\|c` |\n\n```sh\n# a  **\n```"_s),
+              u"  a\n      sends: `b|c`\n\n    # a  **\n"_s);
+    const QString word(50, u'a');
+    EXPECT_EQ(plainManual(u"1. %1 %1"_s.arg(word)), u"1. %1\n   %1\n"_s.arg(word));
 }

@@ -1,0 +1,118 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "commands/PlainManual.h"
+
+#include "commands/CommandTable.h"
+#include "commands/PlainReport.h"
+
+#include <QDir>
+#include <QFile>
+#include <QRegularExpression>
+#include <algorithm>
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qsizetype PageWidth = 80;
+
+QString topicOfPage(const QString &file)
+{
+    return commandNamed(file.chopped(3)) ? file : file.chopped(3);
+}
+
+QString withoutMarkup(const QString &text)
+{
+    static const QRegularExpression markup(uR"((`[^`]*`)|(!?)\[([^\]]*)\]\(([^)]*)\)|\*\*|\\([[:punct:]]))"_s);
+    QString plain;
+    qsizetype at = 0;
+    for (const QRegularExpressionMatch &match : markup.globalMatch(text)) {
+        plain += text.mid(at, match.capturedStart() - at) + match.captured(1) + match.captured(5);
+        at = match.capturedEnd();
+        if (match.capturedLength(2) > 0) // a picture
+            continue;
+        plain += match.captured(3).remove(u"**"_s);
+        const QString page = match.captured(4).section(u'#', 0, 0);
+        if (page.contains(u"://"))
+            plain += u" (%1)"_s.arg(match.captured(4));
+        else if (page.endsWith(u".md") && !page.contains(u'/'))
+            plain += u" (help %1)"_s.arg(topicOfPage(page));
+    }
+    return plain + text.mid(at);
+}
+
+QStringList tableCells(const QString &row)
+{
+    static const QRegularExpression border(uR"((?<!\\)\|)"_s);
+    QStringList cells = row.split(border).mid(1);
+    for (QString &cell : cells)
+        cell = withoutMarkup(cell.replace(u"\\|"_s, u"|"_s).trimmed());
+    return cells;
+}
+
+QString tableEntry(const QStringList &heads, const QStringList &cells)
+{
+    QString text = wrapped(cells.value(0), u"  "_s, PageWidth);
+    for (qsizetype i = 1; i < cells.size(); ++i) {
+        if (!cells[i].isEmpty())
+            text += wrapped(heads.value(i).isEmpty() ? cells[i] : u"%1: %2"_s.arg(heads[i], cells[i]), u"      "_s,
+                            PageWidth);
+    }
+    return text;
+}
+
+QString proseLines(const QString &line)
+{
+    if (line.startsWith(u'#')) {
+        const QString title = withoutMarkup(line.section(u' ', 1));
+        return title + u'\n' + QString(title.size(), line.startsWith(u"##") ? u'-' : u'=') + u'\n';
+    }
+    static const QRegularExpression bullet(uR"(^ *(- |\d+\. )?)"_s);
+    const QString lead = bullet.match(line).captured();
+    const QString words = withoutMarkup(line.mid(lead.size())).trimmed();
+    return words.isEmpty() ? u"\n"_s
+                           : wrapped(words, QString(lead.size(), u' '), PageWidth).replace(0, lead.size(), lead);
+}
+
+} // namespace
+
+QStringList manualTopics()
+{
+    QStringList topics = QDir(u":/help"_s).entryList({u"*.md"_s});
+    std::ranges::transform(topics, topics.begin(), topicOfPage);
+    return topics;
+}
+
+QString manualPage(const QString &topic)
+{
+    QFile page(u":/help/"_s + topic + (topic.endsWith(u".md") ? QString() : u".md"_s));
+    return page.open(QFile::ReadOnly) ? plainManual(QString::fromUtf8(page.readAll())) : QString();
+}
+
+QString plainManual(const QString &markdown)
+{
+    static const QRegularExpression rule(u"^[-|: ]+$"_s);
+    QString text;
+    QStringList heads;
+    bool isCode = false;
+    for (const QString &line : markdown.trimmed().split(u'\n')) {
+        if (line.trimmed().startsWith(u"```")) {
+            isCode = !isCode;
+        } else if (isCode) {
+            text += u"    "_s + line + u'\n';
+        } else if (!line.trimmed().startsWith(u'|')) {
+            heads.clear();
+            if (const QString lines = proseLines(line); lines != u"\n" || !text.endsWith(u"\n\n"))
+                text += lines;
+        } else if (heads.isEmpty()) {
+            heads = tableCells(line);
+        } else if (!line.contains(rule)) {
+            text += tableEntry(heads, tableCells(line));
+        }
+    }
+    return text;
+}
+
+} // namespace rollcall
