@@ -15,6 +15,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
+constexpr qint64 MostTail = 262'144;
 constexpr qint64 MostLog = 10'000'000;
 constexpr auto LogTimeout = 180s;
 
@@ -214,7 +215,6 @@ std::vector<HostCommand> hostCommands(const HostMachine &machine)
 
 std::vector<HostCommand> tailCommands(const HostMachine &machine)
 {
-    static constexpr qint64 MostTail = 262'144;
     if (machine.isProxy)
         return {};
     CommandList list(machine);
