@@ -58,7 +58,9 @@ void PrometheusCollector::store(SeriesAnswer answer)
 
 std::vector<BundleGap> PrometheusCollector::gaps() const
 {
-    return m_item.reason.isEmpty() ? std::vector<BundleGap>() : std::vector{BundleGap{{}, m_item.reason}};
+    if (m_item.reason.isEmpty())
+        return {};
+    return {BundleGap{{}, m_item.reason}};
 }
 
 } // namespace rollcall
