@@ -70,6 +70,19 @@ TEST(GuideSessionTest, ProbesEarlyWhatAGateWaitsForButNotAllTheTime)
     EXPECT_THAT(cluster.clusters.probed, Not(IsEmpty()));
 }
 
+TEST(GuideSessionTest, SaysOnceWhoConfirmed)
+{
+    GuidedCluster cluster;
+    cluster.start();
+    cluster.sweep();
+    const std::size_t step = cluster.session().state().step;
+    cluster.answer();
+    const QStringList lines =
+        texts(guide_sections::step(cluster.session().rollout(), step, cluster.clock().now())).filter(u"confirmed it"_s);
+    ASSERT_THAT(lines, Not(IsEmpty()));
+    EXPECT_TRUE(lines.first().startsWith(u"Not proven · "));
+}
+
 TEST(GuideSessionTest, LeadsToTheEndAndIsKeptForItsReport)
 {
     GuidedCluster cluster;

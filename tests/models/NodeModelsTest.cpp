@@ -197,7 +197,8 @@ TEST(WordsTest, FiguresHaveUnits)
     EXPECT_EQ(words::age(std::chrono::seconds(12)), u"12 s"_s);
     EXPECT_EQ(words::age(std::chrono::minutes(3)), u"3 min"_s);
     EXPECT_EQ(words::age(std::chrono::hours(5)), u"5 h"_s);
-    EXPECT_EQ(words::age(std::chrono::hours(80)), u"3 d"_s);
+    EXPECT_EQ(words::age(std::chrono::hours(80)), u"3 days"_s);
+    EXPECT_EQ(words::age(std::chrono::seconds(179)), u"3 min"_s);
     EXPECT_EQ(words::age(std::chrono::seconds(-4)), u"0 s"_s);
     EXPECT_EQ(words::offset(Milliseconds(-4500)), u"−4.5 s"_s);
     EXPECT_EQ(words::offset(Milliseconds(20)), u"±0.0 s"_s);

@@ -45,6 +45,8 @@ QString wordFor(const GateResult &result, const Statement *statement)
     case Verdict::Holds:
         if (result.isProven)
             return GuideSections::tr("Proven");
+        if (result.evidence.values.contains(u"person")) // the evidence says who confirmed it
+            return GuideSections::tr("Not proven");
         return statement ? GuideSections::tr("Confirmed by %1, not proven").arg(Wording::plain(statement->by, 80))
                          : GuideSections::tr("Confirmed, not proven");
     case Verdict::NotYet:

@@ -6,6 +6,7 @@
 #include "health/activities/ActivityCauses.h"
 #include "health/activities/ActivityStates.h"
 #include "health/catalogue/Entry.h"
+#include "health/wording/Phrases.h"
 #include "history/samples/ObservationSamples.h"
 #include "ui/models/Words.h"
 
@@ -291,7 +292,8 @@ QString figure(TrendUnit unit, double value)
     case TrendUnit::Seconds:
         return Trends::tr("%1 s").arg(locale.toString(value, 'f', std::abs(value) < 10 ? 2 : 0));
     case TrendUnit::Percent:
-        return Trends::tr("%1 %").arg(figure(TrendUnit::Count, value));
+        return value < 1 ? Trends::tr("%1 %").arg(figure(TrendUnit::Count, value)) // an axis may need hundredths
+                         : Phrases(words::wording().language(), nullptr).percent(value / 100);
     case TrendUnit::Count:
     case TrendUnit::Score:
     case TrendUnit::Rate:
