@@ -158,7 +158,7 @@ if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/live/desktop)
                 LIBRARIES rollcall_ui rollcall_test_state rollcall_test_desktop Qt6::Test)
 endif()
 # The setup dialogs against the built-in cluster, and against nginx behind sshd and proxies.
-rollcall_test(live_setup live/setup GUI LIBRARIES rollcall_ui rollcall_demo rollcall_test_net)
+rollcall_test(live_setup live/setup GUI LIBRARIES rollcall_ui rollcall_demo rollcall_test_net Qt6::Test)
 target_sources(live_setup PRIVATE live/gossip/Namespace.cpp live/gossip/SerfCluster.cpp)
 # What the last release stored and printed, against today's program.
 rollcall_test(live_released live/released GUI

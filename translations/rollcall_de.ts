@@ -16530,7 +16530,7 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     </message>
 </context>
 <context>
-    <name>rollcall::ChannelDialog</name>
+    <name>rollcall::ChannelForm</name>
     <message>
         <source>Chat</source>
         <translation>Chat</translation>

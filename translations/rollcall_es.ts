@@ -16530,7 +16530,7 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
 </context>
 <context>
-    <name>rollcall::ChannelDialog</name>
+    <name>rollcall::ChannelForm</name>
     <message>
         <source>Chat</source>
         <translation>Chat</translation>

@@ -16530,7 +16530,7 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
 </context>
 <context>
-    <name>rollcall::ChannelDialog</name>
+    <name>rollcall::ChannelForm</name>
     <message>
         <source>Chat</source>
         <translation>Messagerie instantanée</translation>

@@ -16310,7 +16310,7 @@ No output: nothing since the last boot points to memory.</source>
     </message>
 </context>
 <context>
-    <name>rollcall::ChannelDialog</name>
+    <name>rollcall::ChannelForm</name>
     <message>
         <source>Chat</source>
         <translation>チャット</translation>

@@ -21,6 +21,7 @@ public:
     void openFile(const QString &path);
     /// Several logs or archives are opened together, as one bundle.
     void openAll(const QStringList &paths);
+    void openCluster(const QString &absolute);
     /// The paths of recent clusters that are still readable, latest first.
     QStringList recentFiles() const;
     void askOpenFile();
@@ -41,7 +42,6 @@ private:
     static Kind kindOf(const QStringList &paths);
     void openAs(Kind kind, const QStringList &paths);
     void openRecording(const QString &path);
-    void openCluster(const QString &absolute);
     void remember(const QString &path);
     void rememberOnceAsked(ClusterKey key);
     void showEditor(const QString &path, const QByteArray &json);

@@ -4,6 +4,7 @@
 
 #include "ui/FileOpener.h"
 #include "ui/PaletteEntries.h"
+#include "ui/SecretQuestions.h"
 #include "ui/TrustQuestions.h"
 #include "ui/WindowActions.h"
 #include "ui/bundle/BundlePage.h"
@@ -18,6 +19,7 @@
 #include "ui/pages/IncidentsPage.h"
 #include "ui/pages/NodePage.h"
 #include "ui/pages/SettingsPage.h"
+#include "ui/setup/page/SetupPage.h"
 #include "ui/shell/Accessibility.h"
 #include "ui/shell/Rail.h"
 #include "ui/shell/Shell.h"
@@ -123,8 +125,14 @@ void MainWindow::addPages()
         add(new BundlePage(live, *m_parts.bundles));
         incidents->offerBundles();
     }
+    if (m_parts.opensClusters) {
+        auto *questions = findChild<SecretQuestions *>();
+        add(new SetupPage(live, m_parts.settings, m_parts.setup, questions ? &questions->secrets() : nullptr,
+                          m_parts.notifications),
+            false);
+    }
     m_shell->rail().addStretch();
-    add(new SettingsPage(live, m_parts.notifications, m_parts.languages, m_parts.secrets, m_actions->clusterActions(),
+    add(new SettingsPage(live, m_parts.notifications, m_parts.languages, m_actions->clusterActions(),
                          m_actions->keysHelp));
 }
 
@@ -132,6 +140,11 @@ void MainWindow::connectBoard()
 {
     auto *questions = new TrustQuestions(m_parts.clusters, m_parts.prompts, m_parts.settings, *this);
     connect(m_board, &BoardPage::agreementWanted, questions, &TrustQuestions::ask);
+    if (const auto *setup = findChild<SetupPage *>()) {
+        connect(setup, &SetupPage::agreementWanted, questions, &TrustQuestions::ask);
+        connect(setup, &SetupPage::newWanted, m_files.get(), &FileOpener::newCluster);
+        connect(setup, &SetupPage::progressed, m_shell.get(), &Shell::tick);
+    }
     connect(m_board, &BoardPage::densityChanged, m_actions.get(), &WindowActions::setDensity);
     m_actions->setDensity(m_board->density());
     for (QAction *action : {m_actions->tiles, m_actions->list}) {

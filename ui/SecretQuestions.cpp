@@ -6,7 +6,7 @@
 #include "ui/FileOpener.h"
 #include "ui/MainWindow.h"
 #include "ui/dialogs/KeychainDialog.h"
-#include "ui/dialogs/SecretDialog.h"
+#include "ui/shell/Shell.h"
 
 #include <QPointer>
 
@@ -20,10 +20,7 @@ SecretQuestions::SecretQuestions(MainWindow &window)
       m_secrets(window.parts().clusters, *window.parts().secrets, [&window] { return window.files().recentFiles(); })
 {
     connect(&m_secrets.vault(), &SecretVault::changed, this, [this](const QString &name) { m_settled << name; });
-    connect(&m_secrets.vault(), &SecretVault::wanted, this, [this](const QString &name) {
-        m_waiting << name;
-        askNext();
-    });
+    connect(&m_secrets.vault(), &SecretVault::wanted, this, &SecretQuestions::ask, Qt::QueuedConnection);
     connect(&m_secrets, &ClusterSecrets::reloadFailed, this, [this](const QString &message) {
         m_window.parts().prompts.showError(&m_window, tr("Cannot apply the cluster file"),
                                            tr("The cluster keeps using the old secret until its file is corrected."),
@@ -31,28 +28,14 @@ SecretQuestions::SecretQuestions(MainWindow &window)
     });
 }
 
-void SecretQuestions::askNext()
+void SecretQuestions::ask(const QString &name)
 {
-    while (!m_isAsking && !m_waiting.isEmpty()) {
-        const QString name = m_waiting.takeFirst();
-        const std::vector<ClusterKey> users = m_secrets.users(name);
-        if (m_settled.contains(name) || users.empty())
-            continue;
-        m_settled << name;
-        m_isAsking = true;
-        const QString reason = tr("%1 needs the secret “%2”, but no keychain is running. Paste it here, and it stays "
-                                  "in memory until Rollcall quits.")
-                                   .arg(Wording::plain(m_window.parts().clusters.state(users.front())->file->name, 60),
-                                        Wording::plain(name, 60));
-        auto *dialog = new SecretDialog(m_window.parts().theme, m_secrets.vault(), name, reason, &m_window);
-        connect(dialog, &QDialog::finished, this, [this](int answer) {
-            if (answer == QDialog::Rejected) // there may be one for each of a hundred nodes
-                m_settled += QSet<QString>(m_waiting.cbegin(), m_waiting.cend());
-            m_isAsking = false;
-            askNext();
-        });
-        dialog->open();
-    }
+    const std::vector<ClusterKey> users = m_settled.contains(name) ? std::vector<ClusterKey>() : m_secrets.users(name);
+    if (users.empty())
+        return;
+    m_settled << name;
+    if (!m_window.isFullScreen())
+        m_window.shell().go({u"setup"_s, users.front()});
 }
 
 void SecretQuestions::manage()

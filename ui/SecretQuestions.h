@@ -10,8 +10,7 @@ namespace rollcall {
 
 class MainWindow;
 
-/// The window's dialogs about keychain entries. Where there is no keychain, it asks once for each secret that a
-/// cluster needs.
+/// The window's dialogs about keychain entries. When a cluster first lacks one, it opens the Setup page.
 class SecretQuestions final : public QObject
 {
     Q_OBJECT
@@ -20,6 +19,7 @@ public:
     /// Becomes a child of `window`, which must have a vault.
     explicit SecretQuestions(MainWindow &window);
 
+    ClusterSecrets &secrets() { return m_secrets; }
     /// Shows the entries of the current cluster.
     void manage();
     /// After a question, closes the current cluster and drops it from the recent files. Then offers to remove the
@@ -27,15 +27,13 @@ public:
     void removeCluster();
 
 private:
-    void askNext();
+    void ask(const QString &name);
     void forget(ClusterKey cluster);
     void removeSecrets(const QStringList &names);
 
     MainWindow &m_window;
     ClusterSecrets m_secrets;
     QSet<QString> m_settled; ///< asked for, entered or removed: not asked for again
-    QStringList m_waiting;
-    bool m_isAsking = false;
 };
 
 } // namespace rollcall

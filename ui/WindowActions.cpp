@@ -97,8 +97,8 @@ void WindowActions::makeFile()
 QList<QAction *> WindowActions::clusterActions() const
 {
     QList<QAction *> actions;
-    for (const QString &name :
-         {u"edit"_s, u"secrets"_s, u"pause"_s, u"maintenance"_s, u"close"_s, u"removeCluster"_s, u"new"_s, u"open"_s}) {
+    for (const QString &name : {u"setup"_s, u"edit"_s, u"secrets"_s, u"pause"_s, u"maintenance"_s, u"close"_s,
+                                u"removeCluster"_s, u"new"_s, u"open"_s}) {
         if (const auto found = std::ranges::find(m_all, name, &QAction::objectName); found != m_all.end())
             actions << *found;
     }
@@ -127,6 +127,8 @@ void WindowActions::makePages(QMenu *menu)
     }
     if (m_window.parts().bundles)
         page(u"bundle"_s, tr("&Bundle"), Qt::Key_B);
+    if (m_window.parts().opensClusters)
+        page(u"setup"_s, tr("Setup"), Qt::Key_S)->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_S);
     page(u"settings"_s, tr("Settings"), Qt::Key_Comma);
 }
 

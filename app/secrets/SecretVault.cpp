@@ -20,7 +20,10 @@ bool isAbsent(const Result<T> &result)
 
 } // namespace
 
-SecretVault::SecretVault(std::unique_ptr<WritableStore> keychain) : m_keychain(std::move(keychain)) {}
+SecretVault::SecretVault(std::unique_ptr<WritableStore> keychain) : m_keychain(std::move(keychain))
+{
+    connect(this, &SecretVault::changed, this, [this](const QString &name) { m_lacking.remove(name); });
+}
 
 void SecretVault::later(std::function<void()> call)
 {
@@ -40,8 +43,11 @@ void SecretVault::find(const QString &name, std::function<void(Result<Secret>)> 
 void SecretVault::read(const QString &name, std::function<void(Result<Secret>)> done)
 {
     find(name, [this, name, answer = std::move(done)](Result<Secret> secret) {
-        if (isAbsent(secret))
+        m_lacking.remove(name);
+        if (!secret && !isInMemory(name) && (isAbsent(secret) || secret.error().code == "secret.missing"_L1)) {
+            m_lacking.insert(name);
             Q_EMIT wanted(name);
+        }
         answer(std::move(secret));
     });
 }

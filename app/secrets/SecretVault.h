@@ -5,6 +5,7 @@
 #include "secrets/WritableStore.h"
 
 #include <QObject>
+#include <QSet>
 #include <map>
 
 namespace rollcall {
@@ -28,6 +29,8 @@ public:
     void write(const QString &name, const Secret &secret, std::function<void(Result<Place>)> done);
     void keepInMemory(const QString &name, const Secret &secret);
     bool isInMemory(const QString &name) const { return m_memory.contains(name); }
+    /// Whether the entry was wanted(), and has not been supplied since.
+    bool lacks(const QString &name) const { return m_lacking.contains(name); }
     /// Succeeds if there is no such entry.
     void remove(const QString &name, WritableStore::Done done);
     /// The first half of renaming; remove `from` once nothing refers to it. Fails with `secret.exists` rather than
@@ -37,7 +40,7 @@ public:
 Q_SIGNALS:
     /// The entry was written or removed.
     void changed(const QString &name);
-    /// read() failed because there is no keychain, so only the user can supply this secret.
+    /// read() failed because there is no such entry or no keychain, so only the user can supply this secret.
     void wanted(const QString &name);
 
 private:
@@ -46,6 +49,7 @@ private:
 
     std::unique_ptr<WritableStore> m_keychain;
     std::map<QString, Secret> m_memory;
+    QSet<QString> m_lacking;
 };
 
 } // namespace rollcall

@@ -3,6 +3,7 @@
 #include "setup/AccessHelp.h"
 
 #include "cluster/ProductProfile.h"
+#include "postgres/Access.h"
 
 #include <QMap>
 
@@ -23,7 +24,13 @@ AccessHelp AccessHelp::of(const QString &product)
     help.commands = access[u"commands"].toString();
     help.grantCommand = access[u"grantCommand"].toString();
     help.notAllowed = text(u"notAllowed");
+    help.metrics = text(u"metrics");
     return help;
+}
+
+QString AccessHelp::databaseRole(const QString &product, const QString &user)
+{
+    return postgres::roleStatements(user, profileOf(product).databaseTables);
 }
 
 QString AccessHelp::subjectOf(const QString &probe)

@@ -16,9 +16,12 @@ struct AccessHelp
     QString commands;
     QString grant; ///< what to do if the credential lacks a right
     QString grantCommand;
+    QString metrics;    ///< how to turn them on
     QString notAllowed; ///< what to do about a 404 from its health check; empty: it answers any address
 
     static AccessHelp of(const QString &product);
+    /// The SQL that creates the read-only role for the product's database.
+    static QString databaseRole(const QString &product, const QString &user);
     /// What a probe reads with a credential. Empty if its answer proves nothing about the credential.
     static QString subjectOf(const QString &probe);
 

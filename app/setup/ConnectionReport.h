@@ -15,7 +15,7 @@ class ConnectionReport
     Q_DECLARE_TR_FUNCTIONS(ConnectionReport)
 
 public:
-    enum class Step { Name, Route, Tcp, Tls, Http, Token, Password, Rights };
+    enum class Step { Name, Route, Tcp, Tls, Http, Token, Password, Rights, Ssh };
     enum class Mark { Passed, Skipped, Warning, Failed };
     /// What the user can decide in order to get further.
     enum class Remedy { None, OtherRoute, TrustCertificate, UseCertifiedName, AcceptHostKey, SendSecret, AddServers };
@@ -27,7 +27,7 @@ public:
         bool operator==(const Line &) const = default;
     };
 
-    std::vector<Line> lines; ///< in order; none follows a failed one
+    std::vector<Line> lines; ///< in order; the failed ones come last
     QString advice;
     QString command;
     Remedy remedy = Remedy::None;

@@ -63,6 +63,7 @@ ConnectionTest::ConnectionTest(const SetupMeans &means, const ClusterFile &file,
     ClusterFile alone = file;
     alone.probes.clear();
     alone.canary.reset();
+    alone.kubernetes.reset();
     alone.database.servers.clear();
     d->target = target;
     if (d->settings.isProxy) {

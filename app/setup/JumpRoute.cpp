@@ -3,16 +3,14 @@
 #include "setup/JumpRoute.h"
 
 #include "base/PlainText.h"
-#include "base/TypedText.h"
 #include "cluster/FieldForms.h"
 #include "net/Ssh.h"
 #include "net/SshTunnel.h"
 #include "net/SystemProxy.h"
 #include "platform/NamedFile.h"
+#include "setup/HostKey.h"
 
-#include <QCryptographicHash>
 #include <QRegularExpression>
-#include <QTemporaryDir>
 #include <QTimer>
 
 namespace rollcall {
@@ -34,17 +32,7 @@ JumpRoute::JumpRoute(const SetupMeans &means, QString host) : m_program(means.ss
     m_tunnel->start();
 }
 
-JumpRoute::~JumpRoute()
-{
-    for (QProcess *process : findChildren<QProcess *>()) {
-        process->disconnect();
-        if (process->state() == QProcess::NotRunning)
-            continue;
-        process->setParent(QCoreApplication::instance());
-        connect(process, &QProcess::finished, process, &QObject::deleteLater);
-        process->kill();
-    }
-}
+JumpRoute::~JumpRoute() = default;
 
 QString JumpRoute::proxyTo(const QUrl &url, const QString &httpProxy) const
 {
@@ -77,78 +65,25 @@ void JumpRoute::tunnelChanged()
                    tr("Check that ssh logs in to this host without a prompt. A key with a passphrase needs ssh-add."),
                    ConnectionReport::Remedy::OtherRoute);
     if (readSshFailure(reason.toUtf8()).kind == SshFailure::Kind::HostKeyUnknown)
-        fetchHostKey();
+        m_key = std::make_unique<HostKey>(m_program, m_host, QString(), [this] { offerHostKey(); });
     else
         settle();
 }
 
-void JumpRoute::runSsh(QStringList arguments, const std::function<void(const QByteArray &)> &done)
+void JumpRoute::offerHostKey()
 {
-    const JumpHost host = readJumpHost(m_host).value_or(JumpHost{});
-    if (!host.port.isEmpty())
-        arguments << u"-p"_s << host.port;
-    auto *process = new QProcess(this);
-    prepareSsh(*process, m_program);
-    process->setArguments(arguments << quietSshOptions() << u"--"_s << host.destination);
-    process->setStandardInputFile(QProcess::nullDevice());
-    process->setStandardErrorFile(QProcess::nullDevice());
-    connect(process, &QProcess::finished, this, [process, done] { done(process->readAllStandardOutput()); });
-    connect(process, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
-        if (error == QProcess::FailedToStart)
-            settle();
-    });
-    QTimer::singleShot(std::chrono::seconds(20), process, &QProcess::kill);
-    process->start();
-}
-
-/// Not by ssh-keyscan, which ignores the user's configuration.
-void JumpRoute::fetchHostKey()
-{
-    m_folder = std::make_unique<QTemporaryDir>();
-    if (!m_folder->isValid())
-        return settle();
-    runSsh({u"-N"_s, u"-oUserKnownHostsFile=\"%1\""_s.arg(m_folder->filePath(u"key"_s)),
-            u"-oStrictHostKeyChecking=accept-new"_s, u"-oPreferredAuthentications=none"_s,
-            u"-oClearAllForwardings=yes"_s, u"-oCheckHostIP=no"_s, u"-oUpdateHostKeys=no"_s},
-           [this](const QByteArray &) {
-               runSsh({u"-G"_s}, [this](const QByteArray &configuration) {
-                   offerHostKey(configuration);
-                   settle();
-               });
-           });
-}
-
-void JumpRoute::offerHostKey(const QByteArray &configuration)
-{
-    static const QRegularExpression firstFile(uR"(\nuserknownhostsfile ([/~].*?)( [/~]|\n))"_s);
-    const Result<QByteArray> fetched = NamedFile::read(m_folder->filePath(u"key"_s), 16384);
-    const QByteArrayList words = fetched ? fetched.value().trimmed().split(' ') : QByteArrayList();
-    m_knownHosts = firstFile.match(QString::fromLocal8Bit(configuration)).captured(1);
-    if (words.size() != 3 || m_knownHosts.isEmpty())
-        return;
-    m_knownHosts = expandHome(m_knownHosts);
-    m_keyLine = words.join(' ');
-    const QByteArray hash = QCryptographicHash::hash(QByteArray::fromBase64(words[2]), QCryptographicHash::Sha256);
-    m_failure = {};
-    m_failure.fail(
-        TestStep::Route, tr("The host key of %1 is not known yet").arg(m_host),
-        tr("Compare the fingerprint with the one from the host's administrator. Accepting adds the key to %1.")
-            .arg(m_knownHosts),
-        ConnectionReport::Remedy::AcceptHostKey);
-    m_failure.details = {{plainText(QString::fromLatin1(words[1]), 40),
-                          u"SHA256:%1"_s.arg(QString::fromLatin1(hash.toBase64(QByteArray::OmitTrailingEquals)))}};
+    if (m_key->isFetched()) {
+        m_failure = {};
+        m_failure.fail(TestStep::Route, tr("The host key of %1 is not known yet").arg(m_host), m_key->advice(),
+                       ConnectionReport::Remedy::AcceptHostKey);
+        m_failure.details = {{m_key->type(), m_key->fingerprint()}};
+    }
+    settle();
 }
 
 Result<void> JumpRoute::acceptHostKey()
 {
-    QFile file(m_knownHosts);
-    if (!m_keyLine.isEmpty() && file.open(QFile::Append, QFile::ReadOwner | QFile::WriteOwner)) {
-        // The last line may lack its line break.
-        const QByteArray line = QByteArray(file.size() > 0 ? "\n" : "") + m_keyLine + '\n';
-        if (file.write(line) == line.size() && file.flush())
-            return {};
-    }
-    return Error{u"ssh.known_hosts"_s, tr("Cannot write %1: %2").arg(m_knownHosts, file.errorString())};
+    return m_key ? m_key->accept() : Result<void>();
 }
 
 QStringList suggestJumpHosts(const QString &configuration, const QString &target)

@@ -5,10 +5,9 @@
 #include "setup/ConnectionReport.h"
 #include "setup/SetupMeans.h"
 
-class QTemporaryDir;
-
 namespace rollcall {
 
+class HostKey;
 class SshTunnel;
 
 /// One attempt to log in to a jump host, shared by the tests behind it. An unknown host key is fetched without logging
@@ -35,18 +34,14 @@ Q_SIGNALS:
 
 private:
     void tunnelChanged();
-    void fetchHostKey();
-    void offerHostKey(const QByteArray &configuration);
-    void runSsh(QStringList arguments, const std::function<void(const QByteArray &)> &done);
+    void offerHostKey();
     void settle();
 
     QString m_program;
     QString m_host;
     std::unique_ptr<SshTunnel> m_tunnel;
-    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<HostKey> m_key;
     ConnectionReport m_failure;
-    QByteArray m_keyLine;
-    QString m_knownHosts;
     bool m_isSettled = false;
 };
 

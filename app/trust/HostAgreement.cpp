@@ -25,18 +25,6 @@ Destination destinationOf(const HostMachine &machine)
     return to;
 }
 
-std::vector<HostMachine> machinesWithSsh(const ClusterFile &file)
-{
-    std::vector<HostMachine> machines;
-    for (int i = 0; i < file.databaseId(0).value; ++i) {
-        HostMachine machine =
-            file.isProxy(TargetId{i}) ? proxyMachineOf(file) : machineOf(file.settings(TargetId{i}), file.jumpHost);
-        if (!machine.login.isEmpty())
-            machines.push_back(std::move(machine));
-    }
-    return machines;
-}
-
 /// These only refine what the others read. They need consent too, but are not worth a question of their own.
 std::set<QString> optionalCommands(const ClusterFile &file)
 {
@@ -53,6 +41,18 @@ std::set<QString> optionalCommands(const ClusterFile &file)
 }
 
 } // namespace
+
+std::vector<HostMachine> machinesWithSsh(const ClusterFile &file)
+{
+    std::vector<HostMachine> machines;
+    for (int i = 0; i < file.databaseId(0).value; ++i) {
+        HostMachine machine =
+            file.isProxy(TargetId{i}) ? proxyMachineOf(file) : machineOf(file.settings(TargetId{i}), file.jumpHost);
+        if (!machine.login.isEmpty())
+            machines.push_back(std::move(machine));
+    }
+    return machines;
+}
 
 SshAccess::IsAgreed agreedCommands(const Agreements &agreements)
 {

@@ -239,6 +239,7 @@ void LogTails::take(LogIndexPtr index, std::map<QString, LogFact> facts)
                       return !isConclusive(facts[node].findings.at(0).toObject());
                   });
     m_refused = m_fetch->refused;
+    m_sshFaults = m_fetch->sshFaults;
     m_fetch.reset();
     m_source.reset();
     m_index = std::move(index);

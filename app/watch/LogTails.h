@@ -36,6 +36,8 @@ public:
     const std::map<QString, LogFact::Status> &results() const { return m_results; }
     /// By node, the command for a log that the ssh user could not read the last time.
     const QMap<QString, QString> &refused() const { return m_refused; }
+    /// By node, why its commands did not run the last time.
+    const QMap<QString, QString> &sshFaults() const { return m_sshFaults; }
     const QDateTime &readAt() const { return m_readAt; }
 
 Q_SIGNALS:
@@ -72,6 +74,7 @@ private:
     LogIndexPtr m_index;
     std::map<QString, LogFact::Status> m_results;
     QMap<QString, QString> m_refused;
+    QMap<QString, QString> m_sshFaults;
     QDateTime m_readAt;
     Job m_judging;
 };

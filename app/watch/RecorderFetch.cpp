@@ -23,7 +23,7 @@ RecorderFetch::RecorderFetch(ClusterHistory &history, const ClusterFile &file, C
     : m_history(history),
       m_clock(clock),
       m_recorder(*file.recorder),
-      m_marks(HistoryExcerpt::marksOf(file)),
+      m_question(file, clock.utc().toMSecsSinceEpoch()),
       m_timer(clock.makeTimer([this] { m_round.isAnswerDue ? fail(tr("It did not answer in time.")) : next(); }))
 {
     prepareSsh(m_ssh, ssh);
@@ -87,16 +87,13 @@ void RecorderFetch::next()
 
 void RecorderFetch::ask()
 {
-    const auto time = [](qint64 at) { return QDateTime::fromMSecsSinceEpoch(at, Utc).toString(Qt::ISODateWithMs); };
     m_round.askedAt = m_clock.utc().toMSecsSinceEpoch();
     m_round.isAnswerDue = true;
     m_timer->startAt(m_clock.now() + 10min);
     if (m_ssh.state() == QProcess::NotRunning)
         m_ssh.start();
-    // An installation without root is not on the path of a login without a terminal.
-    m_ssh.write(u"PATH=\"$PATH:$HOME/.local/bin\" %1 </dev/null || exit\n"_s
-                    .arg(recorderCommand(m_recorder, time(m_round.gap.first), time(m_round.gap.second)))
-                    .toUtf8());
+    m_question.renew(m_round.gap, m_round.askedAt);
+    m_ssh.write(m_question.input());
 }
 
 void RecorderFetch::read()
@@ -124,23 +121,10 @@ void RecorderFetch::read()
 
 void RecorderFetch::take(Result<HistoryExcerpt> &&answer)
 {
-    if (!answer)
-        return fail(answer.error().code == u"history.too_new"
-                        ? tr("It uses a newer format. Upgrade Rollcall on this computer.")
-                        : tr("Its answer cannot be read."));
+    if (const QString fault = m_question.faultOf(answer, m_clock.utc().toMSecsSinceEpoch()); !fault.isEmpty())
+        return fail(fault);
     HistoryExcerpt &excerpt = answer.value();
-    if (std::ranges::find_first_of(m_marks, excerpt.marks) == m_marks.end())
-        return fail(
-            tr("“%1” is another cluster there: no node has the same name and address.").arg(m_recorder.cluster));
-    const qint64 skew = std::max(m_round.askedAt - excerpt.now, excerpt.now - m_clock.utc().toMSecsSinceEpoch());
-    if (Milliseconds(skew) > 15s)
-        return fail(
-            tr("Its clock and this computer's differ by %L1 s. Correct the one that is wrong.").arg(skew / 1000));
-    if (!excerpt.isCurrent())
-        m_round.lastNote =
-            tr("When asked, the recorder %1 had not seen the cluster since %2. Is its service running?")
-                .arg(m_recorder.ssh,
-                     QLocale().toString(QDateTime::fromMSecsSinceEpoch(excerpt.watchedUntil), QLocale::ShortFormat));
+    m_round.lastNote = m_question.stalenessOf(excerpt);
     if (std::exchange(m_round.before, excerpt.partFrom) == excerpt.to)
         excerpt.incidents.clear(); // they came with the gap's first excerpt
     m_round.isRepeated |= excerpt.completeUntil() < excerpt.to;
@@ -154,24 +138,13 @@ void RecorderFetch::take(Result<HistoryExcerpt> &&answer)
 
 void RecorderFetch::onExit(int status)
 {
-    constexpr int NotFound = 127;
     constexpr int SshFailed = 255;
     if (!m_round.isAnswerDue)
         return;
     const SshFailure failure = readSshFailure(m_round.errors);
     if (status == SshFailed && failure.kind == SshFailure::Kind::KeyRefused)
         m_backoff = 30min; // repeated attempts can get this computer banned
-    if (status == NotFound)
-        fail(tr("Rollcall is not installed there."));
-    else if (m_round.errors.contains("unknown option --from"))
-        fail(tr("Its Rollcall is too old. Upgrade it, and restart its service."));
-    else if (failure.text.isEmpty() || m_round.output.contains(HistoryExcerpt::Start))
-        fail(tr("The transfer was cut off, and will be tried again."));
-    else if (status == SshFailed)
-        fail(tr("ssh failed: %1").arg(failure.text));
-    else
-        fail(tr("It answered: %1")
-                 .arg(Wording::plain(QString::fromUtf8(m_round.errors.trimmed().split('\n').last()), 300)));
+    fail(RecorderQuestion::faultOfExit(status, m_round.output, m_round.errors));
 }
 
 void RecorderFetch::fail(const QString &reason)

@@ -6,6 +6,7 @@
 #include "base/Result.h"
 #include "cluster/ClusterFile.h"
 #include "platform/Job.h"
+#include "watch/RecorderQuestion.h"
 
 #include <QProcess>
 #include <limits>
@@ -54,7 +55,7 @@ private:
     ClusterHistory &m_history;
     Clock &m_clock;
     RecorderSettings m_recorder;
-    QStringList m_marks;
+    RecorderQuestion m_question;
     QProcess m_ssh;
     Round m_round;
     Milliseconds m_backoff{0}; ///< 0: the last attempt did not fail

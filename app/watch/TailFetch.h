@@ -37,6 +37,7 @@ public:
     std::vector<LogTail> tails;
     std::map<QString, LogFact::Status> results; ///< by node
     QMap<QString, QString> refused;             ///< by node, the command for a log that needs root
+    QMap<QString, QString> sshFaults;           ///< by node, why its commands did not run
     bool hasApiFailed = false;
 
 private:

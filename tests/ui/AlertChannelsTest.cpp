@@ -8,7 +8,7 @@
 #include "support/Settle.h"
 #include "support/WaitFor.h"
 #include "ui/Notifications.h"
-#include "ui/alerts/ChannelDialog.h"
+#include "ui/alerts/ChannelForm.h"
 #include "ui/alerts/ChannelSettings.h"
 #include "ui/models/WatchedClusters.h"
 #include <QApplication>
@@ -70,15 +70,19 @@ protected:
 
 TEST_F(AlertChannelsTest, APastedUrlIsTestedSavedAndUsed)
 {
-    click(u"addChannel"_s);
     click(u"add"_s);
     EXPECT_TRUE(says(u"status"_s, u"Enter something like"_s));
     enter(u"http://127.0.0.2:8065/hooks/hidden"_s);
     EXPECT_TRUE(says(u"warning"_s, u"cannot report an outage"_s));
     enter(u"http://127.0.0.1/hooks/hidden"_s);
+    status = 404;
     click(u"test"_s);
-    EXPECT_TRUE(says(u"status"_s, u"accepted: HTTP 200: ok"_s));
-    click(u"add"_s);
+    EXPECT_TRUE(says(u"status"_s, u"failed: HTTP 404"_s));
+    EXPECT_TRUE(ClusterFile::load(path).value().notify.empty());
+    status = 200;
+    click(u"test"_s);
+    EXPECT_TRUE(says(u"channelResult"_s, u"accepted: HTTP 200: ok"_s));
+    EXPECT_TRUE(says(u"channelName"_s, u"Chat to 127.0.0.1, warnings too"_s));
 
     status = 500;
     ASSERT_TRUE(says(u"channelTroubles"_s, u"is failing: HTTP 500"_s));
@@ -94,7 +98,6 @@ TEST_F(AlertChannelsTest, APastedUrlIsTestedSavedAndUsed)
 
 TEST_F(AlertChannelsTest, PagerDutyTakesItsKey)
 {
-    click(u"addChannel"_s);
     page.findChild<QComboBox *>(u"kind"_s)->setCurrentText(u"PagerDuty"_s);
     enter(u"0123hidden"_s);
     click(u"add"_s);

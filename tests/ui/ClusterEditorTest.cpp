@@ -298,8 +298,12 @@ protected:
     }
     void enter(const QString &value)
     {
-        ASSERT_TRUE(waitFor([this] { return topLevel<QDialog>(u"secretDialog"_s) != nullptr; }));
-        auto *dialog = topLevel<QDialog>(u"secretDialog"_s);
+        QWidget *dialog = nullptr;
+        ASSERT_TRUE(waitFor([&] {
+            dialog = topLevel<QDialog>(u"secretDialog"_s);
+            dialog = dialog ? dialog : main.findChild<QWidget *>(u"missingSecrets"_s);
+            return dialog && dialog->isVisible();
+        }));
         dialog->findChild<QLineEdit *>()->setText(value);
         click(*dialog, "store");
     }

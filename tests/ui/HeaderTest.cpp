@@ -95,15 +95,15 @@ TEST_F(HeaderTest, DetailsWithoutRoomAreCountedAndOpenWithTheGaps)
     Headline line;
     line.verdict = u"app2 is down; 2 of 3 nodes are serving."_s;
     line.facts << u"long "_s.repeated(40);
-    line.coverage = u"Checked 7 of 8"_s;
+    line.unchecked = u"Not checked: logs"_s;
     line.silences << u"paused"_s;
     line.gaps = u"Not checked: logs (no token)."_s;
     header.setHeadline(line, {});
     settle();
     EXPECT_EQ(header.findChild<QLabel *>(u"verdict"_s)->text(), u"app2 is down"_s);
-    EXPECT_EQ(header.findChild<QLabel *>(u"detail"_s)->text(), u"2 of 3 nodes are serving · +1"_s);
+    EXPECT_EQ(header.findChild<QLabel *>(u"detail"_s)->text(), u"Not checked: logs · 2 of 3 nodes are serving · +1"_s);
     EXPECT_EQ(header.findChild<QLabel *>(u"silence"_s)->text(), u"Paused"_s);
-    header.findChild<QPushButton *>(u"coverage"_s)->click();
+    header.findChild<QPushButton *>(u"headerMore"_s)->click();
     QString shown;
     for (const QLabel *label : header.findChild<QDialog *>()->findChildren<QLabel *>())
         shown += label->text();

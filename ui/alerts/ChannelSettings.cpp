@@ -6,7 +6,7 @@
 #include "secrets/SecretVault.h"
 #include "trust/ChannelAgreements.h"
 #include "ui/Prompts.h"
-#include "ui/alerts/ChannelDialog.h"
+#include "ui/alerts/ChannelForm.h"
 #include "ui/alerts/CommandTestLabel.h"
 #include "ui/parts/ButtonRole.h"
 
@@ -42,6 +42,29 @@ void ChannelSettings::showCluster(ClusterKey cluster)
 {
     m_cluster.set(cluster);
     refresh();
+    if (m_channels.empty())
+        add();
+}
+
+QString ChannelSettings::summaryOf(const AlertChannel &channel, const QString &place)
+{
+    QString text = ChannelForm::kindTitle(channel.kind);
+    if (!place.isEmpty())
+        text = tr("%1 to %2").arg(text, plainText(place, 100));
+    if (channel.kind == "heartbeat"_L1)
+        return text;
+    return (channel.minSeverity == "critical"_L1 ? tr("%1, critical problems only") : tr("%1, warnings too")).arg(text);
+}
+
+void ChannelSettings::name(std::size_t index, QLabel &label) const
+{
+    const AlertChannel &channel = m_channels[index];
+    const Result<ChannelAccess> access = m_secrets[index]->access();
+    const QUrl address = access ? access.value().address() : QUrl();
+    // In many of Apprise's URLs, the host is the secret.
+    label.setText(summaryOf(channel, channel.isMail()               ? channel.to.join(u", ")
+                                     : channel.kind == "apprise"_L1 ? address.scheme()
+                                                                    : address.host()));
 }
 
 ClusterAlerts *ChannelSettings::alerts() const
@@ -53,12 +76,10 @@ void ChannelSettings::refresh()
 {
     const ClusterAlerts *sender = alerts();
     const auto file = sender ? m_clusters.state(m_cluster)->file : nullptr;
-    m_hint->setText(
-        file ? tr("Get a message in chat, by e-mail or on your phone when %1 has a problem. Quiet hours do not apply.")
-                   .arg(plainText(file->name, 60))
-             : tr("Channels are saved in a cluster file. Choose one of your own clusters to add one."));
+    m_hint->setText(tr("This window sends alerts for as long as it is open. Quiet hours do not apply."));
     m_troubles->setTextOrHide(sender ? sender->troubles().join(u'\n') : QString());
     const std::vector<AlertChannel> channels = file ? channelsOf(*file) : std::vector<AlertChannel>();
+    m_add->parentWidget()->setVisible(!m_form || !channels.empty());
     m_add->setEnabled(sender != nullptr);
     m_test->setEnabled(!channels.empty());
     if (std::exchange(m_channels, channels) != channels)
@@ -69,6 +90,7 @@ void ChannelSettings::list()
 {
     m_tests.clear();
     m_results.clear();
+    m_secrets.clear();
     if (m_list) {
         m_list->hide();
         m_list->deleteLater();
@@ -79,15 +101,17 @@ void ChannelSettings::list()
         QPushButton *button = newButton(tr("Remove"), u"removeChannel"_s, ButtonRole::Destructive);
         button->setAccessibleDescription(channelLabel(channel));
         connect(button, &QPushButton::clicked, this, [this, channel] { remove(channel); });
-        m_list->addRow(new QLabel(ChannelDialog::kindTitle(channel.kind)), {button});
+        auto *title = new Label(m_theme);
+        title->setObjectName(u"channelName"_s);
+        const auto rename = [this, index = m_secrets.size(), title] { name(index, *title); };
+        m_secrets.push_back(
+            std::make_unique<ChannelSecrets>(alerts()->means(), *m_cluster.state()->file, channel, rename));
+        rename();
+        m_list->addRow(title, {button});
         setTabOrder(std::exchange(previous, button), button);
-        QStringList facts{plainText(channelPlace(channel))};
-        if (channel.minSeverity == "critical"_L1)
-            facts << tr("Critical problems only");
         if (std::ranges::any_of(secretsOfChannel(channel),
                                 [this](const auto &secret) { return m_vault.isInMemory(secret.name); }))
-            facts << tr("Without a keychain, its secret is kept only until Rollcall quits");
-        m_list->addHint({}, facts.join(u" · "_s));
+            m_list->addHint({}, tr("Without a keychain, its secret is kept only until Rollcall quits"));
         m_results.push_back(m_list->addHint(u"channelResult"_s));
         m_results.back()->hide();
     }
@@ -96,7 +120,7 @@ void ChannelSettings::list()
 void ChannelSettings::add()
 {
     const ClusterAlerts *sender = alerts();
-    if (!sender)
+    if (!sender || m_form)
         return;
     const auto save = [this, cluster = m_cluster](const AlertChannel &channel) {
         return edit(cluster, [&channel](ClusterFile &file) {
@@ -106,7 +130,20 @@ void ChannelSettings::add()
                 file.notify.push_back(channel);
         });
     };
-    (new ChannelDialog(m_theme, sender->means(), *m_clusters.state(m_cluster)->file, m_vault, save, this))->open();
+    addBelow(m_form = new ChannelForm(m_theme, sender->means(), *m_cluster.state()->file, m_vault, save, this));
+    connect(m_form, &ChannelForm::added, this, [this](const AlertChannel &channel, const AlertReceipt &receipt) {
+        m_form->hide();
+        std::exchange(m_form, nullptr)->deleteLater();
+        refresh();
+        m_add->setFocus();
+        for (std::size_t i = 0; receipt.isAccepted && i < m_channels.size(); ++i) {
+            if (m_channels[i] == channel || (channel.url && m_channels[i].url == channel.url))
+                ChannelForm::showReceipt(*m_results[i], receipt);
+        }
+    });
+    refresh();
+    m_form->show();
+    m_form->findChild<QLineEdit *>()->setFocus();
 }
 
 void ChannelSettings::remove(const AlertChannel &channel)
@@ -141,7 +178,7 @@ void ChannelSettings::test()
         result->setTextOrHide(tr("Sending…"));
         m_tests.push_back(std::make_unique<ChannelTest>(
             sender->means(), *m_clusters.state(m_cluster)->file, m_channels[i],
-            [result](const AlertReceipt &receipt) { ChannelDialog::showReceipt(*result, receipt); }));
+            [result](const AlertReceipt &receipt) { ChannelForm::showReceipt(*result, receipt); }));
     }
     if (m_command)
         m_command->run(m_cluster);

@@ -9,6 +9,7 @@
 
 namespace rollcall {
 
+class ChannelForm;
 class CommandTestLabel;
 class Notifications;
 class Prompts;
@@ -24,12 +25,16 @@ public:
     ChannelSettings(const Theme &theme, OpenClusters &clusters, Prompts &prompts, SecretVault &vault,
                     Notifications *notifications);
 
+    /// Asks for the first channel if there is none.
     void showCluster(ClusterKey cluster);
+    /// Such as `Chat to chat.example.com, critical problems only`. `place` may be empty.
+    static QString summaryOf(const AlertChannel &channel, const QString &place);
 
 private:
     ClusterAlerts *alerts() const;
     void refresh();
     void list();
+    void name(std::size_t index, QLabel &label) const;
     void add();
     void remove(const AlertChannel &channel);
     void test();
@@ -42,6 +47,8 @@ private:
     std::vector<AlertChannel> m_channels;
     std::vector<Label *> m_results; ///< one for each channel
     std::vector<std::unique_ptr<ChannelTest>> m_tests;
+    std::vector<std::unique_ptr<ChannelSecrets>> m_secrets; ///< one for each channel, to show its host
+    ChannelForm *m_form = nullptr;
     Label *m_hint;
     Label *m_troubles;
     QPushButton *m_add;

@@ -6,13 +6,11 @@
 #include "ui/models/ClusterDraft.h"
 #include "ui/models/DatabaseAddress.h"
 
-class QCheckBox;
-class QFormLayout;
-class QLineEdit;
 class QPushButton;
 
 namespace rollcall {
 
+class DatabaseFields;
 class Label;
 class SecretVault;
 class Theme;
@@ -34,24 +32,17 @@ Q_SIGNALS:
     void entered(const rollcall::DatabaseAddress &address, const QString &keychainName);
 
 private:
-    QFormLayout *makeForm(const Theme &theme, const ClusterDraft &draft);
     QWidget *makeButtons();
     QString noteOn(const ClusterDraft &draft) const;
-    void spreadAddress();
     bool collect();
-    void complain(const QString &text, QWidget *field);
+    void complain(const QString &text);
     void store();
     void finish(const QString &keychainName);
 
     SecretVault *m_vault; ///< null: no login is asked for
     QString m_keychainName;
     DatabaseAddress m_entered;
-    qsizetype m_typedLength = 0;
-    QLineEdit *m_address = nullptr;
-    QLineEdit *m_database = nullptr;
-    QLineEdit *m_user = nullptr;
-    QLineEdit *m_password = nullptr;
-    QCheckBox *m_tls = nullptr;
+    DatabaseFields *m_fields = nullptr;
     Label *m_status = nullptr;
     QPushButton *m_add = nullptr;
     QPushButton *m_keep = nullptr;

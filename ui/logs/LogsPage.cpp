@@ -194,8 +194,9 @@ void LogsPage::showLive()
         if (status != LogFact::Status::Read)
             unread << tr("%1: %2").arg(Wording::plain(node, 64),
                                        status == LogFact::Status::Forbidden ? tr("access denied")
-                                       : status == LogFact::Status::Failed  ? tr("no usable answer")
-                                                                            : tr("needs an ssh login"));
+                                       : status == LogFact::Status::Failed
+                                           ? m_tails->sshFaults().value(node, tr("no usable answer"))
+                                           : tr("needs an ssh login"));
         else if (m_tails->refused().contains(node))
             unread << tr("%1: a log that needs sudo or the group systemd-journal").arg(Wording::plain(node, 64));
     }

@@ -39,10 +39,9 @@ void tellCoverage(Headline &line, const ClusterState &state)
     if (state.isFirstSweep || state.isOffline)
         return;
     const std::vector<Coverage> aspects = coverageOf(state);
-    line.gaps = coverageLine(words::wording(), state, aspects);
-    line.coverage = Headline::tr("Checked %1 of %2")
-                        .arg(std::ranges::count_if(aspects, [](const Coverage &each) { return !each.gap; }))
-                        .arg(aspects.size());
+    line.gaps = gapsLine(words::wording(), state, aspects);
+    if (!line.gaps.isEmpty())
+        line.unchecked = Headline::tr("Not checked: %1").arg(uncheckedNames(words::wording(), state, aspects));
 }
 
 /// Says nothing if the sum would lack a node.
@@ -163,7 +162,7 @@ Headline Headline::of(const Timeline &clusters, ClusterKey cluster)
         tellRequests(line, *worst);
     if (const RecordingGap *gap = clusters.isRewound() ? clusters.outline().gapAt(clusters.shownMoment()) : nullptr) {
         line.gaps.clear();
-        line.coverage.clear();
+        line.unchecked.clear();
         line.title.clear();
         line.facts.clear();
         const QDate day = clusters.shownMoment().toLocalTime().date();

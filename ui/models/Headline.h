@@ -17,7 +17,8 @@ struct Headline
     QString verdict;        ///< in full, for screen readers and the tooltip
     QString title = {};     ///< its short form; empty: the verdict is shortened
     QString gaps;           ///< what was not checked; only for a single cluster
-    QString coverage = {};  ///< such as `Checked 7 of 8`
+    QString unchecked = {}; ///< its short form, without reasons
+    QString setup = {};     ///< such as `Setup: 4 of 8`; empty: what is shown has no Setup page
     QString age = {};       ///< when it was last asked
     QStringList facts;      ///< the line of detail, the most important first
     QStringList silences;   ///< see Silence

@@ -74,7 +74,7 @@ void UsersModel::refresh(const OpenClusters &clusters, ClusterKey cluster)
         std::erase_if(aspects, [](const Coverage &each) { return each.aspect != Aspect::Metrics; });
         m_remedy = !aspects.empty() && !aspects.front().gap
                        ? tr("The metrics of these nodes do not count what users do.")
-                       : coverageLine(words::wording(), *state, aspects);
+                       : gapsLine(words::wording(), *state, aspects);
         std::vector<Row> rows;
         std::ranges::transform(m_activities, std::back_inserter(rows), rowFor);
         setRows(std::move(rows));

@@ -5,7 +5,6 @@
 #include "base/Duration.h"
 #include "health/wording/Wording.h"
 #include "ui/Languages.h"
-#include "ui/alerts/ChannelSettings.h"
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/Card.h"
 #include "ui/parts/ScrollArea.h"
@@ -84,7 +83,7 @@ public:
 } // namespace
 
 SettingsPage::SettingsPage(const PageContext &context, Notifications *notifications, Languages *languages,
-                           SecretVault *vault, const QList<QAction *> &clusterActions, QAction *keys, QWidget *parent)
+                           const QList<QAction *> &clusterActions, QAction *keys, QWidget *parent)
     : Page(context, parent)
 {
     m_sections.push_back({tr("Appearance"), tr("theme, dark mode, light, contrast, colours, text size, font, zoom"),
@@ -93,12 +92,6 @@ SettingsPage::SettingsPage(const PageContext &context, Notifications *notificati
         m_sections.push_back({tr("Notifications"),
                               tr("mute, silence, quiet hours, do not disturb, alerts, reminders, tray, command"),
                               [this, notifications] { return new NotificationSettings(m_theme, *notifications); }});
-    if (vault && !m_clusters.isRecorded())
-        m_sections.push_back({tr("Alert channels"), tr("chat, Slack, e-mail, webhook, phone, Apprise, heartbeat"),
-                              [this, vault, notifications] {
-                                  return m_channels =
-                                             new ChannelSettings(m_theme, m_clusters, m_prompts, *vault, notifications);
-                              }});
     if (languages)
         m_sections.push_back({tr("Language"), tr("language, translation, locale, English, German"),
                               [this, languages] { return makeLanguage(*languages); }});
@@ -300,8 +293,6 @@ void SettingsPage::showCluster(ClusterKey cluster)
     m_cluster.set(cluster);
     if (!m_search)
         build();
-    if (m_channels)
-        m_channels->showCluster(cluster);
     showRetention();
 }
 

@@ -12,10 +12,8 @@ class QLineEdit;
 
 namespace rollcall {
 
-class ChannelSettings;
 class Languages;
 class Notifications;
-class SecretVault;
 class SettingRows;
 
 /// All settings on one searchable page. Each takes effect at once.
@@ -33,7 +31,7 @@ public:
     };
 
     /// The pointers may be null, which leaves out their sections.
-    SettingsPage(const PageContext &context, Notifications *notifications, Languages *languages, SecretVault *vault,
+    SettingsPage(const PageContext &context, Notifications *notifications, Languages *languages,
                  const QList<QAction *> &clusterActions, QAction *keys, QWidget *parent = nullptr);
 
     QString id() const override { return QStringLiteral("settings"); }
@@ -61,7 +59,6 @@ private:
     std::shared_ptr<const ClusterFile> m_file; ///< whose retention is shown; null: no cluster is open
     std::vector<Section> m_sections;
     QLineEdit *m_search = nullptr;
-    ChannelSettings *m_channels = nullptr;
     QLabel *m_nothing = nullptr;
     QLabel *m_retentionHint = nullptr;
     std::array<QComboBox *, 3> m_retention{}; ///< raw, by minute, by hour

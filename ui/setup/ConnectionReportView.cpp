@@ -134,7 +134,7 @@ void ConnectionReportView::addRemedy(QGridLayout &grid)
         text = tr("&Verify as %1").arg(m_report.certifiedName);
         break;
     case Remedy::AcceptHostKey:
-        text = tr("Accept Host &Key");
+        text = m_report.details.size() > 1 ? tr("Accept Host &Keys") : tr("Accept Host &Key");
         break;
     case Remedy::AddServers:
         text = tr("Add &Servers…");

@@ -56,6 +56,7 @@ ConnectionTestDialog::ConnectionTestDialog(const Theme &theme, const SetupMeans 
 void ConnectionTestDialog::start()
 {
     m_test.reset();
+    m_login.reset();
     m_view->setReport({});
     speech::setStatus(*m_status, tr("Testing %1…").arg(m_file.targetName(m_target)));
     m_route = std::make_unique<JumpRoute>(m_means, m_file.isProxy(m_target) ? QString() : m_file.jumpHost);
@@ -81,8 +82,20 @@ void ConnectionTestDialog::refresh()
         report.remedy = Remedy::None;
         report.advice = tr("If that name is yours, put it in the node's URL and this address in connectTo.");
     }
+    const TargetSettings settings = m_file.settings(m_target);
+    if (!m_login && m_test->isFinished() && !report.hasFailed() && settings.isNode() && !settings.ssh.isEmpty()) {
+        m_login = std::make_unique<LoginTest>(m_means, std::vector{machineOf(settings, m_file.jumpHost)});
+        connect(m_login.get(), &LoginTest::finished, this, &ConnectionTestDialog::refresh);
+    }
+    if (m_login && m_login->isFinished()) {
+        auto lines = report.lines;
+        lines.push_back(m_login->report().lines.back());
+        if (m_login->report().hasFailed())
+            report = m_login->report();
+        report.lines = lines;
+    }
     m_view->setReport(report);
-    if (!m_test->isFinished())
+    if (!m_test->isFinished() || (m_login && !m_login->isFinished()))
         return;
     const QString outcome = report.hasFailed() ? tr("The test of %1 stopped") : tr("%1 is reachable");
     speech::setStatus(*m_status, outcome.arg(m_file.targetName(m_target)));
@@ -91,15 +104,16 @@ void ConnectionTestDialog::refresh()
 
 void ConnectionTestDialog::acceptRemedy()
 {
-    const ConnectionReport report = m_test->report();
+    const ConnectionReport report = m_login ? m_login->report() : m_test->report();
     if (report.remedy == Remedy::AddServers) {
         accept();
         Q_EMIT serversWanted(report.servers);
         return;
     }
-    m_isAgreed = report.remedy == Remedy::SendSecret; // another key is another destination
+    if (!m_login)
+        m_isAgreed = report.remedy == Remedy::SendSecret; // another key is another destination
     if (report.remedy == Remedy::AcceptHostKey) {
-        if (const Result<void> kept = m_route->acceptHostKey(); !kept)
+        if (const Result<void> kept = m_login ? m_login->acceptHostKeys() : m_route->acceptHostKey(); !kept)
             return speech::setStatus(*m_status, kept.error().message);
     } else if (report.remedy == Remedy::TrustCertificate) {
         TlsSettings tls = m_file.settings(m_target).tls;

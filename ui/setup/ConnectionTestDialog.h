@@ -3,6 +3,7 @@
 #pragma once
 
 #include "setup/ConnectionTest.h"
+#include "setup/LoginTest.h"
 #include "trust/Agreements.h"
 #include "ui/theme/Theme.h"
 
@@ -48,6 +49,7 @@ private:
     ConnectionReportView *m_view;
     std::unique_ptr<JumpRoute> m_route;
     std::unique_ptr<ConnectionTest> m_test;
+    std::unique_ptr<LoginTest> m_login; ///< after the node has answered, if it has an ssh login
     bool m_isAgreed = false;
 };
 

@@ -24,7 +24,8 @@ SetupDialog *startSetup(MainWindow &window)
     QObject::connect(dialog, &SetupDialog::saved, &window, [&window](const QString &path) {
         const Result<void> kept = window.parts().clusters.agreeToOwnChange(path, std::nullopt);
         Q_UNUSED(kept) // on failure, the user is asked to agree again
-        window.files().openFile(path);
+        window.files().openCluster(path);
+        window.showPage(u"setup"_s);
     });
     dialog->open();
     return dialog;

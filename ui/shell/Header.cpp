@@ -82,7 +82,7 @@ Header::Header(const Theme &theme, QWidget *parent)
       m_silence(headerLabel(u"silence"_s, QPalette::Link, m_texts)),
       m_step(newButton({}, u"runningStep"_s, ButtonRole::Link, m_texts)),
       m_age(headerLabel(u"freshness"_s, QPalette::PlaceholderText, this)),
-      m_coverage(newButton({}, u"coverage"_s, ButtonRole::Plain, this)),
+      m_more(newButton({}, u"headerMore"_s, ButtonRole::Plain, this)),
       m_find(newButton({}, u"findAnything"_s, ButtonRole::Plain, this)),
       m_clock(headerLabel(u"clock"_s, QPalette::PlaceholderText, this))
 {
@@ -95,11 +95,16 @@ Header::Header(const Theme &theme, QWidget *parent)
     m_find->setToolTip(tr("Find a page, node, cluster, action or setting"));
     connect(m_find, &QPushButton::clicked, this, &Header::findWanted);
     connect(m_step, &QPushButton::clicked, this, &Header::guideWanted);
-    connect(m_coverage, &QPushButton::clicked, this, &Header::showGaps);
+    connect(m_more, &QPushButton::clicked, this, [this] {
+        if (m_headline.setup.isEmpty())
+            showDetails();
+        else
+            Q_EMIT setupWanted();
+    });
     auto *line = new QHBoxLayout(this);
     line->setContentsMargins(theme.unit(1.75), 0, theme.padding(), 1);
     line->setSpacing(theme.gap());
-    for (QWidget *part : std::initializer_list<QWidget *>{m_mark, m_texts, m_age, m_coverage, m_find, m_clock})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_mark, m_texts, m_age, m_more, m_find, m_clock})
         line->addWidget(part, part == m_texts ? 1 : 0);
 }
 
@@ -113,8 +118,9 @@ void Header::setHeadline(Headline headline, const QDateTime &time)
     m_mark->setState(m_headline.state, m_headline.isGrey, m_headline.isPlanned);
     m_verdict->setAccessibleName(m_headline.verdict);
     m_verdict->setToolTip(u"<div>%1</div>"_s.arg(m_headline.verdict.toHtmlEscaped()));
-    m_coverage->setText(m_headline.coverage.isEmpty() ? tr("Details") : m_headline.coverage);
-    m_coverage->setAccessibleDescription(m_headline.gaps);
+    m_more->setText(m_headline.setup.isEmpty() ? tr("Details") : m_headline.setup);
+    m_more->setToolTip(m_headline.gaps.isEmpty() ? QString() : u"<div>%1</div>"_s.arg(m_headline.gaps.toHtmlEscaped()));
+    m_more->setAccessibleDescription(m_headline.gaps);
     arrange();
 }
 
@@ -152,6 +158,9 @@ void Header::arrange()
 {
     constexpr int LongestTitle = 120;
     QStringList facts = m_headline.facts;
+    if (!m_headline.gaps.isEmpty())
+        facts.insert(m_isWall ? 0 : facts.size(),
+                     m_headline.unchecked.isEmpty() ? m_headline.gaps : m_headline.unchecked);
     QString title = m_headline.title;
     const QStringList clauses = clausesIn(m_headline.verdict);
     const QFontMetrics body(m_theme.font(Theme::Text::Body, false, m_scale));
@@ -165,18 +174,13 @@ void Header::arrange()
         if (body.horizontalAdvance(all.join(DetailJoint)) < m_texts->width() - m_theme.padding())
             facts << clauses.last();
     }
-    // Gaps stay in sight where no button counts them.
-    if (m_headline.coverage.isEmpty() && !m_headline.gaps.isEmpty())
-        facts << m_headline.gaps;
-    else if (m_isWall && !m_headline.gaps.isEmpty())
-        facts.prepend(m_headline.coverage);
     m_verdict->setText(title);
     const int detail = body.height() + 4;
     const int tall = fitTitle(m_texts->size() - QSize(0, detail));
     const int top = (m_texts->height() - tall - detail) / 2;
     m_verdict->setGeometry(0, top, m_texts->width(), tall);
     fitDetail(QRect(0, top + tall + std::min(top, 2), m_texts->width(), detail), facts);
-    m_coverage->setVisible(!m_isWall);
+    m_more->setVisible(!m_isWall);
 }
 
 int Header::fitTitle(const QSize &room)
@@ -223,13 +227,13 @@ void Header::fitDetail(QRect line, const QStringList &facts)
     place(m_silence, silence);
 }
 
-/// Also has in full what the header shortens.
-void Header::showGaps()
+/// What the header shortens, for a file, the past or several clusters.
+void Header::showDetails()
 {
     auto *dialog = new WrappingDialog(this);
     dialog->setObjectName(u"gaps"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(m_coverage->text());
+    dialog->setWindowTitle(m_more->text());
     auto *column = new QVBoxLayout(dialog);
     column->setContentsMargins(QMargins() + m_theme.padding());
     column->setSpacing(m_theme.gap());
@@ -238,8 +242,6 @@ void Header::showGaps()
         new Label(m_theme, Label::Role::Muted, (m_headline.facts + m_headline.silences).join(DetailJoint)));
     if (!m_headline.gaps.isEmpty())
         column->addWidget(new MarkedLine(m_theme, Tone::Unknown, QString(m_headline.gaps).replace(u"; "_s, u";\n"_s)));
-    else if (!m_headline.coverage.isEmpty())
-        column->addWidget(new MarkedLine(m_theme, Tone::Ok, tr("No check was left out.")));
     for (QLabel *label : dialog->findChildren<QLabel *>())
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);

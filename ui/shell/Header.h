@@ -14,7 +14,7 @@ namespace rollcall {
 
 class StateMark;
 
-/// The top of every page: the headline, one line of detail with every silence in force, the age, and what was checked.
+/// The top of every page: the headline, one line of detail with every silence in force, the age, and the way to Setup.
 /// Its height does not depend on what it says.
 class Header final : public QWidget
 {
@@ -32,6 +32,7 @@ public:
 Q_SIGNALS:
     void findWanted();
     void guideWanted();
+    void setupWanted();
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -42,7 +43,7 @@ private:
     /// A long headline gets smaller letters, and then more lines. Returns its height.
     int fitTitle(const QSize &room);
     void fitDetail(QRect line, const QStringList &facts);
-    void showGaps();
+    void showDetails();
 
     const Theme &m_theme;
     StateMark *m_mark;
@@ -52,7 +53,7 @@ private:
     QLabel *m_silence;
     QPushButton *m_step;
     QLabel *m_age;
-    QPushButton *m_coverage;
+    QPushButton *m_more;
     QPushButton *m_find;
     QLabel *m_clock;
     Headline m_headline; ///< without its age

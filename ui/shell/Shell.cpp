@@ -85,6 +85,7 @@ Shell::Shell(OpenClusters &live, Timeline &timeline, const Theme &theme, GuideSe
     connect(m_note, &NoticeBar::actionWanted, this, &Shell::newClusterWanted);
     connect(m_rail, &Rail::groupWanted, this, &Shell::showGroup);
     connect(m_header, &Header::findWanted, this, &Shell::findWanted);
+    connect(m_header, &Header::setupWanted, this, [this] { go({u"setup"_s}); });
     connect(m_header, &Header::guideWanted, this, [this] { go({u"guide"_s}); });
     connect(m_band, &GuideBand::guideWanted, this, [this](ClusterKey cluster) { go({u"guide"_s, cluster}); });
     connect(m_alert, &NoticeBar::actionWanted, this,
@@ -357,6 +358,9 @@ void Shell::refresh()
             else if (notices.quiet.holds(now.toLocalTime()))
                 headline.silences << tr("quiet hours until %1").arg(notices.quiet.to.toString(u"HH:mm"_s));
         }
+        if (const auto setup = std::ranges::find(m_pages, u"setup"_s, &Page::id);
+            setup != m_pages.end() && m_cluster.isValid() && !m_timeline.isRecorded())
+            headline.setup = (*setup)->badge({m_cluster}).text;
         if (m_isWall || m_rail->isNarrow())
             headline.facts.prepend(m_rail->choice());
         m_header->setHeadline(std::move(headline), now);

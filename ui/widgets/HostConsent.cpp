@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/HostConsent.h"
 
+#include "setup/HostPurposes.h"
 #include "trust/AgreementWording.h"
 #include "ui/models/Words.h"
 
@@ -18,6 +19,24 @@ struct HostConsent
     Q_DECLARE_TR_FUNCTIONS(HostConsent)
 };
 
+/// Every one of `commands` is shown, even if no open cluster knows its purpose.
+void addByPurpose(Prompts::Confirmation &question, const OpenClusters &clusters, QStringList commands)
+{
+    std::vector<HostPurpose> purposes;
+    for (const ClusterKey key : clusters.keys())
+        std::ranges::move(HostPurpose::of(*clusters.state(key)->file), std::back_inserter(purposes));
+    purposes.push_back({{}, commands});
+    for (const HostPurpose &purpose : purposes) {
+        QStringList lines;
+        for (const QString &command : purpose.commands) {
+            if (commands.removeAll(command) > 0)
+                lines << u"$ "_s + words::visible(command);
+        }
+        if (!lines.isEmpty())
+            question.sections.push_back({purpose.title, lines});
+    }
+}
+
 } // namespace
 
 void askForHosts(QWidget *page, Prompts &prompts, OpenClusters &clusters, const AgreementRequest &request,
@@ -33,8 +52,9 @@ void askForHosts(QWidget *page, Prompts &prompts, OpenClusters &clusters, const 
     for (const AgreementGroup &group : request.groups) {
         QStringList lines;
         for (const Agreement &thing : group.things)
-            lines << words::visible(thing.name).split(u'\n');
-        question.sections.push_back({wording.servers(group).join(u", "_s), lines});
+            lines << thing.name.split(u'\n');
+        question.sections.push_back({wording.servers(group).join(u", "_s), {}});
+        addByPurpose(question, clusters, lines);
     }
     question.confirm = HostConsent::tr("&Agree");
     question.refuse = HostConsent::tr("&Without Them");

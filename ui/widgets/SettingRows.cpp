@@ -53,8 +53,10 @@ Label *SettingRows::addHint(const QString &objectName, const QString &text)
 void SettingRows::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    for (const QWidget *row : std::as_const(m_rows))
-        painter.fillRect(0, row->y(), width(), 1, m_theme.colours().line);
+    for (const QWidget *row : std::as_const(m_rows)) {
+        if (!row->isHidden())
+            painter.fillRect(0, row->y(), width(), 1, m_theme.colours().line);
+    }
 }
 
 } // namespace rollcall

@@ -117,14 +117,8 @@ Explanation explanationOf(const ClusterState &state, const Coverage &coverage)
     return {QT_TRANSLATE_NOOP("Wording", "not asked yet")};
 }
 
-} // namespace
-
-QString coverageLine(const Wording &wording, const ClusterState &state)
-{
-    return coverageLine(wording, state, coverageOf(state));
-}
-
-QString coverageLine(const Wording &wording, const ClusterState &state, const std::vector<Coverage> &covered)
+QString lineOfGaps(const Wording &wording, const ClusterState &state, const std::vector<Coverage> &covered,
+                   bool hasRemedies)
 {
     if (state.isFirstSweep || state.isOffline)
         return {};
@@ -135,7 +129,9 @@ QString coverageLine(const Wording &wording, const ClusterState &state, const st
             continue;
         const Explanation explanation = explanationOf(state, coverage);
         QString why = phrases.text({explanation.reason});
-        if (explanation.remedy)
+        // Setup cannot mend these by itself.
+        if (explanation.remedy && (hasRemedies || coverage.aspect == Aspect::Metrics ||
+                                   coverage.gap == Gap::NoLagUnit || coverage.gap == Gap::LinesMissed))
             why = phrases.say({QT_TRANSLATE_NOOP("Wording", "{reason}: {remedy}")},
                               {{"reason", why}, {"remedy", phrases.text({explanation.remedy})}});
         if (!coverage.parts.isEmpty()) {
@@ -163,6 +159,34 @@ QString coverageLine(const Wording &wording, const ClusterState &state, const st
     if (clauses.isEmpty())
         return {};
     return phrases.say({QT_TRANSLATE_NOOP("Wording", "Not checked: {gaps}.")}, {{"gaps", phrases.joined(clauses)}});
+}
+
+} // namespace
+
+QString coverageLine(const Wording &wording, const ClusterState &state)
+{
+    return lineOfGaps(wording, state, coverageOf(state), true);
+}
+
+QString gapsLine(const Wording &wording, const ClusterState &state, const std::vector<Coverage> &covered)
+{
+    return lineOfGaps(wording, state, covered, false);
+}
+
+QString uncheckedNames(const Wording &wording, const ClusterState &state, const std::vector<Coverage> &covered)
+{
+    const Phrases phrases(wording.language(), state.file.get());
+    QStringList names;
+    for (const Coverage &coverage : covered) {
+        if (coverage.gap)
+            names << phrases.text({nameOf(coverage.aspect)});
+    }
+    return names.isEmpty() ? QString() : phrases.list(names, 3);
+}
+
+QString gapReason(const Wording &wording, const ClusterState &state, const Coverage &coverage)
+{
+    return Phrases(wording.language(), state.file.get()).text({explanationOf(state, coverage).reason});
 }
 
 QJsonArray coverageJson(const ClusterState &state)

@@ -12,8 +12,12 @@ namespace rollcall {
 /// One line that says what was not checked, why, and what would change that. Empty if there is no gap, and until every
 /// target has been asked.
 QString coverageLine(const Wording &wording, const ClusterState &state);
-/// The same for callers that already have coverageOf(state).
-QString coverageLine(const Wording &wording, const ClusterState &state, const std::vector<Coverage> &covered);
+/// The same for the window, whose Setup page has the remedies. `covered` is coverageOf(state).
+QString gapsLine(const Wording &wording, const ClusterState &state, const std::vector<Coverage> &covered);
+/// Only the names of what was not checked, as a list.
+QString uncheckedNames(const Wording &wording, const ClusterState &state, const std::vector<Coverage> &covered);
+/// Why this was not checked, as a clause.
+QString gapReason(const Wording &wording, const ClusterState &state, const Coverage &coverage);
 
 /// `coverage` of the report.
 QJsonArray coverageJson(const ClusterState &state);

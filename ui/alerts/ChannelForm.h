@@ -3,7 +3,7 @@
 #pragma once
 
 #include "alerts/AlertCall.h"
-#include "ui/dialogs/WrappingDialog.h"
+
 #include <QComboBox>
 #include <QFormLayout>
 #include <QLineEdit>
@@ -15,31 +15,33 @@ class Label;
 class SecretVault;
 class Theme;
 
-/// Asks for a new alert channel, tests it on request, and stores its secret in the keychain. Deletes itself when
-/// closed.
-class ChannelDialog final : public WrappingDialog
+/// Asks for a new alert channel, tests it, and stores its secret in the keychain.
+class ChannelForm final : public QWidget
 {
     Q_OBJECT
 
 public:
     using Save = std::function<Result<void>(const AlertChannel &)>;
 
-    ChannelDialog(const Theme &theme, AlertMeans means, ClusterFile file, SecretVault &vault, Save save,
-                  QWidget *parent);
+    ChannelForm(const Theme &theme, AlertMeans means, ClusterFile file, SecretVault &vault, Save save, QWidget *parent);
 
     static QString kindTitle(const QString &kind);
     static void showReceipt(Label &label, const AlertReceipt &receipt);
 
+Q_SIGNALS:
+    /// `receipt` is not accepted if no test was sent.
+    void added(const rollcall::AlertChannel &channel, const rollcall::AlertReceipt &receipt);
+
 private:
     void makeForm(const Theme &theme);
-    QWidget *makeButtons();
+    QLayout *makeButtons();
     void showKind();
     ChannelAccess entered() const;
     /// Says what is wrong, if anything is.
     bool check(const ChannelAccess &access);
     bool refuse(const QString &text, QWidget *field);
     void test();
-    void store();
+    void store(const ChannelAccess &access);
     bool finish(const AlertChannel &channel);
 
     AlertMeans m_means;
@@ -48,6 +50,8 @@ private:
     Save m_save;
     SecretReference m_entry;
     std::unique_ptr<AlertCall> m_call;
+    AlertReceipt m_receipt;
+    bool m_isStoring = false;
     QFormLayout *m_form = nullptr;
     QComboBox *m_kind = nullptr;
     QComboBox *m_severity = nullptr;

@@ -1,19 +1,18 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/alerts/ChannelDialog.h"
+#include "ui/alerts/ChannelForm.h"
 #include "alerts/AlertText.h"
 #include "alerts/ClusterAlerts.h"
 #include "base/PlainText.h"
 #include "cluster/MailForms.h"
 #include "secrets/SecretVault.h"
 #include "ui/dialogs/DialogLayout.h"
-#include "ui/help/Help.h"
 #include "ui/models/ClusterDraft.h"
+#include "ui/parts/ButtonRole.h"
 #include "ui/parts/Label.h"
 #include "ui/widgets/Speech.h"
-#include <QDialogButtonBox>
+#include "ui/widgets/WrapLayout.h"
 #include <QPointer>
-#include <QScreen>
 
 using namespace Qt::StringLiterals;
 
@@ -31,69 +30,63 @@ struct ChannelKindRow
 
 constexpr std::array ChannelKindRows{
     ChannelKindRow{
-        "chat"_L1, QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "Chat"),
-        QT_TRANSLATE_NOOP("rollcall::ChannelDialog",
+        "chat"_L1, QT_TRANSLATE_NOOP("rollcall::ChannelForm", "Chat"),
+        QT_TRANSLATE_NOOP("rollcall::ChannelForm",
                           "Paste the URL of an incoming webhook of Mattermost, Slack, Rocket.Chat, Teams or Discord."),
         "https://chat.example.com/hooks/KEY"_L1},
     ChannelKindRow{"email"_L1,
-                   QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "E-mail"),
-                   QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "The login is optional, and is only sent over TLS."),
+                   QT_TRANSLATE_NOOP("rollcall::ChannelForm", "E-mail"),
+                   QT_TRANSLATE_NOOP("rollcall::ChannelForm", "The login is optional, and is only sent over TLS."),
                    {}},
-    ChannelKindRow{"webhook"_L1, QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "JSON webhook"),
-                   QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "Each problem is posted to this URL as JSON."),
+    ChannelKindRow{"webhook"_L1, QT_TRANSLATE_NOOP("rollcall::ChannelForm", "JSON webhook"),
+                   QT_TRANSLATE_NOOP("rollcall::ChannelForm", "Each problem is posted to this URL as JSON."),
                    "https://example.com/alerts"_L1},
     ChannelKindRow{
         "pagerduty"_L1, "PagerDuty",
         QT_TRANSLATE_NOOP(
-            "rollcall::ChannelDialog",
+            "rollcall::ChannelForm",
             "Paste the integration key of a service that uses the Events API v2. A test opens a real incident."),
         "0123456789abcdef0123456789abcdef"_L1},
-    ChannelKindRow{"apprise"_L1, QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "Other service (Apprise)"),
-                   QT_TRANSLATE_NOOP("rollcall::ChannelDialog",
+    ChannelKindRow{"apprise"_L1, QT_TRANSLATE_NOOP("rollcall::ChannelForm", "Other service (Apprise)"),
+                   QT_TRANSLATE_NOOP("rollcall::ChannelForm",
                                      "For ntfy, Telegram and more. The apprise command must be installed."),
                    "ntfys://ntfy.example.com/TOPIC"_L1},
     ChannelKindRow{
-        "heartbeat"_L1, QT_TRANSLATE_NOOP("rollcall::ChannelDialog", "Heartbeat"),
-        QT_TRANSLATE_NOOP("rollcall::ChannelDialog",
+        "heartbeat"_L1, QT_TRANSLATE_NOOP("rollcall::ChannelForm", "Heartbeat"),
+        QT_TRANSLATE_NOOP("rollcall::ChannelForm",
                           "This URL is requested every minute, so that its service can tell you when Rollcall stops."),
         "https://example.com/ping/KEY"_L1},
 };
 
 } // namespace
 
-ChannelDialog::ChannelDialog(const Theme &theme, AlertMeans means, ClusterFile file, SecretVault &vault, Save save,
-                             QWidget *parent)
-    : WrappingDialog(parent),
+ChannelForm::ChannelForm(const Theme &theme, AlertMeans means, ClusterFile file, SecretVault &vault, Save save,
+                         QWidget *parent)
+    : QWidget(parent),
       m_means(std::move(means)),
       m_file(std::move(file)),
       m_vault(vault),
       m_save(std::move(save)),
       m_entry{SecretReference::Kind::Keychain, ClusterDraft(m_file.toJson()).newKeychainName(u"alerts"_s)}
 {
-    setObjectName(u"channelDialog"_s);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Add an alert channel"));
-    offerHelp(*this, u"alerts"_s);
-    QVBoxLayout *column = newDialogColumn(theme, this);
-    QVBoxLayout *card = addDialogCard(theme, *column, windowTitle());
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(theme.unit());
     makeForm(theme);
-    card->addLayout(m_form);
-    card->addWidget(m_hint = new Label(theme, Label::Role::Caption));
-    card->addWidget(m_warning = new Label(theme, Label::Role::Body, ClusterAlerts::ownClusterWarning()));
+    column->addLayout(m_form);
+    column->addWidget(m_hint = new Label(theme, Label::Role::Caption));
+    column->addWidget(m_warning = new Label(theme, Label::Role::Body, ClusterAlerts::ownClusterWarning()));
     m_warning->setObjectName(u"warning"_s);
     m_warning->setTone(Tone::Warning);
-    card->addWidget(m_status = new Label(theme));
+    column->addWidget(m_status = new Label(theme));
     m_status->setObjectName(u"status"_s);
-    column->addStretch();
-    column->addWidget(makeButtons());
-    connect(m_kind, &QComboBox::currentIndexChanged, this, &ChannelDialog::showKind);
-    connect(m_url, &QLineEdit::textChanged, this, &ChannelDialog::showKind);
+    column->addLayout(makeButtons());
+    connect(m_kind, &QComboBox::currentIndexChanged, this, &ChannelForm::showKind);
+    connect(m_url, &QLineEdit::textChanged, this, &ChannelForm::showKind);
     showKind();
-    m_kind->setFocus();
-    resize(std::min(theme.unit(68), screen()->availableSize().width()), 0);
 }
 
-QString ChannelDialog::kindTitle(const QString &kind)
+QString ChannelForm::kindTitle(const QString &kind)
 {
     for (const ChannelKindRow &row : ChannelKindRows) {
         if (row.kind == kind)
@@ -102,7 +95,7 @@ QString ChannelDialog::kindTitle(const QString &kind)
     return kind;
 }
 
-void ChannelDialog::showReceipt(Label &label, const AlertReceipt &receipt)
+void ChannelForm::showReceipt(Label &label, const AlertReceipt &receipt)
 {
     label.setTone(receipt.isAccepted ? Tone::Ok : Tone::Critical);
     label.show();
@@ -110,7 +103,7 @@ void ChannelDialog::showReceipt(Label &label, const AlertReceipt &receipt)
         label, (receipt.isAccepted ? tr("The test was accepted: %1") : tr("The test failed: %1")).arg(receipt.answer));
 }
 
-void ChannelDialog::makeForm(const Theme &theme)
+void ChannelForm::makeForm(const Theme &theme)
 {
     m_form = newDialogForm(theme);
     const auto add = [this](const QString &label, const QString &name, const QString &hint) {
@@ -118,6 +111,7 @@ void ChannelDialog::makeForm(const Theme &theme)
         field->setObjectName(name);
         field->setPlaceholderText(hint);
         m_form->addRow(label, field);
+        connect(field, &QLineEdit::returnPressed, this, &ChannelForm::test);
         return field;
     };
     m_form->addRow(tr("Kind"), m_kind = new QComboBox(this));
@@ -141,21 +135,23 @@ void ChannelDialog::makeForm(const Theme &theme)
     m_severity->addItem(tr("Critical problems only"), u"critical"_s);
 }
 
-QWidget *ChannelDialog::makeButtons()
+QLayout *ChannelForm::makeButtons()
 {
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    QPushButton *send = buttons->addButton(tr("Send a Test"), QDialogButtonBox::ActionRole);
-    send->setObjectName(u"test"_s);
-    m_add = buttons->addButton(tr("&Add"), QDialogButtonBox::AcceptRole);
-    m_add->setObjectName(u"add"_s);
-    m_add->setDefault(true);
-    connect(send, &QPushButton::clicked, this, &ChannelDialog::test);
-    connect(m_add, &QPushButton::clicked, this, &ChannelDialog::store);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    auto *buttons = new WrapLayout;
+    buttons->setSpacing(layout()->spacing());
+    QPushButton *send = newButton(tr("Test and Add"), u"test"_s, ButtonRole::Primary);
+    buttons->addWidget(send);
+    buttons->addWidget(m_add = newButton(tr("Add Untested"), u"add"_s));
+    buttons->addStretch();
+    connect(send, &QPushButton::clicked, this, &ChannelForm::test);
+    connect(m_add, &QPushButton::clicked, this, [this] {
+        m_call.reset();
+        store(entered());
+    });
     return buttons;
 }
 
-void ChannelDialog::showKind()
+void ChannelForm::showKind()
 {
     const ChannelKindRow &row = ChannelKindRows.at(std::size_t(m_kind->currentIndex()));
     const ChannelAccess access = entered();
@@ -171,7 +167,7 @@ void ChannelDialog::showKind()
     m_status->hide();
 }
 
-ChannelAccess ChannelDialog::entered() const
+ChannelAccess ChannelForm::entered() const
 {
     ChannelAccess access{{}, m_file.httpProxy};
     AlertChannel &channel = access.channel;
@@ -194,7 +190,7 @@ ChannelAccess ChannelDialog::entered() const
     return access;
 }
 
-bool ChannelDialog::check(const ChannelAccess &access)
+bool ChannelForm::check(const ChannelAccess &access)
 {
     const AlertChannel &channel = access.channel;
     const auto expect = [this](QLineEdit *field) {
@@ -214,9 +210,10 @@ bool ChannelDialog::check(const ChannelAccess &access)
            refuse(tr("Enter both user and password, or neither."), m_user);
 }
 
-bool ChannelDialog::refuse(const QString &text, QWidget *field)
+bool ChannelForm::refuse(const QString &text, QWidget *field)
 {
-    m_add->setEnabled(true);
+    m_isStoring = false;
+    m_receipt = {};
     field->setFocus();
     m_status->setTone(Tone::Critical);
     m_status->show();
@@ -224,21 +221,24 @@ bool ChannelDialog::refuse(const QString &text, QWidget *field)
     return false;
 }
 
-void ChannelDialog::test()
+void ChannelForm::test()
 {
     const ChannelAccess access = entered();
-    if (!check(access))
+    if (m_isStoring || !check(access))
         return;
     m_status->setTone({});
     m_status->setTextOrHide(tr("Sending…"));
     m_call = std::make_unique<AlertCall>(m_means, access, testAlert(m_file.name, m_means.clock.utc()),
-                                         [this](const AlertReceipt &receipt) { showReceipt(*m_status, receipt); });
+                                         [this, access](const AlertReceipt &receipt) {
+                                             showReceipt(*m_status, m_receipt = receipt);
+                                             if (receipt.isAccepted)
+                                                 store(access);
+                                         });
 }
 
-void ChannelDialog::store()
+void ChannelForm::store(const ChannelAccess &access)
 {
-    const ChannelAccess access = entered();
-    if (!check(access))
+    if (m_isStoring || !check(access))
         return;
     const Secret &secret = access.channel.isMail()    ? access.password
                            : access.channel.isPager() ? access.key
@@ -247,13 +247,13 @@ void ChannelDialog::store()
         finish(access.channel);
         return;
     }
-    m_add->setEnabled(false);
+    m_isStoring = true;
     m_status->setTone({});
     m_status->setTextOrHide(tr("Waiting for the keychain…"));
     m_vault.write(m_entry.name, secret,
                   [self = QPointer(this), vault = &m_vault, name = m_entry.name,
                    channel = access.channel](const Result<SecretVault::Place> &place) {
-                      const bool isOpen = self && self->isVisible();
+                      const bool isOpen = self && !self->isHidden();
                       if (place && !(isOpen && self->finish(channel)))
                           vault->remove(name, [](const Result<void> &) {});
                       else if (!place && isOpen)
@@ -261,11 +261,11 @@ void ChannelDialog::store()
                   });
 }
 
-bool ChannelDialog::finish(const AlertChannel &channel)
+bool ChannelForm::finish(const AlertChannel &channel)
 {
     if (const Result<void> saved = m_save(channel); !saved)
         return refuse(tr("Not stored: %1").arg(saved.error().message), m_add);
-    accept();
+    Q_EMIT added(channel, m_receipt);
     return true;
 }
 

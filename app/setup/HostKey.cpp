@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "setup/HostKey.h"
+
+#include "base/PlainText.h"
+#include "base/TypedText.h"
+#include "net/Ssh.h"
+#include "platform/NamedFile.h"
+
+#include <QCryptographicHash>
+#include <QFile>
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+/// Not by ssh-keyscan, which ignores the user's configuration.
+HostKey::HostKey(const QString &program, const QString &login, const QString &jumpHost,
+                 const std::function<void()> &done)
+{
+    const QStringList way = remoteShellArguments(program, login, jumpHost);
+    const QStringList options{
+        u"-N"_s,
+        u"-oUserKnownHostsFile=\"%1\""_s.arg(m_folder.isValid() ? m_folder.filePath(u"key"_s) : QProcess::nullDevice()),
+        u"-oStrictHostKeyChecking=accept-new"_s,
+        u"-oPreferredAuthentications=none"_s,
+        u"-oCheckHostIP=no"_s,
+        u"-oUpdateHostKeys=no"_s};
+    m_call = std::make_unique<SshCall>(
+        program, options + way, QByteArray(), [this, program, way, done](const SshCall::Answer &) {
+            m_call = std::make_unique<SshCall>(program, QStringList{u"-G"_s} + way, QByteArray(),
+                                               [this, done](const SshCall::Answer &answer) {
+                                                   read(answer.output);
+                                                   done();
+                                               });
+        });
+}
+
+void HostKey::read(const QByteArray &configuration)
+{
+    static const QRegularExpression firstFile(uR"(\nuserknownhostsfile ([/~].*?)( [/~]|\n))"_s);
+    const Result<QByteArray> fetched = NamedFile::read(m_folder.filePath(u"key"_s), 16384);
+    const QByteArrayList words = fetched ? fetched.value().trimmed().split(' ') : QByteArrayList();
+    m_knownHosts = expandHome(firstFile.match(QString::fromLocal8Bit(configuration)).captured(1));
+    if (words.size() == 3 && !m_knownHosts.isEmpty())
+        m_words = words;
+}
+
+QString HostKey::type() const
+{
+    return plainText(QString::fromLatin1(m_words.value(1)), 40);
+}
+
+QString HostKey::fingerprint() const
+{
+    const QByteArray hash =
+        QCryptographicHash::hash(QByteArray::fromBase64(m_words.value(2)), QCryptographicHash::Sha256);
+    return u"SHA256:%1"_s.arg(QString::fromLatin1(hash.toBase64(QByteArray::OmitTrailingEquals)));
+}
+
+QString HostKey::advice() const
+{
+    return tr("Compare the fingerprint with the one from the host's administrator. Accepting adds the key to %1.")
+        .arg(m_knownHosts);
+}
+
+Result<void> HostKey::accept() const
+{
+    QFile file(m_knownHosts);
+    if (isFetched() && file.open(QFile::Append, QFile::ReadOwner | QFile::WriteOwner)) {
+        // The last line may lack its line break.
+        const QByteArray line = QByteArray(file.size() > 0 ? "\n" : "") + m_words.join(' ') + '\n';
+        if (file.write(line) == line.size() && file.flush())
+            return {};
+    }
+    return Error{u"ssh.known_hosts"_s, tr("Cannot write %1: %2").arg(m_knownHosts, file.errorString())};
+}
+
+} // namespace rollcall

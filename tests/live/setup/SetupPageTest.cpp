@@ -1,0 +1,333 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/ClusterAlerts.h"
+#include "demo/DemoCluster.h"
+#include "live/setup/SetupFixture.h"
+#include "platform/SavedFile.h"
+#include "support/HostileServer.h"
+#include "support/ScriptedPrompts.h"
+#include "support/Settle.h"
+#include "support/SshServer.h"
+#include "trust/Agreements.h"
+#include "trust/HostAgreement.h"
+#include "ui/FileOpener.h"
+#include "ui/MainWindow.h"
+#include "ui/models/WatchedClusters.h"
+#include "ui/parts/CodeBlock.h"
+#include "ui/setup/page/SetupRowView.h"
+#include "watch/Watches.h"
+
+#include <QClipboard>
+#include <QTest>
+#include <pwd.h>
+#include <unistd.h>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+namespace {
+
+/// A real PostgreSQL on its usual port, with the tables that Rollcall reads.
+class PostgresServer
+{
+public:
+    PostgresServer()
+    {
+        EXPECT_EQ(::chown(qPrintable(m_folder.path()), ::getpwnam("postgres")->pw_uid, -1), 0);
+        run(u"initdb --no-sync --auth-local=trust --auth-host=scram-sha-256 && pg_ctl -w -l log -o \"-k $PWD -h 127.0.0.1\" start && createdb mattermost"_s);
+        sql(u"CREATE TABLE db_lock (id text, expireat bigint); CREATE TABLE db_migrations (version bigint, name text);"
+            "CREATE TABLE clusterdiscovery (id text, type text, clustername text, hostname text, gossipport int, port int, createat bigint, lastpingat bigint);"_s);
+    }
+    ~PostgresServer() { run(u"pg_ctl -m immediate stop"_s); }
+    Q_DISABLE_COPY_MOVE(PostgresServer)
+
+    void sql(const QString &statements) { run(u"psql -v ON_ERROR_STOP=1 mattermost"_s, statements); }
+
+private:
+    void run(const QString &command, const QString &input = {})
+    {
+        QProcess shell;
+        shell.setWorkingDirectory(m_folder.path());
+        shell.start(
+            u"setpriv"_s,
+            {u"--reuid=postgres"_s, u"--reset-env"_s, u"sh"_s, u"-c"_s,
+             u"export PGDATA=data PGHOST=$PWD PATH=$(ls -d /usr/lib/postgresql/*/bin | tail -1):$PATH; "_s + command});
+        shell.write(input.toUtf8());
+        shell.closeWriteChannel();
+        EXPECT_TRUE(shell.waitForFinished(120'000) && shell.exitCode() == 0)
+            << shell.readAllStandardError().toStdString();
+    }
+
+    QTemporaryDir m_folder{u"/tmp/postgres-XXXXXX"_s}; ///< where that user can get to
+};
+
+/// The window over real watches of the built-in nodes, whose hosts are a real sshd with unknown keys.
+class SetupPageTest : public SetupFixture
+{
+protected:
+    void SetUp() override
+    {
+        SetupFixture::SetUp();
+        if (IsSkipped() || HasFailure())
+            return;
+        ASSERT_TRUE(demo.start().ok());
+        served = ClusterFile::parse(demo.clusterFile(), {}).value();
+        QByteArray hosts = sshd.read(u"ssh.conf"_s).replace("Host bastion", "Host *");
+        for (const QByteArray &host : {"127.0.0.2"_ba, "127.0.0.3"_ba, "127.0.0.4"_ba})
+            hosts.prepend(QByteArray("Host " + host + "\nHostKeyAlias " + host + '\n'));
+        sshd.write(u"ssh.conf"_s, hosts);
+        means.sshProgram = sshd.wrapper();
+        means.agreements = &agreements;
+        clusters.sendAlerts({clock, *http, {&vault}, agreements, folder.path()});
+        window.resize(1280, 800);
+        window.show();
+    }
+
+    /// Opens the nodes with these further keys, as a file that somebody else wrote.
+    void openFile(const QByteArray &keys = {})
+    {
+        ASSERT_TRUE(saveFile(
+            path,
+            R"({"schema": 1, "name": "chat", "timeout": "60s", )" + keys +
+                R"("nodes": [{"name": "app1", "url": "http://127.0.0.2:8065"}, {"name": "app2", "url": "http://127.0.0.3:8065"}]})"));
+        window.files().openCluster(path);
+    }
+
+    SetupRowView &row(const QString &id) { return *window.findChild<SetupRowView *>(id + u"Row"); }
+
+    static QString textOf(const QWidget &part)
+    {
+        QStringList lines;
+        for (const QLabel *label : part.findChildren<QLabel *>())
+            lines << (label->isVisible() ? label->text() : QString());
+        return lines.join(u' ');
+    }
+
+    static testing::AssertionResult says(const QWidget &part, const QString &words)
+    {
+        return testing::AssertionResult(test::waitFor([&] { return textOf(part).contains(words); }))
+               << qPrintable(textOf(part));
+    }
+
+    testing::AssertionResult isDone(const QString &id)
+    {
+        return testing::AssertionResult(
+                   test::waitFor([&] { return !row(id).form() && row(id).row().status == SetupRow::Status::Done; }))
+               << qPrintable(textOf(row(id)));
+    }
+
+    void click(const QWidget &part, const QString &name = u"action"_s)
+    {
+        ++actions;
+        auto *button = part.findChildren<QPushButton *>(name).value(0);
+        ASSERT_TRUE(button && button->isVisible()) << qPrintable(name);
+        button->click();
+    }
+
+    /// Into whatever has the focus.
+    void write(const QByteArray &typed)
+    {
+        ++actions;
+        auto *field = qobject_cast<QLineEdit *>(window.focusWidget());
+        ASSERT_TRUE(field);
+        field->selectAll();
+        field->insert(QString::fromUtf8(typed));
+    }
+
+    void write(const QWidget &part, const QString &name, const QByteArray &typed)
+    {
+        part.findChild<QLineEdit *>(name)->setFocus();
+        write(typed);
+    }
+
+    void enter()
+    {
+        ++actions;
+        QTest::keyClick(window.focusWidget(), Qt::Key_Return);
+    }
+
+    void takePicture(const QString &name)
+    {
+        if (const QString pattern = qEnvironmentVariable("SETUP_PICTURES"); !pattern.isEmpty()) {
+            test::settle();
+            EXPECT_TRUE(window.grab().save(pattern.arg(name)));
+        }
+    }
+
+    QString count() const { return window.findChild<QPushButton *>(u"headerMore"_s)->text(); }
+    ClusterFile saved() const { return ClusterFile::load(path).value(); }
+
+    DemoCluster demo{DemoCluster::Options()};
+    ClusterFile served;
+    test::SshServer sshd;
+    Agreements agreements;
+    Watches watches{clock, *http, {&vault}, {}, &agreements};
+    WatchedClusters clusters{watches};
+    test::ScriptedPrompts prompts;
+    MainWindow window{{.clusters = clusters,
+                       .theme = theme,
+                       .prompts = prompts,
+                       .settings = settings,
+                       .extraMenus = {},
+                       .tryBuiltIn = {},
+                       .secrets = &vault,
+                       .setup = &means}};
+    QString path = folder.filePath(u"chat.json"_s);
+    int actions = 0; ///< presses of a button or of Enter, and filled fields
+};
+
+TEST_F(SetupPageTest, FromAnAddressToATestedAlertInAtMost25Actions)
+{
+    PostgresServer postgres;
+    test::HostileServer chat;
+    chat.serveAll(test::HostileServer::answer(200, "ok"));
+
+    window.files().discoverCluster(u"127.0.0.2"_s);
+    actions += 2; // the address, and Enter
+    dialog = setup = window.findChild<SetupDialog *>();
+    settle();
+    for (int step = 0; step < 3; ++step)
+        click(*setup, u"next"_s);
+    ASSERT_EQ(window.currentPage()->id(), u"setup"_s);
+    path = clusters.path(window.currentCluster());
+    window.activateWindow();
+    ASSERT_TRUE(isDone(u"metrics"_s));
+
+    enter();
+    takePicture(u"token"_s);
+    EXPECT_TRUE(says(row(u"token"_s), u"127.0.0.4"_s));
+    write(contentOf(served.token->name));
+    enter();
+    ASSERT_TRUE(isDone(u"token"_s));
+
+    ASSERT_TRUE(says(row(u"proxy"_s), u"Found "_s + served.publicUrl.toString()));
+    takePicture(u"page"_s);
+    enter();
+    ASSERT_TRUE(isDone(u"proxy"_s));
+
+    enter();
+    write("127.0.0.1");
+    click(row(u"database"_s), u"copyCommand"_s);
+    postgres.sql(QGuiApplication::clipboard()->text().replace(u'…', u"own-choice"_s));
+    write(row(u"database"_s), u"password"_s, "own-choice");
+    takePicture(u"database"_s);
+    enter();
+    ASSERT_TRUE(isDone(u"database"_s));
+
+    enter();
+    write("root");
+    enter();
+    ASSERT_TRUE(says(row(u"hosts"_s), u"127.0.0.2, 127.0.0.3, 127.0.0.4: the host key is not known yet"_s));
+    EXPECT_FALSE(saved().nodes.front().ssh);
+    takePicture(u"hosts"_s);
+    click(row(u"hosts"_s), u"remedy"_s);
+    ASSERT_TRUE(isDone(u"hosts"_s));
+
+    enter();
+    write(chat.url("/hooks/own-hook").toEncoded());
+    enter();
+    ASSERT_TRUE(says(row(u"alerts"_s), u"Chat to 127.0.0.1, warnings too"_s));
+    EXPECT_FALSE(chat.requests().empty());
+    takePicture(u"alerts"_s);
+    RecordProperty("actions", actions);
+    EXPECT_LE(actions, 25);
+
+    click(row(u"recorder"_s), u"other"_s);
+    EXPECT_TRUE(test::waitFor([this] { return count() == u"Setup: 8 of 8"; })) << qPrintable(count());
+    EXPECT_EQ(prompts.questions, QStringList());
+    EXPECT_EQ(saved().nodes.back().ssh, u"root@127.0.0.4"_s);
+    EXPECT_TRUE(awaitedHostAgreements(saved(), agreements).empty());
+    for (const QByteArray &secret : {"own-choice"_ba, "own-hook"_ba, contentOf(served.token->name)})
+        EXPECT_FALSE(contentOf(path).contains(secret));
+}
+
+TEST_F(SetupPageTest, WhatFailsItsTestIsNotSavedUnlessTheUserInsists)
+{
+    openFile();
+    const QByteArray original = contentOf(path);
+    click(window, u"headerMore"_s);
+    click(row(u"token"_s));
+    write("mistyped");
+    enter();
+    EXPECT_TRUE(says(row(u"token"_s), u"rejects the credentials"_s));
+
+    click(row(u"recorder"_s));
+    write("nobody@monitor");
+    enter();
+    EXPECT_TRUE(says(row(u"recorder"_s), u"none of your keys is accepted"_s));
+    takePicture(u"recorder"_s);
+
+    sshd.write(u"known"_s, "127.0.0.2 " + sshd.read(u"host.pub"_s) + "127.0.0.3 " + sshd.read(u"person.pub"_s));
+    click(row(u"hosts"_s));
+    write("-oProxyCommand=false");
+    enter();
+    EXPECT_TRUE(says(row(u"hosts"_s), u"Enter only"_s));
+    write("root");
+    enter();
+    EXPECT_TRUE(says(row(u"hosts"_s), u"app2: the host key has changed"_s));
+    EXPECT_EQ(window.findChild<QPushButton *>(u"remedy"_s), nullptr);
+    EXPECT_EQ(contentOf(path), original);
+
+    click(row(u"hosts"_s), u"saveAnyway"_s);
+    EXPECT_TRUE(test::waitFor([this] { return row(u"hosts"_s).row().status == SetupRow::Status::Trouble; }));
+    EXPECT_TRUE(contentOf(path).startsWith(original.left(60))) << "the layout is kept";
+}
+
+TEST_F(SetupPageTest, AFileThatChangedUnderAnOpenRowGetsNoSecret)
+{
+    openFile();
+    click(window, u"headerMore"_s);
+    click(row(u"token"_s));
+    const QByteArray changed = contentOf(path).replace("127.0.0.3", "127.0.0.4");
+    ASSERT_TRUE(saveFile(path, changed));
+    write(contentOf(served.token->name));
+    enter();
+    EXPECT_TRUE(says(row(u"token"_s), u"has changed meanwhile"_s));
+    EXPECT_EQ(contentOf(path), changed);
+}
+
+TEST_F(SetupPageTest, AColleaguesFileAsksForItsSecretsByPurpose)
+{
+    openFile(
+        R"("token": {"keychain": "chat-1"}, "database": {"login": {"user": "rollcall", "password": {"keychain": "chat-2"}},
+        "servers": [{"name": "main", "host": "127.0.0.1"}]},)");
+    const QByteArray original = contentOf(path);
+    ASSERT_TRUE(says(window, u"The Mattermost token"_s));
+    ASSERT_TRUE(says(window, u"The database password"_s));
+    takePicture(u"secrets"_s);
+    write(contentOf(served.token->name));
+    enter();
+    EXPECT_TRUE(isDone(u"token"_s));
+    EXPECT_FALSE(textOf(window).contains(u"The Mattermost token"));
+
+    click(row(u"database"_s));
+    write(row(u"database"_s), u"password"_s, "own-choice");
+    enter();
+    ASSERT_TRUE(says(row(u"database"_s), u"Port 5432 refuses"_s));
+    click(row(u"database"_s), u"saveAnyway"_s);
+    EXPECT_TRUE(test::waitFor([this] { return !row(u"database"_s).form(); }));
+    EXPECT_TRUE(vault.isInMemory(u"chat-2"_s));
+    EXPECT_EQ(contentOf(path), original);
+}
+
+TEST_F(SetupPageTest, ClosingTheClusterEndsATest)
+{
+    for (const QString &id : {u"token"_s, u"database"_s, u"hosts"_s, u"recorder"_s}) {
+        openFile();
+        const QByteArray original = contentOf(path);
+        click(window, u"headerMore"_s);
+        click(row(id));
+        write(id == u"database" ? "postgres://a:b@127.0.0.1" : "root");
+        enter();
+        EXPECT_TRUE(textOf(row(id)).contains(u"Testing…"));
+        clusters.close(window.currentCluster());
+        EXPECT_EQ(row(id).form(), nullptr);
+        test::settle();
+        EXPECT_EQ(contentOf(path), original);
+    }
+}
+
+} // namespace
+
+} // namespace rollcall

@@ -1,0 +1,232 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/models/SetupRows.h"
+
+#include "base/PlainText.h"
+#include "cluster/ProductProfile.h"
+#include "health/state/Coverage.h"
+#include "health/wording/CoverageWording.h"
+#include "ui/models/Words.h"
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+namespace {
+
+using RowKind = SetupRow::Kind;
+using RowStatus = SetupRow::Status;
+
+bool takesLogin(const ClusterFile &file)
+{
+    return profileOf(file.product).access[u"needsUser"].toBool();
+}
+
+/// Nothing if the target has this secret.
+std::optional<SetupRow> rowOfWithheld(RowKind kind, const TargetState &target,
+                                      const std::function<bool(const MissingSecret &)> &matters)
+{
+    const auto found = std::ranges::find_if(target.facts.missingSecrets, matters);
+    if (found == target.facts.missingSecrets.end())
+        return std::nullopt;
+    if (found->reason == MissingSecret::Reason::Untrusted)
+        return SetupRow{kind, RowStatus::Trouble, SetupRow::tr("Needs your consent"), {}, true};
+    return SetupRow{kind, RowStatus::Trouble,
+                    found->kind == u"keychain" ? SetupRow::tr("The secret cannot be read")
+                                               : SetupRow::tr("Cannot read %1").arg(plainText(found->name))};
+}
+
+SetupRow nodesRow(const ClusterState &state)
+{
+    const auto live = std::ranges::count_if(state.targets, [](const TargetStatePtr &each) {
+        return each->settings.isNode() && each->facts.reachability.isLive();
+    });
+    const auto all = std::ssize(state.file->nodes);
+    return {RowKind::Nodes, live > 0 && live == all ? RowStatus::Done : RowStatus::Unproven,
+            SetupRow::tr("%1 of %2 answer").arg(live).arg(all)};
+}
+
+SetupRow credentialRow(const ClusterState &state)
+{
+    SetupRow row{RowKind::Credential, RowStatus::Open, SetupRow::tr("Not entered")};
+    for (const TargetStatePtr &node : state.targets) {
+        const ProductProfile &profile = profileOf(node->settings.product);
+        if (!node->settings.isNode() || profile.credential == ProductProfile::Needs::Nothing ||
+            profile.lacksCredential(node->settings))
+            continue;
+        if (row.status == RowStatus::Open)
+            row = {row.kind, RowStatus::Unproven, SetupRow::tr("Not confirmed yet")};
+        for (const ProductProfile::AspectProbe &use : profile.coverage) {
+            if (use.needs == ProductProfile::Needs::Nothing)
+                continue;
+            if (const auto withheld = rowOfWithheld(
+                    row.kind, *node, [&use](const MissingSecret &each) { return each.probes.contains(use.probe); }))
+                return *withheld;
+            const auto outcome = node->facts.outcomes.find(use.probe);
+            if (outcome == node->facts.outcomes.end())
+                continue;
+            if (outcome->second.kind == Outcome::Kind::Rejected)
+                return {row.kind, RowStatus::Trouble,
+                        SetupRow::tr("Rejected by %1").arg(plainText(node->settings.name))};
+            if (outcome->second.kind == Outcome::Kind::Forbidden)
+                return {row.kind, RowStatus::Trouble, SetupRow::tr("Accepted, but a right is missing")};
+            if (outcome->second.answered())
+                row = {row.kind, RowStatus::Done, SetupRow::tr("Accepted")};
+        }
+    }
+    return row;
+}
+
+SetupRow metricsRow(const ClusterState &state, const Coverage &coverage)
+{
+    if (!coverage.gap)
+        return {RowKind::Metrics, RowStatus::Done, SetupRow::tr("Read from every node that answers")};
+    SetupRow row{RowKind::Metrics, RowStatus::Open, words::capital(gapReason(words::wording(), state, coverage))};
+    if (coverage.gap >= Gap::NoNodeAnswers || coverage.gap == Gap::NotSent)
+        row.status = RowStatus::Unproven;
+    else if (!coverage.nodes.empty())
+        row = {row.kind, RowStatus::Trouble,
+               SetupRow::tr("Missing on %1 of %2 nodes").arg(coverage.nodes.size()).arg(state.file->nodes.size())};
+    for (const TargetStatePtr &node : state.targets) {
+        const ConfigFact *config = current(node->facts.config);
+        if (!config || !node->settings.metrics || !node->settings.isNode() || row.status != RowStatus::Open)
+            continue;
+        const int port =
+            config->values.value(u"MetricsSettings.ListenAddress"_s).remove(u'"').section(u':', -1).toUShort();
+        if (config->values.value(u"MetricsSettings.Enable"_s) == u"false")
+            return {row.kind, row.status, SetupRow::tr("Turned off on the server")};
+        if (port > 0 && port != node->settings.metrics->port && !state.file->nodes[node->id.index()].metrics)
+            return {row.kind, row.status, SetupRow::tr("Found port %1").arg(port), QString::number(port)};
+    }
+    return row;
+}
+
+/// The address that the nodes give their users, unless it is a node's own.
+QString foundSite(const ClusterState &state)
+{
+    for (const TargetStatePtr &node : state.targets) {
+        for (const auto &[probe, known] : node->facts.settings) {
+            const QUrl site = QUrl(known.value.siteUrl).adjusted(QUrl::RemoveUserInfo | QUrl::StripTrailingSlash);
+            const auto isOwn = [&site](const Node &each) {
+                return each.connectTo.isEmpty() && each.url.matches(site, QUrl::StripTrailingSlash);
+            };
+            const QString text = site.toString(QUrl::FullyEncoded);
+            if (!site.host().isEmpty() && site.host() != u"localhost" && text.size() < 200 &&
+                std::ranges::none_of(state.file->nodes, isOwn))
+                return text;
+        }
+    }
+    return {};
+}
+
+SetupRow proxyRow(const ClusterState &state)
+{
+    const ClusterFile &file = *state.file;
+    if (file.hasProxy()) {
+        const QString address = plainText(file.publicUrl.toString(QUrl::RemoveUserInfo));
+        if (state.target(file.proxyId()).facts.reachability.isLive())
+            return {RowKind::Proxy, RowStatus::Done, address};
+        return {RowKind::Proxy, RowStatus::Unproven, SetupRow::tr("No answer from %1").arg(address)};
+    }
+    const QString site = foundSite(state);
+    return {RowKind::Proxy, RowStatus::Open,
+            site.isEmpty() ? SetupRow::tr("Needs the address that users open")
+            : file.token   ? SetupRow::tr("Found %1, which would also get the token").arg(site)
+                           : SetupRow::tr("Found %1").arg(site),
+            site};
+}
+
+SetupRow databaseRow(const ClusterState &state)
+{
+    const DatabaseSettings &database = state.file->database;
+    if (database.servers.empty() || !database.login)
+        return {RowKind::Database, RowStatus::Open, SetupRow::tr("Needs a read-only login")};
+    QStringList hosts;
+    QStringList silent;
+    for (std::size_t i = 0; i < database.servers.size(); ++i) {
+        const TargetState &server = state.target(state.file->databaseId(i));
+        hosts << database.servers[i].host;
+        if (const auto withheld = rowOfWithheld(RowKind::Database, server, [](const MissingSecret &) { return true; }))
+            return *withheld;
+        const DatabaseFact *fact = current(server.facts.database);
+        if (fact && fact->access == DatabaseFact::Access::Refused)
+            return {RowKind::Database, RowStatus::Trouble, SetupRow::tr("Rejected by %1").arg(hosts.last())};
+        if (fact && fact->access == DatabaseFact::Access::NoRights)
+            return {RowKind::Database, RowStatus::Trouble, SetupRow::tr("Accepted, but a right is missing")};
+        if (!fact || fact->access != DatabaseFact::Access::Read)
+            silent << hosts.last();
+    }
+    hosts.removeDuplicates();
+    if (!silent.isEmpty())
+        return {RowKind::Database, RowStatus::Unproven,
+                SetupRow::tr("Cannot read %1").arg(plainText(silent.join(u", ")))};
+    return {RowKind::Database, RowStatus::Done,
+            plainText(SetupRow::tr("%1 on %2").arg(database.login->user, hosts.join(u", ")))};
+}
+
+SetupRow hostsRow(const ClusterFile &file)
+{
+    const auto logins = std::ranges::count_if(file.nodes, [](const Node &node) { return node.ssh.has_value(); });
+    if (logins == 0)
+        return {RowKind::Hosts, RowStatus::Open, SetupRow::tr("Needs one login for all nodes")};
+    return {RowKind::Hosts, logins < std::ssize(file.nodes) ? RowStatus::Open : RowStatus::Unproven,
+            SetupRow::tr("A login on %1 of %2 nodes").arg(logins).arg(file.nodes.size())};
+}
+
+} // namespace
+
+std::vector<SetupRow> SetupRow::of(const ClusterState &state)
+{
+    const ClusterFile &file = *state.file;
+    std::vector<SetupRow> rows{nodesRow(state)};
+    if (profileOf(file.product).credential != ProductProfile::Needs::Nothing)
+        rows.push_back(credentialRow(state));
+    for (const Coverage &coverage : coverageOf(state)) {
+        if (coverage.aspect == Aspect::Metrics)
+            rows.push_back(metricsRow(state, coverage));
+    }
+    rows.push_back(proxyRow(state));
+    rows.push_back(databaseRow(state));
+    for (SetupRow &row : rows) {
+        if (state.isFirstSweep && row.status == Status::Unproven)
+            row.text = tr("Asking…");
+    }
+    if (!file.kubernetes)
+        rows.push_back(hostsRow(file));
+    rows.push_back(file.notify.empty() ? SetupRow{Kind::Alerts, Status::Open, tr("No channel yet")}
+                                       : SetupRow{Kind::Alerts, Status::Done});
+    rows.push_back(file.recorder ? SetupRow{Kind::Recorder, Status::Unproven, file.recorder->ssh}
+                                 : SetupRow{Kind::Recorder, Status::Open, tr("Needs a machine that stays on")});
+    return rows;
+}
+
+QString SetupRow::id() const
+{
+    return u"nodes token metrics proxy database hosts alerts recorder"_s.split(u' ').at(int(kind));
+}
+
+QString SetupRow::title(const ClusterFile &file) const
+{
+    return QStringList{tr("Nodes"),    takesLogin(file) ? tr("Login") : tr("Token"),
+                       tr("Metrics"),  tr("Proxy"),
+                       tr("Database"), tr("Hosts, over ssh"),
+                       tr("Alerts"),   tr("Recorder")}
+        .at(int(kind));
+}
+
+QString SetupRow::gain(const ClusterFile &file) const
+{
+    const bool hasMembers = profileOf(file.product).hasMemberList;
+    return QStringList{tr("Up or down, version, certificate"),
+                       hasMembers ? tr("Members, settings, plugins and jobs")
+                                  : tr("Whether all nodes run the same software"),
+                       tr("What users experience, and the load"),
+                       hasMembers ? tr("Whether users reach every node") : tr("Whether users reach the cluster"),
+                       tr("Locks, slow queries and replica lag in PostgreSQL"),
+                       tr("Why a node is down; its log and disk"),
+                       tr("Chat, e-mail or pager"),
+                       tr("History and alerts while this window is closed")}
+        .at(int(kind));
+}
+
+} // namespace rollcall

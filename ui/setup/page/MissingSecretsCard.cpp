@@ -1,0 +1,115 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/setup/page/MissingSecretsCard.h"
+
+#include "base/PlainText.h"
+#include "trust/ChannelAgreements.h"
+#include "trust/TrustPlan.h"
+#include "ui/alerts/ChannelForm.h"
+#include "ui/dialogs/DialogLayout.h"
+#include "ui/models/Words.h"
+#include "ui/parts/ButtonRole.h"
+#include "ui/parts/Label.h"
+#include "ui/widgets/Speech.h"
+
+#include <QPointer>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+MissingSecretsCard::MissingSecretsCard(const Theme &theme, ClusterSecrets &secrets)
+    : Card(theme, tr("Missing secrets")), m_secrets(secrets), m_form(newDialogForm(theme)), m_status(new Label(theme))
+{
+    setObjectName(u"missingSecrets"_s);
+    setTone(Tone::Warning);
+    body()->addWidget(new Label(theme, Label::Role::Body,
+                                tr("This cluster needs secrets that are not in your keychain. Without a keychain, they "
+                                   "stay in memory until Rollcall quits.")));
+    body()->addLayout(m_form);
+    body()->addWidget(m_status);
+    m_status->hide();
+    QPushButton *button = newButton(tr("Store"), u"store"_s, ButtonRole::Primary);
+    body()->addWidget(button, 0, Qt::AlignLeft);
+    connect(button, &QPushButton::clicked, this, &MissingSecretsCard::store);
+    hide();
+}
+
+QString MissingSecretsCard::purposeOf(const ClusterFile &file, const QString &entry)
+{
+    const SecretReference secret{SecretReference::Kind::Keychain, entry};
+    const auto isOf = [&secret](const std::optional<Login> &login) { return login && login->password == secret; };
+    const auto useIn = [&](const auto &owner, const QString &product) {
+        return owner.token == secret                         ? tr("The %1 token").arg(words::product(product))
+               : isOf(owner.login)                           ? tr("The password of %1").arg(owner.login->user)
+               : owner.gossip && owner.gossip->key == secret ? tr("The gossip key")
+                                                             : QString();
+    };
+    if (QString use = useIn(file, file.product); !use.isEmpty())
+        return use;
+    for (const Node &node : file.nodes) {
+        if (const QString use = useIn(node, node.product.isEmpty() ? file.product : node.product); !use.isEmpty())
+            return u"%1 (%2)"_s.arg(use, node.name);
+    }
+    if (isOf(file.database.login))
+        return tr("The database password");
+    if (isOf(file.proxy.login))
+        return tr("The password for the proxy's statistics");
+    if (secretsOfPrometheus(file).contains(secret))
+        return tr("The secret for Prometheus");
+    for (const AlertChannel &channel : channelsOf(file)) {
+        if (isOf(channel.login))
+            return tr("The mail server's password");
+        if (channel.key == secret)
+            return tr("The PagerDuty key");
+        if (channel.url == secret)
+            return tr("The URL for alerts: %1").arg(ChannelForm::kindTitle(channel.kind));
+    }
+    return entry;
+}
+
+void MissingSecretsCard::showCluster(ClusterKey cluster, const ClusterFile &file)
+{
+    QStringList missing = m_secrets.names(cluster);
+    missing.removeIf([this](const QString &name) { return !m_secrets.vault().lacks(name); });
+    for (const QString &name : m_fields.keys()) {
+        if (!missing.contains(name))
+            m_form->removeRow(m_fields.take(name));
+    }
+    setVisible(!missing.isEmpty());
+    for (const QString &name : std::as_const(missing)) {
+        if (m_fields.contains(name))
+            continue;
+        auto *field = m_fields[name] = new QLineEdit;
+        field->setEchoMode(QLineEdit::Password);
+        field->setPlaceholderText(plainText(name)); // tells two of a kind apart
+        auto *label = new QLabel(plainText(purposeOf(file, name), 80));
+        label->setTextFormat(Qt::PlainText);
+        field->setAccessibleName(label->text());
+        m_form->addRow(label, field);
+        connect(field, &QLineEdit::returnPressed, this, &MissingSecretsCard::store);
+    }
+}
+
+void MissingSecretsCard::store()
+{
+    for (const auto &[name, field] : m_fields.asKeyValueRange()) {
+        // A key has line breaks within, and a password may end in a space.
+        QByteArray typed = field->text().toUtf8();
+        while (typed.endsWith('\n') || typed.endsWith('\r'))
+            typed.chop(1);
+        if (typed.isEmpty())
+            continue;
+        m_status->setTextOrHide(tr("Waiting for the keychain…"));
+        m_secrets.vault().write(
+            name, Secret(typed), [status = QPointer(m_status)](const Result<SecretVault::Place> &place) {
+                if (!status)
+                    return;
+                status->setVisible(!place);
+                if (!place)
+                    speech::setStatus(*status, tr("Not stored: %1").arg(plainText(place.error().message, 300)));
+            });
+    }
+}
+
+} // namespace rollcall

@@ -1,0 +1,274 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/setup/page/ServerForms.h"
+
+#include "base/TypedText.h"
+#include "cluster/ProductProfile.h"
+#include "secrets/TypedSecret.h"
+#include "setup/AccessHelp.h"
+#include "trust/AgreementWording.h"
+#include "trust/Agreements.h"
+#include "trust/TrustPlan.h"
+#include "ui/models/Words.h"
+#include "ui/parts/CodeBlock.h"
+#include "ui/parts/Fold.h"
+#include "ui/setup/DatabaseFields.h"
+
+#include <QJsonArray>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+namespace {
+
+class TokenForm final : public SetupForm
+{
+    Q_DECLARE_TR_FUNCTIONS(TokenForm)
+
+public:
+    explicit TokenForm(const Parts &parts) : SetupForm(parts, tr("Test and Save"))
+    {
+        const AccessHelp help = AccessHelp::of(before().product);
+        if (help.needsUser)
+            m_user = addField(tr("User"), u"user"_s, before().login ? before().login->user : QString());
+        m_secret = addField(m_user ? tr("Password") : tr("Token"), u"token"_s);
+        m_secret->setEchoMode(QLineEdit::Password);
+        addText(tr("It is kept in your keychain, and is sent only to: %1").arg(destinations().join(u"; ")),
+                Label::Role::Caption);
+        auto *how = new Fold(m_theme, tr("How Do I Get One?"));
+        how->body()->addWidget(new Label(m_theme, Label::Role::Body, help.steps));
+        if (!help.commands.isEmpty())
+            how->body()->addWidget(newCode(help.commands));
+        m_body->addWidget(how);
+        for (const TargetStatePtr &node : parts.state->targets) {
+            if (node->settings.isNode() && node->facts.reachability.isLive())
+                m_node = node->id;
+        }
+    }
+
+private:
+    QStringList destinations() const
+    {
+        ClusterFile file = before();
+        const SecretReference secret{SecretReference::Kind::Keychain, m_change->draft().newKeychainName({})};
+        if (m_user)
+            file.login = Login{u"rollcall"_s, secret};
+        else
+            file.token = secret;
+        std::vector<Agreement> sent = agreementsFor(file);
+        std::erase_if(sent, [&secret](const Agreement &each) { return each.name != secret.name; });
+        QStringList servers;
+        for (const AgreementGroup &group : Agreements().grouped(sent))
+            servers << AgreementWording(words::wording()).servers(group);
+        return servers;
+    }
+
+    QString apply() override
+    {
+        const Secret typed(m_secret->text().remove(u'\n').remove(u'\r').toUtf8());
+        if (typed.isEmpty() || (m_user && m_user->text().trimmed().isEmpty()))
+            return m_user ? tr("Enter the user and the password.") : tr("Paste the token.");
+        const Result<Secret> secret = m_user ? typed : typedSecret(typed, SecretUse::Token, {});
+        if (!secret)
+            return tr("This is not a token. Copy it again, without any other text.");
+        if (m_user)
+            m_change->draft().setValue(u"login.user"_s, m_user->text().trimmed());
+        m_change->setSecret(m_user ? u"login.password"_s : u"token"_s, secret.value());
+        return {};
+    }
+
+    void test(const ClusterFile &file) override
+    {
+        testTargets(file, file.isNode(m_node) ? std::vector{m_node} : std::vector<TargetId>());
+    }
+
+    void adapt(ConnectionReport &report) const override
+    {
+        if (report.remedy == ConnectionReport::Remedy::TrustCertificate)
+            report.remedy = ConnectionReport::Remedy::None;
+    }
+
+    QLineEdit *m_user = nullptr; ///< null: the product takes a token
+    QLineEdit *m_secret = nullptr;
+    TargetId m_node{0};
+};
+
+/// No secret is at stake, so the watch itself is the test.
+class MetricsForm final : public SetupForm
+{
+    Q_DECLARE_TR_FUNCTIONS(MetricsForm)
+
+public:
+    explicit MetricsForm(const Parts &parts)
+        : SetupForm(parts, tr("Save and Test")), m_written(before().metrics.value_or(MetricsSettings()))
+    {
+        addText(AccessHelp::of(before().product).metrics);
+        if (std::ranges::any_of(before().nodes, [](const Node &node) { return node.metrics.has_value(); }))
+            addText(tr("Some nodes have their own setting. Change it in the row Nodes."), Label::Role::Caption);
+        if (profileOf(before().product).hasMetrics)
+            m_port =
+                addField(tr("Port"), u"port"_s, parts.found.isEmpty() ? QString::number(m_written.port) : parts.found);
+    }
+
+private:
+    QString apply() override
+    {
+        const int port = m_port ? m_port->text().remove(u':').toUShort() : m_written.port;
+        if (port == 0)
+            return tr("Enter a port from 1 to 65535.");
+        if (m_change->draft().value(u"metrics"_s).isBool())
+            m_change->draft().setValue(u"metrics"_s, QJsonValue::Undefined);
+        if (port != m_written.port)
+            m_change->draft().setValue(u"metrics.port"_s, port);
+        return {};
+    }
+
+    void test(const ClusterFile &file) override { testTargets(file, {}); }
+
+    MetricsSettings m_written;
+    QLineEdit *m_port = nullptr; ///< null: the product has a fixed one
+};
+
+class ProxyForm final : public SetupForm
+{
+    Q_DECLARE_TR_FUNCTIONS(ProxyForm)
+
+public:
+    explicit ProxyForm(const Parts &parts)
+        : SetupForm(parts, tr("Test and Save")),
+          m_address(addField(tr("Address"), u"address"_s,
+                             before().hasProxy() ? before().publicUrl.toString() : parts.found,
+                             u"https://chat.example.com"_s))
+    {
+        addText(tr("The address that users open. If there is a token, it is sent there too."), Label::Role::Caption);
+        connect(m_address, &QLineEdit::textEdited, this, [this] { m_pin.clear(); });
+    }
+
+private:
+    QString apply() override
+    {
+        const QString address = typedValue(m_address->text());
+        m_change->draft().setValue(u"publicUrl"_s, address.contains(u"://") ? address : QString(u"https://" + address));
+        if (!m_pin.isEmpty())
+            m_change->draft().setValue(u"tls.pin"_s, m_pin);
+        return {};
+    }
+
+    void test(const ClusterFile &file) override { testTargets(file, {file.proxyId()}); }
+
+    /// The proxy's pin is the cluster's, which would lock out nodes that rely on a CA.
+    void adapt(ConnectionReport &report) const override
+    {
+        const auto usesCa = [](const Node &node) {
+            return node.url.scheme() == u"https" && (!node.tls || node.tls->pin.isEmpty());
+        };
+        if (report.remedy == ConnectionReport::Remedy::TrustCertificate &&
+            (before().kubernetes || std::ranges::any_of(before().nodes, usesCa))) {
+            report.remedy = ConnectionReport::Remedy::None;
+            report.advice = tr("Add your CA's certificate file in the row Nodes.");
+        }
+    }
+
+    void takeRemedy(const ConnectionReport &report) override { m_pin = report.pin; }
+
+    QLineEdit *m_address;
+    QString m_pin;
+};
+
+class DatabaseForm final : public SetupForm
+{
+    Q_DECLARE_TR_FUNCTIONS(DatabaseForm)
+
+public:
+    explicit DatabaseForm(const Parts &parts)
+        : SetupForm(parts, tr("Test and Save")), m_servers(new DatabaseFields(m_theme, m_change->draft(), true))
+    {
+        addText(tr("Create a read-only role in the product's database, with a password of your own in place of the "
+                   "dots. Then admit it in pg_hba.conf."));
+        CodeBlock *role = newCode({});
+        m_body->addWidget(role);
+        m_body->addWidget(m_servers);
+        addText(tr("You can also paste a connection string. The password is kept in your keychain."),
+                Label::Role::Caption);
+        m_servers->addServers(DatabaseAddress{before().database.servers}.hosts());
+        QLineEdit *user = m_servers->userField();
+        if (user->text().isEmpty())
+            user->setText(u"rollcall"_s);
+        const auto showRole = [this, role, user] {
+            role->setCode(AccessHelp::databaseRole(before().product, user->text().trimmed()));
+        };
+        connect(user, &QLineEdit::textChanged, this, showRole);
+        showRole();
+    }
+
+private:
+    /// Servers that stay keep their names, and so their history.
+    QString apply() override
+    {
+        Result<DatabaseAddress> read = m_servers->collect();
+        if (!read)
+            return read.error().message;
+        DatabaseAddress &address = read.value();
+        ClusterDraft &draft = m_change->draft();
+        const std::vector<DatabaseServer> &listed = before().database.servers;
+        for (std::size_t i = listed.size(); i-- > 0;) {
+            const auto isSame = [&old = listed[i]](const DatabaseServer &each) {
+                return each.host == old.host && each.port == old.port;
+            };
+            if (std::erase_if(address.servers, isSame) == 0)
+                draft.removeEntry(u"database.servers[%1]"_s.arg(i));
+        }
+        draft.addDatabase(address, {});
+        if (address.database.isEmpty())
+            draft.setValue(u"database.name"_s, QJsonValue::Undefined);
+        if (!address.password.isEmpty()) {
+            draft.setValue(u"database.login.user"_s, address.user);
+            m_change->setSecret(u"database.login.password"_s, address.password);
+        }
+        return {};
+    }
+
+    void test(const ClusterFile &file) override
+    {
+        std::vector<TargetId> servers;
+        for (TargetId id = file.databaseId(0); file.isDatabase(id); ++id.value)
+            servers.push_back(id);
+        testTargets(file, servers);
+    }
+
+    void adapt(ConnectionReport &report) const override
+    {
+        if (!std::exchange(report.command, {}).isEmpty())
+            report.advice =
+                tr("Check the password and pg_hba.conf, and that the statements above have run in this database.");
+    }
+
+    void takeRemedy(const ConnectionReport &report) override { m_servers->addServers(report.servers); }
+
+    DatabaseFields *m_servers;
+};
+
+} // namespace
+
+SetupForm *newTokenForm(const SetupForm::Parts &parts)
+{
+    return new TokenForm(parts);
+}
+
+SetupForm *newMetricsForm(const SetupForm::Parts &parts)
+{
+    return new MetricsForm(parts);
+}
+
+SetupForm *newProxyForm(const SetupForm::Parts &parts)
+{
+    return new ProxyForm(parts);
+}
+
+SetupForm *newDatabaseForm(const SetupForm::Parts &parts)
+{
+    return new DatabaseForm(parts);
+}
+
+} // namespace rollcall

@@ -1,0 +1,158 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/setup/page/SetupProgress.h"
+
+#include "alerts/ClusterAlerts.h"
+#include "base/PlainText.h"
+#include "trust/Agreements.h"
+#include "trust/ChannelAgreements.h"
+#include "trust/HostAgreement.h"
+#include "ui/alerts/ChannelSettings.h"
+
+#include <QCryptographicHash>
+#include <QFileInfo>
+#include <QStandardPaths>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+namespace {
+
+/// Whether this user has enabled the recording service for that cluster file.
+bool hasEnabledService(const QString &path)
+{
+    const QString folder = QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation);
+    const QString name = QFileInfo(path).completeBaseName();
+    return path == u"%1/rollcall/clusters/%2.json"_s.arg(folder, name) &&
+           QFileInfo::exists(u"%1/systemd/user/default.target.wants/rollcall-record@%2.service"_s.arg(folder, name));
+}
+
+} // namespace
+
+SetupProgress::SetupProgress(OpenClusters &clusters, QSettings &settings, const SetupMeans *means)
+    : m_clusters(clusters), m_settings(settings), m_means(means)
+{
+    connect(&clusters, &OpenClusters::closed, this, [this](ClusterKey key) { m_entries.erase(key); });
+}
+
+QString SetupProgress::settingOf(ClusterKey cluster) const
+{
+    return u"setup/declined-" +
+           QString::fromLatin1(QCryptographicHash::hash(m_clusters.path(cluster).toUtf8(), QCryptographicHash::Sha256)
+                                   .toHex()
+                                   .left(16));
+}
+
+SetupProgress::Entry &SetupProgress::entryOf(ClusterKey cluster)
+{
+    Entry &entry = m_entries[cluster];
+    const auto file = m_clusters.state(cluster)->file;
+    if (std::exchange(entry.file, file) == file)
+        return entry;
+    const auto follow = [](Logins &logins, const std::vector<Agreement> &agreements) {
+        if (std::exchange(logins.agreements, agreements) != agreements)
+            logins.test.reset();
+    };
+    follow(entry.hosts, hostAgreementsFor(*file));
+    follow(entry.recorder, file->recorder ? std::vector{agreementOn(*file->recorder)} : std::vector<Agreement>());
+    entry.hosts.isAgreed = m_clusters.awaitedForHosts(cluster).agreements.empty();
+    entry.hasOwnService = hasEnabledService(m_clusters.path(cluster));
+    entry.declined = m_settings.value(settingOf(cluster)).toStringList();
+    return entry;
+}
+
+void SetupProgress::renew(ClusterKey cluster, std::optional<SetupRow::Kind> saved)
+{
+    Entry &entry = m_entries[cluster];
+    entry.file.reset();
+    if (saved == SetupRow::Kind::Hosts)
+        entry.hosts.test.reset();
+    else if (saved == SetupRow::Kind::Recorder)
+        entry.recorder.test.reset();
+}
+
+bool SetupProgress::isAgreed(const Logins &logins) const
+{
+    const auto isCovered = [this](const Agreement &each) {
+        return m_means && m_means->agreements && m_means->agreements->covers(each);
+    };
+    return logins.isAgreed || std::ranges::all_of(logins.agreements, isCovered);
+}
+
+void SetupProgress::testLogins(ClusterKey cluster)
+{
+    Entry &entry = entryOf(cluster);
+    for (Logins *logins : {&entry.hosts, &entry.recorder}) {
+        if (!m_means || logins->test || logins->agreements.empty() || !isAgreed(*logins))
+            continue;
+        logins->test = logins == &entry.hosts ? std::make_unique<LoginTest>(*m_means, machinesWithSsh(*entry.file))
+                                              : std::make_unique<LoginTest>(*m_means, *entry.file);
+        connect(logins->test.get(), &LoginTest::finished, this, &SetupProgress::changed, Qt::QueuedConnection);
+    }
+}
+
+void SetupProgress::judge(SetupRow &row, const Logins &logins) const
+{
+    using Status = SetupRow::Status;
+    if (row.status != Status::Unproven)
+        return;
+    if (!isAgreed(logins))
+        row = {row.kind, Status::Trouble, tr("Needs your consent")};
+    else if (logins.test && !logins.test->isFinished())
+        row.text = tr("Testing…");
+    else if (logins.test && logins.test->report().hasFailed())
+        row = {row.kind, Status::Trouble, plainText(logins.test->report().lines.back().text, 400)};
+    else if (logins.test)
+        row.status = Status::Done;
+}
+
+void SetupProgress::judgeAlerts(SetupRow &row, ClusterKey cluster) const
+{
+    const ClusterAlerts *alerts = m_clusters.alerts(cluster);
+    const auto file = m_clusters.state(cluster)->file;
+    QStringList channels;
+    for (const AlertChannel &channel : file->notify) {
+        channels << ChannelSettings::summaryOf(channel, channel.to.join(u", "));
+        for (const Agreement &each : agreementsOfChannel(channel, file->httpProxy))
+            row.awaitsConsent = row.awaitsConsent || (alerts && !alerts->means().agreements.covers(each));
+    }
+    row.text = channels.join(u'\n');
+    if (row.awaitsConsent || (alerts && !alerts->troubles().isEmpty())) {
+        row.status = SetupRow::Status::Trouble;
+        row.text = row.awaitsConsent ? tr("Needs your consent") : tr("A channel needs a look");
+    }
+}
+
+std::vector<SetupRow> SetupProgress::rows(ClusterKey cluster)
+{
+    using Kind = SetupRow::Kind;
+    using Status = SetupRow::Status;
+    const Entry &entry = entryOf(cluster);
+    std::vector<SetupRow> all = SetupRow::of(*m_clusters.state(cluster));
+    for (SetupRow &row : all) {
+        if (row.kind == Kind::Recorder && row.status == Status::Open && entry.hasOwnService)
+            row = {row.kind, Status::Done, tr("Its service is enabled on this computer")};
+        else if (row.kind == Kind::Hosts || row.kind == Kind::Recorder)
+            judge(row, row.kind == Kind::Hosts ? entry.hosts : entry.recorder);
+        else if (row.kind == Kind::Alerts && row.status != Status::Open)
+            judgeAlerts(row, cluster);
+        row.isDeclined = !row.isSettled() && entry.declined.contains(row.id());
+    }
+    return all;
+}
+
+void SetupProgress::decline(ClusterKey cluster, const SetupRow &row, bool isDeclined)
+{
+    QStringList &declined = entryOf(cluster).declined;
+    declined.removeAll(row.id());
+    if (isDeclined)
+        declined << row.id();
+    if (declined.isEmpty())
+        m_settings.remove(settingOf(cluster));
+    else
+        m_settings.setValue(settingOf(cluster), declined);
+    Q_EMIT changed();
+}
+
+} // namespace rollcall
