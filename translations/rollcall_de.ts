@@ -85,6 +85,18 @@ Or, after step 1 and mmctl auth login:</source>
 3. %1
 Oder nach Schritt 1 und mmctl auth login:</translation>
     </message>
+    <message>
+        <source>Start the server with -DenablePrometheusApi=true. Then open port 9201 to this computer.</source>
+        <translation>Starten Sie den Server mit -DenablePrometheusApi=true. Öffnen Sie dann Port 9201 für diesen Rechner.</translation>
+    </message>
+    <message>
+        <source>Turn them on in Admin &gt; Settings &gt; Metrics and profiling, and restart GitLab. Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
+        <translation>Schalten Sie sie unter Admin &gt; Settings &gt; Metrics and profiling ein und starten Sie GitLab neu. Tragen Sie die Adresse dieses Rechners in gitlab.rb unter gitlab_rails[&apos;monitoring_whitelist&apos;] ein.</translation>
+    </message>
+    <message>
+        <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
+        <translation>Schalten Sie sie unter System Console &gt; Environment &gt; Performance Monitoring ein. Dafür ist eine Enterprise-Lizenz nötig. Öffnen Sie dann ihren Port auf jedem Knoten, aber nur für diesen Rechner, denn er verlangt keine Anmeldung.</translation>
+    </message>
 </context>
 <context>
     <name>Accessibility</name>
@@ -148,16 +160,16 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Startet den eingebauten Cluster als anderes Produkt oder in anderer Version neu</translation>
     </message>
     <message>
-        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide. To watch your own, choose File &gt; New Cluster.</source>
-        <translation>Dies ist eine Demo. Lösen Sie über das Menü eine Störung aus oder proben Sie ein Upgrade. Ihren eigenen Cluster richten Sie unter Datei &gt; Neuer Cluster ein.</translation>
-    </message>
-    <message>
         <source>The fault cannot be started</source>
         <translation>Die Störung kann nicht ausgelöst werden</translation>
     </message>
     <message>
         <source>All Nodes</source>
         <translation>Alle Knoten</translation>
+    </message>
+    <message>
+        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
+        <translation>Dies ist eine Demo. Lösen Sie im Menü eine Störung aus oder proben Sie in der Anleitung ein Upgrade.</translation>
     </message>
 </context>
 <context>
@@ -295,6 +307,13 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Not read in %1: %2</source>
         <translation>In %1 nicht gelesen: %2</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterChange</name>
+    <message>
+        <source>The cluster file has changed meanwhile. Close this row and open it again.</source>
+        <translation>Die Clusterdatei wurde inzwischen geändert. Schließen Sie diese Zeile und öffnen Sie sie erneut.</translation>
     </message>
 </context>
 <context>
@@ -1877,6 +1896,25 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>DatabaseForm</name>
+    <message>
+        <source>Test and Save</source>
+        <translation>Testen und speichern</translation>
+    </message>
+    <message>
+        <source>Create a read-only role in the product&apos;s database, with a password of your own in place of the dots. Then admit it in pg_hba.conf.</source>
+        <translation>Legen Sie in der Datenbank des Produkts eine Rolle nur zum Lesen an, mit einem eigenen Passwort anstelle der Punkte. Lassen Sie sie dann in pg_hba.conf zu.</translation>
+    </message>
+    <message>
+        <source>You can also paste a connection string. The password is kept in your keychain.</source>
+        <translation>Sie können auch einen Verbindungsstring einfügen. Das Passwort kommt in Ihren Schlüsselbund.</translation>
+    </message>
+    <message>
+        <source>Check the password and pg_hba.conf, and that the statements above have run in this database.</source>
+        <translation>Prüfen Sie das Passwort, pg_hba.conf und ob die Anweisungen oben in dieser Datenbank ausgeführt wurden.</translation>
+    </message>
+</context>
+<context>
     <name>DialogPrompts</name>
     <message>
         <source>Cluster files (*.json)</source>
@@ -3201,6 +3239,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Inconclusive comparisons (%1)</source>
         <translation>Vergleiche ohne klares Ergebnis (%1)</translation>
     </message>
+    <message>
+        <source>Not proven</source>
+        <translation>Nicht belegt</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3429,10 +3471,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         </translation>
     </message>
     <message>
-        <source>Checked %1 of %2</source>
-        <translation>%1 von %2 geprüft</translation>
-    </message>
-    <message>
         <source>Since %1</source>
         <translation>Seit %1</translation>
     </message>
@@ -3454,6 +3492,14 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>%1 requests a second</source>
         <translation>%1 Anfragen pro Sekunde</translation>
+    </message>
+    <message>
+        <source>Not checked: %1</source>
+        <translation>Nicht geprüft: %1</translation>
+    </message>
+    <message>
+        <source>threshold reached in about %1</source>
+        <translation>Schwelle in etwa %1 erreicht</translation>
     </message>
 </context>
 <context>
@@ -3485,6 +3531,75 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Those marked [automatic] run by themselves, some also while all is well.</source>
         <translation>Die mit [automatic] markierten laufen von selbst, einige auch, wenn alles in Ordnung ist.</translation>
+    </message>
+</context>
+<context>
+    <name>HostKey</name>
+    <message>
+        <source>Compare the fingerprint with the one from the host&apos;s administrator. Accepting adds the key to %1.</source>
+        <translation>Vergleichen Sie den Fingerabdruck mit dem vom Administrator des Hosts. Beim Annehmen wird der Schlüssel in %1 eingetragen.</translation>
+    </message>
+    <message>
+        <source>Cannot write %1: %2</source>
+        <translation>%1 lässt sich nicht schreiben: %2</translation>
+    </message>
+</context>
+<context>
+    <name>HostPurpose</name>
+    <message>
+        <source>Read the ends of the logs, automatically</source>
+        <translation>Das Ende der Logs lesen, automatisch</translation>
+    </message>
+    <message>
+        <source>Look into a problem, automatically</source>
+        <translation>Einem Problem nachgehen, automatisch</translation>
+    </message>
+    <message>
+        <source>Check the host, for an audit, a guide or a bundle</source>
+        <translation>Den Host prüfen, für Audit, Anleitung oder Bundle</translation>
+    </message>
+    <message>
+        <source>Collect logs and details, for a bundle</source>
+        <translation>Logs und Details sammeln, für ein Bundle</translation>
+    </message>
+</context>
+<context>
+    <name>HostsForm</name>
+    <message>
+        <source>Agree and Test</source>
+        <translation>Zustimmen und testen</translation>
+    </message>
+    <message>
+        <source>As in your ssh configuration</source>
+        <translation>Wie in Ihrer ssh-Konfiguration</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Proxy&apos;s login</source>
+        <translation>Login des Proxys</translation>
+    </message>
+    <message>
+        <source>Optional: user@host</source>
+        <translation>Optional: benutzer@host</translation>
+    </message>
+    <message>
+        <source>Rollcall logs in to %1 with your own ssh keys, and runs the commands below. They only read. Where the user may not, it tries sudo without a password.</source>
+        <translation>Rollcall meldet sich mit Ihren eigenen ssh-Schlüsseln bei %1 an und führt die Befehle unten aus. Sie lesen nur. Wo der Benutzer das nicht darf, versucht es sudo ohne Passwort.</translation>
+    </message>
+    <message>
+        <source>%1 through %2</source>
+        <translation>%1 über %2</translation>
+    </message>
+    <message>
+        <source>Enter only the user&apos;s name, and a number for the port.</source>
+        <translation>Geben Sie nur den Benutzernamen ein, und als Port eine Zahl.</translation>
     </message>
 </context>
 <context>
@@ -3565,6 +3680,25 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Logging out failed. End the session under Profile &gt; Security.</source>
         <translation>Die Abmeldung ist fehlgeschlagen. Beenden Sie die Sitzung unter Profil &gt; Sicherheit.</translation>
+    </message>
+</context>
+<context>
+    <name>MetricsForm</name>
+    <message>
+        <source>Save and Test</source>
+        <translation>Speichern und testen</translation>
+    </message>
+    <message>
+        <source>Some nodes have their own setting. Change it in the row Nodes.</source>
+        <translation>Einige Knoten haben eine eigene Einstellung. Ändern Sie sie in der Zeile Knoten.</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Enter a port from 1 to 65535.</source>
+        <translation>Geben Sie einen Port von 1 bis 65535 ein.</translation>
     </message>
 </context>
 <context>
@@ -3918,6 +4052,25 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>ProxyForm</name>
+    <message>
+        <source>Test and Save</source>
+        <translation>Testen und speichern</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>The address that users open. If there is a token, it is sent there too.</source>
+        <translation>Die Adresse, die Benutzer aufrufen. Gibt es ein Token, wird es auch dorthin gesendet.</translation>
+    </message>
+    <message>
+        <source>Add your CA&apos;s certificate file in the row Nodes.</source>
+        <translation>Tragen Sie die Zertifikatsdatei Ihrer CA in der Zeile Knoten ein.</translation>
+    </message>
+</context>
+<context>
     <name>Readings</name>
     <message>
         <source>%1 works</source>
@@ -3958,6 +4111,80 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>WebSocket opened</source>
         <translation>WebSocket geöffnet</translation>
+    </message>
+</context>
+<context>
+    <name>RecorderForm</name>
+    <message>
+        <source>Agree and Test</source>
+        <translation>Zustimmen und testen</translation>
+    </message>
+    <message>
+        <source>Install Rollcall on a machine that stays on. Copy the cluster file there, with its secrets in files, because a service cannot open a keychain. Then run this there:</source>
+        <translation>Installieren Sie Rollcall auf einem Rechner, der immer läuft. Kopieren Sie die Clusterdatei dorthin und legen Sie ihre Secrets in Dateien ab, denn ein Dienst kann keinen Schlüsselbund öffnen. Führen Sie dann dort aus:</translation>
+    </message>
+    <message>
+        <source>Show the Steps</source>
+        <translation>Schritte anzeigen</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>Login</translation>
+    </message>
+    <message>
+        <source>Name there</source>
+        <translation>Name dort</translation>
+    </message>
+    <message>
+        <source>To fetch what this window missed, Rollcall runs one read-only command there, over ssh:</source>
+        <translation>Um zu holen, was dieses Fenster verpasst hat, führt Rollcall dort über ssh einen nur lesenden Befehl aus:</translation>
+    </message>
+    <message>
+        <source>Enter something like %1</source>
+        <translation>Geben Sie etwas ein wie %1</translation>
+    </message>
+</context>
+<context>
+    <name>RecorderQuestion</name>
+    <message>
+        <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
+        <translation>Der Rekorder verwendet ein neueres Format. Aktualisieren Sie Rollcall auf diesem Rechner.</translation>
+    </message>
+    <message>
+        <source>Its answer cannot be read.</source>
+        <translation>Die Antwort ist nicht lesbar.</translation>
+    </message>
+    <message>
+        <source>“%1” is another cluster there: no node has the same name and address.</source>
+        <translation>„%1“ ist dort ein anderer Cluster: Kein Knoten hat denselben Namen und dieselbe Adresse.</translation>
+    </message>
+    <message>
+        <source>Its clock and this computer&apos;s differ by %L1 s. Correct the one that is wrong.</source>
+        <translation>Die Uhren der beiden Rechner weichen um %L1 s voneinander ab. Korrigieren Sie die, die falsch geht.</translation>
+    </message>
+    <message>
+        <source>When asked, the recorder %1 had not seen the cluster since %2. Is its service running?</source>
+        <translation>Bei der Abfrage hatte der Rekorder %1 den Cluster seit %2 nicht mehr gesehen. Läuft sein Dienst?</translation>
+    </message>
+    <message>
+        <source>Rollcall is not installed there.</source>
+        <translation>Rollcall ist dort nicht installiert.</translation>
+    </message>
+    <message>
+        <source>Its Rollcall is too old. Upgrade it, and restart its service.</source>
+        <translation>Rollcall ist dort zu alt. Aktualisieren Sie es und starten Sie den Dienst neu.</translation>
+    </message>
+    <message>
+        <source>The transfer was cut off, and will be tried again.</source>
+        <translation>Die Übertragung brach ab und wird erneut versucht.</translation>
+    </message>
+    <message>
+        <source>ssh failed: %1</source>
+        <translation>ssh ist fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>It answered: %1</source>
+        <translation>Die Antwort war: %1</translation>
     </message>
 </context>
 <context>
@@ -4100,6 +4327,181 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>SetupRow</name>
+    <message>
+        <source>Needs your consent</source>
+        <translation>Braucht Ihre Zustimmung</translation>
+    </message>
+    <message>
+        <source>The secret cannot be read</source>
+        <translation>Das Secret lässt sich nicht lesen</translation>
+    </message>
+    <message>
+        <source>Cannot read %1</source>
+        <translation>%1 lässt sich nicht lesen</translation>
+    </message>
+    <message>
+        <source>%1 of %2 answer</source>
+        <translation>%1 von %2 erreichbar</translation>
+    </message>
+    <message>
+        <source>Not entered</source>
+        <translation>Nicht eingegeben</translation>
+    </message>
+    <message>
+        <source>Not confirmed yet</source>
+        <translation>Noch nicht bestätigt</translation>
+    </message>
+    <message>
+        <source>Rejected by %1</source>
+        <translation>Von %1 abgelehnt</translation>
+    </message>
+    <message>
+        <source>Accepted, but a right is missing</source>
+        <translation>Angenommen, aber ein Recht fehlt</translation>
+    </message>
+    <message>
+        <source>Accepted</source>
+        <translation>Angenommen</translation>
+    </message>
+    <message>
+        <source>Read from every node that answers</source>
+        <translation>Von jedem Knoten gelesen, der antwortet</translation>
+    </message>
+    <message>
+        <source>Missing on %1 of %2 nodes</source>
+        <translation>Fehlen auf %1 von %2 Knoten</translation>
+    </message>
+    <message>
+        <source>Turned off on the server</source>
+        <translation>Auf dem Server ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>Found port %1</source>
+        <translation>Port %1 gefunden</translation>
+    </message>
+    <message>
+        <source>No answer from %1</source>
+        <translation>Keine Antwort von %1</translation>
+    </message>
+    <message>
+        <source>Needs the address that users open</source>
+        <translation>Braucht die Adresse, die Benutzer aufrufen</translation>
+    </message>
+    <message>
+        <source>Found %1, which would also get the token</source>
+        <translation>%1 gefunden; das Token ginge auch dorthin</translation>
+    </message>
+    <message>
+        <source>Found %1</source>
+        <translation>%1 gefunden</translation>
+    </message>
+    <message>
+        <source>Needs a read-only login</source>
+        <translation>Braucht ein Login nur zum Lesen</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 auf %2</translation>
+    </message>
+    <message>
+        <source>Needs one login for all nodes</source>
+        <translation>Braucht ein Login für alle Knoten</translation>
+    </message>
+    <message>
+        <source>A login on %1 of %2 nodes</source>
+        <translation>Ein Login auf %1 von %2 Knoten</translation>
+    </message>
+    <message>
+        <source>Asking…</source>
+        <translation>Abfrage läuft…</translation>
+    </message>
+    <message>
+        <source>No channel yet</source>
+        <translation>Noch kein Kanal</translation>
+    </message>
+    <message>
+        <source>Needs a machine that stays on</source>
+        <translation>Braucht einen Rechner, der immer läuft</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>Login</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation>Metriken</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>Proxy</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Datenbank</translation>
+    </message>
+    <message>
+        <source>Hosts, over ssh</source>
+        <translation>Hosts, über ssh</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alarme</translation>
+    </message>
+    <message>
+        <source>Recorder</source>
+        <translation>Rekorder</translation>
+    </message>
+    <message>
+        <source>Up or down, version, certificate</source>
+        <translation>Erreichbarkeit, Version, Zertifikat</translation>
+    </message>
+    <message>
+        <source>Members, settings, plugins and jobs</source>
+        <translation>Mitglieder, Einstellungen, Plugins und Jobs</translation>
+    </message>
+    <message>
+        <source>Whether all nodes run the same software</source>
+        <translation>Ob auf allen Knoten dieselbe Software läuft</translation>
+    </message>
+    <message>
+        <source>What users experience, and the load</source>
+        <translation>Was Benutzer erleben, und die Last</translation>
+    </message>
+    <message>
+        <source>Whether users reach every node</source>
+        <translation>Ob Benutzer jeden Knoten erreichen</translation>
+    </message>
+    <message>
+        <source>Whether users reach the cluster</source>
+        <translation>Ob Benutzer den Cluster erreichen</translation>
+    </message>
+    <message>
+        <source>Locks, slow queries and replica lag in PostgreSQL</source>
+        <translation>Sperren, langsame Abfragen und Replikationsrückstand in PostgreSQL</translation>
+    </message>
+    <message>
+        <source>Why a node is down; its log and disk</source>
+        <translation>Warum ein Knoten ausfällt; sein Log und seine Platte</translation>
+    </message>
+    <message>
+        <source>Chat, e-mail or pager</source>
+        <translation>Chat, E-Mail oder Pager</translation>
+    </message>
+    <message>
+        <source>History and alerts while this window is closed</source>
+        <translation>Verlauf und Alarme bei geschlossenem Fenster</translation>
+    </message>
+</context>
+<context>
     <name>Silence</name>
     <message>
         <source>paused</source>
@@ -4128,6 +4530,18 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>acknowledged by %1 until %2</source>
         <translation>bestätigt von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>“%1” acknowledged by %2 until %3</source>
+        <translation>„%1“ von %2 bis %3 bestätigt</translation>
+    </message>
+    <message>
+        <source>“%1” acknowledged by %2</source>
+        <translation>„%1“ von %2 bestätigt</translation>
     </message>
 </context>
 <context>
@@ -4346,6 +4760,45 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Incident</source>
         <translation>Vorfall</translation>
+    </message>
+</context>
+<context>
+    <name>TokenForm</name>
+    <message>
+        <source>Test and Save</source>
+        <translation>Testen und speichern</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>It is kept in your keychain, and is sent only to: %1</source>
+        <translation>Es kommt in Ihren Schlüsselbund und geht nur an: %1</translation>
+    </message>
+    <message>
+        <source>How Do I Get One?</source>
+        <translation>Woher bekomme ich das?</translation>
+    </message>
+    <message>
+        <source>Enter the user and the password.</source>
+        <translation>Geben Sie Benutzer und Passwort ein.</translation>
+    </message>
+    <message>
+        <source>Paste the token.</source>
+        <translation>Fügen Sie das Token ein.</translation>
+    </message>
+    <message>
+        <source>This is not a token. Copy it again, without any other text.</source>
+        <translation>Das ist kein Token. Kopieren Sie es erneut, ohne weiteren Text.</translation>
     </message>
 </context>
 <context>
@@ -15646,6 +16099,18 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>a fault of the file store</source>
         <translation>eine Störung des Dateispeichers</translation>
     </message>
+    <message>
+        <source>not counting {nodes}, {clause}</source>
+        <translation>abgesehen von {nodes}: {clause}</translation>
+    </message>
+    <message>
+        <source>not counting {nodes}, the cluster has no open problems</source>
+        <translation>abgesehen von {nodes} hat der Cluster keine offenen Probleme</translation>
+    </message>
+    <message>
+        <source>New messages show up live on only one side of the split.</source>
+        <translation>Neue Nachrichten erscheinen nur auf einer Seite der Spaltung sofort.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -15656,18 +16121,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>%1 s</source>
         <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 min</translation>
-    </message>
-    <message>
-        <source>%1 h</source>
-        <translation>%1 h</translation>
-    </message>
-    <message>
-        <source>%1 d</source>
-        <translation>%1 d</translation>
     </message>
     <message>
         <source>Generic</source>
@@ -16027,8 +16480,8 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>API und Gossip: Die Zeile sieht die Spalte</translation>
     </message>
     <message>
-        <source>Gossip: how the row holds the column</source>
-        <translation>Gossip: Zustand der Spalte aus Sicht der Zeile</translation>
+        <source>Gossip: what the row reports about the column</source>
+        <translation>Gossip: was die Zeile über die Spalte meldet</translation>
     </message>
 </context>
 <context>
@@ -16153,6 +16606,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>What the files show</source>
         <translation>Was die Dateien anzeigen</translation>
+    </message>
+    <message>
+        <source>Consequence</source>
+        <translation>Folge</translation>
     </message>
 </context>
 <context>
@@ -16280,16 +16737,8 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Was gesammelt wird</translation>
     </message>
     <message>
-        <source>&amp;Open Bundle…</source>
-        <translation>Bundle ö&amp;ffnen…</translation>
-    </message>
-    <message>
         <source>Shows what is in a bundle, or in the vendor&apos;s support packet</source>
         <translation>Zeigt, was in einem Bundle oder im Support-Paket des Herstellers steht</translation>
-    </message>
-    <message>
-        <source>Open Bundle</source>
-        <translation>Bundle öffnen</translation>
     </message>
     <message>
         <source>Show Fol&amp;der</source>
@@ -16428,6 +16877,17 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>&amp;Discard</source>
         <translation>&amp;Verwerfen</translation>
     </message>
+    <message>
+        <source>&amp;Open…</source>
+        <translation>Ö&amp;ffnen…</translation>
+    </message>
+    <message numerus="yes">
+        <source>ssh failed on %n node(s): %1</source>
+        <translation>
+            <numerusform>ssh schlug auf %n Knoten fehl: %1</numerusform>
+            <numerusform>ssh schlug auf %n Knoten fehl: %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>rollcall::BundleReport</name>
@@ -16454,6 +16914,13 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>These files are not enough for a verdict.</source>
         <translation>Diese Dateien reichen für eine Bewertung nicht aus.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Findings: %n problem(s)</source>
+        <translation>
+            <numerusform>Befunde: %n Problem</numerusform>
+            <numerusform>Befunde: %n Probleme</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -16564,10 +17031,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Diese URL wird jede Minute aufgerufen, damit der Dienst Ihnen melden kann, wenn Rollcall nicht mehr läuft.</translation>
     </message>
     <message>
-        <source>Add an alert channel</source>
-        <translation>Alarmkanal hinzufügen</translation>
-    </message>
-    <message>
         <source>The test was accepted: %1</source>
         <translation>Der Test wurde angenommen: %1</translation>
     </message>
@@ -16616,14 +17079,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Nur kritische Probleme</translation>
     </message>
     <message>
-        <source>Send a Test</source>
-        <translation>Test senden</translation>
-    </message>
-    <message>
-        <source>&amp;Add</source>
-        <translation>&amp;Hinzufügen</translation>
-    </message>
-    <message>
         <source>Secrets go into the keychain, never into the file.</source>
         <translation>Geheimnisse kommen in den Schlüsselbund, nie in die Datei.</translation>
     </message>
@@ -16663,6 +17118,14 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>Paste the integration key of a service that uses the Events API v2. A test opens a real incident.</source>
         <translation>Fügen Sie den Integrationsschlüssel eines Dienstes ein, der die Events API v2 nutzt. Ein Test löst einen echten Vorfall aus.</translation>
     </message>
+    <message>
+        <source>Test and Add</source>
+        <translation>Testen und hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add Untested</source>
+        <translation>Ohne Test hinzufügen</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ChannelSettings</name>
@@ -16675,20 +17138,8 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Test senden</translation>
     </message>
     <message>
-        <source>Get a message in chat, by e-mail or on your phone when %1 has a problem. Quiet hours do not apply.</source>
-        <translation>Erhalten Sie eine Nachricht im Chat, per E-Mail oder aufs Handy, wenn %1 ein Problem hat. Ruhezeiten gelten hier nicht.</translation>
-    </message>
-    <message>
-        <source>Channels are saved in a cluster file. Choose one of your own clusters to add one.</source>
-        <translation>Kanäle werden in der Clusterdatei gespeichert. Wählen Sie einen eigenen Cluster, um einen hinzuzufügen.</translation>
-    </message>
-    <message>
         <source>Remove</source>
         <translation>Entfernen</translation>
-    </message>
-    <message>
-        <source>Critical problems only</source>
-        <translation>Nur kritische Probleme</translation>
     </message>
     <message>
         <source>Without a keychain, its secret is kept only until Rollcall quits</source>
@@ -16706,12 +17157,59 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>This window will send nothing more to %1. Restart any watch or recording service that is running. The secret stays where it is stored.</source>
         <translation>Dieses Fenster sendet nichts mehr an %1. Starten Sie ein laufendes watch oder den Aufzeichnungsdienst neu. Das Geheimnis bleibt gespeichert.</translation>
     </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 an %2</translation>
+    </message>
+    <message>
+        <source>%1, critical problems only</source>
+        <translation>%1, nur kritische Probleme</translation>
+    </message>
+    <message>
+        <source>%1, warnings too</source>
+        <translation>%1, auch Warnungen</translation>
+    </message>
+    <message>
+        <source>This window sends alerts for as long as it is open. Quiet hours do not apply.</source>
+        <translation>Dieses Fenster sendet Alarme, solange es offen ist. Ruhezeiten gelten dafür nicht.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ChartGrid</name>
     <message>
         <source>%1 over time</source>
         <translation>%1 über die Zeit</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CloseQuestions</name>
+    <message>
+        <source>Close the cluster</source>
+        <translation>Cluster schließen</translation>
+    </message>
+    <message>
+        <source>%1 is a production cluster. Once it is closed, Rollcall no longer watches it, records it or notifies you.</source>
+        <translation>%1 ist ein Produktionscluster. Nach dem Schließen überwacht Rollcall ihn nicht mehr, zeichnet nichts auf und benachrichtigt Sie nicht.</translation>
+    </message>
+    <message>
+        <source>Close Cluster</source>
+        <translation>Cluster schließen</translation>
+    </message>
+    <message>
+        <source>Keep Watching</source>
+        <translation>Weiter überwachen</translation>
+    </message>
+    <message>
+        <source>Quit Rollcall</source>
+        <translation>Rollcall beenden</translation>
+    </message>
+    <message>
+        <source>Alerts for %1 stop when you quit, unless a recorder or “rollcall watch” also sends them.</source>
+        <translation>Nach dem Beenden gibt es keine Alarme mehr für %1, außer ein Rekorder oder „rollcall watch“ sendet sie ebenfalls.</translation>
+    </message>
+    <message>
+        <source>Quit</source>
+        <translation>Beenden</translation>
     </message>
 </context>
 <context>
@@ -16986,6 +17484,14 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>part of %1, %2</source>
         <translation>Teil von %1, %2</translation>
     </message>
+    <message>
+        <source>opened file</source>
+        <translation>geöffnete Datei</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>Hilfe</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::CommandTestLabel</name>
@@ -17228,6 +17734,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>Add &amp;Servers…</source>
         <translation>Server &amp;hinzufügen…</translation>
     </message>
+    <message>
+        <source>Accept Host &amp;Keys</source>
+        <translation>Host-Schlüssel a&amp;nnehmen</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ConnectionTest</name>
@@ -17381,34 +17891,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Geben Sie die PostgreSQL-Server an oder fügen Sie einen Connection-String ein.</translation>
     </message>
     <message>
-        <source>&amp;Servers</source>
-        <translation>Se&amp;rver</translation>
-    </message>
-    <message>
-        <source>&amp;User</source>
-        <translation>&amp;Benutzer</translation>
-    </message>
-    <message>
-        <source>A role in pg_monitor</source>
-        <translation>Eine Rolle in pg_monitor</translation>
-    </message>
-    <message>
-        <source>&amp;Password</source>
-        <translation>&amp;Passwort</translation>
-    </message>
-    <message>
-        <source>&amp;Database</source>
-        <translation>&amp;Datenbank</translation>
-    </message>
-    <message>
-        <source>Product default</source>
-        <translation>Standard des Produkts</translation>
-    </message>
-    <message>
-        <source>Require TLS and &amp;verify the certificate</source>
-        <translation>&amp;TLS erzwingen und Zertifikat prüfen</translation>
-    </message>
-    <message>
         <source>&amp;Add</source>
         <translation>&amp;Hinzufügen</translation>
     </message>
@@ -17429,20 +17911,55 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Die Anmeldung und diese Einstellungen gelten auch für %1.</translation>
     </message>
     <message>
-        <source>Use host:port or postgres://user:password@host/database. If the password has special characters, enter it separately.</source>
-        <translation>Verwenden Sie host:port oder postgres://benutzer:passwort@host/datenbank. Ein Passwort mit Sonderzeichen geben Sie separat ein.</translation>
-    </message>
-    <message>
-        <source>Enter both user and password, or neither.</source>
-        <translation>Geben Sie Benutzer und Passwort ein oder lassen Sie beides leer.</translation>
-    </message>
-    <message>
         <source>Waiting for the keychain…</source>
         <translation>Warten auf den Schlüsselbund…</translation>
     </message>
     <message>
         <source>Not stored: %1</source>
         <translation>Nicht gespeichert: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::DatabaseFields</name>
+    <message>
+        <source>&amp;Servers</source>
+        <translation>Se&amp;rver</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>&amp;Benutzer</translation>
+    </message>
+    <message>
+        <source>A role in pg_monitor</source>
+        <translation>Eine Rolle in pg_monitor</translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation>&amp;Passwort</translation>
+    </message>
+    <message>
+        <source>Unchanged</source>
+        <translation>Unverändert</translation>
+    </message>
+    <message>
+        <source>&amp;Database</source>
+        <translation>&amp;Datenbank</translation>
+    </message>
+    <message>
+        <source>Product default</source>
+        <translation>Standard des Produkts</translation>
+    </message>
+    <message>
+        <source>Require TLS and &amp;verify the certificate</source>
+        <translation>&amp;TLS erzwingen und Zertifikat prüfen</translation>
+    </message>
+    <message>
+        <source>Use host:port or postgres://user:password@host/database. If the password has special characters, enter it separately.</source>
+        <translation>Verwenden Sie host:port oder postgres://benutzer:passwort@host/datenbank. Ein Passwort mit Sonderzeichen geben Sie separat ein.</translation>
+    </message>
+    <message>
+        <source>Enter both user and password, or neither.</source>
+        <translation>Geben Sie Benutzer und Passwort ein oder lassen Sie beides leer.</translation>
     </message>
 </context>
 <context>
@@ -17891,10 +18408,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Reading the recording %1…</source>
         <translation>Die Aufzeichnung %1 wird gelesen…</translation>
-    </message>
-    <message>
-        <source>Open a recording</source>
-        <translation>Eine Aufzeichnung öffnen</translation>
     </message>
     <message>
         <source>Waiting for %1…</source>
@@ -18806,10 +19319,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
-    <message>
-        <source>No check was left out.</source>
-        <translation>Keine Prüfung wurde ausgelassen.</translation>
-    </message>
 </context>
 <context>
     <name>rollcall::HelpWindow</name>
@@ -18895,6 +19404,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Coming up</source>
         <translation>Demnächst</translation>
+    </message>
+    <message>
+        <source>impact unknown for %1</source>
+        <translation>Auswirkung für %1 unbekannt</translation>
     </message>
 </context>
 <context>
@@ -19222,14 +19735,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>The host key of %1 is not known yet</source>
         <translation>Der Host-Schlüssel von %1 ist noch unbekannt</translation>
-    </message>
-    <message>
-        <source>Compare the fingerprint with the one from the host&apos;s administrator. Accepting adds the key to %1.</source>
-        <translation>Vergleichen Sie den Fingerabdruck mit dem vom Administrator des Hosts. Beim Annehmen wird der Schlüssel in %1 eingetragen.</translation>
-    </message>
-    <message>
-        <source>Cannot write %1: %2</source>
-        <translation>%1 lässt sich nicht schreiben: %2</translation>
     </message>
 </context>
 <context>
@@ -19735,6 +20240,49 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     </message>
 </context>
 <context>
+    <name>rollcall::LoginTest</name>
+    <message>
+        <source>the login gives no shell</source>
+        <translation>das Login bekommt keine Shell</translation>
+    </message>
+    <message>
+        <source>the host key is not known yet</source>
+        <translation>der Host-Schlüssel ist noch unbekannt</translation>
+    </message>
+    <message>
+        <source>Log in once by hand, and check the key. It may also be that of a jump host.</source>
+        <translation>Melden Sie sich einmal von Hand an und prüfen Sie den Schlüssel. Es kann auch der eines Jump-Hosts sein.</translation>
+    </message>
+    <message>
+        <source>the host key has changed</source>
+        <translation>der Host-Schlüssel hat sich geändert</translation>
+    </message>
+    <message>
+        <source>Someone may be intercepting the connection. Ask the host&apos;s administrator before you remove the old key from known_hosts.</source>
+        <translation>Möglicherweise fängt jemand die Verbindung ab. Fragen Sie den Administrator des Hosts, bevor Sie den alten Schlüssel aus known_hosts entfernen.</translation>
+    </message>
+    <message>
+        <source>none of your keys is accepted</source>
+        <translation>keiner Ihrer Schlüssel wird angenommen</translation>
+    </message>
+    <message>
+        <source>Check that ssh logs in to this host without a prompt. A key with a passphrase needs ssh-add.</source>
+        <translation>Prüfen Sie, ob ssh sich ohne Rückfrage an diesem Host anmeldet. Ein Schlüssel mit Passphrase braucht ssh-add.</translation>
+    </message>
+    <message>
+        <source>no connection</source>
+        <translation>keine Verbindung</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>the login works</source>
+        <translation>die Anmeldung klappt</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::LogsPage</name>
     <message>
         <source>Follow</source>
@@ -19839,22 +20387,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>&amp;Zeit</translation>
     </message>
     <message>
-        <source>Close the cluster</source>
-        <translation>Cluster schließen</translation>
-    </message>
-    <message>
-        <source>%1 is a production cluster. Once it is closed, Rollcall no longer watches it, records it or notifies you.</source>
-        <translation>%1 ist ein Produktionscluster. Nach dem Schließen überwacht Rollcall ihn nicht mehr, zeichnet nichts auf und benachrichtigt Sie nicht.</translation>
-    </message>
-    <message>
-        <source>Close Cluster</source>
-        <translation>Cluster schließen</translation>
-    </message>
-    <message>
-        <source>Keep Watching</source>
-        <translation>Weiter überwachen</translation>
-    </message>
-    <message>
         <source>Past</source>
         <translation>Vergangenheit</translation>
     </message>
@@ -19932,6 +20464,65 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Schedule maintenance</source>
         <translation>Wartung planen</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::MissingSecretsCard</name>
+    <message>
+        <source>Missing secrets</source>
+        <translation>Fehlende Secrets</translation>
+    </message>
+    <message>
+        <source>This cluster needs secrets that are not in your keychain. Without a keychain, they stay in memory until Rollcall quits.</source>
+        <translation>Dieser Cluster braucht Secrets, die nicht in Ihrem Schlüsselbund sind. Ohne Schlüsselbund bleiben sie im Speicher, bis Rollcall endet.</translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>The %1 token</source>
+        <translation>Das Token für %1</translation>
+    </message>
+    <message>
+        <source>The password of %1</source>
+        <translation>Das Passwort von %1</translation>
+    </message>
+    <message>
+        <source>The gossip key</source>
+        <translation>Der Gossip-Schlüssel</translation>
+    </message>
+    <message>
+        <source>The database password</source>
+        <translation>Das Datenbankpasswort</translation>
+    </message>
+    <message>
+        <source>The password for the proxy&apos;s statistics</source>
+        <translation>Das Passwort für die Proxy-Statistik</translation>
+    </message>
+    <message>
+        <source>The secret for Prometheus</source>
+        <translation>Das Secret für Prometheus</translation>
+    </message>
+    <message>
+        <source>The mail server&apos;s password</source>
+        <translation>Das Passwort des Mailservers</translation>
+    </message>
+    <message>
+        <source>The PagerDuty key</source>
+        <translation>Der PagerDuty-Schlüssel</translation>
+    </message>
+    <message>
+        <source>The URL for alerts: %1</source>
+        <translation>Die URL für Alarme: %1</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>Warten auf den Schlüsselbund…</translation>
+    </message>
+    <message>
+        <source>Not stored: %1</source>
+        <translation>Nicht gespeichert: %1</translation>
     </message>
 </context>
 <context>
@@ -20593,6 +21184,14 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>The whole group</source>
         <translation>Die ganze Gruppe</translation>
     </message>
+    <message>
+        <source>Opened file</source>
+        <translation>Geöffnete Datei</translation>
+    </message>
+    <message>
+        <source>%1 (file)</source>
+        <translation>%1 (Datei)</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::RecordedCluster</name>
@@ -20644,48 +21243,8 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Die Antwort ist zu groß.</translation>
     </message>
     <message>
-        <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
-        <translation>Der Rekorder verwendet ein neueres Format. Aktualisieren Sie Rollcall auf diesem Rechner.</translation>
-    </message>
-    <message>
-        <source>Its answer cannot be read.</source>
-        <translation>Die Antwort ist nicht lesbar.</translation>
-    </message>
-    <message>
-        <source>“%1” is another cluster there: no node has the same name and address.</source>
-        <translation>„%1“ ist dort ein anderer Cluster: Kein Knoten hat denselben Namen und dieselbe Adresse.</translation>
-    </message>
-    <message>
-        <source>Its clock and this computer&apos;s differ by %L1 s. Correct the one that is wrong.</source>
-        <translation>Die Uhren der beiden Rechner weichen um %L1 s voneinander ab. Korrigieren Sie die, die falsch geht.</translation>
-    </message>
-    <message>
-        <source>When asked, the recorder %1 had not seen the cluster since %2. Is its service running?</source>
-        <translation>Bei der Abfrage hatte der Rekorder %1 den Cluster seit %2 nicht mehr gesehen. Läuft sein Dienst?</translation>
-    </message>
-    <message>
         <source>The history on this computer cannot be written.</source>
         <translation>Der Verlauf auf diesem Rechner lässt sich nicht schreiben.</translation>
-    </message>
-    <message>
-        <source>Rollcall is not installed there.</source>
-        <translation>Rollcall ist dort nicht installiert.</translation>
-    </message>
-    <message>
-        <source>Its Rollcall is too old. Upgrade it, and restart its service.</source>
-        <translation>Rollcall ist dort zu alt. Aktualisieren Sie es und starten Sie den Dienst neu.</translation>
-    </message>
-    <message>
-        <source>The transfer was cut off, and will be tried again.</source>
-        <translation>Die Übertragung brach ab und wird erneut versucht.</translation>
-    </message>
-    <message>
-        <source>ssh failed: %1</source>
-        <translation>ssh ist fehlgeschlagen: %1</translation>
-    </message>
-    <message>
-        <source>It answered: %1</source>
-        <translation>Die Antwort war: %1</translation>
     </message>
     <message>
         <source>The history cannot be fetched from %1. %2</source>
@@ -20862,10 +21421,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>The cluster keeps using the old secret until its file is corrected.</source>
         <translation>Der Cluster nutzt das alte Secret, bis seine Datei korrigiert ist.</translation>
-    </message>
-    <message>
-        <source>%1 needs the secret “%2”, but no keychain is running. Paste it here, and it stays in memory until Rollcall quits.</source>
-        <translation>%1 braucht das Secret „%2“, aber es läuft kein Schlüsselbund. Fügen Sie es hier ein; es bleibt im Arbeitsspeicher, bis Rollcall beendet wird.</translation>
     </message>
     <message>
         <source>Remove the cluster</source>
@@ -21050,12 +21605,8 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Stundenwerte und Vorfälle</translation>
     </message>
     <message>
-        <source>Alert channels</source>
-        <translation>Alarmkanäle</translation>
-    </message>
-    <message>
-        <source>chat, Slack, e-mail, webhook, phone, Apprise, heartbeat</source>
-        <translation>Chat, Slack, E-Mail, Webhook, Handy, Apprise, Heartbeat</translation>
+        <source>Manage Cluster</source>
+        <translation>Cluster verwalten</translation>
     </message>
 </context>
 <context>
@@ -21222,6 +21773,142 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     </message>
 </context>
 <context>
+    <name>rollcall::SetupForm</name>
+    <message>
+        <source>Save Anyway</source>
+        <translation>Trotzdem speichern</translation>
+    </message>
+    <message>
+        <source>Keep in &amp;Memory</source>
+        <translation>Im Arbeits&amp;speicher halten</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>Befehle</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
+    </message>
+    <message>
+        <source>Testing…</source>
+        <translation>Test läuft…</translation>
+    </message>
+    <message>
+        <source>The test of %1 stopped</source>
+        <translation>Der Test von %1 wurde nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Not saved yet</source>
+        <translation>Noch nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>Saving…</source>
+        <translation>Wird gespeichert…</translation>
+    </message>
+    <message>
+        <source>Not stored: %1</source>
+        <translation>Nicht gespeichert: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SetupPage</name>
+    <message>
+        <source>token, metrics, proxy, database, PostgreSQL, ssh, alerts, channels, chat, Slack, e-mail, webhook, heartbeat, recorder, secrets, not checked</source>
+        <translation>Token, Metriken, Proxy, Datenbank, PostgreSQL, ssh, Alarme, Kanäle, Chat, Slack, E-Mail, Webhook, Heartbeat, Rekorder, Secrets, nicht geprüft</translation>
+    </message>
+    <message>
+        <source>What Rollcall can see</source>
+        <translation>Was Rollcall sehen kann</translation>
+    </message>
+    <message>
+        <source>Add Your Cluster…</source>
+        <translation>Eigener Cluster…</translation>
+    </message>
+    <message>
+        <source>When you are away</source>
+        <translation>Wenn Sie nicht da sind</translation>
+    </message>
+    <message>
+        <source>Setup: %1 of %2</source>
+        <translation>Einrichtung: %1 von %2</translation>
+    </message>
+    <message>
+        <source>Each row is optional, and is tested when you save it.</source>
+        <translation>Jede Zeile ist optional und wird beim Speichern getestet.</translation>
+    </message>
+    <message>
+        <source>Add a cluster of your own to set it up here.</source>
+        <translation>Fügen Sie einen eigenen Cluster hinzu, um ihn hier einzurichten.</translation>
+    </message>
+    <message>
+        <source>Cannot read the cluster file</source>
+        <translation>Die Clusterdatei lässt sich nicht lesen</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>Gespeichert: %1</translation>
+    </message>
+    <message>
+        <source>Setup</source>
+        <translation>Einrichtung</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SetupProgress</name>
+    <message>
+        <source>Needs your consent</source>
+        <translation>Braucht Ihre Zustimmung</translation>
+    </message>
+    <message>
+        <source>Testing…</source>
+        <translation>Test läuft…</translation>
+    </message>
+    <message>
+        <source>A channel needs a look</source>
+        <translation>Ein Kanal sollte geprüft werden</translation>
+    </message>
+    <message>
+        <source>Its service is enabled on this computer</source>
+        <translation>Sein Dienst ist auf diesem Rechner aktiviert</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SetupRowView</name>
+    <message>
+        <source>You do without it</source>
+        <translation>Sie verzichten darauf</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Ändern</translation>
+    </message>
+    <message>
+        <source>Review…</source>
+        <translation>Prüfen…</translation>
+    </message>
+    <message>
+        <source>Set Up…</source>
+        <translation>Einrichten…</translation>
+    </message>
+    <message>
+        <source>Use It</source>
+        <translation>Verwenden</translation>
+    </message>
+    <message>
+        <source>Do Without</source>
+        <translation>Verzichten</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::Shell</name>
     <message>
         <source>notifications are off</source>
@@ -21254,6 +21941,14 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>A live cluster is critical: %1</source>
+        <translation>Ein überwachter Cluster ist kritisch: %1</translation>
+    </message>
+    <message>
+        <source>Add Your Cluster…</source>
+        <translation>Eigener Cluster…</translation>
     </message>
 </context>
 <context>
@@ -22186,10 +22881,6 @@ Freie Software: GNU General Public License, Version 3 oder neuer. Kein Konto, ke
         <translation>Aufzeichnung e&amp;xportieren…</translation>
     </message>
     <message>
-        <source>Open Recor&amp;ding…</source>
-        <translation>Aufzeichnun&amp;g öffnen…</translation>
-    </message>
-    <message>
         <source>&amp;Close Recording</source>
         <translation>Aufzeichnung &amp;schließen</translation>
     </message>
@@ -22254,16 +22945,28 @@ Freie Software: GNU General Public License, Version 3 oder neuer. Kein Konto, ke
         <translation>Logs</translation>
     </message>
     <message>
-        <source>Open Bundle…</source>
-        <translation>Bundle öffnen…</translation>
-    </message>
-    <message>
         <source>Audit</source>
         <translation>Audit</translation>
     </message>
     <message>
         <source>Compare</source>
         <translation>Vergleich</translation>
+    </message>
+    <message>
+        <source>cluster file, recording, bundle, support packet, log</source>
+        <translation>Clusterdatei, Aufzeichnung, Bundle, Support-Paket, Log</translation>
+    </message>
+    <message>
+        <source>Setup</source>
+        <translation>Einrichtung</translation>
+    </message>
+    <message>
+        <source>Back Across Clusters</source>
+        <translation>Zurück, auch zu anderen Clustern</translation>
+    </message>
+    <message>
+        <source>&amp;Close File</source>
+        <translation>Datei s&amp;chließen</translation>
     </message>
 </context>
 </TS>

@@ -284,6 +284,23 @@
             <numerusform>%n parts are missing or incomplete.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>ssh failed on %n node(s): %1</source>
+        <translation>
+            <numerusform>ssh failed on %n node: %1</numerusform>
+            <numerusform>ssh failed on %n nodes: %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::BundleReport</name>
+    <message numerus="yes">
+        <source>Findings: %n problem(s)</source>
+        <translation>
+            <numerusform>Findings: %n problem</numerusform>
+            <numerusform>Findings: %n problems</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>rollcall::CompareCards</name>

@@ -85,6 +85,18 @@ Or, after step 1 and mmctl auth login:</source>
 3. %1
 O bien, tras el paso 1 y mmctl auth login:</translation>
     </message>
+    <message>
+        <source>Start the server with -DenablePrometheusApi=true. Then open port 9201 to this computer.</source>
+        <translation>Inicie el servidor con -DenablePrometheusApi=true. Después abra el puerto 9201 a este equipo.</translation>
+    </message>
+    <message>
+        <source>Turn them on in Admin &gt; Settings &gt; Metrics and profiling, and restart GitLab. Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
+        <translation>Actívelas en Admin &gt; Settings &gt; Metrics and profiling y reinicie GitLab. Añada la dirección de este equipo a gitlab_rails[&apos;monitoring_whitelist&apos;] en gitlab.rb.</translation>
+    </message>
+    <message>
+        <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
+        <translation>Actívelas en System Console &gt; Environment &gt; Performance Monitoring. Hace falta una licencia Enterprise. Después abra su puerto en cada nodo, pero solo a este equipo, porque no pide credenciales.</translation>
+    </message>
 </context>
 <context>
     <name>Accessibility</name>
@@ -110,10 +122,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>This is a demonstration. Break something in the Faults menu, or try another product there.</source>
         <translation>Esto es una demostración. Provoque un fallo o pruebe otro producto en el menú Fallos.</translation>
-    </message>
-    <message>
-        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide. To watch your own, choose File &gt; New Cluster.</source>
-        <translation>Esto es una demostración. Rompa algo en el menú Fallos o ensaye una actualización en la Guía. Para supervisar su clúster, elija Archivo &gt; Nuevo clúster.</translation>
     </message>
     <message>
         <source>The built-in cluster is closed.</source>
@@ -158,6 +166,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>All Nodes</source>
         <translation>Todos los nodos</translation>
+    </message>
+    <message>
+        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
+        <translation>Esto es una demostración. Rompa algo en el menú Fallos o ensaye una actualización en la Guía.</translation>
     </message>
 </context>
 <context>
@@ -295,6 +307,13 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Not read in %1: %2</source>
         <translation>Sin leer en %1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterChange</name>
+    <message>
+        <source>The cluster file has changed meanwhile. Close this row and open it again.</source>
+        <translation>El archivo del clúster ha cambiado mientras tanto. Cierre esta fila y vuelva a abrirla.</translation>
     </message>
 </context>
 <context>
@@ -1877,6 +1896,25 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>DatabaseForm</name>
+    <message>
+        <source>Test and Save</source>
+        <translation>Probar y guardar</translation>
+    </message>
+    <message>
+        <source>Create a read-only role in the product&apos;s database, with a password of your own in place of the dots. Then admit it in pg_hba.conf.</source>
+        <translation>Cree un rol de solo lectura en la base de datos del producto, con una contraseña propia en lugar de los puntos. Después admítalo en pg_hba.conf.</translation>
+    </message>
+    <message>
+        <source>You can also paste a connection string. The password is kept in your keychain.</source>
+        <translation>También puede pegar una cadena de conexión. La contraseña se guarda en su llavero.</translation>
+    </message>
+    <message>
+        <source>Check the password and pg_hba.conf, and that the statements above have run in this database.</source>
+        <translation>Compruebe la contraseña, pg_hba.conf y que las sentencias de arriba se ejecutaron en esta base de datos.</translation>
+    </message>
+</context>
+<context>
     <name>DialogPrompts</name>
     <message>
         <source>Details</source>
@@ -3201,6 +3239,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Inconclusive comparisons (%1)</source>
         <translation>Comparaciones no concluyentes (%1)</translation>
     </message>
+    <message>
+        <source>Not proven</source>
+        <translation>Sin demostrar</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3429,10 +3471,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         </translation>
     </message>
     <message>
-        <source>Checked %1 of %2</source>
-        <translation>Comprobado: %1 de %2</translation>
-    </message>
-    <message>
         <source>Since %1</source>
         <translation>Desde %1</translation>
     </message>
@@ -3454,6 +3492,14 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>%1 requests a second</source>
         <translation>%1 solicitudes por segundo</translation>
+    </message>
+    <message>
+        <source>Not checked: %1</source>
+        <translation>Sin comprobar: %1</translation>
+    </message>
+    <message>
+        <source>threshold reached in about %1</source>
+        <translation>alcanza el umbral en aprox. %1</translation>
     </message>
 </context>
 <context>
@@ -3485,6 +3531,75 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Those marked [automatic] run by themselves, some also while all is well.</source>
         <translation>Los marcados con [automatic] se ejecutan solos, algunos también cuando todo va bien.</translation>
+    </message>
+</context>
+<context>
+    <name>HostKey</name>
+    <message>
+        <source>Compare the fingerprint with the one from the host&apos;s administrator. Accepting adds the key to %1.</source>
+        <translation>Compare la huella con la que le dé el administrador del host. Al aceptar, la clave se añade a %1.</translation>
+    </message>
+    <message>
+        <source>Cannot write %1: %2</source>
+        <translation>No se puede escribir %1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>HostPurpose</name>
+    <message>
+        <source>Read the ends of the logs, automatically</source>
+        <translation>Leer el final de los registros, automáticamente</translation>
+    </message>
+    <message>
+        <source>Look into a problem, automatically</source>
+        <translation>Investigar un problema, automáticamente</translation>
+    </message>
+    <message>
+        <source>Check the host, for an audit, a guide or a bundle</source>
+        <translation>Comprobar el host, para una auditoría, guía o paquete</translation>
+    </message>
+    <message>
+        <source>Collect logs and details, for a bundle</source>
+        <translation>Recoger registros y detalles, para un paquete</translation>
+    </message>
+</context>
+<context>
+    <name>HostsForm</name>
+    <message>
+        <source>Agree and Test</source>
+        <translation>Autorizar y probar</translation>
+    </message>
+    <message>
+        <source>As in your ssh configuration</source>
+        <translation>Según su configuración de ssh</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Usuario</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Puerto</translation>
+    </message>
+    <message>
+        <source>Proxy&apos;s login</source>
+        <translation>Acceso al proxy</translation>
+    </message>
+    <message>
+        <source>Optional: user@host</source>
+        <translation>Opcional: usuario@host</translation>
+    </message>
+    <message>
+        <source>Rollcall logs in to %1 with your own ssh keys, and runs the commands below. They only read. Where the user may not, it tries sudo without a password.</source>
+        <translation>Rollcall entra en %1 con sus propias claves ssh y ejecuta los comandos de abajo. Solo leen. Si el usuario no tiene permiso, prueba sudo sin contraseña.</translation>
+    </message>
+    <message>
+        <source>%1 through %2</source>
+        <translation>%1 a través de %2</translation>
+    </message>
+    <message>
+        <source>Enter only the user&apos;s name, and a number for the port.</source>
+        <translation>Escriba solo el nombre del usuario, y un número para el puerto.</translation>
     </message>
 </context>
 <context>
@@ -3565,6 +3680,25 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Logging out failed. End the session under Profile &gt; Security.</source>
         <translation>No se pudo cerrar la sesión. Ciérrela en Perfil &gt; Seguridad.</translation>
+    </message>
+</context>
+<context>
+    <name>MetricsForm</name>
+    <message>
+        <source>Save and Test</source>
+        <translation>Guardar y probar</translation>
+    </message>
+    <message>
+        <source>Some nodes have their own setting. Change it in the row Nodes.</source>
+        <translation>Algunos nodos tienen su propio ajuste. Cámbielo en la fila Nodos.</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Puerto</translation>
+    </message>
+    <message>
+        <source>Enter a port from 1 to 65535.</source>
+        <translation>Escriba un puerto de 1 a 65535.</translation>
     </message>
 </context>
 <context>
@@ -3918,6 +4052,25 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>ProxyForm</name>
+    <message>
+        <source>Test and Save</source>
+        <translation>Probar y guardar</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Dirección</translation>
+    </message>
+    <message>
+        <source>The address that users open. If there is a token, it is sent there too.</source>
+        <translation>La dirección que abren los usuarios. Si hay un token, también se envía allí.</translation>
+    </message>
+    <message>
+        <source>Add your CA&apos;s certificate file in the row Nodes.</source>
+        <translation>Añada el certificado de su CA en la fila Nodos.</translation>
+    </message>
+</context>
+<context>
     <name>Readings</name>
     <message>
         <source>%1 works</source>
@@ -3958,6 +4111,80 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>WebSocket opened</source>
         <translation>WebSocket abierto</translation>
+    </message>
+</context>
+<context>
+    <name>RecorderForm</name>
+    <message>
+        <source>Agree and Test</source>
+        <translation>Autorizar y probar</translation>
+    </message>
+    <message>
+        <source>Install Rollcall on a machine that stays on. Copy the cluster file there, with its secrets in files, because a service cannot open a keychain. Then run this there:</source>
+        <translation>Instale Rollcall en una máquina siempre encendida. Copie allí el archivo del clúster, con sus secretos en archivos, porque un servicio no puede abrir un llavero. Después ejecute allí:</translation>
+    </message>
+    <message>
+        <source>Show the Steps</source>
+        <translation>Ver los pasos</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>Acceso</translation>
+    </message>
+    <message>
+        <source>Name there</source>
+        <translation>Nombre allí</translation>
+    </message>
+    <message>
+        <source>To fetch what this window missed, Rollcall runs one read-only command there, over ssh:</source>
+        <translation>Para obtener lo que esta ventana no vio, Rollcall ejecuta allí por ssh un comando de solo lectura:</translation>
+    </message>
+    <message>
+        <source>Enter something like %1</source>
+        <translation>Introduzca algo como %1</translation>
+    </message>
+</context>
+<context>
+    <name>RecorderQuestion</name>
+    <message>
+        <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
+        <translation>El grabador usa un formato más reciente. Actualice Rollcall en este equipo.</translation>
+    </message>
+    <message>
+        <source>Its answer cannot be read.</source>
+        <translation>No se puede leer la respuesta.</translation>
+    </message>
+    <message>
+        <source>“%1” is another cluster there: no node has the same name and address.</source>
+        <translation>«%1» es allí otro clúster: ningún nodo tiene el mismo nombre y la misma dirección.</translation>
+    </message>
+    <message>
+        <source>Its clock and this computer&apos;s differ by %L1 s. Correct the one that is wrong.</source>
+        <translation>Los relojes de las dos máquinas difieren en %L1 s. Corrija el que esté mal.</translation>
+    </message>
+    <message>
+        <source>When asked, the recorder %1 had not seen the cluster since %2. Is its service running?</source>
+        <translation>Al consultarlo, el grabador %1 no veía el clúster desde el %2. ¿Está en marcha su servicio?</translation>
+    </message>
+    <message>
+        <source>Rollcall is not installed there.</source>
+        <translation>Rollcall no está instalado allí.</translation>
+    </message>
+    <message>
+        <source>Its Rollcall is too old. Upgrade it, and restart its service.</source>
+        <translation>Su versión de Rollcall es demasiado antigua. Actualícela y reinicie el servicio.</translation>
+    </message>
+    <message>
+        <source>The transfer was cut off, and will be tried again.</source>
+        <translation>La transferencia se cortó y se volverá a intentar.</translation>
+    </message>
+    <message>
+        <source>ssh failed: %1</source>
+        <translation>ssh falló: %1</translation>
+    </message>
+    <message>
+        <source>It answered: %1</source>
+        <translation>Respondió: %1</translation>
     </message>
 </context>
 <context>
@@ -4100,6 +4327,181 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     </message>
 </context>
 <context>
+    <name>SetupRow</name>
+    <message>
+        <source>Needs your consent</source>
+        <translation>Necesita su autorización</translation>
+    </message>
+    <message>
+        <source>The secret cannot be read</source>
+        <translation>No se puede leer el secreto</translation>
+    </message>
+    <message>
+        <source>Cannot read %1</source>
+        <translation>No se puede leer %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 answer</source>
+        <translation>Responden: %1 de %2</translation>
+    </message>
+    <message>
+        <source>Not entered</source>
+        <translation>Sin introducir</translation>
+    </message>
+    <message>
+        <source>Not confirmed yet</source>
+        <translation>Aún sin confirmar</translation>
+    </message>
+    <message>
+        <source>Rejected by %1</source>
+        <translation>Rechazado por %1</translation>
+    </message>
+    <message>
+        <source>Accepted, but a right is missing</source>
+        <translation>Aceptado, pero falta un permiso</translation>
+    </message>
+    <message>
+        <source>Accepted</source>
+        <translation>Aceptado</translation>
+    </message>
+    <message>
+        <source>Read from every node that answers</source>
+        <translation>Leídas de cada nodo que responde</translation>
+    </message>
+    <message>
+        <source>Missing on %1 of %2 nodes</source>
+        <translation>Faltan en %1 de %2 nodos</translation>
+    </message>
+    <message>
+        <source>Turned off on the server</source>
+        <translation>Desactivadas en el servidor</translation>
+    </message>
+    <message>
+        <source>Found port %1</source>
+        <translation>Se encontró el puerto %1</translation>
+    </message>
+    <message>
+        <source>No answer from %1</source>
+        <translation>Sin respuesta de %1</translation>
+    </message>
+    <message>
+        <source>Needs the address that users open</source>
+        <translation>Necesita la dirección que abren los usuarios</translation>
+    </message>
+    <message>
+        <source>Found %1, which would also get the token</source>
+        <translation>Se encontró %1, que también recibiría el token</translation>
+    </message>
+    <message>
+        <source>Found %1</source>
+        <translation>Se encontró %1</translation>
+    </message>
+    <message>
+        <source>Needs a read-only login</source>
+        <translation>Necesita un acceso de solo lectura</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 en %2</translation>
+    </message>
+    <message>
+        <source>Needs one login for all nodes</source>
+        <translation>Necesita un acceso para todos los nodos</translation>
+    </message>
+    <message>
+        <source>A login on %1 of %2 nodes</source>
+        <translation>Nodos con acceso: %1 de %2</translation>
+    </message>
+    <message>
+        <source>Asking…</source>
+        <translation>Consultando…</translation>
+    </message>
+    <message>
+        <source>No channel yet</source>
+        <translation>Aún no hay canal</translation>
+    </message>
+    <message>
+        <source>Needs a machine that stays on</source>
+        <translation>Necesita una máquina siempre encendida</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nodos</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>Acceso</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation>Métricas</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>Proxy</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Base de datos</translation>
+    </message>
+    <message>
+        <source>Hosts, over ssh</source>
+        <translation>Hosts, por ssh</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alertas</translation>
+    </message>
+    <message>
+        <source>Recorder</source>
+        <translation>Grabador</translation>
+    </message>
+    <message>
+        <source>Up or down, version, certificate</source>
+        <translation>Disponibilidad, versión, certificado</translation>
+    </message>
+    <message>
+        <source>Members, settings, plugins and jobs</source>
+        <translation>Miembros, ajustes, plugins y tareas</translation>
+    </message>
+    <message>
+        <source>Whether all nodes run the same software</source>
+        <translation>Si todos los nodos ejecutan el mismo software</translation>
+    </message>
+    <message>
+        <source>What users experience, and the load</source>
+        <translation>Lo que notan los usuarios, y la carga</translation>
+    </message>
+    <message>
+        <source>Whether users reach every node</source>
+        <translation>Si los usuarios llegan a todos los nodos</translation>
+    </message>
+    <message>
+        <source>Whether users reach the cluster</source>
+        <translation>Si los usuarios llegan al clúster</translation>
+    </message>
+    <message>
+        <source>Locks, slow queries and replica lag in PostgreSQL</source>
+        <translation>Bloqueos, consultas lentas y retraso de réplicas en PostgreSQL</translation>
+    </message>
+    <message>
+        <source>Why a node is down; its log and disk</source>
+        <translation>Por qué cayó un nodo; su registro y su disco</translation>
+    </message>
+    <message>
+        <source>Chat, e-mail or pager</source>
+        <translation>Chat, correo o aviso de guardia</translation>
+    </message>
+    <message>
+        <source>History and alerts while this window is closed</source>
+        <translation>Historial y alertas con esta ventana cerrada</translation>
+    </message>
+</context>
+<context>
     <name>Silence</name>
     <message>
         <source>paused</source>
@@ -4128,6 +4530,18 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>acknowledged by %1 until %2</source>
         <translation>reconocido por %1 hasta %2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>“%1” acknowledged by %2 until %3</source>
+        <translation>«%1» reconocido por %2 hasta %3</translation>
+    </message>
+    <message>
+        <source>“%1” acknowledged by %2</source>
+        <translation>«%1» reconocido por %2</translation>
     </message>
 </context>
 <context>
@@ -4346,6 +4760,45 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Incident</source>
         <translation>Incidente</translation>
+    </message>
+</context>
+<context>
+    <name>TokenForm</name>
+    <message>
+        <source>Test and Save</source>
+        <translation>Probar y guardar</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Usuario</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Contraseña</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>It is kept in your keychain, and is sent only to: %1</source>
+        <translation>Se guarda en su llavero y solo se envía a: %1</translation>
+    </message>
+    <message>
+        <source>How Do I Get One?</source>
+        <translation>¿Cómo lo obtengo?</translation>
+    </message>
+    <message>
+        <source>Enter the user and the password.</source>
+        <translation>Escriba el usuario y la contraseña.</translation>
+    </message>
+    <message>
+        <source>Paste the token.</source>
+        <translation>Pegue el token.</translation>
+    </message>
+    <message>
+        <source>This is not a token. Copy it again, without any other text.</source>
+        <translation>Esto no es un token. Cópielo de nuevo, sin más texto.</translation>
     </message>
 </context>
 <context>
@@ -15646,6 +16099,18 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>a fault of the file store</source>
         <translation>un fallo del almacén de archivos</translation>
     </message>
+    <message>
+        <source>not counting {nodes}, {clause}</source>
+        <translation>sin contar {nodes}, {clause}</translation>
+    </message>
+    <message>
+        <source>not counting {nodes}, the cluster has no open problems</source>
+        <translation>sin contar {nodes}, el clúster no tiene problemas abiertos</translation>
+    </message>
+    <message>
+        <source>New messages show up live on only one side of the split.</source>
+        <translation>Los mensajes nuevos solo aparecen al instante en un lado de la división.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -15656,18 +16121,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>%1 s</source>
         <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 min</translation>
-    </message>
-    <message>
-        <source>%1 h</source>
-        <translation>%1 h</translation>
-    </message>
-    <message>
-        <source>%1 d</source>
-        <translation>%1 d</translation>
     </message>
     <message>
         <source>yyyy-MM-dd</source>
@@ -16023,12 +16476,12 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>API: la fila lista a la columna</translation>
     </message>
     <message>
-        <source>Gossip: how the row holds the column</source>
-        <translation>Gossip: cómo ve la fila a la columna</translation>
-    </message>
-    <message>
         <source>API and gossip: the row sees the column</source>
         <translation>API y gossip: la fila ve a la columna</translation>
+    </message>
+    <message>
+        <source>Gossip: what the row reports about the column</source>
+        <translation>Gossip: lo que la fila dice de la columna</translation>
     </message>
 </context>
 <context>
@@ -16153,6 +16606,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>What the files show</source>
         <translation>Qué muestran los archivos</translation>
+    </message>
+    <message>
+        <source>Consequence</source>
+        <translation>Consecuencia</translation>
     </message>
 </context>
 <context>
@@ -16280,16 +16737,8 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Qué se recopila</translation>
     </message>
     <message>
-        <source>&amp;Open Bundle…</source>
-        <translation>A&amp;brir paquete…</translation>
-    </message>
-    <message>
         <source>Shows what is in a bundle, or in the vendor&apos;s support packet</source>
         <translation>Muestra el contenido de un paquete de Rollcall o del paquete de soporte del fabricante</translation>
-    </message>
-    <message>
-        <source>Open Bundle</source>
-        <translation>Abrir paquete</translation>
     </message>
     <message>
         <source>Show Fol&amp;der</source>
@@ -16428,6 +16877,17 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>&amp;Discard</source>
         <translation>&amp;Descartar</translation>
     </message>
+    <message>
+        <source>&amp;Open…</source>
+        <translation>&amp;Abrir…</translation>
+    </message>
+    <message numerus="yes">
+        <source>ssh failed on %n node(s): %1</source>
+        <translation>
+            <numerusform>ssh falló en %n nodo: %1</numerusform>
+            <numerusform>ssh falló en %n nodos: %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>rollcall::BundleReport</name>
@@ -16454,6 +16914,13 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>These files are not enough for a verdict.</source>
         <translation>Estos archivos no bastan para un diagnóstico.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Findings: %n problem(s)</source>
+        <translation>
+            <numerusform>Hallazgos: %n problema</numerusform>
+            <numerusform>Hallazgos: %n problemas</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -16564,10 +17031,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Esta URL se solicita cada minuto, para que su servicio le avise si Rollcall se detiene.</translation>
     </message>
     <message>
-        <source>Add an alert channel</source>
-        <translation>Añadir un canal de alertas</translation>
-    </message>
-    <message>
         <source>The test was accepted: %1</source>
         <translation>La prueba fue aceptada: %1</translation>
     </message>
@@ -16616,14 +17079,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Solo problemas críticos</translation>
     </message>
     <message>
-        <source>Send a Test</source>
-        <translation>Enviar una prueba</translation>
-    </message>
-    <message>
-        <source>&amp;Add</source>
-        <translation>&amp;Añadir</translation>
-    </message>
-    <message>
         <source>Secrets go into the keychain, never into the file.</source>
         <translation>Los secretos se guardan en el llavero, nunca en el archivo.</translation>
     </message>
@@ -16663,6 +17118,14 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>Paste the integration key of a service that uses the Events API v2. A test opens a real incident.</source>
         <translation>Pegue la clave de integración de un servicio que use Events API v2. La prueba abre un incidente real.</translation>
     </message>
+    <message>
+        <source>Test and Add</source>
+        <translation>Probar y añadir</translation>
+    </message>
+    <message>
+        <source>Add Untested</source>
+        <translation>Añadir sin probar</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ChannelSettings</name>
@@ -16675,20 +17138,8 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Enviar una prueba</translation>
     </message>
     <message>
-        <source>Get a message in chat, by e-mail or on your phone when %1 has a problem. Quiet hours do not apply.</source>
-        <translation>Reciba un mensaje por chat, por correo o en su teléfono cuando %1 tenga un problema. Las horas de silencio no se aplican.</translation>
-    </message>
-    <message>
-        <source>Channels are saved in a cluster file. Choose one of your own clusters to add one.</source>
-        <translation>Los canales se guardan en el archivo del clúster. Elija uno de sus clústeres para añadir uno.</translation>
-    </message>
-    <message>
         <source>Remove</source>
         <translation>Quitar</translation>
-    </message>
-    <message>
-        <source>Critical problems only</source>
-        <translation>Solo problemas críticos</translation>
     </message>
     <message>
         <source>Without a keychain, its secret is kept only until Rollcall quits</source>
@@ -16706,12 +17157,59 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>This window will send nothing more to %1. Restart any watch or recording service that is running. The secret stays where it is stored.</source>
         <translation>Esta ventana no enviará nada más a %1. Reinicie watch o el servicio de grabación si están en marcha. El secreto seguirá guardado.</translation>
     </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 a %2</translation>
+    </message>
+    <message>
+        <source>%1, critical problems only</source>
+        <translation>%1, solo problemas críticos</translation>
+    </message>
+    <message>
+        <source>%1, warnings too</source>
+        <translation>%1, también advertencias</translation>
+    </message>
+    <message>
+        <source>This window sends alerts for as long as it is open. Quiet hours do not apply.</source>
+        <translation>Esta ventana envía alertas mientras esté abierta. Las horas de silencio no se aplican.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ChartGrid</name>
     <message>
         <source>%1 over time</source>
         <translation>%1 a lo largo del tiempo</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CloseQuestions</name>
+    <message>
+        <source>Close the cluster</source>
+        <translation>Cerrar el clúster</translation>
+    </message>
+    <message>
+        <source>%1 is a production cluster. Once it is closed, Rollcall no longer watches it, records it or notifies you.</source>
+        <translation>%1 es un clúster de producción. Si lo cierra, Rollcall dejará de supervisarlo, de grabarlo y de enviarle notificaciones.</translation>
+    </message>
+    <message>
+        <source>Close Cluster</source>
+        <translation>Cerrar clúster</translation>
+    </message>
+    <message>
+        <source>Keep Watching</source>
+        <translation>Seguir supervisando</translation>
+    </message>
+    <message>
+        <source>Quit Rollcall</source>
+        <translation>Salir de Rollcall</translation>
+    </message>
+    <message>
+        <source>Alerts for %1 stop when you quit, unless a recorder or “rollcall watch” also sends them.</source>
+        <translation>Las alertas de %1 cesan al salir, salvo que un grabador o «rollcall watch» también las envíe.</translation>
+    </message>
+    <message>
+        <source>Quit</source>
+        <translation>Salir</translation>
     </message>
 </context>
 <context>
@@ -16986,6 +17484,14 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>part of %1, %2</source>
         <translation>parte de %1, %2</translation>
     </message>
+    <message>
+        <source>opened file</source>
+        <translation>archivo abierto</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>Ayuda</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::CommandTestLabel</name>
@@ -17228,6 +17734,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>Add &amp;Servers…</source>
         <translation>Añadir &amp;servidores…</translation>
     </message>
+    <message>
+        <source>Accept Host &amp;Keys</source>
+        <translation>&amp;Aceptar claves de los hosts</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ConnectionTest</name>
@@ -17381,34 +17891,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Introduzca los servidores PostgreSQL o pegue una cadena de conexión.</translation>
     </message>
     <message>
-        <source>&amp;Servers</source>
-        <translation>&amp;Servidores</translation>
-    </message>
-    <message>
-        <source>&amp;User</source>
-        <translation>&amp;Usuario</translation>
-    </message>
-    <message>
-        <source>A role in pg_monitor</source>
-        <translation>Un rol de pg_monitor</translation>
-    </message>
-    <message>
-        <source>&amp;Password</source>
-        <translation>&amp;Contraseña</translation>
-    </message>
-    <message>
-        <source>&amp;Database</source>
-        <translation>&amp;Base de datos</translation>
-    </message>
-    <message>
-        <source>Product default</source>
-        <translation>Según el producto</translation>
-    </message>
-    <message>
-        <source>Require TLS and &amp;verify the certificate</source>
-        <translation>Exigir TLS y &amp;verificar el certificado</translation>
-    </message>
-    <message>
         <source>&amp;Add</source>
         <translation>&amp;Añadir</translation>
     </message>
@@ -17429,20 +17911,55 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Las credenciales y estos ajustes también se aplican a %1.</translation>
     </message>
     <message>
-        <source>Use host:port or postgres://user:password@host/database. If the password has special characters, enter it separately.</source>
-        <translation>Use host:puerto o postgres://usuario:contraseña@host/base. Si la contraseña tiene caracteres especiales, introdúzcala aparte.</translation>
-    </message>
-    <message>
-        <source>Enter both user and password, or neither.</source>
-        <translation>Introduzca usuario y contraseña, o deje ambos vacíos.</translation>
-    </message>
-    <message>
         <source>Waiting for the keychain…</source>
         <translation>Esperando al llavero…</translation>
     </message>
     <message>
         <source>Not stored: %1</source>
         <translation>No se guardó: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::DatabaseFields</name>
+    <message>
+        <source>&amp;Servers</source>
+        <translation>&amp;Servidores</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>&amp;Usuario</translation>
+    </message>
+    <message>
+        <source>A role in pg_monitor</source>
+        <translation>Un rol de pg_monitor</translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation>&amp;Contraseña</translation>
+    </message>
+    <message>
+        <source>Unchanged</source>
+        <translation>Sin cambios</translation>
+    </message>
+    <message>
+        <source>&amp;Database</source>
+        <translation>&amp;Base de datos</translation>
+    </message>
+    <message>
+        <source>Product default</source>
+        <translation>Según el producto</translation>
+    </message>
+    <message>
+        <source>Require TLS and &amp;verify the certificate</source>
+        <translation>Exigir TLS y &amp;verificar el certificado</translation>
+    </message>
+    <message>
+        <source>Use host:port or postgres://user:password@host/database. If the password has special characters, enter it separately.</source>
+        <translation>Use host:puerto o postgres://usuario:contraseña@host/base. Si la contraseña tiene caracteres especiales, introdúzcala aparte.</translation>
+    </message>
+    <message>
+        <source>Enter both user and password, or neither.</source>
+        <translation>Introduzca usuario y contraseña, o deje ambos vacíos.</translation>
     </message>
 </context>
 <context>
@@ -17883,10 +18400,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Reading the recording %1…</source>
         <translation>Leyendo la grabación %1…</translation>
-    </message>
-    <message>
-        <source>Open a recording</source>
-        <translation>Abrir una grabación</translation>
     </message>
     <message>
         <source>Cannot read the cluster file</source>
@@ -18806,10 +19319,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
-    <message>
-        <source>No check was left out.</source>
-        <translation>No se omitió ninguna comprobación.</translation>
-    </message>
 </context>
 <context>
     <name>rollcall::HelpWindow</name>
@@ -18895,6 +19404,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Coming up</source>
         <translation>Próximamente</translation>
+    </message>
+    <message>
+        <source>impact unknown for %1</source>
+        <translation>impacto desconocido durante %1</translation>
     </message>
 </context>
 <context>
@@ -19222,14 +19735,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>The host key of %1 is not known yet</source>
         <translation>Aún no se conoce la clave de host de %1</translation>
-    </message>
-    <message>
-        <source>Compare the fingerprint with the one from the host&apos;s administrator. Accepting adds the key to %1.</source>
-        <translation>Compare la huella con la que le dé el administrador del host. Al aceptar, la clave se añade a %1.</translation>
-    </message>
-    <message>
-        <source>Cannot write %1: %2</source>
-        <translation>No se puede escribir %1: %2</translation>
     </message>
 </context>
 <context>
@@ -19735,6 +20240,49 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
 </context>
 <context>
+    <name>rollcall::LoginTest</name>
+    <message>
+        <source>the login gives no shell</source>
+        <translation>el acceso no da una shell</translation>
+    </message>
+    <message>
+        <source>the host key is not known yet</source>
+        <translation>aún no se conoce la clave del host</translation>
+    </message>
+    <message>
+        <source>Log in once by hand, and check the key. It may also be that of a jump host.</source>
+        <translation>Entre una vez a mano y compruebe la clave. También puede ser la de un host de salto.</translation>
+    </message>
+    <message>
+        <source>the host key has changed</source>
+        <translation>la clave del host ha cambiado</translation>
+    </message>
+    <message>
+        <source>Someone may be intercepting the connection. Ask the host&apos;s administrator before you remove the old key from known_hosts.</source>
+        <translation>Alguien podría estar interceptando la conexión. Consulte al administrador del host antes de quitar la clave anterior de known_hosts.</translation>
+    </message>
+    <message>
+        <source>none of your keys is accepted</source>
+        <translation>no se acepta ninguna de sus claves</translation>
+    </message>
+    <message>
+        <source>Check that ssh logs in to this host without a prompt. A key with a passphrase needs ssh-add.</source>
+        <translation>Compruebe que ssh accede a este host sin pedir nada. Una clave con frase de contraseña requiere ssh-add.</translation>
+    </message>
+    <message>
+        <source>no connection</source>
+        <translation>sin conexión</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>the login works</source>
+        <translation>el acceso funciona</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::LogsPage</name>
     <message>
         <source>Follow</source>
@@ -19828,22 +20376,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>&amp;Tiempo</translation>
     </message>
     <message>
-        <source>Close the cluster</source>
-        <translation>Cerrar el clúster</translation>
-    </message>
-    <message>
-        <source>%1 is a production cluster. Once it is closed, Rollcall no longer watches it, records it or notifies you.</source>
-        <translation>%1 es un clúster de producción. Si lo cierra, Rollcall dejará de supervisarlo, de grabarlo y de enviarle notificaciones.</translation>
-    </message>
-    <message>
-        <source>Close Cluster</source>
-        <translation>Cerrar clúster</translation>
-    </message>
-    <message>
-        <source>Keep Watching</source>
-        <translation>Seguir supervisando</translation>
-    </message>
-    <message>
         <source>Asking now</source>
         <translation>Consultando</translation>
     </message>
@@ -19932,6 +20464,65 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Schedule maintenance</source>
         <translation>Programar un mantenimiento</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::MissingSecretsCard</name>
+    <message>
+        <source>Missing secrets</source>
+        <translation>Faltan secretos</translation>
+    </message>
+    <message>
+        <source>This cluster needs secrets that are not in your keychain. Without a keychain, they stay in memory until Rollcall quits.</source>
+        <translation>Este clúster necesita secretos que no están en su llavero. Sin llavero, quedan en memoria hasta que Rollcall se cierre.</translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation>Guardar</translation>
+    </message>
+    <message>
+        <source>The %1 token</source>
+        <translation>El token de %1</translation>
+    </message>
+    <message>
+        <source>The password of %1</source>
+        <translation>La contraseña de %1</translation>
+    </message>
+    <message>
+        <source>The gossip key</source>
+        <translation>La clave de gossip</translation>
+    </message>
+    <message>
+        <source>The database password</source>
+        <translation>La contraseña de la base de datos</translation>
+    </message>
+    <message>
+        <source>The password for the proxy&apos;s statistics</source>
+        <translation>La contraseña de las estadísticas del proxy</translation>
+    </message>
+    <message>
+        <source>The secret for Prometheus</source>
+        <translation>El secreto de Prometheus</translation>
+    </message>
+    <message>
+        <source>The mail server&apos;s password</source>
+        <translation>La contraseña del servidor de correo</translation>
+    </message>
+    <message>
+        <source>The PagerDuty key</source>
+        <translation>La clave de PagerDuty</translation>
+    </message>
+    <message>
+        <source>The URL for alerts: %1</source>
+        <translation>La URL de las alertas: %1</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>Esperando al llavero…</translation>
+    </message>
+    <message>
+        <source>Not stored: %1</source>
+        <translation>No se guardó: %1</translation>
     </message>
 </context>
 <context>
@@ -20593,6 +21184,14 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>The whole group</source>
         <translation>Todo el grupo</translation>
     </message>
+    <message>
+        <source>Opened file</source>
+        <translation>Archivo abierto</translation>
+    </message>
+    <message>
+        <source>%1 (file)</source>
+        <translation>%1 (archivo)</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::RecordedCluster</name>
@@ -20644,48 +21243,8 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>La respuesta es demasiado grande.</translation>
     </message>
     <message>
-        <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
-        <translation>El grabador usa un formato más reciente. Actualice Rollcall en este equipo.</translation>
-    </message>
-    <message>
-        <source>Its answer cannot be read.</source>
-        <translation>No se puede leer la respuesta.</translation>
-    </message>
-    <message>
-        <source>“%1” is another cluster there: no node has the same name and address.</source>
-        <translation>«%1» es allí otro clúster: ningún nodo tiene el mismo nombre y la misma dirección.</translation>
-    </message>
-    <message>
-        <source>Its clock and this computer&apos;s differ by %L1 s. Correct the one that is wrong.</source>
-        <translation>Los relojes de las dos máquinas difieren en %L1 s. Corrija el que esté mal.</translation>
-    </message>
-    <message>
-        <source>When asked, the recorder %1 had not seen the cluster since %2. Is its service running?</source>
-        <translation>Al consultarlo, el grabador %1 no veía el clúster desde el %2. ¿Está en marcha su servicio?</translation>
-    </message>
-    <message>
         <source>The history on this computer cannot be written.</source>
         <translation>No se puede escribir el historial en este equipo.</translation>
-    </message>
-    <message>
-        <source>Rollcall is not installed there.</source>
-        <translation>Rollcall no está instalado allí.</translation>
-    </message>
-    <message>
-        <source>Its Rollcall is too old. Upgrade it, and restart its service.</source>
-        <translation>Su versión de Rollcall es demasiado antigua. Actualícela y reinicie el servicio.</translation>
-    </message>
-    <message>
-        <source>The transfer was cut off, and will be tried again.</source>
-        <translation>La transferencia se cortó y se volverá a intentar.</translation>
-    </message>
-    <message>
-        <source>ssh failed: %1</source>
-        <translation>ssh falló: %1</translation>
-    </message>
-    <message>
-        <source>It answered: %1</source>
-        <translation>Respondió: %1</translation>
     </message>
     <message>
         <source>The history cannot be fetched from %1. %2</source>
@@ -20862,10 +21421,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>The cluster keeps using the old secret until its file is corrected.</source>
         <translation>El clúster seguirá usando el secreto anterior hasta que se corrija su archivo.</translation>
-    </message>
-    <message>
-        <source>%1 needs the secret “%2”, but no keychain is running. Paste it here, and it stays in memory until Rollcall quits.</source>
-        <translation>%1 necesita el secreto «%2», pero no hay ningún llavero en ejecución. Péguelo aquí y quedará en memoria hasta que se cierre Rollcall.</translation>
     </message>
     <message>
         <source>Remove the cluster</source>
@@ -21050,12 +21605,8 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>Por hora, e incidentes</translation>
     </message>
     <message>
-        <source>Alert channels</source>
-        <translation>Canales de alertas</translation>
-    </message>
-    <message>
-        <source>chat, Slack, e-mail, webhook, phone, Apprise, heartbeat</source>
-        <translation>chat, Slack, correo, webhook, teléfono, Apprise, señal de vida</translation>
+        <source>Manage Cluster</source>
+        <translation>Gestionar clúster</translation>
     </message>
 </context>
 <context>
@@ -21222,6 +21773,142 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
 </context>
 <context>
+    <name>rollcall::SetupForm</name>
+    <message>
+        <source>Save Anyway</source>
+        <translation>Guardar de todos modos</translation>
+    </message>
+    <message>
+        <source>Keep in &amp;Memory</source>
+        <translation>Mantener en &amp;memoria</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>Comandos</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Copiar</translation>
+    </message>
+    <message>
+        <source>Testing…</source>
+        <translation>Probando…</translation>
+    </message>
+    <message>
+        <source>The test of %1 stopped</source>
+        <translation>La prueba de %1 se detuvo</translation>
+    </message>
+    <message>
+        <source>Not saved yet</source>
+        <translation>Aún sin guardar</translation>
+    </message>
+    <message>
+        <source>Saving…</source>
+        <translation>Guardando…</translation>
+    </message>
+    <message>
+        <source>Not stored: %1</source>
+        <translation>No se guardó: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SetupPage</name>
+    <message>
+        <source>token, metrics, proxy, database, PostgreSQL, ssh, alerts, channels, chat, Slack, e-mail, webhook, heartbeat, recorder, secrets, not checked</source>
+        <translation>token, métricas, proxy, base de datos, PostgreSQL, ssh, alertas, canales, chat, Slack, correo, webhook, latido, grabador, secretos, sin comprobar</translation>
+    </message>
+    <message>
+        <source>What Rollcall can see</source>
+        <translation>Lo que Rollcall puede ver</translation>
+    </message>
+    <message>
+        <source>Add Your Cluster…</source>
+        <translation>Añadir su clúster…</translation>
+    </message>
+    <message>
+        <source>When you are away</source>
+        <translation>Cuando usted no está</translation>
+    </message>
+    <message>
+        <source>Setup: %1 of %2</source>
+        <translation>Accesos: %1 de %2</translation>
+    </message>
+    <message>
+        <source>Each row is optional, and is tested when you save it.</source>
+        <translation>Cada fila es opcional y se prueba al guardarla.</translation>
+    </message>
+    <message>
+        <source>Add a cluster of your own to set it up here.</source>
+        <translation>Añada un clúster propio para configurarlo aquí.</translation>
+    </message>
+    <message>
+        <source>Cannot read the cluster file</source>
+        <translation>No se puede leer el archivo del clúster</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>Guardado: %1</translation>
+    </message>
+    <message>
+        <source>Setup</source>
+        <translation>Accesos</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SetupProgress</name>
+    <message>
+        <source>Needs your consent</source>
+        <translation>Necesita su autorización</translation>
+    </message>
+    <message>
+        <source>Testing…</source>
+        <translation>Probando…</translation>
+    </message>
+    <message>
+        <source>A channel needs a look</source>
+        <translation>Hay que revisar un canal</translation>
+    </message>
+    <message>
+        <source>Its service is enabled on this computer</source>
+        <translation>Su servicio está habilitado en este equipo</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SetupRowView</name>
+    <message>
+        <source>You do without it</source>
+        <translation>Ha decidido omitirlo</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Cerrar</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Cambiar</translation>
+    </message>
+    <message>
+        <source>Review…</source>
+        <translation>Revisar…</translation>
+    </message>
+    <message>
+        <source>Set Up…</source>
+        <translation>Configurar…</translation>
+    </message>
+    <message>
+        <source>Use It</source>
+        <translation>Usar</translation>
+    </message>
+    <message>
+        <source>Do Without</source>
+        <translation>Omitir</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::Shell</name>
     <message>
         <source>notifications are off</source>
@@ -21254,6 +21941,14 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>A live cluster is critical: %1</source>
+        <translation>Un clúster vigilado está en estado crítico: %1</translation>
+    </message>
+    <message>
+        <source>Add Your Cluster…</source>
+        <translation>Añadir su clúster…</translation>
     </message>
 </context>
 <context>
@@ -22046,10 +22741,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>&amp;Abrir…</translation>
     </message>
     <message>
-        <source>Open Recor&amp;ding…</source>
-        <translation>Abrir &amp;grabación…</translation>
-    </message>
-    <message>
         <source>Open &amp;Recent</source>
         <translation>Abrir &amp;reciente</translation>
     </message>
@@ -22254,16 +22945,28 @@ Software libre: Licencia Pública General de GNU, versión 3 o posterior. Sin cu
         <translation>Registros</translation>
     </message>
     <message>
-        <source>Open Bundle…</source>
-        <translation>Abrir paquete…</translation>
-    </message>
-    <message>
         <source>Audit</source>
         <translation>Auditoría</translation>
     </message>
     <message>
         <source>Compare</source>
         <translation>Comparar</translation>
+    </message>
+    <message>
+        <source>cluster file, recording, bundle, support packet, log</source>
+        <translation>archivo de clúster, grabación, paquete, paquete de soporte, registro</translation>
+    </message>
+    <message>
+        <source>Setup</source>
+        <translation>Accesos</translation>
+    </message>
+    <message>
+        <source>Back Across Clusters</source>
+        <translation>Atrás, también entre clústeres</translation>
+    </message>
+    <message>
+        <source>&amp;Close File</source>
+        <translation>&amp;Cerrar archivo</translation>
     </message>
 </context>
 </TS>

@@ -85,6 +85,18 @@ Or, after step 1 and mmctl auth login:</source>
 3. %1
 Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
+    <message>
+        <source>Start the server with -DenablePrometheusApi=true. Then open port 9201 to this computer.</source>
+        <translation>Démarrez le serveur avec -DenablePrometheusApi=true. Ouvrez ensuite le port 9201 à cet ordinateur.</translation>
+    </message>
+    <message>
+        <source>Turn them on in Admin &gt; Settings &gt; Metrics and profiling, and restart GitLab. Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
+        <translation>Activez-les dans Admin &gt; Settings &gt; Metrics and profiling, puis redémarrez GitLab. Ajoutez l’adresse de cet ordinateur à gitlab_rails[&quot;monitoring_whitelist&quot;] dans gitlab.rb.</translation>
+    </message>
+    <message>
+        <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
+        <translation>Activez-les dans System Console &gt; Environment &gt; Performance Monitoring. Il faut une licence Enterprise. Ouvrez ensuite leur port sur chaque nœud, mais à ce seul ordinateur, car il ne demande aucune authentification.</translation>
+    </message>
 </context>
 <context>
     <name>Accessibility</name>
@@ -110,10 +122,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>This is a demonstration. Break something in the Faults menu, or try another product there.</source>
         <translation>Ceci est une démonstration. Le menu Pannes permet de provoquer une panne ou d’essayer un autre produit.</translation>
-    </message>
-    <message>
-        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide. To watch your own, choose File &gt; New Cluster.</source>
-        <translation>Ceci est une démonstration. Provoquez une panne (menu Pannes) ou simulez une mise à niveau dans le Guide. Pour surveiller votre cluster&#xa0;: Fichier &gt; Nouveau cluster.</translation>
     </message>
     <message>
         <source>The built-in cluster is closed.</source>
@@ -158,6 +166,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>All Nodes</source>
         <translation>Tous les nœuds</translation>
+    </message>
+    <message>
+        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
+        <translation>Ceci est une démonstration. Provoquez une panne dans le menu Pannes, ou répétez une mise à niveau dans le Guide.</translation>
     </message>
 </context>
 <context>
@@ -295,6 +307,13 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Not read in %1: %2</source>
         <translation>Non lu dans %1 : %2</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterChange</name>
+    <message>
+        <source>The cluster file has changed meanwhile. Close this row and open it again.</source>
+        <translation>Le fichier de cluster a changé entre-temps. Fermez cette ligne et rouvrez-la.</translation>
     </message>
 </context>
 <context>
@@ -1877,6 +1896,25 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
 </context>
 <context>
+    <name>DatabaseForm</name>
+    <message>
+        <source>Test and Save</source>
+        <translation>Tester et enregistrer</translation>
+    </message>
+    <message>
+        <source>Create a read-only role in the product&apos;s database, with a password of your own in place of the dots. Then admit it in pg_hba.conf.</source>
+        <translation>Créez un rôle en lecture seule dans la base du produit, avec votre propre mot de passe à la place des points. Autorisez-le ensuite dans pg_hba.conf.</translation>
+    </message>
+    <message>
+        <source>You can also paste a connection string. The password is kept in your keychain.</source>
+        <translation>Vous pouvez aussi coller une chaîne de connexion. Le mot de passe est conservé dans votre trousseau.</translation>
+    </message>
+    <message>
+        <source>Check the password and pg_hba.conf, and that the statements above have run in this database.</source>
+        <translation>Vérifiez le mot de passe, pg_hba.conf, et que les instructions ci-dessus ont été exécutées dans cette base.</translation>
+    </message>
+</context>
+<context>
     <name>DialogPrompts</name>
     <message>
         <source>Details</source>
@@ -3201,6 +3239,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Inconclusive comparisons (%1)</source>
         <translation>Comparaisons non concluantes (%1)</translation>
     </message>
+    <message>
+        <source>Not proven</source>
+        <translation>Non prouvé</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3429,10 +3471,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         </translation>
     </message>
     <message>
-        <source>Checked %1 of %2</source>
-        <translation>Vérifié : %1 sur %2</translation>
-    </message>
-    <message>
         <source>Since %1</source>
         <translation>Depuis %1</translation>
     </message>
@@ -3454,6 +3492,14 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>%1 requests a second</source>
         <translation>%1 requêtes par seconde</translation>
+    </message>
+    <message>
+        <source>Not checked: %1</source>
+        <translation>Non vérifié&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>threshold reached in about %1</source>
+        <translation>seuil atteint dans environ %1</translation>
     </message>
 </context>
 <context>
@@ -3485,6 +3531,75 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Those marked [automatic] run by themselves, some also while all is well.</source>
         <translation>Celles marquées [automatic] s’exécutent d’elles-mêmes, certaines même quand tout va bien.</translation>
+    </message>
+</context>
+<context>
+    <name>HostKey</name>
+    <message>
+        <source>Compare the fingerprint with the one from the host&apos;s administrator. Accepting adds the key to %1.</source>
+        <translation>Comparez l’empreinte à celle fournie par l’administrateur de l’hôte. Si vous acceptez, la clé est ajoutée à %1.</translation>
+    </message>
+    <message>
+        <source>Cannot write %1: %2</source>
+        <translation>Impossible d’écrire %1&#xa0;: %2</translation>
+    </message>
+</context>
+<context>
+    <name>HostPurpose</name>
+    <message>
+        <source>Read the ends of the logs, automatically</source>
+        <translation>Lire la fin des journaux, automatiquement</translation>
+    </message>
+    <message>
+        <source>Look into a problem, automatically</source>
+        <translation>Examiner un problème, automatiquement</translation>
+    </message>
+    <message>
+        <source>Check the host, for an audit, a guide or a bundle</source>
+        <translation>Vérifier l’hôte, pour un audit, un guide ou un diagnostic</translation>
+    </message>
+    <message>
+        <source>Collect logs and details, for a bundle</source>
+        <translation>Collecter journaux et détails, pour un diagnostic</translation>
+    </message>
+</context>
+<context>
+    <name>HostsForm</name>
+    <message>
+        <source>Agree and Test</source>
+        <translation>Accepter et tester</translation>
+    </message>
+    <message>
+        <source>As in your ssh configuration</source>
+        <translation>Selon votre configuration ssh</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Utilisateur</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Proxy&apos;s login</source>
+        <translation>Compte du proxy</translation>
+    </message>
+    <message>
+        <source>Optional: user@host</source>
+        <translation>Facultatif&#xa0;: utilisateur@hôte</translation>
+    </message>
+    <message>
+        <source>Rollcall logs in to %1 with your own ssh keys, and runs the commands below. They only read. Where the user may not, it tries sudo without a password.</source>
+        <translation>Rollcall se connecte à %1 avec vos propres clés ssh et exécute les commandes ci-dessous. Elles ne font que lire. Si l’utilisateur n’en a pas le droit, il essaie sudo sans mot de passe.</translation>
+    </message>
+    <message>
+        <source>%1 through %2</source>
+        <translation>%1 via %2</translation>
+    </message>
+    <message>
+        <source>Enter only the user&apos;s name, and a number for the port.</source>
+        <translation>Saisissez seulement le nom de l’utilisateur, et un nombre pour le port.</translation>
     </message>
 </context>
 <context>
@@ -3565,6 +3680,25 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Logging out failed. End the session under Profile &gt; Security.</source>
         <translation>La déconnexion a échoué. Fermez la session sous Profil &gt; Sécurité.</translation>
+    </message>
+</context>
+<context>
+    <name>MetricsForm</name>
+    <message>
+        <source>Save and Test</source>
+        <translation>Enregistrer et tester</translation>
+    </message>
+    <message>
+        <source>Some nodes have their own setting. Change it in the row Nodes.</source>
+        <translation>Certains nœuds ont leur propre réglage. Modifiez-le à la ligne Nœuds.</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Enter a port from 1 to 65535.</source>
+        <translation>Saisissez un port de 1 à 65535.</translation>
     </message>
 </context>
 <context>
@@ -3918,6 +4052,25 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
 </context>
 <context>
+    <name>ProxyForm</name>
+    <message>
+        <source>Test and Save</source>
+        <translation>Tester et enregistrer</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>The address that users open. If there is a token, it is sent there too.</source>
+        <translation>L’adresse qu’ouvrent les utilisateurs. S’il y a un jeton, il y est aussi envoyé.</translation>
+    </message>
+    <message>
+        <source>Add your CA&apos;s certificate file in the row Nodes.</source>
+        <translation>Ajoutez le certificat de votre AC à la ligne Nœuds.</translation>
+    </message>
+</context>
+<context>
     <name>Readings</name>
     <message>
         <source>%1 works</source>
@@ -3958,6 +4111,80 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>WebSocket opened</source>
         <translation>WebSocket ouvert</translation>
+    </message>
+</context>
+<context>
+    <name>RecorderForm</name>
+    <message>
+        <source>Agree and Test</source>
+        <translation>Accepter et tester</translation>
+    </message>
+    <message>
+        <source>Install Rollcall on a machine that stays on. Copy the cluster file there, with its secrets in files, because a service cannot open a keychain. Then run this there:</source>
+        <translation>Installez Rollcall sur une machine qui reste allumée. Copiez-y le fichier de cluster, avec ses secrets dans des fichiers, car un service ne peut pas ouvrir de trousseau. Exécutez-y ensuite&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Show the Steps</source>
+        <translation>Voir les étapes</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>Compte</translation>
+    </message>
+    <message>
+        <source>Name there</source>
+        <translation>Nom sur cette machine</translation>
+    </message>
+    <message>
+        <source>To fetch what this window missed, Rollcall runs one read-only command there, over ssh:</source>
+        <translation>Pour récupérer ce que cette fenêtre a manqué, Rollcall y exécute par ssh une commande en lecture seule&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Enter something like %1</source>
+        <translation>Saisissez par exemple %1</translation>
+    </message>
+</context>
+<context>
+    <name>RecorderQuestion</name>
+    <message>
+        <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
+        <translation>L’enregistreur utilise un format plus récent. Mettez Rollcall à niveau sur cet ordinateur.</translation>
+    </message>
+    <message>
+        <source>Its answer cannot be read.</source>
+        <translation>La réponse est illisible.</translation>
+    </message>
+    <message>
+        <source>“%1” is another cluster there: no node has the same name and address.</source>
+        <translation>«&#xa0;%1&#xa0;» y désigne un autre cluster&#xa0;: aucun nœud n’a le même nom et la même adresse.</translation>
+    </message>
+    <message>
+        <source>Its clock and this computer&apos;s differ by %L1 s. Correct the one that is wrong.</source>
+        <translation>Les horloges des deux machines diffèrent de %L1 s. Corrigez celle qui est déréglée.</translation>
+    </message>
+    <message>
+        <source>When asked, the recorder %1 had not seen the cluster since %2. Is its service running?</source>
+        <translation>Lors de la requête, l’enregistreur %1 n’avait pas vu le cluster depuis le %2. Son service tourne-t-il&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Rollcall is not installed there.</source>
+        <translation>Rollcall n’y est pas installé.</translation>
+    </message>
+    <message>
+        <source>Its Rollcall is too old. Upgrade it, and restart its service.</source>
+        <translation>Sa version de Rollcall est trop ancienne. Mettez-la à niveau, puis redémarrez le service.</translation>
+    </message>
+    <message>
+        <source>The transfer was cut off, and will be tried again.</source>
+        <translation>Le transfert a été interrompu et sera retenté.</translation>
+    </message>
+    <message>
+        <source>ssh failed: %1</source>
+        <translation>Échec de ssh&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>It answered: %1</source>
+        <translation>Réponse reçue&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -4100,6 +4327,181 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     </message>
 </context>
 <context>
+    <name>SetupRow</name>
+    <message>
+        <source>Needs your consent</source>
+        <translation>Nécessite votre accord</translation>
+    </message>
+    <message>
+        <source>The secret cannot be read</source>
+        <translation>Le secret est illisible</translation>
+    </message>
+    <message>
+        <source>Cannot read %1</source>
+        <translation>Impossible de lire %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 answer</source>
+        <translation>Joignables&#xa0;: %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Not entered</source>
+        <translation>Non saisi</translation>
+    </message>
+    <message>
+        <source>Not confirmed yet</source>
+        <translation>Pas encore confirmé</translation>
+    </message>
+    <message>
+        <source>Rejected by %1</source>
+        <translation>Refusé par %1</translation>
+    </message>
+    <message>
+        <source>Accepted, but a right is missing</source>
+        <translation>Accepté, mais il manque un droit</translation>
+    </message>
+    <message>
+        <source>Accepted</source>
+        <translation>Accepté</translation>
+    </message>
+    <message>
+        <source>Read from every node that answers</source>
+        <translation>Lues sur chaque nœud qui répond</translation>
+    </message>
+    <message>
+        <source>Missing on %1 of %2 nodes</source>
+        <translation>Absentes sur %1 des %2 nœuds</translation>
+    </message>
+    <message>
+        <source>Turned off on the server</source>
+        <translation>Désactivées sur le serveur</translation>
+    </message>
+    <message>
+        <source>Found port %1</source>
+        <translation>Port %1 trouvé</translation>
+    </message>
+    <message>
+        <source>No answer from %1</source>
+        <translation>Pas de réponse de %1</translation>
+    </message>
+    <message>
+        <source>Needs the address that users open</source>
+        <translation>Nécessite l’adresse qu’ouvrent les utilisateurs</translation>
+    </message>
+    <message>
+        <source>Found %1, which would also get the token</source>
+        <translation>Adresse trouvée&#xa0;: %1, qui recevrait aussi le jeton</translation>
+    </message>
+    <message>
+        <source>Found %1</source>
+        <translation>Adresse trouvée&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Needs a read-only login</source>
+        <translation>Nécessite un compte en lecture seule</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 sur %2</translation>
+    </message>
+    <message>
+        <source>Needs one login for all nodes</source>
+        <translation>Nécessite un compte pour tous les nœuds</translation>
+    </message>
+    <message>
+        <source>A login on %1 of %2 nodes</source>
+        <translation>Nœuds avec un compte&#xa0;: %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Asking…</source>
+        <translation>Interrogation…</translation>
+    </message>
+    <message>
+        <source>No channel yet</source>
+        <translation>Pas encore de canal</translation>
+    </message>
+    <message>
+        <source>Needs a machine that stays on</source>
+        <translation>Nécessite une machine qui reste allumée</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nœuds</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>Compte</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Jeton</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation>Métriques</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>Proxy</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Base de données</translation>
+    </message>
+    <message>
+        <source>Hosts, over ssh</source>
+        <translation>Hôtes, par ssh</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alertes</translation>
+    </message>
+    <message>
+        <source>Recorder</source>
+        <translation>Enregistreur</translation>
+    </message>
+    <message>
+        <source>Up or down, version, certificate</source>
+        <translation>Disponibilité, version, certificat</translation>
+    </message>
+    <message>
+        <source>Members, settings, plugins and jobs</source>
+        <translation>Membres, réglages, plugins et tâches</translation>
+    </message>
+    <message>
+        <source>Whether all nodes run the same software</source>
+        <translation>Si tous les nœuds ont le même logiciel</translation>
+    </message>
+    <message>
+        <source>What users experience, and the load</source>
+        <translation>Ce que vivent les utilisateurs, et la charge</translation>
+    </message>
+    <message>
+        <source>Whether users reach every node</source>
+        <translation>Si les utilisateurs atteignent chaque nœud</translation>
+    </message>
+    <message>
+        <source>Whether users reach the cluster</source>
+        <translation>Si les utilisateurs atteignent le cluster</translation>
+    </message>
+    <message>
+        <source>Locks, slow queries and replica lag in PostgreSQL</source>
+        <translation>Verrous, requêtes lentes et retard de réplication dans PostgreSQL</translation>
+    </message>
+    <message>
+        <source>Why a node is down; its log and disk</source>
+        <translation>Pourquoi un nœud est en panne&#xa0;; son journal et son disque</translation>
+    </message>
+    <message>
+        <source>Chat, e-mail or pager</source>
+        <translation>Chat, e-mail ou astreinte</translation>
+    </message>
+    <message>
+        <source>History and alerts while this window is closed</source>
+        <translation>Historique et alertes quand cette fenêtre est fermée</translation>
+    </message>
+</context>
+<context>
     <name>Silence</name>
     <message>
         <source>paused</source>
@@ -4128,6 +4530,18 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>acknowledged by %1 until %2</source>
         <translation>acquitté par %1 jusqu’à %2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>“%1” acknowledged by %2 until %3</source>
+        <translation>« %1 » acquitté par %2 jusqu’à %3</translation>
+    </message>
+    <message>
+        <source>“%1” acknowledged by %2</source>
+        <translation>« %1 » acquitté par %2</translation>
     </message>
 </context>
 <context>
@@ -4346,6 +4760,45 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Incident</source>
         <translation>Incident</translation>
+    </message>
+</context>
+<context>
+    <name>TokenForm</name>
+    <message>
+        <source>Test and Save</source>
+        <translation>Tester et enregistrer</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Utilisateur</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Mot de passe</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Jeton</translation>
+    </message>
+    <message>
+        <source>It is kept in your keychain, and is sent only to: %1</source>
+        <translation>Il est conservé dans votre trousseau et n’est envoyé qu’à&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>How Do I Get One?</source>
+        <translation>Comment l’obtenir&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Enter the user and the password.</source>
+        <translation>Saisissez l’utilisateur et le mot de passe.</translation>
+    </message>
+    <message>
+        <source>Paste the token.</source>
+        <translation>Collez le jeton.</translation>
+    </message>
+    <message>
+        <source>This is not a token. Copy it again, without any other text.</source>
+        <translation>Ce n’est pas un jeton. Copiez-le à nouveau, sans autre texte.</translation>
     </message>
 </context>
 <context>
@@ -15646,6 +16099,18 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>a fault of the file store</source>
         <translation>une panne du stockage de fichiers</translation>
     </message>
+    <message>
+        <source>not counting {nodes}, {clause}</source>
+        <translation>sans compter {nodes}, {clause}</translation>
+    </message>
+    <message>
+        <source>not counting {nodes}, the cluster has no open problems</source>
+        <translation>sans compter {nodes}, le cluster n’a aucun problème en cours</translation>
+    </message>
+    <message>
+        <source>New messages show up live on only one side of the split.</source>
+        <translation>Les nouveaux messages n’apparaissent en direct que d’un côté de la scission.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -15656,18 +16121,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>%1 s</source>
         <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 min</translation>
-    </message>
-    <message>
-        <source>%1 h</source>
-        <translation>%1 h</translation>
-    </message>
-    <message>
-        <source>%1 d</source>
-        <translation>%1 j</translation>
     </message>
     <message>
         <source>yyyy-MM-dd</source>
@@ -16023,12 +16476,12 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>API&#xa0;: la ligne liste la colonne</translation>
     </message>
     <message>
-        <source>Gossip: how the row holds the column</source>
-        <translation>Gossip&#xa0;: état de la colonne selon la ligne</translation>
-    </message>
-    <message>
         <source>API and gossip: the row sees the column</source>
         <translation>API et gossip&#xa0;: la ligne voit la colonne</translation>
+    </message>
+    <message>
+        <source>Gossip: what the row reports about the column</source>
+        <translation>Gossip&#xa0;: ce que la ligne dit de la colonne</translation>
     </message>
 </context>
 <context>
@@ -16153,6 +16606,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>What the files show</source>
         <translation>Ce que révèlent les fichiers</translation>
+    </message>
+    <message>
+        <source>Consequence</source>
+        <translation>Conséquence</translation>
     </message>
 </context>
 <context>
@@ -16280,16 +16737,8 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Éléments collectés</translation>
     </message>
     <message>
-        <source>&amp;Open Bundle…</source>
-        <translation>&amp;Ouvrir un diagnostic…</translation>
-    </message>
-    <message>
         <source>Shows what is in a bundle, or in the vendor&apos;s support packet</source>
         <translation>Affiche le contenu d’une archive de diagnostic ou du paquet de support de l’éditeur</translation>
-    </message>
-    <message>
-        <source>Open Bundle</source>
-        <translation>Ouvrir un diagnostic</translation>
     </message>
     <message>
         <source>Show Fol&amp;der</source>
@@ -16428,6 +16877,17 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>&amp;Discard</source>
         <translation>A&amp;bandonner</translation>
     </message>
+    <message>
+        <source>&amp;Open…</source>
+        <translation>&amp;Ouvrir…</translation>
+    </message>
+    <message numerus="yes">
+        <source>ssh failed on %n node(s): %1</source>
+        <translation>
+            <numerusform>ssh a échoué sur %n nœud&#xa0;: %1</numerusform>
+            <numerusform>ssh a échoué sur %n nœuds&#xa0;: %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>rollcall::BundleReport</name>
@@ -16454,6 +16914,13 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>These files are not enough for a verdict.</source>
         <translation>Ces fichiers ne suffisent pas pour conclure.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Findings: %n problem(s)</source>
+        <translation>
+            <numerusform>Constats&#xa0;: %n problème</numerusform>
+            <numerusform>Constats&#xa0;: %n problèmes</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -16564,10 +17031,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Cette URL est appelée chaque minute, afin que son service vous prévienne si Rollcall s’arrête.</translation>
     </message>
     <message>
-        <source>Add an alert channel</source>
-        <translation>Ajouter un canal d’alerte</translation>
-    </message>
-    <message>
         <source>The test was accepted: %1</source>
         <translation>Le test a été accepté : %1</translation>
     </message>
@@ -16616,14 +17079,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Problèmes critiques uniquement</translation>
     </message>
     <message>
-        <source>Send a Test</source>
-        <translation>Envoyer un test</translation>
-    </message>
-    <message>
-        <source>&amp;Add</source>
-        <translation>&amp;Ajouter</translation>
-    </message>
-    <message>
         <source>Secrets go into the keychain, never into the file.</source>
         <translation>Les secrets vont dans le trousseau, jamais dans le fichier.</translation>
     </message>
@@ -16663,6 +17118,14 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>Paste the integration key of a service that uses the Events API v2. A test opens a real incident.</source>
         <translation>Collez la clé d’intégration d’un service qui utilise l’API Events v2. Un test déclenche un véritable incident.</translation>
     </message>
+    <message>
+        <source>Test and Add</source>
+        <translation>Tester et ajouter</translation>
+    </message>
+    <message>
+        <source>Add Untested</source>
+        <translation>Ajouter sans tester</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ChannelSettings</name>
@@ -16675,20 +17138,8 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Envoyer un test</translation>
     </message>
     <message>
-        <source>Get a message in chat, by e-mail or on your phone when %1 has a problem. Quiet hours do not apply.</source>
-        <translation>Recevez un message par chat, par e-mail ou sur votre téléphone quand %1 a un problème. Les heures calmes ne s’appliquent pas.</translation>
-    </message>
-    <message>
-        <source>Channels are saved in a cluster file. Choose one of your own clusters to add one.</source>
-        <translation>Les canaux sont enregistrés dans le fichier de cluster. Choisissez l’un de vos clusters pour en ajouter un.</translation>
-    </message>
-    <message>
         <source>Remove</source>
         <translation>Retirer</translation>
-    </message>
-    <message>
-        <source>Critical problems only</source>
-        <translation>Problèmes critiques uniquement</translation>
     </message>
     <message>
         <source>Without a keychain, its secret is kept only until Rollcall quits</source>
@@ -16706,12 +17157,59 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>This window will send nothing more to %1. Restart any watch or recording service that is running. The secret stays where it is stored.</source>
         <translation>Cette fenêtre n’enverra plus rien à %1. Redémarrez watch ou le service d’enregistrement s’ils sont en cours. Le secret reste enregistré.</translation>
     </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 vers %2</translation>
+    </message>
+    <message>
+        <source>%1, critical problems only</source>
+        <translation>%1, problèmes critiques seulement</translation>
+    </message>
+    <message>
+        <source>%1, warnings too</source>
+        <translation>%1, avertissements compris</translation>
+    </message>
+    <message>
+        <source>This window sends alerts for as long as it is open. Quiet hours do not apply.</source>
+        <translation>Cette fenêtre envoie des alertes tant qu’elle est ouverte. Les heures calmes ne s’appliquent pas.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ChartGrid</name>
     <message>
         <source>%1 over time</source>
         <translation>%1 au fil du temps</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CloseQuestions</name>
+    <message>
+        <source>Close the cluster</source>
+        <translation>Fermer le cluster</translation>
+    </message>
+    <message>
+        <source>%1 is a production cluster. Once it is closed, Rollcall no longer watches it, records it or notifies you.</source>
+        <translation>%1 est un cluster de production. Si vous le fermez, Rollcall cessera de le surveiller, de l’enregistrer et de vous avertir.</translation>
+    </message>
+    <message>
+        <source>Close Cluster</source>
+        <translation>Fermer le cluster</translation>
+    </message>
+    <message>
+        <source>Keep Watching</source>
+        <translation>Continuer à surveiller</translation>
+    </message>
+    <message>
+        <source>Quit Rollcall</source>
+        <translation>Quitter Rollcall</translation>
+    </message>
+    <message>
+        <source>Alerts for %1 stop when you quit, unless a recorder or “rollcall watch” also sends them.</source>
+        <translation>Les alertes de %1 cessent quand vous quittez, sauf si un enregistreur ou « rollcall watch » les envoie aussi.</translation>
+    </message>
+    <message>
+        <source>Quit</source>
+        <translation>Quitter</translation>
     </message>
 </context>
 <context>
@@ -16986,6 +17484,14 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>part of %1, %2</source>
         <translation>élément de %1, %2</translation>
     </message>
+    <message>
+        <source>opened file</source>
+        <translation>fichier ouvert</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>Aide</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::CommandTestLabel</name>
@@ -17228,6 +17734,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>Add &amp;Servers…</source>
         <translation>Ajouter les &amp;serveurs…</translation>
     </message>
+    <message>
+        <source>Accept Host &amp;Keys</source>
+        <translation>&amp;Accepter les clés d’hôte</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ConnectionTest</name>
@@ -17381,34 +17891,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Saisissez les serveurs PostgreSQL ou collez une chaîne de connexion.</translation>
     </message>
     <message>
-        <source>&amp;Servers</source>
-        <translation>&amp;Serveurs</translation>
-    </message>
-    <message>
-        <source>&amp;User</source>
-        <translation>&amp;Utilisateur</translation>
-    </message>
-    <message>
-        <source>A role in pg_monitor</source>
-        <translation>Un rôle membre de pg_monitor</translation>
-    </message>
-    <message>
-        <source>&amp;Password</source>
-        <translation>&amp;Mot de passe</translation>
-    </message>
-    <message>
-        <source>&amp;Database</source>
-        <translation>&amp;Base de données</translation>
-    </message>
-    <message>
-        <source>Product default</source>
-        <translation>Selon le produit</translation>
-    </message>
-    <message>
-        <source>Require TLS and &amp;verify the certificate</source>
-        <translation>Exiger TLS et &amp;vérifier le certificat</translation>
-    </message>
-    <message>
         <source>&amp;Add</source>
         <translation>&amp;Ajouter</translation>
     </message>
@@ -17429,20 +17911,55 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Les identifiants et ces paramètres s’appliquent aussi à %1.</translation>
     </message>
     <message>
-        <source>Use host:port or postgres://user:password@host/database. If the password has special characters, enter it separately.</source>
-        <translation>Utilisez hôte:port ou postgres://utilisateur:motdepasse@hôte/base. Si le mot de passe contient des caractères spéciaux, saisissez-le à part.</translation>
-    </message>
-    <message>
-        <source>Enter both user and password, or neither.</source>
-        <translation>Saisissez l’utilisateur et le mot de passe, ou aucun des deux.</translation>
-    </message>
-    <message>
         <source>Waiting for the keychain…</source>
         <translation>En attente du trousseau…</translation>
     </message>
     <message>
         <source>Not stored: %1</source>
         <translation>Non enregistré&#xa0;: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::DatabaseFields</name>
+    <message>
+        <source>&amp;Servers</source>
+        <translation>&amp;Serveurs</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>&amp;Utilisateur</translation>
+    </message>
+    <message>
+        <source>A role in pg_monitor</source>
+        <translation>Un rôle membre de pg_monitor</translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation>&amp;Mot de passe</translation>
+    </message>
+    <message>
+        <source>Unchanged</source>
+        <translation>Inchangé</translation>
+    </message>
+    <message>
+        <source>&amp;Database</source>
+        <translation>&amp;Base de données</translation>
+    </message>
+    <message>
+        <source>Product default</source>
+        <translation>Selon le produit</translation>
+    </message>
+    <message>
+        <source>Require TLS and &amp;verify the certificate</source>
+        <translation>Exiger TLS et &amp;vérifier le certificat</translation>
+    </message>
+    <message>
+        <source>Use host:port or postgres://user:password@host/database. If the password has special characters, enter it separately.</source>
+        <translation>Utilisez hôte:port ou postgres://utilisateur:motdepasse@hôte/base. Si le mot de passe contient des caractères spéciaux, saisissez-le à part.</translation>
+    </message>
+    <message>
+        <source>Enter both user and password, or neither.</source>
+        <translation>Saisissez l’utilisateur et le mot de passe, ou aucun des deux.</translation>
     </message>
 </context>
 <context>
@@ -17883,10 +18400,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Reading the recording %1…</source>
         <translation>Lecture de l’enregistrement %1…</translation>
-    </message>
-    <message>
-        <source>Open a recording</source>
-        <translation>Ouvrir un enregistrement</translation>
     </message>
     <message>
         <source>Cannot read the cluster file</source>
@@ -18806,10 +19319,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>%1: %2</source>
         <translation>%1 : %2</translation>
     </message>
-    <message>
-        <source>No check was left out.</source>
-        <translation>Aucune vérification n’a été omise.</translation>
-    </message>
 </context>
 <context>
     <name>rollcall::HelpWindow</name>
@@ -18895,6 +19404,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Coming up</source>
         <translation>À venir</translation>
+    </message>
+    <message>
+        <source>impact unknown for %1</source>
+        <translation>impact inconnu pendant %1</translation>
     </message>
 </context>
 <context>
@@ -19222,14 +19735,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>The host key of %1 is not known yet</source>
         <translation>La clé d’hôte de %1 n’est pas encore connue</translation>
-    </message>
-    <message>
-        <source>Compare the fingerprint with the one from the host&apos;s administrator. Accepting adds the key to %1.</source>
-        <translation>Comparez l’empreinte à celle fournie par l’administrateur de l’hôte. Si vous acceptez, la clé est ajoutée à %1.</translation>
-    </message>
-    <message>
-        <source>Cannot write %1: %2</source>
-        <translation>Impossible d’écrire %1&#xa0;: %2</translation>
     </message>
 </context>
 <context>
@@ -19735,6 +20240,49 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
 </context>
 <context>
+    <name>rollcall::LoginTest</name>
+    <message>
+        <source>the login gives no shell</source>
+        <translation>le compte n’a pas de shell</translation>
+    </message>
+    <message>
+        <source>the host key is not known yet</source>
+        <translation>la clé d’hôte n’est pas encore connue</translation>
+    </message>
+    <message>
+        <source>Log in once by hand, and check the key. It may also be that of a jump host.</source>
+        <translation>Connectez-vous une fois à la main et vérifiez la clé. Ce peut aussi être celle d’un hôte de rebond.</translation>
+    </message>
+    <message>
+        <source>the host key has changed</source>
+        <translation>la clé d’hôte a changé</translation>
+    </message>
+    <message>
+        <source>Someone may be intercepting the connection. Ask the host&apos;s administrator before you remove the old key from known_hosts.</source>
+        <translation>Quelqu’un intercepte peut-être la connexion. Consultez l’administrateur de l’hôte avant de retirer l’ancienne clé de known_hosts.</translation>
+    </message>
+    <message>
+        <source>none of your keys is accepted</source>
+        <translation>aucune de vos clés n’est acceptée</translation>
+    </message>
+    <message>
+        <source>Check that ssh logs in to this host without a prompt. A key with a passphrase needs ssh-add.</source>
+        <translation>Vérifiez que ssh se connecte à cet hôte sans rien demander. Une clé avec phrase secrète nécessite ssh-add.</translation>
+    </message>
+    <message>
+        <source>no connection</source>
+        <translation>pas de connexion</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>the login works</source>
+        <translation>la connexion fonctionne</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::LogsPage</name>
     <message>
         <source>Follow</source>
@@ -19828,22 +20376,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>&amp;Temps</translation>
     </message>
     <message>
-        <source>Close the cluster</source>
-        <translation>Fermer le cluster</translation>
-    </message>
-    <message>
-        <source>%1 is a production cluster. Once it is closed, Rollcall no longer watches it, records it or notifies you.</source>
-        <translation>%1 est un cluster de production. Si vous le fermez, Rollcall cessera de le surveiller, de l’enregistrer et de vous avertir.</translation>
-    </message>
-    <message>
-        <source>Close Cluster</source>
-        <translation>Fermer le cluster</translation>
-    </message>
-    <message>
-        <source>Keep Watching</source>
-        <translation>Continuer à surveiller</translation>
-    </message>
-    <message>
         <source>Asking now</source>
         <translation>Interrogation en cours</translation>
     </message>
@@ -19932,6 +20464,65 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Schedule maintenance</source>
         <translation>Planifier une maintenance</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::MissingSecretsCard</name>
+    <message>
+        <source>Missing secrets</source>
+        <translation>Secrets manquants</translation>
+    </message>
+    <message>
+        <source>This cluster needs secrets that are not in your keychain. Without a keychain, they stay in memory until Rollcall quits.</source>
+        <translation>Ce cluster a besoin de secrets absents de votre trousseau. Sans trousseau, ils restent en mémoire jusqu’à l’arrêt de Rollcall.</translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation>Enregistrer</translation>
+    </message>
+    <message>
+        <source>The %1 token</source>
+        <translation>Le jeton %1</translation>
+    </message>
+    <message>
+        <source>The password of %1</source>
+        <translation>Le mot de passe de %1</translation>
+    </message>
+    <message>
+        <source>The gossip key</source>
+        <translation>La clé du gossip</translation>
+    </message>
+    <message>
+        <source>The database password</source>
+        <translation>Le mot de passe de la base</translation>
+    </message>
+    <message>
+        <source>The password for the proxy&apos;s statistics</source>
+        <translation>Le mot de passe des statistiques du proxy</translation>
+    </message>
+    <message>
+        <source>The secret for Prometheus</source>
+        <translation>Le secret pour Prometheus</translation>
+    </message>
+    <message>
+        <source>The mail server&apos;s password</source>
+        <translation>Le mot de passe du serveur de messagerie</translation>
+    </message>
+    <message>
+        <source>The PagerDuty key</source>
+        <translation>La clé PagerDuty</translation>
+    </message>
+    <message>
+        <source>The URL for alerts: %1</source>
+        <translation>L’URL des alertes&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>En attente du trousseau…</translation>
+    </message>
+    <message>
+        <source>Not stored: %1</source>
+        <translation>Non enregistré&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -20593,6 +21184,14 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>The whole group</source>
         <translation>Tout le groupe</translation>
     </message>
+    <message>
+        <source>Opened file</source>
+        <translation>Fichier ouvert</translation>
+    </message>
+    <message>
+        <source>%1 (file)</source>
+        <translation>%1 (fichier)</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::RecordedCluster</name>
@@ -20644,48 +21243,8 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>La réponse est trop volumineuse.</translation>
     </message>
     <message>
-        <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
-        <translation>L’enregistreur utilise un format plus récent. Mettez Rollcall à niveau sur cet ordinateur.</translation>
-    </message>
-    <message>
-        <source>Its answer cannot be read.</source>
-        <translation>La réponse est illisible.</translation>
-    </message>
-    <message>
-        <source>“%1” is another cluster there: no node has the same name and address.</source>
-        <translation>«&#xa0;%1&#xa0;» y désigne un autre cluster&#xa0;: aucun nœud n’a le même nom et la même adresse.</translation>
-    </message>
-    <message>
-        <source>Its clock and this computer&apos;s differ by %L1 s. Correct the one that is wrong.</source>
-        <translation>Les horloges des deux machines diffèrent de %L1 s. Corrigez celle qui est déréglée.</translation>
-    </message>
-    <message>
-        <source>When asked, the recorder %1 had not seen the cluster since %2. Is its service running?</source>
-        <translation>Lors de la requête, l’enregistreur %1 n’avait pas vu le cluster depuis le %2. Son service tourne-t-il&#xa0;?</translation>
-    </message>
-    <message>
         <source>The history on this computer cannot be written.</source>
         <translation>Impossible d’écrire l’historique sur cet ordinateur.</translation>
-    </message>
-    <message>
-        <source>Rollcall is not installed there.</source>
-        <translation>Rollcall n’y est pas installé.</translation>
-    </message>
-    <message>
-        <source>Its Rollcall is too old. Upgrade it, and restart its service.</source>
-        <translation>Sa version de Rollcall est trop ancienne. Mettez-la à niveau, puis redémarrez le service.</translation>
-    </message>
-    <message>
-        <source>The transfer was cut off, and will be tried again.</source>
-        <translation>Le transfert a été interrompu et sera retenté.</translation>
-    </message>
-    <message>
-        <source>ssh failed: %1</source>
-        <translation>Échec de ssh&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>It answered: %1</source>
-        <translation>Réponse reçue&#xa0;: %1</translation>
     </message>
     <message>
         <source>The history cannot be fetched from %1. %2</source>
@@ -20862,10 +21421,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>The cluster keeps using the old secret until its file is corrected.</source>
         <translation>Le cluster utilise l’ancien secret tant que son fichier n’est pas corrigé.</translation>
-    </message>
-    <message>
-        <source>%1 needs the secret “%2”, but no keychain is running. Paste it here, and it stays in memory until Rollcall quits.</source>
-        <translation>%1 a besoin du secret «&#xa0;%2&#xa0;», mais aucun trousseau n’est actif. Collez-le ici&#xa0;: il restera en mémoire jusqu’à la fermeture de Rollcall.</translation>
     </message>
     <message>
         <source>Remove the cluster</source>
@@ -21050,12 +21605,8 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Par heure, et incidents</translation>
     </message>
     <message>
-        <source>Alert channels</source>
-        <translation>Canaux d’alerte</translation>
-    </message>
-    <message>
-        <source>chat, Slack, e-mail, webhook, phone, Apprise, heartbeat</source>
-        <translation>chat, Slack, e-mail, webhook, téléphone, Apprise, signal de vie</translation>
+        <source>Manage Cluster</source>
+        <translation>Gérer le cluster</translation>
     </message>
 </context>
 <context>
@@ -21222,6 +21773,142 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
 </context>
 <context>
+    <name>rollcall::SetupForm</name>
+    <message>
+        <source>Save Anyway</source>
+        <translation>Enregistrer quand même</translation>
+    </message>
+    <message>
+        <source>Keep in &amp;Memory</source>
+        <translation>Garder en &amp;mémoire</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>Commandes</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Copier</translation>
+    </message>
+    <message>
+        <source>Testing…</source>
+        <translation>Test en cours…</translation>
+    </message>
+    <message>
+        <source>The test of %1 stopped</source>
+        <translation>Le test de %1 s’est interrompu</translation>
+    </message>
+    <message>
+        <source>Not saved yet</source>
+        <translation>Pas encore enregistré</translation>
+    </message>
+    <message>
+        <source>Saving…</source>
+        <translation>Enregistrement…</translation>
+    </message>
+    <message>
+        <source>Not stored: %1</source>
+        <translation>Non enregistré&#xa0;: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SetupPage</name>
+    <message>
+        <source>token, metrics, proxy, database, PostgreSQL, ssh, alerts, channels, chat, Slack, e-mail, webhook, heartbeat, recorder, secrets, not checked</source>
+        <translation>jeton, métriques, proxy, base de données, PostgreSQL, ssh, alertes, canaux, chat, Slack, e-mail, webhook, heartbeat, enregistreur, secrets, non vérifié</translation>
+    </message>
+    <message>
+        <source>What Rollcall can see</source>
+        <translation>Ce que Rollcall peut voir</translation>
+    </message>
+    <message>
+        <source>Add Your Cluster…</source>
+        <translation>Votre cluster…</translation>
+    </message>
+    <message>
+        <source>When you are away</source>
+        <translation>En votre absence</translation>
+    </message>
+    <message>
+        <source>Setup: %1 of %2</source>
+        <translation>Accès&#xa0;: %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Each row is optional, and is tested when you save it.</source>
+        <translation>Chaque ligne est facultative, et testée à l’enregistrement.</translation>
+    </message>
+    <message>
+        <source>Add a cluster of your own to set it up here.</source>
+        <translation>Ajoutez votre propre cluster pour le configurer ici.</translation>
+    </message>
+    <message>
+        <source>Cannot read the cluster file</source>
+        <translation>Impossible de lire le fichier de cluster</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>Enregistré&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Setup</source>
+        <translation>Accès</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SetupProgress</name>
+    <message>
+        <source>Needs your consent</source>
+        <translation>Nécessite votre accord</translation>
+    </message>
+    <message>
+        <source>Testing…</source>
+        <translation>Test en cours…</translation>
+    </message>
+    <message>
+        <source>A channel needs a look</source>
+        <translation>Un canal est à vérifier</translation>
+    </message>
+    <message>
+        <source>Its service is enabled on this computer</source>
+        <translation>Son service est activé sur cet ordinateur</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SetupRowView</name>
+    <message>
+        <source>You do without it</source>
+        <translation>Vous vous en passez</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Fermer</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Modifier</translation>
+    </message>
+    <message>
+        <source>Review…</source>
+        <translation>Vérifier…</translation>
+    </message>
+    <message>
+        <source>Set Up…</source>
+        <translation>Configurer…</translation>
+    </message>
+    <message>
+        <source>Use It</source>
+        <translation>Utiliser</translation>
+    </message>
+    <message>
+        <source>Do Without</source>
+        <translation>S’en passer</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::Shell</name>
     <message>
         <source>notifications are off</source>
@@ -21254,6 +21941,14 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>%1: %2</source>
         <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>A live cluster is critical: %1</source>
+        <translation>Un cluster surveillé est critique&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Add Your Cluster…</source>
+        <translation>Votre cluster…</translation>
     </message>
 </context>
 <context>
@@ -22046,10 +22741,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>&amp;Ouvrir…</translation>
     </message>
     <message>
-        <source>Open Recor&amp;ding…</source>
-        <translation>Ouvrir un &amp;enregistrement…</translation>
-    </message>
-    <message>
         <source>Open &amp;Recent</source>
         <translation>Fichiers &amp;récents</translation>
     </message>
@@ -22254,16 +22945,28 @@ Logiciel libre&#xa0;: GNU General Public License, version 3 ou ultérieure. Ni c
         <translation>Journaux</translation>
     </message>
     <message>
-        <source>Open Bundle…</source>
-        <translation>Ouvrir un diagnostic…</translation>
-    </message>
-    <message>
         <source>Audit</source>
         <translation>Audit</translation>
     </message>
     <message>
         <source>Compare</source>
         <translation>Comparaison</translation>
+    </message>
+    <message>
+        <source>cluster file, recording, bundle, support packet, log</source>
+        <translation>fichier de cluster, enregistrement, diagnostic, paquet de support, journal</translation>
+    </message>
+    <message>
+        <source>Setup</source>
+        <translation>Accès</translation>
+    </message>
+    <message>
+        <source>Back Across Clusters</source>
+        <translation>Retour, d’un cluster à l’autre</translation>
+    </message>
+    <message>
+        <source>&amp;Close File</source>
+        <translation>&amp;Fermer le fichier</translation>
     </message>
 </context>
 </TS>

@@ -85,6 +85,18 @@ Or, after step 1 and mmctl auth login:</source>
 3. %1
 または、手順 1 と mmctl auth login の後に:</translation>
     </message>
+    <message>
+        <source>Start the server with -DenablePrometheusApi=true. Then open port 9201 to this computer.</source>
+        <translation>-DenablePrometheusApi=true を付けてサーバーを起動し、このコンピューターにポート 9201 を開放してください。</translation>
+    </message>
+    <message>
+        <source>Turn them on in Admin &gt; Settings &gt; Metrics and profiling, and restart GitLab. Add this computer&apos;s address to gitlab_rails[&apos;monitoring_whitelist&apos;] in gitlab.rb.</source>
+        <translation>Admin &gt; Settings &gt; Metrics and profiling で有効にし、GitLab を再起動してください。gitlab.rb の gitlab_rails[&apos;monitoring_whitelist&apos;] にこのコンピューターのアドレスを追加します。</translation>
+    </message>
+    <message>
+        <source>Turn them on in System Console &gt; Environment &gt; Performance Monitoring. This needs an Enterprise licence. Then open their port on every node, but only to this computer, because it asks for no login.</source>
+        <translation>System Console &gt; Environment &gt; Performance Monitoring で有効にしてください。Enterprise ライセンスが必要です。次に各ノードでポートを開放します。認証がないため、このコンピューターだけに許可してください。</translation>
+    </message>
 </context>
 <context>
     <name>Accessibility</name>
@@ -110,10 +122,6 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>This is a demonstration. Break something in the Faults menu, or try another product there.</source>
         <translation>これはデモです。「障害」メニューで障害を起こしたり、別の製品を試したりできます。</translation>
-    </message>
-    <message>
-        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide. To watch your own, choose File &gt; New Cluster.</source>
-        <translation>これはデモです。「障害」メニューで障害を起こしたり、ガイドでアップグレードをリハーサルしたりできます。実際のクラスターを監視するには「ファイル &gt; 新規クラスター」を選択してください。</translation>
     </message>
     <message>
         <source>The built-in cluster is closed.</source>
@@ -158,6 +166,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>All Nodes</source>
         <translation>すべてのノード</translation>
+    </message>
+    <message>
+        <source>This is a demonstration. Break something in the Faults menu, or rehearse an upgrade in the Guide.</source>
+        <translation>これはデモです。「障害」メニューで何かを壊したり、ガイドでアップグレードを練習したりできます。</translation>
     </message>
 </context>
 <context>
@@ -291,6 +303,13 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Not read in %1: %2</source>
         <translation>%1内の読み取れなかったもの: %2</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterChange</name>
+    <message>
+        <source>The cluster file has changed meanwhile. Close this row and open it again.</source>
+        <translation>クラスターファイルが変更されました。この行を閉じて開き直してください。</translation>
     </message>
 </context>
 <context>
@@ -1873,6 +1892,25 @@ Or, after step 1 and mmctl auth login:</source>
     </message>
 </context>
 <context>
+    <name>DatabaseForm</name>
+    <message>
+        <source>Test and Save</source>
+        <translation>テストして保存</translation>
+    </message>
+    <message>
+        <source>Create a read-only role in the product&apos;s database, with a password of your own in place of the dots. Then admit it in pg_hba.conf.</source>
+        <translation>製品のデータベースに読み取り専用ロールを作成してください。「…」は任意のパスワードに置き換えます。その後、pg_hba.conf で接続を許可します。</translation>
+    </message>
+    <message>
+        <source>You can also paste a connection string. The password is kept in your keychain.</source>
+        <translation>接続文字列を貼り付けることもできます。パスワードはキーチェーンに保存されます。</translation>
+    </message>
+    <message>
+        <source>Check the password and pg_hba.conf, and that the statements above have run in this database.</source>
+        <translation>パスワードと pg_hba.conf、および上の文をこのデータベースで実行したことを確認してください。</translation>
+    </message>
+</context>
+<context>
     <name>DialogPrompts</name>
     <message>
         <source>Details</source>
@@ -3192,6 +3230,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Inconclusive comparisons (%1)</source>
         <translation>結論が出なかった比較（%1）</translation>
     </message>
+    <message>
+        <source>Not proven</source>
+        <translation>未実証</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3418,10 +3460,6 @@ Or, after step 1 and mmctl auth login:</source>
         </translation>
     </message>
     <message>
-        <source>Checked %1 of %2</source>
-        <translation>%2件中%1件を確認</translation>
-    </message>
-    <message>
         <source>Since %1</source>
         <translation>%1から</translation>
     </message>
@@ -3442,6 +3480,14 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>%1 requests a second</source>
         <translation>毎秒 %1 リクエスト</translation>
+    </message>
+    <message>
+        <source>Not checked: %1</source>
+        <translation>未確認: %1</translation>
+    </message>
+    <message>
+        <source>threshold reached in about %1</source>
+        <translation>約 %1 でしきい値に到達</translation>
     </message>
 </context>
 <context>
@@ -3473,6 +3519,75 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Those marked [automatic] run by themselves, some also while all is well.</source>
         <translation>[automatic] の付いたものは自動で実行されます。一部は正常時にも実行されます。</translation>
+    </message>
+</context>
+<context>
+    <name>HostKey</name>
+    <message>
+        <source>Compare the fingerprint with the one from the host&apos;s administrator. Accepting adds the key to %1.</source>
+        <translation>フィンガープリントをホストの管理者から入手したものと照合してください。承認すると鍵が%1に追加されます。</translation>
+    </message>
+    <message>
+        <source>Cannot write %1: %2</source>
+        <translation>%1に書き込めません: %2</translation>
+    </message>
+</context>
+<context>
+    <name>HostPurpose</name>
+    <message>
+        <source>Read the ends of the logs, automatically</source>
+        <translation>ログの末尾を読む（自動）</translation>
+    </message>
+    <message>
+        <source>Look into a problem, automatically</source>
+        <translation>問題を調べる（自動）</translation>
+    </message>
+    <message>
+        <source>Check the host, for an audit, a guide or a bundle</source>
+        <translation>ホストを確認する（監査、ガイド、バンドル用）</translation>
+    </message>
+    <message>
+        <source>Collect logs and details, for a bundle</source>
+        <translation>ログと詳細を収集する（バンドル用）</translation>
+    </message>
+</context>
+<context>
+    <name>HostsForm</name>
+    <message>
+        <source>Agree and Test</source>
+        <translation>同意してテスト</translation>
+    </message>
+    <message>
+        <source>As in your ssh configuration</source>
+        <translation>ssh の設定どおり</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>ユーザー</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>ポート</translation>
+    </message>
+    <message>
+        <source>Proxy&apos;s login</source>
+        <translation>プロキシのログイン</translation>
+    </message>
+    <message>
+        <source>Optional: user@host</source>
+        <translation>省略可: user@host</translation>
+    </message>
+    <message>
+        <source>Rollcall logs in to %1 with your own ssh keys, and runs the commands below. They only read. Where the user may not, it tries sudo without a password.</source>
+        <translation>Rollcall はお使いの ssh 鍵で %1 にログインし、以下のコマンドを実行します。いずれも読み取りのみです。権限がない場合はパスワードなしの sudo を試します。</translation>
+    </message>
+    <message>
+        <source>%1 through %2</source>
+        <translation>%1（%2 経由）</translation>
+    </message>
+    <message>
+        <source>Enter only the user&apos;s name, and a number for the port.</source>
+        <translation>ユーザー名だけを入力し、ポートには数字を入力してください。</translation>
     </message>
 </context>
 <context>
@@ -3552,6 +3667,25 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Logging out failed. End the session under Profile &gt; Security.</source>
         <translation>ログアウトに失敗しました。「プロフィール &gt; セキュリティ」でセッションを終了してください。</translation>
+    </message>
+</context>
+<context>
+    <name>MetricsForm</name>
+    <message>
+        <source>Save and Test</source>
+        <translation>保存してテスト</translation>
+    </message>
+    <message>
+        <source>Some nodes have their own setting. Change it in the row Nodes.</source>
+        <translation>独自の設定を持つノードがあります。「ノード」の行で変更してください。</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>ポート</translation>
+    </message>
+    <message>
+        <source>Enter a port from 1 to 65535.</source>
+        <translation>1 から 65535 のポートを入力してください。</translation>
     </message>
 </context>
 <context>
@@ -3899,6 +4033,25 @@ Or, after step 1 and mmctl auth login:</source>
     </message>
 </context>
 <context>
+    <name>ProxyForm</name>
+    <message>
+        <source>Test and Save</source>
+        <translation>テストして保存</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>アドレス</translation>
+    </message>
+    <message>
+        <source>The address that users open. If there is a token, it is sent there too.</source>
+        <translation>ユーザーが開くアドレスです。トークンがある場合は、ここにも送信されます。</translation>
+    </message>
+    <message>
+        <source>Add your CA&apos;s certificate file in the row Nodes.</source>
+        <translation>「ノード」の行で CA の証明書ファイルを追加してください。</translation>
+    </message>
+</context>
+<context>
     <name>Readings</name>
     <message>
         <source>%1 works</source>
@@ -3939,6 +4092,80 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>WebSocket opened</source>
         <translation>WebSocket 接続成功</translation>
+    </message>
+</context>
+<context>
+    <name>RecorderForm</name>
+    <message>
+        <source>Agree and Test</source>
+        <translation>同意してテスト</translation>
+    </message>
+    <message>
+        <source>Install Rollcall on a machine that stays on. Copy the cluster file there, with its secrets in files, because a service cannot open a keychain. Then run this there:</source>
+        <translation>常時稼働のマシンに Rollcall をインストールし、クラスターファイルをコピーしてください。サービスはキーチェーンを開けないため、シークレットはファイルに置きます。その後、そのマシンで次を実行します:</translation>
+    </message>
+    <message>
+        <source>Show the Steps</source>
+        <translation>手順を表示</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>ログイン</translation>
+    </message>
+    <message>
+        <source>Name there</source>
+        <translation>接続先での名前</translation>
+    </message>
+    <message>
+        <source>To fetch what this window missed, Rollcall runs one read-only command there, over ssh:</source>
+        <translation>このウィンドウが見逃した分を取得するため、ssh で読み取り専用コマンドを 1 つ実行します:</translation>
+    </message>
+    <message>
+        <source>Enter something like %1</source>
+        <translation>%1 のように入力してください</translation>
+    </message>
+</context>
+<context>
+    <name>RecorderQuestion</name>
+    <message>
+        <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
+        <translation>より新しい形式が使われています。このコンピューターの Rollcall をアップグレードしてください。</translation>
+    </message>
+    <message>
+        <source>Its answer cannot be read.</source>
+        <translation>応答を読み取れません。</translation>
+    </message>
+    <message>
+        <source>“%1” is another cluster there: no node has the same name and address.</source>
+        <translation>レコーダー上の「%1」は別のクラスターです。名前とアドレスが一致するノードがありません。</translation>
+    </message>
+    <message>
+        <source>Its clock and this computer&apos;s differ by %L1 s. Correct the one that is wrong.</source>
+        <translation>このコンピューターと時刻が %L1 秒ずれています。誤っているほうを修正してください。</translation>
+    </message>
+    <message>
+        <source>When asked, the recorder %1 had not seen the cluster since %2. Is its service running?</source>
+        <translation>問い合わせの時点で、レコーダー %1 は %2 以降クラスターを確認できていませんでした。サービスは動作していますか？</translation>
+    </message>
+    <message>
+        <source>Rollcall is not installed there.</source>
+        <translation>接続先に Rollcall がインストールされていません。</translation>
+    </message>
+    <message>
+        <source>Its Rollcall is too old. Upgrade it, and restart its service.</source>
+        <translation>接続先の Rollcall が古すぎます。アップグレードしてサービスを再起動してください。</translation>
+    </message>
+    <message>
+        <source>The transfer was cut off, and will be tried again.</source>
+        <translation>転送が中断されました。後で再試行します。</translation>
+    </message>
+    <message>
+        <source>ssh failed: %1</source>
+        <translation>ssh が失敗しました: %1</translation>
+    </message>
+    <message>
+        <source>It answered: %1</source>
+        <translation>応答: %1</translation>
     </message>
 </context>
 <context>
@@ -4081,6 +4308,181 @@ Or, after step 1 and mmctl auth login:</source>
     </message>
 </context>
 <context>
+    <name>SetupRow</name>
+    <message>
+        <source>Needs your consent</source>
+        <translation>同意が必要です</translation>
+    </message>
+    <message>
+        <source>The secret cannot be read</source>
+        <translation>シークレットを読み取れません</translation>
+    </message>
+    <message>
+        <source>Cannot read %1</source>
+        <translation>%1を読み取れません</translation>
+    </message>
+    <message>
+        <source>%1 of %2 answer</source>
+        <translation>%2 台中 %1 台が応答</translation>
+    </message>
+    <message>
+        <source>Not entered</source>
+        <translation>未入力</translation>
+    </message>
+    <message>
+        <source>Not confirmed yet</source>
+        <translation>まだ確認できていません</translation>
+    </message>
+    <message>
+        <source>Rejected by %1</source>
+        <translation>%1 に拒否されました</translation>
+    </message>
+    <message>
+        <source>Accepted, but a right is missing</source>
+        <translation>認証されましたが、権限が足りません</translation>
+    </message>
+    <message>
+        <source>Accepted</source>
+        <translation>認証成功</translation>
+    </message>
+    <message>
+        <source>Read from every node that answers</source>
+        <translation>応答するすべてのノードから取得</translation>
+    </message>
+    <message>
+        <source>Missing on %1 of %2 nodes</source>
+        <translation>%2 台中 %1 台で取得できません</translation>
+    </message>
+    <message>
+        <source>Turned off on the server</source>
+        <translation>サーバーで無効になっています</translation>
+    </message>
+    <message>
+        <source>Found port %1</source>
+        <translation>ポート %1 を検出</translation>
+    </message>
+    <message>
+        <source>No answer from %1</source>
+        <translation>%1 から応答がありません</translation>
+    </message>
+    <message>
+        <source>Needs the address that users open</source>
+        <translation>ユーザーが開くアドレスが必要です</translation>
+    </message>
+    <message>
+        <source>Found %1, which would also get the token</source>
+        <translation>%1 を検出（トークンも送信されます）</translation>
+    </message>
+    <message>
+        <source>Found %1</source>
+        <translation>%1 を検出</translation>
+    </message>
+    <message>
+        <source>Needs a read-only login</source>
+        <translation>読み取り専用のログインが必要です</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%2 の %1</translation>
+    </message>
+    <message>
+        <source>Needs one login for all nodes</source>
+        <translation>全ノード共通のログインが必要です</translation>
+    </message>
+    <message>
+        <source>A login on %1 of %2 nodes</source>
+        <translation>%2 台中 %1 台にログインを設定済み</translation>
+    </message>
+    <message>
+        <source>Asking…</source>
+        <translation>問い合わせ中…</translation>
+    </message>
+    <message>
+        <source>No channel yet</source>
+        <translation>チャンネルはまだありません</translation>
+    </message>
+    <message>
+        <source>Needs a machine that stays on</source>
+        <translation>常時稼働のマシンが必要です</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>ノード</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>ログイン</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>トークン</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation>メトリクス</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>プロキシ</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>データベース</translation>
+    </message>
+    <message>
+        <source>Hosts, over ssh</source>
+        <translation>ホスト（ssh）</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>アラート</translation>
+    </message>
+    <message>
+        <source>Recorder</source>
+        <translation>レコーダー</translation>
+    </message>
+    <message>
+        <source>Up or down, version, certificate</source>
+        <translation>稼働状況、バージョン、証明書</translation>
+    </message>
+    <message>
+        <source>Members, settings, plugins and jobs</source>
+        <translation>メンバー、設定、プラグイン、ジョブ</translation>
+    </message>
+    <message>
+        <source>Whether all nodes run the same software</source>
+        <translation>全ノードのソフトウェアが同じかどうか</translation>
+    </message>
+    <message>
+        <source>What users experience, and the load</source>
+        <translation>ユーザーの体感と負荷</translation>
+    </message>
+    <message>
+        <source>Whether users reach every node</source>
+        <translation>ユーザーが各ノードに届くかどうか</translation>
+    </message>
+    <message>
+        <source>Whether users reach the cluster</source>
+        <translation>ユーザーがクラスターに届くかどうか</translation>
+    </message>
+    <message>
+        <source>Locks, slow queries and replica lag in PostgreSQL</source>
+        <translation>PostgreSQL のロック、遅いクエリ、レプリカ遅延</translation>
+    </message>
+    <message>
+        <source>Why a node is down; its log and disk</source>
+        <translation>ノード停止の理由、ログ、ディスク</translation>
+    </message>
+    <message>
+        <source>Chat, e-mail or pager</source>
+        <translation>チャット、メール、オンコール通知</translation>
+    </message>
+    <message>
+        <source>History and alerts while this window is closed</source>
+        <translation>ウィンドウを閉じている間の履歴とアラート</translation>
+    </message>
+</context>
+<context>
     <name>Silence</name>
     <message>
         <source>paused</source>
@@ -4109,6 +4511,18 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>acknowledged by %1 until %2</source>
         <translation>%1が確認済み（%2まで）</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>“%1” acknowledged by %2 until %3</source>
+        <translation>「%1」を %2 が %3 まで確認済み</translation>
+    </message>
+    <message>
+        <source>“%1” acknowledged by %2</source>
+        <translation>「%1」を %2 が確認済み</translation>
     </message>
 </context>
 <context>
@@ -4324,6 +4738,45 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Incident</source>
         <translation>インシデント</translation>
+    </message>
+</context>
+<context>
+    <name>TokenForm</name>
+    <message>
+        <source>Test and Save</source>
+        <translation>テストして保存</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>ユーザー</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>パスワード</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>トークン</translation>
+    </message>
+    <message>
+        <source>It is kept in your keychain, and is sent only to: %1</source>
+        <translation>キーチェーンに保存され、次の宛先にのみ送信されます: %1</translation>
+    </message>
+    <message>
+        <source>How Do I Get One?</source>
+        <translation>取得方法</translation>
+    </message>
+    <message>
+        <source>Enter the user and the password.</source>
+        <translation>ユーザーとパスワードを入力してください。</translation>
+    </message>
+    <message>
+        <source>Paste the token.</source>
+        <translation>トークンを貼り付けてください。</translation>
+    </message>
+    <message>
+        <source>This is not a token. Copy it again, without any other text.</source>
+        <translation>トークンではありません。余分な文字を含めずにコピーし直してください。</translation>
     </message>
 </context>
 <context>
@@ -15432,6 +15885,18 @@ No output: nothing since the last boot points to memory.</source>
         <source>a fault of the file store</source>
         <translation>ファイルストアの障害</translation>
     </message>
+    <message>
+        <source>not counting {nodes}, {clause}</source>
+        <translation>{nodes} を除き、{clause}</translation>
+    </message>
+    <message>
+        <source>not counting {nodes}, the cluster has no open problems</source>
+        <translation>{nodes} を除き、クラスターに未解決の問題はありません</translation>
+    </message>
+    <message>
+        <source>New messages show up live on only one side of the split.</source>
+        <translation>新しいメッセージは、分断された片側にしかリアルタイムで表示されません。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -15442,18 +15907,6 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>%1 s</source>
         <translation>%1秒</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1分</translation>
-    </message>
-    <message>
-        <source>%1 h</source>
-        <translation>%1時間</translation>
-    </message>
-    <message>
-        <source>%1 d</source>
-        <translation>%1日</translation>
     </message>
     <message>
         <source>yyyy-MM-dd</source>
@@ -15807,12 +16260,12 @@ No output: nothing since the last boot points to memory.</source>
         <translation>API: 行のリストに列を掲載</translation>
     </message>
     <message>
-        <source>Gossip: how the row holds the column</source>
-        <translation>ゴシップ: 行から見た列の状態</translation>
-    </message>
-    <message>
         <source>API and gossip: the row sees the column</source>
         <translation>APIとゴシップ: 行が列を認識</translation>
+    </message>
+    <message>
+        <source>Gossip: what the row reports about the column</source>
+        <translation>ゴシップ: 行のノードから見た列のノードの状態</translation>
     </message>
 </context>
 <context>
@@ -15936,6 +16389,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>What the files show</source>
         <translation>ファイルからの検出事項</translation>
+    </message>
+    <message>
+        <source>Consequence</source>
+        <translation>影響</translation>
     </message>
 </context>
 <context>
@@ -16063,16 +16520,8 @@ No output: nothing since the last boot points to memory.</source>
         <translation>収集対象</translation>
     </message>
     <message>
-        <source>&amp;Open Bundle…</source>
-        <translation>バンドルを開く(&amp;O)…</translation>
-    </message>
-    <message>
         <source>Shows what is in a bundle, or in the vendor&apos;s support packet</source>
         <translation>バンドルやベンダーのサポートパケットの内容を表示します</translation>
-    </message>
-    <message>
-        <source>Open Bundle</source>
-        <translation>バンドルを開く</translation>
     </message>
     <message>
         <source>Show Fol&amp;der</source>
@@ -16208,6 +16657,16 @@ No output: nothing since the last boot points to memory.</source>
         <source>&amp;Discard</source>
         <translation>破棄(&amp;D)</translation>
     </message>
+    <message>
+        <source>&amp;Open…</source>
+        <translation>開く(&amp;O)…</translation>
+    </message>
+    <message numerus="yes">
+        <source>ssh failed on %n node(s): %1</source>
+        <translation>
+            <numerusform>%n 台のノードで ssh に失敗しました: %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>rollcall::BundleReport</name>
@@ -16234,6 +16693,12 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>These files are not enough for a verdict.</source>
         <translation>これらのファイルだけでは判定できません。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Findings: %n problem(s)</source>
+        <translation>
+            <numerusform>検出結果: 問題 %n 件</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -16344,10 +16809,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>この URL に毎分アクセスし、Rollcall の停止をそのサービスから通知できるようにします。</translation>
     </message>
     <message>
-        <source>Add an alert channel</source>
-        <translation>アラートチャンネルを追加</translation>
-    </message>
-    <message>
         <source>The test was accepted: %1</source>
         <translation>テストは受理されました: %1</translation>
     </message>
@@ -16396,14 +16857,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>重大な問題のみ</translation>
     </message>
     <message>
-        <source>Send a Test</source>
-        <translation>テストを送信</translation>
-    </message>
-    <message>
-        <source>&amp;Add</source>
-        <translation>追加(&amp;A)</translation>
-    </message>
-    <message>
         <source>Secrets go into the keychain, never into the file.</source>
         <translation>シークレットはファイルではなくキーチェーンに保存されます。</translation>
     </message>
@@ -16443,6 +16896,14 @@ No output: nothing since the last boot points to memory.</source>
         <source>Paste the integration key of a service that uses the Events API v2. A test opens a real incident.</source>
         <translation>Events API v2 を使うサービスのインテグレーションキーを貼り付けてください。テストでは実際にインシデントが作成されます。</translation>
     </message>
+    <message>
+        <source>Test and Add</source>
+        <translation>テストして追加</translation>
+    </message>
+    <message>
+        <source>Add Untested</source>
+        <translation>テストせずに追加</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ChannelSettings</name>
@@ -16455,20 +16916,8 @@ No output: nothing since the last boot points to memory.</source>
         <translation>テストを送信</translation>
     </message>
     <message>
-        <source>Get a message in chat, by e-mail or on your phone when %1 has a problem. Quiet hours do not apply.</source>
-        <translation>%1 に問題が起きると、チャット、メール、スマートフォンに通知します。通知を控える時間帯は適用されません。</translation>
-    </message>
-    <message>
-        <source>Channels are saved in a cluster file. Choose one of your own clusters to add one.</source>
-        <translation>チャンネルはクラスターファイルに保存されます。追加するには、ご自身のクラスターを選択してください。</translation>
-    </message>
-    <message>
         <source>Remove</source>
         <translation>削除</translation>
-    </message>
-    <message>
-        <source>Critical problems only</source>
-        <translation>重大な問題のみ</translation>
     </message>
     <message>
         <source>Without a keychain, its secret is kept only until Rollcall quits</source>
@@ -16486,12 +16935,59 @@ No output: nothing since the last boot points to memory.</source>
         <source>This window will send nothing more to %1. Restart any watch or recording service that is running. The secret stays where it is stored.</source>
         <translation>このウィンドウから %1 へは今後送信されません。実行中の watch や記録サービスは再起動してください。シークレットは保存されたままです。</translation>
     </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1（宛先 %2）</translation>
+    </message>
+    <message>
+        <source>%1, critical problems only</source>
+        <translation>%1、重大な問題のみ</translation>
+    </message>
+    <message>
+        <source>%1, warnings too</source>
+        <translation>%1、警告も含む</translation>
+    </message>
+    <message>
+        <source>This window sends alerts for as long as it is open. Quiet hours do not apply.</source>
+        <translation>このウィンドウは、開いている間アラートを送信します。通知の休止時間は適用されません。</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ChartGrid</name>
     <message>
         <source>%1 over time</source>
         <translation>%1の推移</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::CloseQuestions</name>
+    <message>
+        <source>Close the cluster</source>
+        <translation>クラスターを閉じる</translation>
+    </message>
+    <message>
+        <source>%1 is a production cluster. Once it is closed, Rollcall no longer watches it, records it or notifies you.</source>
+        <translation>%1は本番クラスターです。閉じると、監視、記録、通知が行われなくなります。</translation>
+    </message>
+    <message>
+        <source>Close Cluster</source>
+        <translation>クラスターを閉じる</translation>
+    </message>
+    <message>
+        <source>Keep Watching</source>
+        <translation>監視を継続</translation>
+    </message>
+    <message>
+        <source>Quit Rollcall</source>
+        <translation>Rollcall を終了</translation>
+    </message>
+    <message>
+        <source>Alerts for %1 stop when you quit, unless a recorder or “rollcall watch” also sends them.</source>
+        <translation>レコーダーや「rollcall watch」も送信している場合を除き、終了すると %1 のアラートは止まります。</translation>
+    </message>
+    <message>
+        <source>Quit</source>
+        <translation>終了</translation>
     </message>
 </context>
 <context>
@@ -16766,6 +17262,14 @@ No output: nothing since the last boot points to memory.</source>
         <source>part of %1, %2</source>
         <translation>%1の構成要素、%2</translation>
     </message>
+    <message>
+        <source>opened file</source>
+        <translation>開いているファイル</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>ヘルプ</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::CommandTestLabel</name>
@@ -17007,6 +17511,10 @@ No output: nothing since the last boot points to memory.</source>
         <source>Add &amp;Servers…</source>
         <translation>サーバーを追加(&amp;S)…</translation>
     </message>
+    <message>
+        <source>Accept Host &amp;Keys</source>
+        <translation>ホスト鍵を承認(&amp;K)</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ConnectionTest</name>
@@ -17160,34 +17668,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>PostgreSQLサーバーを入力するか、接続文字列を貼り付けてください。</translation>
     </message>
     <message>
-        <source>&amp;Servers</source>
-        <translation>サーバー(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;User</source>
-        <translation>ユーザー(&amp;U)</translation>
-    </message>
-    <message>
-        <source>A role in pg_monitor</source>
-        <translation>pg_monitor に属するロール</translation>
-    </message>
-    <message>
-        <source>&amp;Password</source>
-        <translation>パスワード(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Database</source>
-        <translation>データベース(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Product default</source>
-        <translation>製品の既定値</translation>
-    </message>
-    <message>
-        <source>Require TLS and &amp;verify the certificate</source>
-        <translation>TLSを必須にして証明書を検証(&amp;V)</translation>
-    </message>
-    <message>
         <source>&amp;Add</source>
         <translation>追加(&amp;A)</translation>
     </message>
@@ -17208,20 +17688,55 @@ No output: nothing since the last boot points to memory.</source>
         <translation>ログイン情報とこれらの設定は%1にも適用されます。</translation>
     </message>
     <message>
-        <source>Use host:port or postgres://user:password@host/database. If the password has special characters, enter it separately.</source>
-        <translation>host:port または postgres://user:password@host/database の形式で入力してください。特殊文字を含むパスワードは別に入力してください。</translation>
-    </message>
-    <message>
-        <source>Enter both user and password, or neither.</source>
-        <translation>ユーザー名とパスワードは両方入力するか、両方空にしてください。</translation>
-    </message>
-    <message>
         <source>Waiting for the keychain…</source>
         <translation>キーチェーンの応答待ち…</translation>
     </message>
     <message>
         <source>Not stored: %1</source>
         <translation>保存されませんでした: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::DatabaseFields</name>
+    <message>
+        <source>&amp;Servers</source>
+        <translation>サーバー(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>ユーザー(&amp;U)</translation>
+    </message>
+    <message>
+        <source>A role in pg_monitor</source>
+        <translation>pg_monitor に属するロール</translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation>パスワード(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Unchanged</source>
+        <translation>変更なし</translation>
+    </message>
+    <message>
+        <source>&amp;Database</source>
+        <translation>データベース(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Product default</source>
+        <translation>製品の既定値</translation>
+    </message>
+    <message>
+        <source>Require TLS and &amp;verify the certificate</source>
+        <translation>TLSを必須にして証明書を検証(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Use host:port or postgres://user:password@host/database. If the password has special characters, enter it separately.</source>
+        <translation>host:port または postgres://user:password@host/database の形式で入力してください。特殊文字を含むパスワードは別に入力してください。</translation>
+    </message>
+    <message>
+        <source>Enter both user and password, or neither.</source>
+        <translation>ユーザー名とパスワードは両方入力するか、両方空にしてください。</translation>
     </message>
 </context>
 <context>
@@ -17660,10 +18175,6 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Reading the recording %1…</source>
         <translation>記録%1を読み込み中…</translation>
-    </message>
-    <message>
-        <source>Open a recording</source>
-        <translation>記録を開く</translation>
     </message>
     <message>
         <source>Cannot read the cluster file</source>
@@ -18578,10 +19089,6 @@ No output: nothing since the last boot points to memory.</source>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
-    <message>
-        <source>No check was left out.</source>
-        <translation>省略された確認はありません。</translation>
-    </message>
 </context>
 <context>
     <name>rollcall::HelpWindow</name>
@@ -18667,6 +19174,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Coming up</source>
         <translation>今後の予定</translation>
+    </message>
+    <message>
+        <source>impact unknown for %1</source>
+        <translation>影響不明 %1</translation>
     </message>
 </context>
 <context>
@@ -18994,14 +19505,6 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>The host key of %1 is not known yet</source>
         <translation>%1のホスト鍵は未登録です</translation>
-    </message>
-    <message>
-        <source>Compare the fingerprint with the one from the host&apos;s administrator. Accepting adds the key to %1.</source>
-        <translation>フィンガープリントをホストの管理者から入手したものと照合してください。承認すると鍵が%1に追加されます。</translation>
-    </message>
-    <message>
-        <source>Cannot write %1: %2</source>
-        <translation>%1に書き込めません: %2</translation>
     </message>
 </context>
 <context>
@@ -19507,6 +20010,49 @@ No output: nothing since the last boot points to memory.</source>
     </message>
 </context>
 <context>
+    <name>rollcall::LoginTest</name>
+    <message>
+        <source>the login gives no shell</source>
+        <translation>ログインしてもシェルを使えません</translation>
+    </message>
+    <message>
+        <source>the host key is not known yet</source>
+        <translation>ホスト鍵が未登録です</translation>
+    </message>
+    <message>
+        <source>Log in once by hand, and check the key. It may also be that of a jump host.</source>
+        <translation>一度手動でログインして鍵を確認してください。踏み台ホストの鍵の場合もあります。</translation>
+    </message>
+    <message>
+        <source>the host key has changed</source>
+        <translation>ホスト鍵が変わっています</translation>
+    </message>
+    <message>
+        <source>Someone may be intercepting the connection. Ask the host&apos;s administrator before you remove the old key from known_hosts.</source>
+        <translation>通信が傍受されているおそれがあります。known_hostsから古い鍵を削除する前に、ホストの管理者に確認してください。</translation>
+    </message>
+    <message>
+        <source>none of your keys is accepted</source>
+        <translation>どの鍵も受け付けられません</translation>
+    </message>
+    <message>
+        <source>Check that ssh logs in to this host without a prompt. A key with a passphrase needs ssh-add.</source>
+        <translation>このホストにsshで対話入力なしでログインできるか確認してください。パスフレーズ付きの鍵にはssh-addが必要です。</translation>
+    </message>
+    <message>
+        <source>no connection</source>
+        <translation>接続できません</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>the login works</source>
+        <translation>ログインできます</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::LogsPage</name>
     <message>
         <source>Follow</source>
@@ -19600,22 +20146,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>時間(&amp;T)</translation>
     </message>
     <message>
-        <source>Close the cluster</source>
-        <translation>クラスターを閉じる</translation>
-    </message>
-    <message>
-        <source>%1 is a production cluster. Once it is closed, Rollcall no longer watches it, records it or notifies you.</source>
-        <translation>%1は本番クラスターです。閉じると、監視、記録、通知が行われなくなります。</translation>
-    </message>
-    <message>
-        <source>Close Cluster</source>
-        <translation>クラスターを閉じる</translation>
-    </message>
-    <message>
-        <source>Keep Watching</source>
-        <translation>監視を継続</translation>
-    </message>
-    <message>
         <source>Asking now</source>
         <translation>問い合わせ中</translation>
     </message>
@@ -19703,6 +20233,65 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Schedule maintenance</source>
         <translation>メンテナンスの予定を追加</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::MissingSecretsCard</name>
+    <message>
+        <source>Missing secrets</source>
+        <translation>不足しているシークレット</translation>
+    </message>
+    <message>
+        <source>This cluster needs secrets that are not in your keychain. Without a keychain, they stay in memory until Rollcall quits.</source>
+        <translation>このクラスターには、キーチェーンにないシークレットが必要です。キーチェーンがない場合は、Rollcall の終了までメモリに保持されます。</translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>The %1 token</source>
+        <translation>%1 のトークン</translation>
+    </message>
+    <message>
+        <source>The password of %1</source>
+        <translation>%1 のパスワード</translation>
+    </message>
+    <message>
+        <source>The gossip key</source>
+        <translation>ゴシップの鍵</translation>
+    </message>
+    <message>
+        <source>The database password</source>
+        <translation>データベースのパスワード</translation>
+    </message>
+    <message>
+        <source>The password for the proxy&apos;s statistics</source>
+        <translation>プロキシ統計のパスワード</translation>
+    </message>
+    <message>
+        <source>The secret for Prometheus</source>
+        <translation>Prometheus のシークレット</translation>
+    </message>
+    <message>
+        <source>The mail server&apos;s password</source>
+        <translation>メールサーバーのパスワード</translation>
+    </message>
+    <message>
+        <source>The PagerDuty key</source>
+        <translation>PagerDuty のキー</translation>
+    </message>
+    <message>
+        <source>The URL for alerts: %1</source>
+        <translation>アラートの URL: %1</translation>
+    </message>
+    <message>
+        <source>Waiting for the keychain…</source>
+        <translation>キーチェーンの応答待ち…</translation>
+    </message>
+    <message>
+        <source>Not stored: %1</source>
+        <translation>保存されませんでした: %1</translation>
     </message>
 </context>
 <context>
@@ -20362,6 +20951,14 @@ No output: nothing since the last boot points to memory.</source>
         <source>The whole group</source>
         <translation>グループ全体</translation>
     </message>
+    <message>
+        <source>Opened file</source>
+        <translation>開いているファイル</translation>
+    </message>
+    <message>
+        <source>%1 (file)</source>
+        <translation>%1（ファイル）</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::RecordedCluster</name>
@@ -20413,48 +21010,8 @@ No output: nothing since the last boot points to memory.</source>
         <translation>応答が大きすぎます。</translation>
     </message>
     <message>
-        <source>It uses a newer format. Upgrade Rollcall on this computer.</source>
-        <translation>より新しい形式が使われています。このコンピューターの Rollcall をアップグレードしてください。</translation>
-    </message>
-    <message>
-        <source>Its answer cannot be read.</source>
-        <translation>応答を読み取れません。</translation>
-    </message>
-    <message>
-        <source>“%1” is another cluster there: no node has the same name and address.</source>
-        <translation>レコーダー上の「%1」は別のクラスターです。名前とアドレスが一致するノードがありません。</translation>
-    </message>
-    <message>
-        <source>Its clock and this computer&apos;s differ by %L1 s. Correct the one that is wrong.</source>
-        <translation>このコンピューターと時刻が %L1 秒ずれています。誤っているほうを修正してください。</translation>
-    </message>
-    <message>
-        <source>When asked, the recorder %1 had not seen the cluster since %2. Is its service running?</source>
-        <translation>問い合わせの時点で、レコーダー %1 は %2 以降クラスターを確認できていませんでした。サービスは動作していますか？</translation>
-    </message>
-    <message>
         <source>The history on this computer cannot be written.</source>
         <translation>このコンピューターの履歴に書き込めません。</translation>
-    </message>
-    <message>
-        <source>Rollcall is not installed there.</source>
-        <translation>接続先に Rollcall がインストールされていません。</translation>
-    </message>
-    <message>
-        <source>Its Rollcall is too old. Upgrade it, and restart its service.</source>
-        <translation>接続先の Rollcall が古すぎます。アップグレードしてサービスを再起動してください。</translation>
-    </message>
-    <message>
-        <source>The transfer was cut off, and will be tried again.</source>
-        <translation>転送が中断されました。後で再試行します。</translation>
-    </message>
-    <message>
-        <source>ssh failed: %1</source>
-        <translation>ssh が失敗しました: %1</translation>
-    </message>
-    <message>
-        <source>It answered: %1</source>
-        <translation>応答: %1</translation>
     </message>
     <message>
         <source>The history cannot be fetched from %1. %2</source>
@@ -20631,10 +21188,6 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>The cluster keeps using the old secret until its file is corrected.</source>
         <translation>ファイルを修正するまで、クラスターは古いシークレットを使い続けます。</translation>
-    </message>
-    <message>
-        <source>%1 needs the secret “%2”, but no keychain is running. Paste it here, and it stays in memory until Rollcall quits.</source>
-        <translation>%1にはシークレット「%2」が必要ですが、キーチェーンが動作していません。ここに貼り付けると、Rollcallの終了までメモリに保持します。</translation>
     </message>
     <message>
         <source>Remove the cluster</source>
@@ -20818,12 +21371,8 @@ No output: nothing since the last boot points to memory.</source>
         <translation>1時間値とインシデント</translation>
     </message>
     <message>
-        <source>Alert channels</source>
-        <translation>アラートチャンネル</translation>
-    </message>
-    <message>
-        <source>chat, Slack, e-mail, webhook, phone, Apprise, heartbeat</source>
-        <translation>チャット, Slack, メール, Webhook, スマートフォン, Apprise, ハートビート</translation>
+        <source>Manage Cluster</source>
+        <translation>クラスターを管理</translation>
     </message>
 </context>
 <context>
@@ -20990,6 +21539,142 @@ No output: nothing since the last boot points to memory.</source>
     </message>
 </context>
 <context>
+    <name>rollcall::SetupForm</name>
+    <message>
+        <source>Save Anyway</source>
+        <translation>このまま保存</translation>
+    </message>
+    <message>
+        <source>Keep in &amp;Memory</source>
+        <translation>メモリに保持(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>コマンド</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>コピー</translation>
+    </message>
+    <message>
+        <source>Testing…</source>
+        <translation>テスト中…</translation>
+    </message>
+    <message>
+        <source>The test of %1 stopped</source>
+        <translation>%1のテストは途中で止まりました</translation>
+    </message>
+    <message>
+        <source>Not saved yet</source>
+        <translation>まだ保存されていません</translation>
+    </message>
+    <message>
+        <source>Saving…</source>
+        <translation>保存中…</translation>
+    </message>
+    <message>
+        <source>Not stored: %1</source>
+        <translation>保存されませんでした: %1</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SetupPage</name>
+    <message>
+        <source>token, metrics, proxy, database, PostgreSQL, ssh, alerts, channels, chat, Slack, e-mail, webhook, heartbeat, recorder, secrets, not checked</source>
+        <translation>トークン, メトリクス, プロキシ, データベース, PostgreSQL, ssh, アラート, チャンネル, チャット, Slack, メール, Webhook, ハートビート, レコーダー, シークレット, 未確認</translation>
+    </message>
+    <message>
+        <source>What Rollcall can see</source>
+        <translation>Rollcall が確認できるもの</translation>
+    </message>
+    <message>
+        <source>Add Your Cluster…</source>
+        <translation>クラスターを追加…</translation>
+    </message>
+    <message>
+        <source>When you are away</source>
+        <translation>不在のとき</translation>
+    </message>
+    <message>
+        <source>Setup: %1 of %2</source>
+        <translation>セットアップ: %1/%2</translation>
+    </message>
+    <message>
+        <source>Each row is optional, and is tested when you save it.</source>
+        <translation>各行は任意で、保存時にテストされます。</translation>
+    </message>
+    <message>
+        <source>Add a cluster of your own to set it up here.</source>
+        <translation>自分のクラスターを追加すると、ここで設定できます。</translation>
+    </message>
+    <message>
+        <source>Cannot read the cluster file</source>
+        <translation>クラスターファイルを読み取れません</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>保存しました: %1</translation>
+    </message>
+    <message>
+        <source>Setup</source>
+        <translation>セットアップ</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SetupProgress</name>
+    <message>
+        <source>Needs your consent</source>
+        <translation>同意が必要です</translation>
+    </message>
+    <message>
+        <source>Testing…</source>
+        <translation>テスト中…</translation>
+    </message>
+    <message>
+        <source>A channel needs a look</source>
+        <translation>確認が必要なチャンネルがあります</translation>
+    </message>
+    <message>
+        <source>Its service is enabled on this computer</source>
+        <translation>このコンピューターでサービスが有効です</translation>
+    </message>
+</context>
+<context>
+    <name>rollcall::SetupRowView</name>
+    <message>
+        <source>You do without it</source>
+        <translation>使用しません</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>閉じる</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>変更</translation>
+    </message>
+    <message>
+        <source>Review…</source>
+        <translation>確認…</translation>
+    </message>
+    <message>
+        <source>Set Up…</source>
+        <translation>設定…</translation>
+    </message>
+    <message>
+        <source>Use It</source>
+        <translation>使用する</translation>
+    </message>
+    <message>
+        <source>Do Without</source>
+        <translation>使用しない</translation>
+    </message>
+</context>
+<context>
     <name>rollcall::Shell</name>
     <message>
         <source>notifications are off</source>
@@ -21022,6 +21707,14 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>A live cluster is critical: %1</source>
+        <translation>監視中のクラスターが重大な状態です: %1</translation>
+    </message>
+    <message>
+        <source>Add Your Cluster…</source>
+        <translation>クラスターを追加…</translation>
     </message>
 </context>
 <context>
@@ -21811,10 +22504,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>開く(&amp;O)…</translation>
     </message>
     <message>
-        <source>Open Recor&amp;ding…</source>
-        <translation>記録を開く(&amp;D)…</translation>
-    </message>
-    <message>
         <source>Open &amp;Recent</source>
         <translation>最近使ったファイル(&amp;R)</translation>
     </message>
@@ -22019,16 +22708,28 @@ Free software: GNU General Public License, version 3 or later. No account, no te
         <translation>ログ</translation>
     </message>
     <message>
-        <source>Open Bundle…</source>
-        <translation>バンドルを開く…</translation>
-    </message>
-    <message>
         <source>Audit</source>
         <translation>監査</translation>
     </message>
     <message>
         <source>Compare</source>
         <translation>比較</translation>
+    </message>
+    <message>
+        <source>cluster file, recording, bundle, support packet, log</source>
+        <translation>クラスターファイル, 記録, バンドル, サポートパケット, ログ</translation>
+    </message>
+    <message>
+        <source>Setup</source>
+        <translation>セットアップ</translation>
+    </message>
+    <message>
+        <source>Back Across Clusters</source>
+        <translation>クラスターをまたいで戻る</translation>
+    </message>
+    <message>
+        <source>&amp;Close File</source>
+        <translation>ファイルを閉じる(&amp;C)</translation>
     </message>
 </context>
 </TS>
