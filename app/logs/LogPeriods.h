@@ -8,7 +8,7 @@
 
 namespace rollcall {
 
-/// Decides which entries of one problem belong together in time, and whether they are enough. logs.md has the rules.
+/// Decides which entries of one problem belong together in time, and whether they are enough. rules.md has details.
 class LogPeriods
 {
 public:

@@ -24,7 +24,7 @@ struct LogSign
 /// Oldest first; of a flood, only a sample.
 std::vector<LogSign> signsIn(const LogIndex &index);
 
-/// Decides when failures in the logs are a fault, and when it is over. watching-logs.md has the rules.
+/// Decides when failures in the logs are a fault, and when it is over. rules.md has the details.
 class LoggedFaults
 {
 public:

@@ -30,7 +30,7 @@ TextTable::Row UsersModel::rowFor(const ActivityState &activity)
     QStringList cells{activityTitle(type, words::wording())};
     if (activity.failedShare && (suffers || activity.lack != Lack::Attempts)) {
         const double percent = 100 * *activity.failedShare;
-        const double scale = percent < 1 || percent > 99 ? 10 : 1;
+        const double scale = percent < 10 || percent > 99 ? 10 : 1;
         cells << QString() << words::count(activity.perMinute.value_or(0))
               << tr("%1 %").arg(QLocale().toString(std::round(percent * scale) / scale))
               << (activity.meanMs ? words::latency(*activity.meanMs) : QString());
