@@ -150,6 +150,12 @@ TEST_F(BoardCardsTest, TheHeaderHasTheForecastOfALeakOnce)
     EXPECT_EQ(forecasts(), 1);
 }
 
+TEST_F(BoardCardsTest, StuckGoroutinesKeepTheirChart)
+{
+    clusters.add(nodes(3).add(Code::GoroutinesWaiting, {1}, {{u"waiting"_s, 598}}));
+    EXPECT_TRUE(child<QAbstractButton>("boardTrend.chart").isChecked());
+}
+
 TEST_F(BoardCardsTest, ACauseFromALogIsQuotedAndLeadsThere)
 {
     const QString line = u"listen tcp :8065: <b>address already in use"_s;

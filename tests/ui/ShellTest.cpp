@@ -231,6 +231,7 @@ TEST_F(ShellTest, TheBoardOfASmallClusterSaysWhatToDoAndWhatHappened)
     ASSERT_TRUE(waitFor([this] { return text("boardChanges").find("· over") != std::string::npos; }));
     EXPECT_THAT(text("boardChanges"), HasSubstr("app2 was down"));
     EXPECT_THAT(text("whatHappened"), HasSubstr("100 %\navailable · watched for only"));
+    EXPECT_THAT(text("whatHappened"), HasSubstr(" · impact unknown for "));
     child("boardChanges").findChild<QAbstractButton *>(u"to.incidents"_s)->click();
     EXPECT_EQ(page(), u"incidents"_s);
     EXPECT_TRUE(waitFor([this] { return text("incidentDetails").find("app2") != std::string::npos; }));

@@ -111,6 +111,8 @@ void tellProblem(Headline &line, const ClusterState &state)
         text = text.section(colon, 1);
     if (impact.level != UserImpact::Level::Unknown && !text.isEmpty())
         line.facts << text;
+    else if (familyOf(worst.cause().code) == Family::Load && impact.failedShare.value_or(1) <= 0)
+        line.facts << Headline::tr("no failed requests seen");
 }
 
 } // namespace

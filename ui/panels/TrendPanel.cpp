@@ -57,7 +57,8 @@ void TrendPanel::setSubject(const Problem *problem)
         m_ofProblem = Users;
         for (const auto *findings : {&problem->roots, &problem->effects})
             std::ranges::for_each(*findings, std::bind_front(&ChartedActivities::add, &activities));
-    } else if (isLeak || (entryOf(cause).charts && cause != Code::NodeUnreachable)) { // a dead node has no figures
+    } else if (isLeak || cause == Code::GoroutinesWaiting ||
+               (entryOf(cause).charts && cause != Code::NodeUnreachable)) { // a dead node has no figures
         m_ofProblem = Chart;
     }
     m_model.setSubject(cause, activities);

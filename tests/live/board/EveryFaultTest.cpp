@@ -80,8 +80,8 @@ TEST(EveryFault, ShowsCauseEvidenceAndFirstStepWithoutScrolling)
         const ProblemStory story = storyOf(*state, diagnosisOf(*state)->problems.at(0), words::wording());
         const QString why = QString::fromStdString(textInSight(card, u"boardWhy"_s));
         const QString said = QString::fromStdString(textInSight(*whole.window, u"header"_s)) + why;
-        EXPECT_TRUE(said.contains(story.sentence.chopped(1).section(u':', 0, 0), Qt::CaseInsensitive))
-            << qPrintable(said);
+        for (const QString &clause : story.sentence.chopped(1).section(u':', 0, 0).split(u"; "_s))
+            EXPECT_TRUE(said.contains(clause, Qt::CaseInsensitive)) << qPrintable(said);
         EXPECT_FALSE(why.contains(story.headline + u"."_s) || why.contains(story.headline + u":"_s)) << qPrintable(why);
         EXPECT_NE(textInSight(card, u"boardEvidence"_s), "");
         EXPECT_THAT(textInSight(card, u"step1"_s), testing::HasSubstr(story.advice.at(0).text.toStdString()));
