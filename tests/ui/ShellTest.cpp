@@ -221,7 +221,6 @@ TEST_F(ShellTest, TheBoardOfASmallClusterSaysWhatToDoAndWhatHappened)
     crash();
     whole.settle();
     EXPECT_THAT(child("doThisNow").findChild<QTextEdit *>()->toPlainText().toStdString(), HasSubstr("systemctl"));
-
     EXPECT_FALSE(child("boardTrend").findChild<TimeChart *>()->isVisible());
 
     whole.maker.mend(1);
