@@ -1906,12 +1906,12 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Legen Sie in der Datenbank des Produkts eine Rolle nur zum Lesen an, mit einem eigenen Passwort anstelle der Punkte. Lassen Sie sie dann in pg_hba.conf zu.</translation>
     </message>
     <message>
-        <source>You can also paste a connection string. The password is kept in your keychain.</source>
-        <translation>Sie können auch einen Verbindungsstring einfügen. Das Passwort kommt in Ihren Schlüsselbund.</translation>
-    </message>
-    <message>
         <source>Check the password and pg_hba.conf, and that the statements above have run in this database.</source>
         <translation>Prüfen Sie das Passwort, pg_hba.conf und ob die Anweisungen oben in dieser Datenbank ausgeführt wurden.</translation>
+    </message>
+    <message>
+        <source>You can also paste a connection string. The password goes into your keychain; without one, keep a copy.</source>
+        <translation>Sie können auch einen Verbindungsstring einfügen. Das Passwort kommt in Ihren Schlüsselbund; haben Sie keinen, bewahren Sie eine Kopie auf.</translation>
     </message>
 </context>
 <context>
@@ -3501,6 +3501,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>threshold reached in about %1</source>
         <translation>Schwelle in etwa %1 erreicht</translation>
     </message>
+    <message>
+        <source>no failed requests seen</source>
+        <translation>keine fehlgeschlagenen Anfragen gesehen</translation>
+    </message>
 </context>
 <context>
     <name>HostConsent</name>
@@ -4500,6 +4504,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>History and alerts while this window is closed</source>
         <translation>Verlauf und Alarme bei geschlossenem Fenster</translation>
     </message>
+    <message>
+        <source>Waiting for %1…</source>
+        <translation>Warten auf %1 …</translation>
+    </message>
 </context>
 <context>
     <name>Silence</name>
@@ -4781,10 +4789,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Token</translation>
     </message>
     <message>
-        <source>It is kept in your keychain, and is sent only to: %1</source>
-        <translation>Es kommt in Ihren Schlüsselbund und geht nur an: %1</translation>
-    </message>
-    <message>
         <source>How Do I Get One?</source>
         <translation>Woher bekomme ich das?</translation>
     </message>
@@ -4799,6 +4803,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>This is not a token. Copy it again, without any other text.</source>
         <translation>Das ist kein Token. Kopieren Sie es erneut, ohne weiteren Text.</translation>
+    </message>
+    <message>
+        <source>It goes into your keychain; without one, keep a copy. It is sent only to: %1</source>
+        <translation>Es kommt in Ihren Schlüsselbund; haben Sie keinen, bewahren Sie eine Kopie auf. Es geht nur an: %1</translation>
     </message>
 </context>
 <context>

@@ -1906,12 +1906,12 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Cree un rol de solo lectura en la base de datos del producto, con una contraseña propia en lugar de los puntos. Después admítalo en pg_hba.conf.</translation>
     </message>
     <message>
-        <source>You can also paste a connection string. The password is kept in your keychain.</source>
-        <translation>También puede pegar una cadena de conexión. La contraseña se guarda en su llavero.</translation>
-    </message>
-    <message>
         <source>Check the password and pg_hba.conf, and that the statements above have run in this database.</source>
         <translation>Compruebe la contraseña, pg_hba.conf y que las sentencias de arriba se ejecutaron en esta base de datos.</translation>
+    </message>
+    <message>
+        <source>You can also paste a connection string. The password goes into your keychain; without one, keep a copy.</source>
+        <translation>También puede pegar una cadena de conexión. La contraseña se guarda en su llavero; si no tiene, conserve una copia.</translation>
     </message>
 </context>
 <context>
@@ -3501,6 +3501,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>threshold reached in about %1</source>
         <translation>alcanza el umbral en aprox. %1</translation>
     </message>
+    <message>
+        <source>no failed requests seen</source>
+        <translation>no se han visto solicitudes fallidas</translation>
+    </message>
 </context>
 <context>
     <name>HostConsent</name>
@@ -4500,6 +4504,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>History and alerts while this window is closed</source>
         <translation>Historial y alertas con esta ventana cerrada</translation>
     </message>
+    <message>
+        <source>Waiting for %1…</source>
+        <translation>En espera: %1…</translation>
+    </message>
 </context>
 <context>
     <name>Silence</name>
@@ -4781,10 +4789,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Token</translation>
     </message>
     <message>
-        <source>It is kept in your keychain, and is sent only to: %1</source>
-        <translation>Se guarda en su llavero y solo se envía a: %1</translation>
-    </message>
-    <message>
         <source>How Do I Get One?</source>
         <translation>¿Cómo lo obtengo?</translation>
     </message>
@@ -4799,6 +4803,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>This is not a token. Copy it again, without any other text.</source>
         <translation>Esto no es un token. Cópielo de nuevo, sin más texto.</translation>
+    </message>
+    <message>
+        <source>It goes into your keychain; without one, keep a copy. It is sent only to: %1</source>
+        <translation>Se guarda en su llavero; si no tiene, conserve una copia. Solo se envía a: %1</translation>
     </message>
 </context>
 <context>

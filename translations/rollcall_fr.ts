@@ -1906,12 +1906,12 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Créez un rôle en lecture seule dans la base du produit, avec votre propre mot de passe à la place des points. Autorisez-le ensuite dans pg_hba.conf.</translation>
     </message>
     <message>
-        <source>You can also paste a connection string. The password is kept in your keychain.</source>
-        <translation>Vous pouvez aussi coller une chaîne de connexion. Le mot de passe est conservé dans votre trousseau.</translation>
-    </message>
-    <message>
         <source>Check the password and pg_hba.conf, and that the statements above have run in this database.</source>
         <translation>Vérifiez le mot de passe, pg_hba.conf, et que les instructions ci-dessus ont été exécutées dans cette base.</translation>
+    </message>
+    <message>
+        <source>You can also paste a connection string. The password goes into your keychain; without one, keep a copy.</source>
+        <translation>Vous pouvez aussi coller une chaîne de connexion. Le mot de passe va dans votre trousseau&#xa0;; sans trousseau, gardez-en une copie.</translation>
     </message>
 </context>
 <context>
@@ -3501,6 +3501,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>threshold reached in about %1</source>
         <translation>seuil atteint dans environ %1</translation>
     </message>
+    <message>
+        <source>no failed requests seen</source>
+        <translation>aucune requête en échec observée</translation>
+    </message>
 </context>
 <context>
     <name>HostConsent</name>
@@ -4500,6 +4504,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>History and alerts while this window is closed</source>
         <translation>Historique et alertes quand cette fenêtre est fermée</translation>
     </message>
+    <message>
+        <source>Waiting for %1…</source>
+        <translation>En attente&#xa0;: %1…</translation>
+    </message>
 </context>
 <context>
     <name>Silence</name>
@@ -4781,10 +4789,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Jeton</translation>
     </message>
     <message>
-        <source>It is kept in your keychain, and is sent only to: %1</source>
-        <translation>Il est conservé dans votre trousseau et n’est envoyé qu’à&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>How Do I Get One?</source>
         <translation>Comment l’obtenir&#xa0;?</translation>
     </message>
@@ -4799,6 +4803,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>This is not a token. Copy it again, without any other text.</source>
         <translation>Ce n’est pas un jeton. Copiez-le à nouveau, sans autre texte.</translation>
+    </message>
+    <message>
+        <source>It goes into your keychain; without one, keep a copy. It is sent only to: %1</source>
+        <translation>Il va dans votre trousseau&#xa0;; sans trousseau, gardez-en une copie. Il n’est envoyé qu’à&#xa0;: %1</translation>
     </message>
 </context>
 <context>

@@ -1902,12 +1902,12 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>製品のデータベースに読み取り専用ロールを作成してください。「…」は任意のパスワードに置き換えます。その後、pg_hba.conf で接続を許可します。</translation>
     </message>
     <message>
-        <source>You can also paste a connection string. The password is kept in your keychain.</source>
-        <translation>接続文字列を貼り付けることもできます。パスワードはキーチェーンに保存されます。</translation>
-    </message>
-    <message>
         <source>Check the password and pg_hba.conf, and that the statements above have run in this database.</source>
         <translation>パスワードと pg_hba.conf、および上の文をこのデータベースで実行したことを確認してください。</translation>
+    </message>
+    <message>
+        <source>You can also paste a connection string. The password goes into your keychain; without one, keep a copy.</source>
+        <translation>接続文字列も貼り付けられます。パスワードはキーチェーンに保存されます。ない場合は控えを保管してください。</translation>
     </message>
 </context>
 <context>
@@ -3489,6 +3489,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>threshold reached in about %1</source>
         <translation>約 %1 でしきい値に到達</translation>
     </message>
+    <message>
+        <source>no failed requests seen</source>
+        <translation>失敗したリクエストは見られません</translation>
+    </message>
 </context>
 <context>
     <name>HostConsent</name>
@@ -4481,6 +4485,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>History and alerts while this window is closed</source>
         <translation>ウィンドウを閉じている間の履歴とアラート</translation>
     </message>
+    <message>
+        <source>Waiting for %1…</source>
+        <translation>%1を待機中…</translation>
+    </message>
 </context>
 <context>
     <name>Silence</name>
@@ -4759,10 +4767,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>トークン</translation>
     </message>
     <message>
-        <source>It is kept in your keychain, and is sent only to: %1</source>
-        <translation>キーチェーンに保存され、次の宛先にのみ送信されます: %1</translation>
-    </message>
-    <message>
         <source>How Do I Get One?</source>
         <translation>取得方法</translation>
     </message>
@@ -4777,6 +4781,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>This is not a token. Copy it again, without any other text.</source>
         <translation>トークンではありません。余分な文字を含めずにコピーし直してください。</translation>
+    </message>
+    <message>
+        <source>It goes into your keychain; without one, keep a copy. It is sent only to: %1</source>
+        <translation>キーチェーンに保存されます。ない場合は控えを保管してください。送信先は次のみです: %1</translation>
     </message>
 </context>
 <context>

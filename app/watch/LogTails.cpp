@@ -43,6 +43,18 @@ bool isConclusive(const QJsonObject &logged)
     return logged.contains(u"role") && (!part || part->settings.isEmpty() || !partReasonIn(logged).isEmpty());
 }
 
+/// The offer by which the node's API gives its log, if it answers.
+std::optional<std::size_t> apiOfferFor(const TargetState &node, BundleSource &source)
+{
+    if (!node.facts.reachability.isLive())
+        return std::nullopt;
+    const std::vector<CollectOffer> &offers = source.offers();
+    const auto offer = std::ranges::find_if(offers, [&node](const CollectOffer &each) {
+        return each.target == node.id && each.scope == CollectOffer::Scope::MissingLogs;
+    });
+    return offer == offers.end() ? std::nullopt : std::optional(std::size_t(offer - offers.begin()));
+}
+
 } // namespace
 
 LogTails::LogTails(Watch &watch, Clock &clock, Watch::Options options, Tell tell)
@@ -171,19 +183,16 @@ void LogTails::fetch()
             std::ranges::find(state->targets, name, [](const TargetStatePtr &each) { return each->settings.name; });
         if (node == state->targets.end())
             continue;
-        static const std::vector<CollectOffer> none;
-        const std::vector<CollectOffer> &offers = (*node)->facts.reachability.isLive() ? m_source->offers() : none;
-        const auto offer = std::ranges::find_if(offers, [&node](const CollectOffer &each) {
-            return each.target == (*node)->id && each.scope == CollectOffer::Scope::MissingLogs;
-        });
-        if (fetchOwn(**node, offer != offers.end()))
+        const std::optional<std::size_t> offer = apiOfferFor(**node, *m_source);
+        const bool hasSshFailed = m_sshFaults.contains(name) && m_results[name] == LogFact::Status::Failed;
+        if (!(offer && hasSshFailed) && fetchOwn(**node, offer.has_value()))
             continue;
         if (m_clock.now() < m_apiAt) {
             m_wanted.append(name);
             continue;
         }
         m_apiAt = m_clock.now() + ApiPause;
-        m_fetch->askApi(*m_source, std::size_t(offer - offers.begin()));
+        m_fetch->askApi(*m_source, *offer);
     }
     if (!m_wanted.isEmpty())
         m_timer->startAt(m_apiAt);
@@ -240,6 +249,13 @@ void LogTails::take(LogIndexPtr index, std::map<QString, LogFact> facts)
                   });
     m_refused = m_fetch->refused;
     m_sshFaults = m_fetch->sshFaults;
+    // An ssh login must not take away what the API gave without it.
+    for (const ClusterStatePtr state = m_source->state(); const TargetStatePtr &node : state->targets) {
+        const QString &name = node->settings.name;
+        if (m_wasAskedForAll && !m_options.isOneRound && m_sshFaults.contains(name) &&
+            m_results[name] == LogFact::Status::Failed && apiOfferFor(*node, *m_source))
+            want({name});
+    }
     m_fetch.reset();
     m_source.reset();
     m_index = std::move(index);

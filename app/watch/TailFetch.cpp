@@ -94,7 +94,7 @@ void TailFetch::run(HostAccess &access, const HostMachine &machine, const QStrin
 
 void TailFetch::takeOutput(const QString &node, const HostCommand &command, const HostOutcome &outcome, QByteArray text)
 {
-    if (!outcome.exitStatus && !outcome.reason.isEmpty() && !sshFaults.contains(node) && command.name != ZoneCommand)
+    if (outcome.exitStatus != 0 && !outcome.reason.isEmpty() && command.name != ZoneCommand)
         sshFaults.insert(node, outcome.reason);
     if (command.name == ZoneCommand) {
         for (LogTail &tail : tails)

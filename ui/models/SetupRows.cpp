@@ -159,7 +159,7 @@ SetupRow databaseRow(const ClusterState &state)
     hosts.removeDuplicates();
     if (!silent.isEmpty())
         return {RowKind::Database, RowStatus::Unproven,
-                SetupRow::tr("Cannot read %1").arg(plainText(silent.join(u", ")))};
+                SetupRow::tr("Waiting for %1…").arg(plainText(silent.join(u", ")))};
     return {RowKind::Database, RowStatus::Done,
             plainText(SetupRow::tr("%1 on %2").arg(database.login->user, hosts.join(u", ")))};
 }

@@ -15,6 +15,7 @@
 #include "ui/models/WatchedClusters.h"
 #include "ui/parts/CodeBlock.h"
 #include "ui/setup/page/SetupRowView.h"
+#include "watch/LogTails.h"
 #include "watch/Watches.h"
 
 #include <QClipboard>
@@ -309,6 +310,23 @@ TEST_F(SetupPageTest, AColleaguesFileAsksForItsSecretsByPurpose)
     EXPECT_TRUE(test::waitFor([this] { return !row(u"database"_s).form(); }));
     EXPECT_TRUE(vault.isInMemory(u"chat-2"_s));
     EXPECT_EQ(contentOf(path), original);
+}
+
+TEST_F(SetupPageTest, LogsComeByTheApiWhenSshFails)
+{
+    vault.keepInMemory(u"chat"_s, Secret(contentOf(served.token->name)));
+    ASSERT_TRUE(saveFile(path, R"({"schema": 1, "name": "chat", "timeout": "60s", "token": {"keychain": "chat"},
+        "rules": {"investigate": false}, "nodes": [{"name": "app1", "url": "http://127.0.0.2:8065", "ssh": true}]})"));
+    agreements.agreeForThisRun(hostAgreementsFor(saved()));
+    ASSERT_TRUE(clusters.agreeToOwnChange(path, {}));
+    LogTails &logs = *clusters.logs(clusters.open(path).value());
+    QString reasons;
+    QObject listener;
+    QObject::connect(&logs, &LogTails::changed, &listener, [&] { reasons += logs.sshFaults().value(u"app1"_s); });
+    logs.readAll();
+    EXPECT_TRUE(
+        test::waitFor([&] { return !reasons.isEmpty() && logs.results().at(u"app1"_s) == LogFact::Status::Read; }));
+    EXPECT_TRUE(reasons.contains(u"Connection refused")) << qPrintable(reasons);
 }
 
 TEST_F(SetupPageTest, ClosingTheClusterEndsATest)

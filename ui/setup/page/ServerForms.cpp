@@ -34,7 +34,8 @@ public:
             m_user = addField(tr("User"), u"user"_s, before().login ? before().login->user : QString());
         m_secret = addField(m_user ? tr("Password") : tr("Token"), u"token"_s);
         m_secret->setEchoMode(QLineEdit::Password);
-        addText(tr("It is kept in your keychain, and is sent only to: %1").arg(destinations().join(u"; ")),
+        addText(tr("It goes into your keychain; without one, keep a copy. It is sent only to: %1")
+                    .arg(destinations().join(u"; ")),
                 Label::Role::Caption);
         auto *how = new Fold(m_theme, tr("How Do I Get One?"));
         how->body()->addWidget(new Label(m_theme, Label::Role::Body, help.steps));
@@ -189,7 +190,8 @@ public:
         CodeBlock *role = newCode({});
         m_body->addWidget(role);
         m_body->addWidget(m_servers);
-        addText(tr("You can also paste a connection string. The password is kept in your keychain."),
+        addText(tr("You can also paste a connection string. The password goes into your keychain; without one, keep a "
+                   "copy."),
                 Label::Role::Caption);
         m_servers->addServers(DatabaseAddress{before().database.servers}.hosts());
         QLineEdit *user = m_servers->userField();

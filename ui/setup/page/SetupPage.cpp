@@ -63,6 +63,13 @@ void SetupPage::build()
         column->addWidget(m_missing = new MissingSecretsCard(m_theme, *m_secrets));
         for (const auto signal : {&SecretVault::wanted, &SecretVault::changed})
             connect(&m_secrets->vault(), signal, this, &SetupPage::showSecrets, Qt::QueuedConnection);
+        connect(
+            &m_secrets->vault(), &SecretVault::changed, this,
+            [this] {
+                if (isVisible() && m_cluster.isOpen())
+                    m_clusters.probeNow(m_cluster, {});
+            },
+            Qt::QueuedConnection);
     }
     auto *sight = new Card(m_theme, tr("What Rollcall can see"));
     sight->titleLabel()->setRole(Label::Role::Heading);
@@ -91,6 +98,7 @@ void SetupPage::addRow(Card &card)
         if (view == m_open)
             takeEscape();
         m_progress->decline(m_cluster, view->row(), true);
+        focusNext();
     });
 }
 

@@ -66,10 +66,12 @@ void SetupProgress::renew(ClusterKey cluster, std::optional<SetupRow::Kind> save
 {
     Entry &entry = m_entries[cluster];
     entry.file.reset();
-    if (saved == SetupRow::Kind::Hosts)
-        entry.hosts.test.reset();
-    else if (saved == SetupRow::Kind::Recorder)
-        entry.recorder.test.reset();
+    // Not at each visit: refused logins can get this computer banned.
+    for (auto [kind, logins] :
+         {std::pair(SetupRow::Kind::Hosts, &entry.hosts), std::pair(SetupRow::Kind::Recorder, &entry.recorder)}) {
+        if (saved == kind || m_clusters.now() - logins->testedAt > std::chrono::minutes(5))
+            logins->test.reset();
+    }
 }
 
 bool SetupProgress::isAgreed(const Logins &logins) const
@@ -88,6 +90,7 @@ void SetupProgress::testLogins(ClusterKey cluster)
             continue;
         logins->test = logins == &entry.hosts ? std::make_unique<LoginTest>(*m_means, machinesWithSsh(*entry.file))
                                               : std::make_unique<LoginTest>(*m_means, *entry.file);
+        logins->testedAt = m_clusters.now();
         connect(logins->test.get(), &LoginTest::finished, this, &SetupProgress::changed, Qt::QueuedConnection);
     }
 }

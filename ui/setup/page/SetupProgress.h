@@ -25,7 +25,7 @@ public:
     void decline(ClusterKey cluster, const SetupRow &row, bool isDeclined);
     /// Tries the agreed logins that have not been tried yet.
     void testLogins(ClusterKey cluster);
-    /// Looks again at what can change without a signal. With `saved`, that row's test is repeated too.
+    /// Looks again at what can change without a signal. Old tests are repeated, and that of a `saved` row.
     void renew(ClusterKey cluster, std::optional<SetupRow::Kind> saved = {});
 
 Q_SIGNALS:
@@ -37,6 +37,7 @@ private:
         std::vector<Agreement> agreements;
         bool isAgreed = false; ///< apart from optional commands, when the file was last read
         std::unique_ptr<LoginTest> test;
+        TimePoint testedAt;
     };
 
     struct Entry
