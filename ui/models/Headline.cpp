@@ -75,7 +75,7 @@ void tellForecast(Headline &line, const ClusterState &state, const Problem &prob
 {
     if (familyOf(problem.cause().code) != Family::Load)
         return;
-    const std::vector<TargetId> nodes = problem.affected();
+    const std::vector<TargetId> &nodes = problem.affected();
     std::optional<double> soonest;
     for (const Finding &finding : state.findings) {
         if (finding.targets.empty() || std::ranges::count(nodes, finding.targets.front()) == 0)

@@ -110,7 +110,7 @@ QString foundSite(const ClusterState &state)
             const auto isOwn = [&site](const Node &each) {
                 return each.connectTo.isEmpty() && each.url.matches(site, QUrl::StripTrailingSlash);
             };
-            const QString text = site.toString(QUrl::FullyEncoded);
+            QString text = site.toString(QUrl::FullyEncoded);
             if (!site.host().isEmpty() && site.host() != u"localhost" && text.size() < 200 &&
                 std::ranges::none_of(state.file->nodes, isOwn))
                 return text;
