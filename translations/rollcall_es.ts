@@ -16887,7 +16887,7 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     </message>
     <message>
         <source>&amp;Open…</source>
-        <translation>&amp;Abrir…</translation>
+        <translation>A&amp;brir…</translation>
     </message>
     <message numerus="yes">
         <source>ssh failed on %n node(s): %1</source>

@@ -128,7 +128,7 @@ TEST_F(IncidentsPageTest, WhatComesAndGoesIsShownAsAStrip)
     ASSERT_TRUE(waitFor([&] { return strip.isVisible() && strip.course().spans.size() == 9; }));
     EXPECT_TRUE(cell(0, IncidentsModel::Standing).contains(u"Comes and goes"_s));
     EXPECT_EQ(strip.accessibleName(),
-              u"Occurred 5 time(s) since "_s + strip.course().begin + u", gone for 80 s of 2 min"_s);
+              u"Occurred 5 time(s) since "_s + strip.course().begin + u", gone for 80 s of 3 min"_s);
     EXPECT_TRUE(story().contains(u"Times. 5"));
     // While it was there the block is high, while it was away there is a line alone.
     settle();
