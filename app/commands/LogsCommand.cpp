@@ -12,6 +12,7 @@
 #include "bundle/findings/LooseFiles.h"
 #include "commands/SourceKind.h"
 #include "health/state/Workload.h"
+#include "health/wording/Wording.h"
 #include "logs/LogTime.h"
 #include "platform/BackgroundTask.h"
 #include "watch/LogTails.h"
@@ -209,6 +210,11 @@ void LogsCommand::takeTails()
     }
     for (const QString &line : unread)
         warnOnce(u"not read: "_s + line);
+    for (const auto &[node, fault] : tails.sshFaults().asKeyValueRange()) {
+        if (tails.results().at(node) == LogFact::Status::Failed &&
+            (m_wish.nodes.isEmpty() || m_wish.nodes.contains(node)))
+            warnOnce(u"%1, over ssh: %2"_s.arg(node, Wording::plain(fault, 300)));
+    }
     show(*tails.index(), unread, logFocusOf(*m_engine->watch().state()));
 }
 

@@ -184,8 +184,7 @@ void LogTails::fetch()
         if (node == state->targets.end())
             continue;
         const std::optional<std::size_t> offer = apiOfferFor(**node, *m_source);
-        const bool hasSshFailed = m_sshFaults.contains(name) && m_results[name] == LogFact::Status::Failed;
-        if (!(offer && hasSshFailed) && fetchOwn(**node, offer.has_value()))
+        if (fetchOwn(**node, offer.has_value()))
             continue;
         if (m_clock.now() < m_apiAt) {
             m_wanted.append(name);
@@ -202,8 +201,27 @@ void LogTails::fetch()
         m_fetch.reset();
 }
 
+bool LogTails::askApiInstead()
+{
+    if (!m_wasAskedForAll || m_fetch->wasApiAsked || m_clock.now() < m_apiAt)
+        return false;
+    for (const ClusterStatePtr state = m_source->state(); const TargetStatePtr &node : state->targets) {
+        const QString &name = node->settings.name;
+        if (!m_fetch->sshFaults.contains(name) || m_fetch->results[name] != LogFact::Status::Failed)
+            continue;
+        if (const std::optional<std::size_t> offer = apiOfferFor(*node, *m_source)) {
+            m_apiAt = m_clock.now() + ApiPause;
+            m_fetch->askApi(*m_source, *offer);
+            return true;
+        }
+    }
+    return false;
+}
+
 void LogTails::judge()
 {
+    if (askApiInstead())
+        return;
     if (m_fetch->hasApiFailed) {
         m_apiPause = std::min(2 * m_apiPause, 16 * ApiPause);
         m_apiAt = m_clock.now() + m_apiPause;
@@ -249,13 +267,6 @@ void LogTails::take(LogIndexPtr index, std::map<QString, LogFact> facts)
                   });
     m_refused = m_fetch->refused;
     m_sshFaults = m_fetch->sshFaults;
-    // An ssh login must not take away what the API gave without it.
-    for (const ClusterStatePtr state = m_source->state(); const TargetStatePtr &node : state->targets) {
-        const QString &name = node->settings.name;
-        if (m_wasAskedForAll && !m_options.isOneRound && m_sshFaults.contains(name) &&
-            m_results[name] == LogFact::Status::Failed && apiOfferFor(*node, *m_source))
-            want({name});
-    }
     m_fetch.reset();
     m_source.reset();
     m_index = std::move(index);

@@ -49,6 +49,8 @@ private:
     void fetch();
     /// False if it has to wait for the API.
     bool fetchOwn(const TargetState &node, bool hasApi);
+    /// Prolongs the fetch where ssh failed: a login must not take away what the API gave without it.
+    bool askApiInstead();
     void judge();
     void take(LogIndexPtr index, std::map<QString, LogFact> facts);
 

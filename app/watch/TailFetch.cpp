@@ -41,6 +41,7 @@ TailFetch::TailFetch(Clock &clock, Milliseconds timeout, std::function<void()> d
     : m_clock(clock), m_timeout(timeout), m_timer(clock.makeTimer([this, done = std::move(done)] {
           m_exchanges.clear();
           m_collections.clear();
+          m_open = 0;
           done();
       }))
 {
@@ -119,6 +120,7 @@ void TailFetch::askApi(BundleSource &source, std::size_t offer, int lines)
     const ClusterStatePtr state = source.state();
     const QString asked = state->target(source.offers()[offer].target).settings.name;
     results[asked] = LogFact::Status::Failed;
+    wasApiAsked = true;
     hasApiFailed = true;
     BundleSource::Wish wish;
     wish.offer = offer;

@@ -38,6 +38,7 @@ public:
     std::map<QString, LogFact::Status> results; ///< by node
     QMap<QString, QString> refused;             ///< by node, the command for a log that needs root
     QMap<QString, QString> sshFaults;           ///< by node, why its commands did not run
+    bool wasApiAsked = false;
     bool hasApiFailed = false;
 
 private:

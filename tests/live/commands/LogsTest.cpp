@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "Program.h"
+#include "cluster/ClusterFile.h"
+#include "support/SshServer.h"
 
 #include <gmock/gmock.h>
 
@@ -21,6 +23,23 @@ TEST(LogsCommand, MergesAllNodesAndSaysWhichItCouldNotRead)
     EXPECT_FALSE(logs.out.contains(demo.token()));
     EXPECT_TRUE(logs.errors.contains("not read: node3"));
     EXPECT_EQ(Program({u"logs"_s, u"/nowhere.log"_s}).status(), 3);
+}
+
+TEST(LogsCommand, AsksTheApiWhereSshFailsAndSaysWhyADeadNodeIsUnread)
+{
+    DemoProgram demo({u"--fault"_s, u"node-crash:node3"_s});
+    SshServer sshd;
+    sshd.wrapper();
+    ClusterFile file = ClusterFile::load(demo.file()).value();
+    for (Node &node : file.nodes)
+        node.ssh = u"nobody@bastion"_s;
+    ASSERT_TRUE(file.save(sshd.path(u"cluster.json"_s)));
+    Program logs({u"logs"_s, sshd.path(u"cluster.json"_s), u"--trust"_s, u"--no-retry"_s},
+                 {u"PATH="_s + sshd.path({}) + u':' + qEnvironmentVariable("PATH")});
+    EXPECT_EQ(logs.status(), 1);
+    EXPECT_TRUE(logs.out.contains("node1") && logs.out.contains("node2"));
+    EXPECT_THAT(logs.errors.toStdString(), testing::ContainsRegex("node3, over ssh: .*denied"));
+    EXPECT_FALSE(logs.errors.contains("not read: node1"));
 }
 
 TEST(LogsCommand, FollowsAFile)
