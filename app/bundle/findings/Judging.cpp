@@ -324,18 +324,30 @@ private:
                          [](const BundleEvent &a, const BundleEvent &b) { return a.at < b.at; });
     }
 
-    QString verdict() const
+    /// The finding to name after the report's verdict, or null.
+    const BundleFinding *beyondReport() const
     {
-        const QString reported = m_facts.report.value("verdict"_L1).toString();
         // The report knows what is wrong, and the logs why.
         const auto cause = std::ranges::find_if(m_result.findings, [](const BundleFinding &each) {
             return each.row >= 0 && each.severity == Severity::Critical;
         });
         const bool isExplained = std::ranges::any_of(
             m_result.findings, [](const BundleFinding &each) { return each.report.contains(u"cause"); });
-        if (!reported.isEmpty())
-            return Wording::plain(reported, 1000) +
-                   (cause == m_result.findings.end() || isExplained ? QString() : QString(u' ' + cause->message));
+        if (cause != m_result.findings.end() && !isExplained)
+            return &*cause;
+        Severity reported = Severity::Info;
+        for (const auto value : m_facts.report.value("findings"_L1).toArray())
+            reported = std::max(reported, fromJson(value.toObject()).severity);
+        const auto worst = std::ranges::max_element(m_result.findings, {}, &BundleFinding::severity);
+        return reported == Severity::Info && worstState(m_result.findings) != State::Ok ? &*worst : nullptr;
+    }
+
+    QString verdict() const
+    {
+        if (const QString reported = m_facts.report.value("verdict"_L1).toString(); !reported.isEmpty()) {
+            const BundleFinding *more = beyondReport();
+            return Wording::plain(reported, 1000) + (more ? QString(u' ' + more->message) : QString());
+        }
         if (m_result.nodes.empty())
             return u"These files hold nothing that can be judged."_s;
         const auto isPast = [](const BundleFinding &each) { return each.report[u"evidence"][u"quietMs"].isDouble(); };

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/findings/Readme.h"
 #include "MemoryContent.h"
+#include "WrittenLogs.h"
 #include "bundle/Staging.h"
 
 #include <QCryptographicHash>
@@ -138,6 +139,18 @@ TEST(FindingsPage, SurvivesTheRedactionOfItsBundle)
             EXPECT_EQ(staging->read(path).value().toStdString(), bytes.toStdString());
         }
     }
+}
+
+TEST(BundleVerdict, NamesAWarningThatAHealthyReportLacks)
+{
+    test::MemoryContent content;
+    content.add(u"report.json"_s, R"({"verdict": "app1 is healthy.", "nodes": [{"name": "app1", "state": "ok"}]})");
+    EXPECT_EQ(judgeContent(content).verdict, u"app1 is healthy."_s);
+    content.add(u"nodes/app1/mattermost.log"_s,
+                QByteArray::fromStdString(test::logged(0, "error", "Failed to polish the widget", 200)));
+    const BundleJudgement judgement = judgeContent(content);
+    EXPECT_EQ(judgement.state, State::Warning);
+    EXPECT_THAT(judgement.verdict.toStdString(), testing::ContainsRegex("^app1 is healthy. .*polish the widget"));
 }
 
 TEST(FindingsPage, AnEmptyBundleIsSaidToBeEmpty)
