@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "platform/SavedFile.h"
 #include "secrets/SecretVault.h"
 #include "support/FakeClock.h"
 #include "support/FakeHttp.h"
@@ -10,6 +11,7 @@
 #include "ui/Notifications.h"
 #include "ui/alerts/ChannelForm.h"
 #include "ui/alerts/ChannelSettings.h"
+#include "ui/models/ClusterSecrets.h"
 #include "ui/models/WatchedClusters.h"
 #include <QApplication>
 #include <QComboBox>
@@ -65,7 +67,8 @@ protected:
     ClusterKey key;
     test::ScriptedPrompts prompts;
     Notifications notifications{stopped, settings, theme, QDBusConnection(u"there is none"_s)};
-    ChannelSettings page{theme, clusters, prompts, vault, &notifications};
+    ClusterSecrets secrets{clusters, vault, [] { return QStringList(); }};
+    ChannelSettings page{theme, clusters, prompts, secrets, &notifications};
 };
 
 TEST_F(AlertChannelsTest, APastedUrlIsTestedSavedAndUsed)
@@ -94,6 +97,32 @@ TEST_F(AlertChannelsTest, APastedUrlIsTestedSavedAndUsed)
     click(u"testChannels"_s);
     EXPECT_TRUE(says(u"channelResult"_s, u"failed: HTTP 500"_s));
     EXPECT_TRUE(says(u"commandResult"_s, u"ended with 1"_s));
+}
+
+TEST_F(AlertChannelsTest, AHandWrittenFileKeepsItsLayout)
+{
+    const QByteArray written = R"({"name": "production", "schema": 1, "product": "generic",
+        "nodes": [ {"url": "http://127.0.0.2:8065",   "name": "app1"} ]})";
+    ASSERT_TRUE(saveFile(path, written));
+    for (const QString &kind : {u"Chat"_s, u"Heartbeat"_s, u"JSON webhook"_s}) {
+        click(u"addChannel"_s);
+        page.findChild<QComboBox *>(u"kind"_s)->setCurrentText(kind);
+        enter(u"http://127.0.0.1/hooks/hidden"_s);
+        click(u"add"_s);
+        ASSERT_TRUE(test::waitFor([this] {
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+            return !page.findChild<QLineEdit *>();
+        }));
+    }
+    EXPECT_EQ(clusters.state(key)->file->notify.size(), 2U);
+    EXPECT_TRUE(clusters.state(key)->file->heartbeat);
+    for (int i = 0; i < 3; ++i) {
+        click(u"removeChannel"_s);
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    }
+    QFile file(path);
+    ASSERT_TRUE(file.open(QFile::ReadOnly));
+    EXPECT_EQ(file.readAll().toStdString(), written.toStdString());
 }
 
 TEST_F(AlertChannelsTest, PagerDutyTakesItsKey)

@@ -8,18 +8,19 @@
 #include "ui/Prompts.h"
 #include "ui/alerts/ChannelForm.h"
 #include "ui/alerts/CommandTestLabel.h"
+#include "ui/models/ClusterChange.h"
 #include "ui/parts/ButtonRole.h"
 
 using namespace Qt::StringLiterals;
 
 namespace rollcall {
 
-ChannelSettings::ChannelSettings(const Theme &theme, OpenClusters &clusters, Prompts &prompts, SecretVault &vault,
+ChannelSettings::ChannelSettings(const Theme &theme, OpenClusters &clusters, Prompts &prompts, ClusterSecrets &keychain,
                                  Notifications *notifications)
     : SettingRows(theme),
       m_clusters(clusters),
       m_prompts(prompts),
-      m_vault(vault),
+      m_keychain(keychain),
       m_hint(addHint(u"channelsHint"_s)),
       m_troubles(addHint(u"channelTroubles"_s)),
       m_add(newButton(tr("Add Channel…"), u"addChannel"_s)),
@@ -110,7 +111,7 @@ void ChannelSettings::list()
         m_list->addRow(title, {button});
         setTabOrder(std::exchange(previous, button), button);
         if (std::ranges::any_of(secretsOfChannel(channel),
-                                [this](const auto &secret) { return m_vault.isInMemory(secret.name); }))
+                                [this](const auto &secret) { return m_keychain.vault().isInMemory(secret.name); }))
             m_list->addHint({}, tr("Without a keychain, its secret is kept only until Rollcall quits"));
         m_results.push_back(m_list->addHint(u"channelResult"_s));
         m_results.back()->hide();
@@ -123,14 +124,10 @@ void ChannelSettings::add()
     if (!sender || m_form)
         return;
     const auto save = [this, cluster = m_cluster](const AlertChannel &channel) {
-        return edit(cluster, [&channel](ClusterFile &file) {
-            if (channel.kind == "heartbeat"_L1)
-                file.heartbeat = HeartbeatSettings{channel.url};
-            else
-                file.notify.push_back(channel);
-        });
+        return edit(cluster, [&channel](ClusterChange &change) { change.draft().addChannel(channel); });
     };
-    addBelow(m_form = new ChannelForm(m_theme, sender->means(), *m_cluster.state()->file, m_vault, save, this));
+    addBelow(m_form =
+                 new ChannelForm(m_theme, sender->means(), *m_cluster.state()->file, m_keychain.vault(), save, this));
     connect(m_form, &ChannelForm::added, this, [this](const AlertChannel &channel, const AlertReceipt &receipt) {
         m_form->hide();
         std::exchange(m_form, nullptr)->deleteLater();
@@ -158,10 +155,14 @@ void ChannelSettings::remove(const AlertChannel &channel)
         .destroys = true};
     m_prompts.confirm(this, question, [this, cluster = m_cluster, channel] {
         m_add->setFocus();
-        const Result<void> done = edit(cluster, [&channel](ClusterFile &file) {
-            std::erase(file.notify, channel);
+        const Result<void> done = edit(cluster, [&channel](ClusterChange &change) {
+            const std::vector<AlertChannel> &listed = change.before().value().notify;
+            for (std::size_t i = listed.size(); i-- > 0;) {
+                if (listed[i] == channel)
+                    change.draft().removeEntry(u"notify[%1]"_s.arg(i));
+            }
             if (channel.kind == "heartbeat"_L1)
-                file.heartbeat.reset();
+                change.draft().setValue(u"heartbeat"_s, QJsonValue::Undefined);
         });
         if (!done)
             m_prompts.showError(this, tr("Remove the channel"), done.error().message, {});
@@ -184,19 +185,15 @@ void ChannelSettings::test()
         m_command->run(m_cluster);
 }
 
-Result<void> ChannelSettings::edit(ClusterKey cluster, const std::function<void(ClusterFile &)> &change)
+Result<void> ChannelSettings::edit(ClusterKey cluster, const std::function<void(ClusterChange &)> &apply)
 {
-    const QString path = m_clusters.contains(cluster) ? m_clusters.path(cluster) : QString();
-    const Result<ClusterFile> before = ClusterFile::load(path);
-    if (!before)
-        return before.error();
-    ClusterFile file = before.value();
-    change(file);
-    if (Result<void> saved = file.save(path); !saved)
-        return saved;
-    const Result<void> kept = m_clusters.agreeToOwnChange(path, before.value());
-    Q_UNUSED(kept) // on failure, the user is asked to agree again
-    return m_clusters.reload(cluster);
+    ClusterChange change(m_clusters, m_keychain, cluster);
+    if (!change.before())
+        return change.before().error();
+    apply(change);
+    if (const Result<ClusterFile> after = change.after(); !after)
+        return after.error();
+    return change.write();
 }
 
 } // namespace rollcall

@@ -10,10 +10,11 @@
 namespace rollcall {
 
 class ChannelForm;
+class ClusterChange;
+class ClusterSecrets;
 class CommandTestLabel;
 class Notifications;
 class Prompts;
-class SecretVault;
 
 /// The alert channels of one cluster: lists, adds, tests and removes them.
 class ChannelSettings final : public SettingRows
@@ -22,7 +23,7 @@ class ChannelSettings final : public SettingRows
 
 public:
     /// `notifications` may be null.
-    ChannelSettings(const Theme &theme, OpenClusters &clusters, Prompts &prompts, SecretVault &vault,
+    ChannelSettings(const Theme &theme, OpenClusters &clusters, Prompts &prompts, ClusterSecrets &keychain,
                     Notifications *notifications);
 
     /// Asks for the first channel if there is none.
@@ -38,11 +39,11 @@ private:
     void add();
     void remove(const AlertChannel &channel);
     void test();
-    Result<void> edit(ClusterKey cluster, const std::function<void(ClusterFile &)> &change);
+    Result<void> edit(ClusterKey cluster, const std::function<void(ClusterChange &)> &apply);
 
     OpenClusters &m_clusters;
     Prompts &m_prompts;
-    SecretVault &m_vault;
+    ClusterSecrets &m_keychain;
     ClusterHandle m_cluster{m_clusters};
     std::vector<AlertChannel> m_channels;
     std::vector<Label *> m_results; ///< one for each channel

@@ -23,7 +23,10 @@ Result<QByteArray> readClusterText(const QString &path)
 } // namespace
 
 ClusterChange::ClusterChange(OpenClusters &clusters, ClusterSecrets &secrets, ClusterKey cluster)
-    : m_clusters(clusters), m_secrets(secrets), m_cluster(clusters, cluster), m_path(clusters.path(cluster))
+    : m_clusters(clusters),
+      m_secrets(secrets),
+      m_cluster(clusters, cluster),
+      m_path(m_cluster.isOpen() ? clusters.path(cluster) : QString())
 {
     const Result<QByteArray> text = readClusterText(m_path);
     m_text = text ? text.value() : QByteArray();

@@ -35,10 +35,11 @@ public:
     /// Stores the secret, then the file, agrees to what is new in it and to `more`, and applies it. `done` may run at
     /// once, and never after this object is gone. The code `keychain` means that Memory would work.
     void save(SecretVault::Place place, const std::vector<Agreement> &more, const WritableStore::Done &done);
+    /// Like save(), for a change without a typed secret.
+    Result<void> write(const std::vector<Agreement> &more = {});
 
 private:
     Result<void> checkUnchanged() const;
-    Result<void> write(const std::vector<Agreement> &more);
 
     OpenClusters &m_clusters;
     ClusterSecrets &m_secrets;

@@ -211,13 +211,28 @@ QString ClusterDraft::addProbe()
     return append(u"probes"_s, u"probe"_s, {{u"node"_s, value(u"nodes[0].name"_s).toString()}});
 }
 
+void ClusterDraft::addChannel(const AlertChannel &channel)
+{
+    ClusterFile alone;
+    alone.notify = {channel};
+    const QJsonValue entry = ClusterDraft(alone.toJson()).value(u"notify[0]"_s);
+    const qsizetype count = value(u"notify"_s).toArray().size();
+    if (channel.kind == "heartbeat"_L1)
+        setValue(u"heartbeat"_s, QJsonObject{{u"url"_s, entry[u"url"]}});
+    else if (count == 0)
+        setValue(u"notify"_s, QJsonArray{entry});
+    else
+        setValue(u"notify[%1]"_s.arg(count), entry);
+}
+
 void ClusterDraft::removeEntry(const QString &path)
 {
     if (path.isEmpty() || value(path).isUndefined())
         return;
     beginStep();
-    const bool isLastProbe = path.startsWith("probes"_L1) && value(u"probes"_s).toArray().size() == 1;
-    adopt(jsonedit::without(m_text, stepsOf(isLastProbe ? u"probes"_s : path)));
+    const QString list = path.section(u'[', 0, 0);
+    const bool dropsList = (list == "probes"_L1 || list == "notify"_L1) && value(list).toArray().size() == 1;
+    adopt(jsonedit::without(m_text, stepsOf(dropsList ? list : path)));
 }
 
 QStringList ClusterDraft::keychainNames() const

@@ -46,7 +46,9 @@ public:
     /// Adds its servers and sets what they share, as one step. The login refers to `keychainName`; if that is empty,
     /// the login stays as it is.
     QString addDatabase(const DatabaseAddress &address, const QString &keychainName);
-    /// Removes a node or a probe.
+    /// A heartbeat replaces the one that is there.
+    void addChannel(const AlertChannel &channel);
+    /// Removes an entry of a list.
     void removeEntry(const QString &path);
 
     /// The keychain entries that the file refers to, each once.

@@ -241,7 +241,7 @@ QWidget *SetupPage::newForm(const SetupRow &row)
     case Kind::Recorder:
         return newRecorderForm(parts, QFileInfo(path).completeBaseName());
     case Kind::Alerts: {
-        auto *channels = new ChannelSettings(m_theme, m_clusters, m_prompts, m_secrets->vault(), m_notifications);
+        auto *channels = new ChannelSettings(m_theme, m_clusters, m_prompts, *m_secrets, m_notifications);
         channels->showCluster(m_cluster);
         return channels;
     }
