@@ -2,10 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/PodFollower.h"
 
-#include "base/ChildEnvironment.h"
 #include "health/state/Workload.h"
-
-#include <QRegularExpression>
 
 namespace rollcall {
 
@@ -18,10 +15,6 @@ PodFollower::PodFollower(Clock &clock, HttpClient &http, const ClusterFile &file
       m_site(std::make_shared<kube::Site>(clock, http, file))
 {
     m_site->listen(std::move(hasNews));
-    // Also those that no probe uses, which SecretGate never sees.
-    static const QRegularExpression Reference(uR"re(\{ "env": "([^"]+)" \})re"_s);
-    for (const QRegularExpressionMatch &match : Reference.globalMatch(QString::fromUtf8(file.toJson())))
-        withholdVariable(match.captured(1));
 }
 
 PodFollower::~PodFollower()

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/RehearsalClient.h"
 
+#include "base/ChildEnvironment.h"
 #include "base/Duration.h"
 #include "base/JsonReading.h"
 
@@ -113,6 +114,7 @@ void RehearsalClient::startProgram()
     if (!m_options.release.isEmpty())
         arguments += {u"--release"_s, m_options.release};
     process.setArguments(arguments + m_options.arguments);
+    process.setProcessEnvironment(userEnvironment());
     process.setStandardInputFile(QProcess::nullDevice());
     process.setStandardOutputFile(QProcess::nullDevice());
     process.setStandardErrorFile(QProcess::nullDevice());

@@ -3,6 +3,7 @@
 // Nodes repeat the secrets that they are sent, wherever an answer has a place for words and in every form: nothing that
 // a watch shows or keeps holds one.
 #include "Cluster.h"
+#include "base/ChildEnvironment.h"
 #include "diagnosis/Report.h"
 #include "diagnosis/VerdictWording.h"
 #include "health/wording/Wording.h"
@@ -101,6 +102,17 @@ TEST_F(RepeatedSecretsTest, ASiteUrlThatDiffersIsQuotedWithoutItsKey)
     const QByteArray report = QJsonDocument(toReport(*m_watch->state())).toJson();
     EXPECT_TRUE(report.contains("odd.example"));
     EXPECT_FALSE(report.contains("madeUp"));
+}
+
+TEST_F(RepeatedSecretsTest, AVariableThatNoProbeUsesIsKeptFromPrograms)
+{
+    qputenv("CHAT_HOOK", "set");
+    ASSERT_TRUE(userEnvironment().contains(u"CHAT_HOOK"_s));
+    ClusterFile file = makeFile();
+    file.notify = {{u"chat"_s, SecretReference{SecretReference::Kind::Environment, u"CHAT_HOOK"_s}}};
+    runRound(file);
+    EXPECT_FALSE(userEnvironment().contains(u"CHAT_HOOK"_s));
+    qunsetenv("CHAT_HOOK");
 }
 
 TEST_F(RepeatedSecretsTest, AreNeitherShownNorKept)
