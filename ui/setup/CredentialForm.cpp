@@ -67,7 +67,10 @@ CredentialForm::CredentialForm(const Theme &theme, Discovery &discovery)
     outcome->hide();
 
     connect(m_once, &QCheckBox::toggled, this, &CredentialForm::refresh);
-    connect(m_test, &QPushButton::clicked, this, [this] { m_discovery.tryCredential(typed()); });
+    connect(m_test, &QPushButton::clicked, this, [this] {
+        m_isTried = true;
+        m_discovery.tryCredential(typed());
+    });
     connect(&discovery, &Discovery::changed, this, &CredentialForm::refresh);
     connect(&discovery, &Discovery::lookedUp, this, [this, outcome](const QString &message, bool needsCode) {
         speech::setStatus(*outcome, message);
@@ -91,9 +94,25 @@ QLineEdit *CredentialForm::addField(const QString &label, const char *name, bool
     m_form->addRow(label, field);
     QWidget *caption = m_form->labelForField(field);
     caption->setMinimumWidth(caption->sizeHint().width() + fontMetrics().averageCharWidth()); // "&T" is not kerned
-    connect(field, &QLineEdit::textChanged, this, &CredentialForm::refresh);
-    connect(field, &QLineEdit::returnPressed, m_test, &QPushButton::click);
+    connect(field, &QLineEdit::textChanged, this, [this] {
+        m_isTried = false;
+        refresh();
+    });
+    // A running test disables the dialog's default button; otherwise Enter goes on to that.
+    connect(field, &QLineEdit::returnPressed, this, [this] {
+        if (!isProven())
+            m_test->click();
+    });
     return field;
+}
+
+bool CredentialForm::isProven() const
+{
+    for (int i = 0; i < m_discovery.count(); ++i) {
+        if (m_discovery.at(i).isChosen && m_discovery.at(i).report.hasFailed())
+            return false;
+    }
+    return m_isTried;
 }
 
 bool CredentialForm::hasUser() const

@@ -37,6 +37,8 @@ Q_SIGNALS:
 
 private:
     QLineEdit *addField(const QString &label, const char *name, bool isSecret);
+    /// Whether what is typed was tested, and no chosen server failed.
+    bool isProven() const;
     bool hasUser() const;
     TypedCredential typed() const;
     void refresh();
@@ -52,6 +54,7 @@ private:
     QLineEdit *m_user = nullptr;
     QLineEdit *m_password = nullptr;
     QLineEdit *m_code = nullptr;
+    bool m_isTried = false;
     bool m_needsCode = false;
 };
 

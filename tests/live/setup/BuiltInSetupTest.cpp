@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "demo/DemoCluster.h"
 #include "live/setup/SetupFixture.h"
+#include <QTest>
 
 namespace rollcall {
 
@@ -56,6 +57,19 @@ TEST_F(BuiltInSetup, OneAddressLeadsToAllNodesAndTheTokenStaysOutOfTheFile)
     for (int step = 0; step < 3; ++step)
         press("next");
     EXPECT_THAT(text(), HasSubstr("already exists"));
+}
+
+TEST_F(BuiltInSetup, EnterTestsATokenAndGoesOnOnceItWorks)
+{
+    serve();
+    open(u"127.0.0.2"_s);
+    press("next");
+    for (const QByteArray &typed : {"mistyped"_ba, "mistyped"_ba, token(), token()}) {
+        ASSERT_NO_FATAL_FAILURE(type("token", typed));
+        QTest::keyClick(usable<QLineEdit>("token"), Qt::Key_Return);
+        settle();
+    }
+    EXPECT_THAT(text(), HasSubstr("Name the cluster"));
 }
 
 TEST_F(BuiltInSetup, TheBalancerGivesItsNodesAway)
