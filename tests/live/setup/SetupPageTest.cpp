@@ -4,6 +4,7 @@
 #include "demo/DemoCluster.h"
 #include "live/setup/SetupFixture.h"
 #include "platform/SavedFile.h"
+#include "support/FakeClock.h"
 #include "support/HostileServer.h"
 #include "support/ScriptedPrompts.h"
 #include "support/Settle.h"
@@ -14,6 +15,7 @@
 #include "ui/MainWindow.h"
 #include "ui/models/WatchedClusters.h"
 #include "ui/parts/CodeBlock.h"
+#include "ui/setup/page/SetupProgress.h"
 #include "ui/setup/page/SetupRowView.h"
 #include "watch/LogTails.h"
 #include "watch/Watches.h"
@@ -327,6 +329,31 @@ TEST_F(SetupPageTest, LogsComeByTheApiWhenSshFails)
     EXPECT_TRUE(
         test::waitFor([&] { return !reasons.isEmpty() && logs.results().at(u"app1"_s) == LogFact::Status::Read; }));
     EXPECT_TRUE(reasons.contains(u"Connection refused")) << qPrintable(reasons);
+}
+
+TEST_F(SetupPageTest, ALoginIsTestedAgainAfterFiveMinutes)
+{
+    test::FakeClock turned;
+    Watches watched{turned, *http, {&vault}, {}, &agreements};
+    WatchedClusters opened{watched};
+    ASSERT_TRUE(saveFile(path, R"({"schema": 1, "name": "chat", "rules": {"investigate": false, "logInterval": "off"},
+        "nodes": [{"name": "app1", "url": "http://127.0.0.2:8065", "ssh": "root@127.0.0.2"}]})"));
+    agreements.agreeForThisRun(hostAgreementsFor(saved()));
+    const ClusterKey key = opened.open(path).value();
+    SetupProgress progress(opened, settings, &means);
+    const auto visit = [&] {
+        progress.renew(key);
+        progress.testLogins(key);
+        const std::vector<SetupRow> rows = progress.rows(key);
+        return std::ranges::find(rows, SetupRow::Kind::Hosts, &SetupRow::kind)->status;
+    };
+    sshd.write(u"known"_s, "127.0.0.2 " + sshd.read(u"host.pub"_s));
+    ASSERT_TRUE(test::waitFor([&] { return visit() == SetupRow::Status::Done; }));
+    sshd.write(u"known"_s, "127.0.0.2 " + sshd.read(u"person.pub"_s));
+    turned.advance(std::chrono::minutes(4));
+    EXPECT_EQ(visit(), SetupRow::Status::Done);
+    turned.advance(std::chrono::minutes(2));
+    EXPECT_TRUE(test::waitFor([&] { return visit() == SetupRow::Status::Trouble; }));
 }
 
 TEST_F(SetupPageTest, ClosingTheClusterEndsATest)
