@@ -4808,6 +4808,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>It goes into your keychain; without one, keep a copy. It is sent only to: %1</source>
         <translation>Es kommt in Ihren Schlüsselbund; haben Sie keinen, bewahren Sie eine Kopie auf. Es geht nur an: %1</translation>
     </message>
+    <message>
+        <source>Save and Test</source>
+        <translation>Speichern und testen</translation>
+    </message>
 </context>
 <context>
     <name>Trends</name>
@@ -21732,10 +21736,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Fehlt einer, fügen Sie ihn ebenfalls ein.</translation>
     </message>
     <message>
-        <source>No credentials are stored. You can add them later by editing the cluster.</source>
-        <translation>Es werden keine Zugangsdaten gespeichert. Sie können sie später beim Bearbeiten des Clusters ergänzen.</translation>
-    </message>
-    <message>
         <source>The proxy is left out: it cannot be watched through a jump host or with a pin of its own.</source>
         <translation>Der Proxy wird ausgelassen: Über einen Jump-Host oder mit eigenem Pin lässt er sich nicht überwachen.</translation>
     </message>
@@ -21778,6 +21778,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>K&amp;ubernetes…</source>
         <translation>K&amp;ubernetes…</translation>
+    </message>
+    <message>
+        <source>No credentials are stored. You can add them later in Setup.</source>
+        <translation>Es werden keine Zugangsdaten gespeichert. Sie können sie später unter „Einrichtung“ ergänzen.</translation>
     </message>
 </context>
 <context>

@@ -4808,6 +4808,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>It goes into your keychain; without one, keep a copy. It is sent only to: %1</source>
         <translation>Se guarda en su llavero; si no tiene, conserve una copia. Solo se envía a: %1</translation>
     </message>
+    <message>
+        <source>Save and Test</source>
+        <translation>Guardar y probar</translation>
+    </message>
 </context>
 <context>
     <name>Trends</name>
@@ -21744,10 +21748,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>El secreto se guarda en el llavero, nunca en el archivo. Si no hay llavero, Rollcall lo pide en cada inicio, así que conserve una copia.</translation>
     </message>
     <message>
-        <source>No credentials are stored. You can add them later by editing the cluster.</source>
-        <translation>No se guardan credenciales. Puede añadirlas más tarde editando el clúster.</translation>
-    </message>
-    <message>
         <source>The proxy is left out: it cannot be watched through a jump host or with a pin of its own.</source>
         <translation>Se omite el proxy: no se puede supervisar a través de un host de salto ni con una clave fijada propia.</translation>
     </message>
@@ -21778,6 +21778,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>K&amp;ubernetes…</source>
         <translation>K&amp;ubernetes…</translation>
+    </message>
+    <message>
+        <source>No credentials are stored. You can add them later in Setup.</source>
+        <translation>No se guardan credenciales. Puede añadirlas más tarde en Accesos.</translation>
     </message>
 </context>
 <context>

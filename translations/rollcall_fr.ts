@@ -4808,6 +4808,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>It goes into your keychain; without one, keep a copy. It is sent only to: %1</source>
         <translation>Il va dans votre trousseau&#xa0;; sans trousseau, gardez-en une copie. Il n’est envoyé qu’à&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>Save and Test</source>
+        <translation>Enregistrer et tester</translation>
+    </message>
 </context>
 <context>
     <name>Trends</name>
@@ -21744,10 +21748,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Le secret est conservé dans le trousseau, jamais dans le fichier. Sans trousseau, Rollcall le demande à chaque lancement&#xa0;: gardez-en une copie.</translation>
     </message>
     <message>
-        <source>No credentials are stored. You can add them later by editing the cluster.</source>
-        <translation>Aucun identifiant n’est enregistré. Vous pourrez en ajouter en modifiant le cluster.</translation>
-    </message>
-    <message>
         <source>The proxy is left out: it cannot be watched through a jump host or with a pin of its own.</source>
         <translation>Le proxy est omis&#xa0;: il ne peut pas être surveillé via un bastion ni avec sa propre clé épinglée.</translation>
     </message>
@@ -21778,6 +21778,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>K&amp;ubernetes…</source>
         <translation>K&amp;ubernetes…</translation>
+    </message>
+    <message>
+        <source>No credentials are stored. You can add them later in Setup.</source>
+        <translation>Aucun identifiant n’est enregistré. Vous pourrez en ajouter dans la page Accès.</translation>
     </message>
 </context>
 <context>

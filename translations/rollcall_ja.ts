@@ -4786,6 +4786,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>It goes into your keychain; without one, keep a copy. It is sent only to: %1</source>
         <translation>キーチェーンに保存されます。ない場合は控えを保管してください。送信先は次のみです: %1</translation>
     </message>
+    <message>
+        <source>Save and Test</source>
+        <translation>保存してテスト</translation>
+    </message>
 </context>
 <context>
     <name>Trends</name>
@@ -21510,10 +21514,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>シークレットはキーチェーンに保存され、ファイルには書き込まれません。キーチェーンがない場合は起動のたびに入力が必要なため、控えを保管してください。</translation>
     </message>
     <message>
-        <source>No credentials are stored. You can add them later by editing the cluster.</source>
-        <translation>認証情報は保存されません。後でクラスターを編集して追加できます。</translation>
-    </message>
-    <message>
         <source>The proxy is left out: it cannot be watched through a jump host or with a pin of its own.</source>
         <translation>プロキシは除外されます。踏み台ホスト経由や個別のピンでは監視できません。</translation>
     </message>
@@ -21544,6 +21544,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>K&amp;ubernetes…</source>
         <translation>Kubernetes(&amp;U)…</translation>
+    </message>
+    <message>
+        <source>No credentials are stored. You can add them later in Setup.</source>
+        <translation>認証情報は保存されません。後から「セットアップ」で追加できます。</translation>
     </message>
 </context>
 <context>

@@ -158,11 +158,11 @@ constexpr std::array Commands{
                .read = TrustCommand::readArguments,
                .usage = "trust FILE"_L1,
                .summary = "Review and agree to what a cluster file sends"_L1,
-               .details =
-                   "Until you agree, Rollcall sends no secret and no request that may change something.\n"
-                   "In a terminal, this command asks first. Elsewhere, or with --json, running it is the agreement.\n"
-                   "Agreements are stored per user, so run it as the user who runs your unattended checks.\n\n"
-                   "Exit status: 0 agreed, 1 not agreed, 3 the agreement could not be stored.\n"_L1,
+               .details = "Until you agree, Rollcall sends no secret and no request that may change something.\n"
+                          "In a terminal, this command asks first. Elsewhere, in the background or with --json, "
+                          "running it is the agreement.\n"
+                          "Agreements are stored per user, so run it as the user who runs your unattended checks.\n\n"
+                          "Exit status: 0 agreed, 1 not agreed, 3 the agreement could not be stored.\n"_L1,
                .examples = {{{"See which secret goes where, then agree"_L1, "trust production.json"_L1},
                              {"Agree from a script, without being asked"_L1, "trust production.json --json"_L1}}}},
     CommandRow{.name = "history"_L1,

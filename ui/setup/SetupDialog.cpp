@@ -323,7 +323,7 @@ QString SetupDialog::saveNotes(const ClusterFile &file) const
                     "at each start, so keep a copy.")
               << CredentialForm::destinations(m_discovery);
     else
-        notes << tr("No credentials are stored. You can add them later by editing the cluster.");
+        notes << tr("No credentials are stored. You can add them later in Setup.");
     if (hasBalancer(m_discovery) && !file.hasProxy())
         notes << tr("The proxy is left out: it cannot be watched through a jump host or with a pin of its own.");
     return notes.join(u'\n');

@@ -27,7 +27,9 @@ class TokenForm final : public SetupForm
     Q_DECLARE_TR_FUNCTIONS(TokenForm)
 
 public:
-    explicit TokenForm(const Parts &parts) : SetupForm(parts, tr("Test and Save"))
+    /// Only the watch reaches pods, so there it is the test.
+    explicit TokenForm(const Parts &parts)
+        : SetupForm(parts, parts.state->file->kubernetes ? tr("Save and Test") : tr("Test and Save"))
     {
         const AccessHelp help = AccessHelp::of(before().product);
         if (help.needsUser)
