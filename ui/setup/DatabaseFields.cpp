@@ -8,19 +8,21 @@ using namespace Qt::StringLiterals;
 
 namespace rollcall {
 
-DatabaseFields::DatabaseFields(const Theme &theme, const ClusterDraft &draft, bool asksLogin)
+DatabaseFields::DatabaseFields(const Theme &theme, const ClusterDraft &draft, bool asksLogin, const QString &servers)
+    : m_typedLength(servers.size())
 {
     if (!draft.value(u"database.login.password"_s).isUndefined())
         m_storedUser = draft.value(u"database.login.user"_s).toString();
     QFormLayout *form = newDialogForm(theme, this);
-    const auto add = [this, form](const QString &label, const QString &name, const QString &hint) {
-        auto *field = new QLineEdit(this);
+    const auto add = [this, form](const QString &label, const QString &name, const QString &hint,
+                                  const QString &text = {}) {
+        auto *field = new QLineEdit(text, this); // after setText(), Orca would not announce the first field
         field->setObjectName(name);
         field->setPlaceholderText(hint);
         form->addRow(label, field);
         return field;
     };
-    m_address = add(tr("&Servers"), u"address"_s, u"db1.example.com, db2.example.com:5433"_s);
+    m_address = add(tr("&Servers"), u"address"_s, u"db1.example.com, db2.example.com:5433"_s, servers);
     if (asksLogin) {
         m_user = add(tr("&User"), u"user"_s, tr("A role in pg_monitor"));
         m_user->setText(draft.value(u"database.login.user"_s).toString());

@@ -19,7 +19,7 @@ class DatabaseFields final : public QWidget
 
 public:
     /// A password that `draft` already has need not be typed again.
-    DatabaseFields(const Theme &theme, const ClusterDraft &draft, bool asksLogin);
+    DatabaseFields(const Theme &theme, const ClusterDraft &draft, bool asksLogin, const QString &servers = {});
 
     /// Appends to those that are there.
     void addServers(const QString &servers);

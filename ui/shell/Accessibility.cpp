@@ -3,6 +3,7 @@
 #include "ui/shell/Accessibility.h"
 
 #include "ui/charts/TimeChart.h"
+#include "ui/parts/BarStripView.h"
 #include "ui/shell/RailButton.h"
 #include "ui/widgets/Speech.h"
 #include "ui/widgets/TimeSlider.h"
@@ -146,6 +147,8 @@ QAccessibleInterface *interfaceFor(const QString &, QObject *object)
     if (widget->inherits("rollcall::SegmentedSwitch") ||
         (widget->inherits("rollcall::Card") && !widget->accessibleName().isEmpty()))
         return new QAccessibleWidget(widget, QAccessible::Grouping);
+    if (dynamic_cast<BarStripView *>(widget))
+        return new QAccessibleWidget(widget, QAccessible::Graphic);
     for (const char *picture : {"rollcall::StateMark", "rollcall::PastFrame", "rollcall::GuideMarkView",
                                 "rollcall::IncidentStrip", "rollcall::BeliefLegend", "rollcall::LogHistogram"}) {
         if (widget->inherits(picture))

@@ -157,9 +157,9 @@ class Desk:
         wait_for(lambda: self.moves > before, f'the focus to move after {keys}')
         self.hear(r'\w')
 
-    def go_to(self, name, key='Tab'):
+    def go_to(self, name, key='Tab', by='name'):
         for _ in range(80):
-            if re.search(name, self.focus.name):
+            if re.search(name, getattr(self.focus, by)):
                 return
             self.move(key)
         raise AssertionError(f'{key} does not lead to {name}')

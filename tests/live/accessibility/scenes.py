@@ -53,7 +53,9 @@ def faults_of(widget):
             (kind == 'chart' and not re.search(r': von .* bis |Keine Werte', description)):
         yield 'no value'
     if kind in ('check-box', 'radio-button'):
-        if kind == 'radio-button' and sum('checked' in states(each) for each in widget.parent) != 1:
+        # Setup is opened from the header, so none of the rail's pages is current then.
+        chosen = 0 if widget.parent.name == 'Cluster und Seiten' and 'Einrichtung' in desk.window('frame').name else 1
+        if kind == 'radio-button' and sum('checked' in states(each) for each in widget.parent) != chosen:
             yield 'no state'
         if any(each.get_relation_type().value_nick == 'labelled-by' for each in widget.getRelationSet()):
             yield 'a label that is said instead of its text'
@@ -173,7 +175,7 @@ class Scenes(unittest.TestCase):
         self.say('space', 'Starten dialog')
         self.examine('dialog')
         desk.go_to('Einzelheiten')
-        self.say('Down', 'Dokumente des Herstellers')
+        self.say('Down', r'Dokumente des Herstellers|Release-Daten sind \d+ Tage alt')  # depends on today's date
         desk.go_to('^Starten$')
         self.say('space', r'Schritt 1 von \d+')
         start = desk.mark
@@ -208,7 +210,7 @@ class Scenes(unittest.TestCase):
             else:
                 self.say('space', 'notification')
         desk.hear('Erledigt, wenn: Nicht im Proxy: node1', start)
-        desk.hear('bestätigt, nicht nachgewiesen', start)
+        desk.hear(r'Nicht belegt, \S+ hat es bestätigt', start)
         if IS_LONG:
             desk.hear('Nachgewiesen', start)
             self.assertFalse(desk.heard('Mitgliederliste seither nicht', start), 'a calm cluster lost its proof')
@@ -272,6 +274,16 @@ class Scenes(unittest.TestCase):
         self.examine('dialog')
         desk.go_to('Speichern und überwachen')
         self.say('space', 'frame')
+        for row, field, note in [('Token', 'Token password', '127.0.0.2'), ('Datenbank', 'Server', 'pg_hba'),
+                                 ('Hosts', 'Benutzer', 'sudo'), ('Alarme', 'URL password', 'Slack'),
+                                 ('Rekorder', 'Login', 'Clusterdatei')]:
+            desk.go_to(f'^{row}.*[.] ', by='description')
+            self.say('space', field + ' text')
+            desk.hear('notification.*' + note)
+            self.examine()
+            if row == 'Token':
+                self.say('Return', 'notification.*Fügen Sie das Token ein')
+            desk.move('Escape')
 
         self.say('ctrl+k', 'Suchen dialog')
         desk.type('Secrets')

@@ -185,7 +185,9 @@ class DatabaseForm final : public SetupForm
 
 public:
     explicit DatabaseForm(const Parts &parts)
-        : SetupForm(parts, tr("Test and Save")), m_servers(new DatabaseFields(m_theme, m_change->draft(), true))
+        : SetupForm(parts, tr("Test and Save")),
+          m_servers(
+              new DatabaseFields(m_theme, m_change->draft(), true, DatabaseAddress{before().database.servers}.hosts()))
     {
         addText(tr("Create a read-only role in the product's database, with a password of your own in place of the "
                    "dots. Then admit it in pg_hba.conf."));
@@ -195,7 +197,6 @@ public:
         addText(tr("You can also paste a connection string. The password goes into your keychain; without one, keep a "
                    "copy."),
                 Label::Role::Caption);
-        m_servers->addServers(DatabaseAddress{before().database.servers}.hosts());
         QLineEdit *user = m_servers->userField();
         if (user->text().isEmpty())
             user->setText(u"rollcall"_s);

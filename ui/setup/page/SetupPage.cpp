@@ -201,6 +201,7 @@ void SetupPage::open(SetupRowView &view, bool usesFound)
     } else if (QWidget *opened = newForm(row)) {
         m_open = &view;
         view.setForm(opened);
+        speech::say(*this, speech::textIn(*opened)); // it tells what saving agrees to
         tick();
         if (auto *form = qobject_cast<SetupForm *>(opened)) {
             connect(
