@@ -273,7 +273,8 @@ bool ClusterForms::applies(const QString &path, const ClusterDraft &draft)
     if (!draft.value(path).isUndefined())
         return true;
     if (path.startsWith("proxy."_L1) && path != "proxy.kind"_L1) {
-        const Operations &proxy = Operations::ofProxy(draft.value(u"proxy.kind"_s).toString());
+        const QString kind = draft.value(u"proxy.kind"_s).toString();
+        const Operations &proxy = Operations::ofProxy(kind);
         const QString key = path.section(u'.', 1);
         return key == "statsUrl"_L1 || key == "login"_L1 ? proxy.hasStatistics : proxy.values.contains(key);
     }
@@ -295,7 +296,10 @@ std::optional<ClusterForms::Place> ClusterForms::placeOf(const QString &path)
 {
     const bool isInEntry =
         path.startsWith("nodes["_L1) || path.startsWith("probes["_L1) || path.startsWith("database.servers["_L1);
-    for (const FormPage &page : isInEntry ? QList<FormPage>{{path.left(path.indexOf(u']') + 1), {}}} : clusterPages()) {
+    QList<FormPage> candidates = clusterPages();
+    if (isInEntry)
+        candidates = {{path.left(path.indexOf(u']') + 1), {}}};
+    for (const FormPage &page : std::as_const(candidates)) {
         for (const FormField &field : fields(page.id)) {
             if (field.kind == Kind::Heading || !path.startsWith(field.path))
                 continue;
