@@ -20,7 +20,7 @@ struct UserEndpoint
 };
 
 /// What a fault does to requests.
-struct RequestEffect
+struct RequestEffect // NOLINT(clang-analyzer-optin.performance.Padding): what most rows leave out comes last
 {
     enum class Timer { None, Store, Hook };
 

@@ -190,7 +190,7 @@ std::optional<bool> partExplains(const ClusterFile &file, const Finding &cause, 
             (cause.severity < Severity::Critical && cause.code != Code::DatabaseBlocked && !isAwaited))
             return false;
     }
-    if (to.isFromLog && from.type->kind != to.type->kind && !from.type->probes.contains(u"*"))
+    if (to.isFromLog && to.type && from.type->kind != to.type->kind && !from.type->probes.contains(u"*"))
         return false;
     // Until a node has dropped a replica, its errors differ from the primary's only by the address.
     if (to.sign == Sign::Log && to.type && to.type != from.type && to.type->kind == from.type->kind &&

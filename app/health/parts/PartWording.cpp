@@ -89,7 +89,7 @@ Steps stepsForReason(const AdviceContext &situation)
     // A known cause with a meaning of its own says more than the error that it ends in.
     const QString known = situation.evidence()[u"log"][u"known"].toString(situation.word(u"known"));
     if (const KnownCause *cause = knownCause(known);
-        reason.isEmpty() || (cause && !cause->meaning.isEmpty() && !cause->isEffect))
+        !part || reason.isEmpty() || (cause && !cause->meaning.isEmpty() && !cause->isEffect))
         return {};
     const Steps own = firstFitting(part->steps, situation, reason);
     return own.empty() ? firstFitting(general, situation, reason) : own;
