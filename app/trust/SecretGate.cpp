@@ -6,6 +6,7 @@
 #include "gossip/Requests.h"
 #include "trust/Agreements.h"
 
+#include <QRegularExpression>
 #include <algorithm>
 
 namespace rollcall {
@@ -163,6 +164,10 @@ SecretGate::SecretGate(std::shared_ptr<const ClusterFile> file, Agreements *agre
         if (agreement.kind == Agreement::Kind::Environment)
             withholdVariable(agreement.name);
     }
+    // Also those that no probe uses, such as a channel's.
+    static const QRegularExpression Reference(QStringLiteral(R"re(\{ "env": "([^"]+)" \})re"));
+    for (const QRegularExpressionMatch &match : Reference.globalMatch(QString::fromUtf8(m_file->toJson())))
+        withholdVariable(match.captured(1));
 
     // Secrets that may not be sent anywhere are not even read.
     std::set<std::pair<Agreement::Kind, QString>> readable;

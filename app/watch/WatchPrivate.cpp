@@ -2,13 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/WatchPrivate.h"
 
-#include "base/ChildEnvironment.h"
 #include "cluster/Pods.h"
 #include "net/SystemProxy.h"
 #include "watch/FormerProbes.h"
 
 #include <QPointer>
-#include <QRegularExpression>
 #include <algorithm>
 
 namespace rollcall {
@@ -92,10 +90,6 @@ void Watch::Private::readSecrets()
         m_sweepTimer->startAt(m_clock.now() + longestRound());
     m_secrets = std::make_unique<SecretGate>(m_file, m_options.agreements, m_stores, [this] { secretsProgressed(); });
     m_secrets->start();
-    // The gate withholds only the variables that probes use.
-    static const QRegularExpression Reference(uR"re(\{ "env": "([^"]+)" \})re"_s);
-    for (const QRegularExpressionMatch &match : Reference.globalMatch(QString::fromUtf8(m_file->toJson())))
-        withholdVariable(match.captured(1));
     m_hasWaited = false;
     openTunnel();
     if (m_file->kubernetes && !m_pods)
