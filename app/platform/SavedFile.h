@@ -8,9 +8,15 @@
 
 namespace rollcall {
 
-/// Atomically writes a file that the user exports. It gets the user's normal permissions, or keeps those of the file it
-/// replaces. Not for secrets or raw answers: all other files of this process are readable by the owner alone (see
-/// keepProcessPrivate()). Error: `file.unwritable`, with the system's message and without the path.
+// The one way to write a whole file: afterwards the new content is complete and on the disk, or the old file is
+// untouched. Error: `file.unwritable`, with the system's message and without the path.
+
+/// For a file that the user edits or exports. It gets the user's normal permissions, or keeps those of the file it
+/// replaces. A link is followed.
 Result<void> saveFile(const QString &path, const QByteArray &content);
+/// For Rollcall's own files, which only their owner may read. A link is replaced, not followed.
+Result<void> savePrivateFile(const QString &path, const QByteArray &content);
+/// For content that is too large for memory: gives the finished `draft`, on the same file system, the name `path`.
+Result<void> commitFile(const QString &draft, const QString &path);
 
 } // namespace rollcall
