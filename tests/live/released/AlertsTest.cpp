@@ -6,6 +6,7 @@
 
 #include "alerts/AlertLedger.h"
 #include "alerts/ClusterAlerts.h"
+#include "alerts/QueueFile.h"
 #include "secrets/SecretStore.h"
 #include "support/FakeHttp.h"
 #include "support/Settle.h"
@@ -37,7 +38,7 @@ protected:
             settle();
         }
     }
-    /// Shows what the window saw last: another version on node3, and a locked database.
+    /// Shows what the release saw last.
     void showLastState()
     {
         const auto replay = Replay::open(files.copy(u"history/production-ab8e18ef/recording.sqlite"_s));
@@ -86,7 +87,23 @@ TEST_P(Alerts, WaitingMessagesLeaveWholeAndNothingIsToldTwice)
     EXPECT_TRUE(holdsAllOf(AlertLedger(Severity::Warning, before).stored().value(u"told"), before[u"told"]));
 }
 
-TEST_P(Alerts, WhatWasSilencedStaysSilent)
+using AlertTrails = Alerts;
+INSTANTIATE_TEST_SUITE_P(Release, AlertTrails, testing::ValuesIn(releasesSince("0.4.0")), releaseName);
+
+TEST_P(AlertTrails, LeadToTheFormerQueue)
+{
+    files.copy(queue);
+    const QueuePlace renamed{files.filePath(u"alerts/new/queue.json"_s),
+                             files.copy(u"alerts/b94ed94cc0e30881.trail"_s)};
+    const QJsonObject inherited = QueueFile().visit(renamed, {}, true).content.value_or(QJsonObject());
+    for (const QStringView key : {u"queue", u"told"})
+        EXPECT_TRUE(holdsAllOf(inherited[key], stored(queue).value(key)));
+}
+
+using AlertsOfWindow = Alerts;
+INSTANTIATE_TEST_SUITE_P(Release, AlertsOfWindow, testing::ValuesIn(releasesSince("0.3.0", "0.4.0")), releaseName);
+
+TEST_P(AlertsOfWindow, WhatWasSilencedStaysSilent)
 {
     const QString silences = QFileInfo(queue).path() + u"/silences.json"_s;
     EXPECT_TRUE(holdsAllOf(AlertSilences::from(stored(silences)).stored(), stored(silences)));

@@ -60,12 +60,14 @@ protected:
     }
 };
 using RealJournals = Journals;
+using HeldJournals = Journals;
 using LaterJournals = Journals;
 using JournalsSince030 = Journals;
 INSTANTIATE_TEST_SUITE_P(Release, Journals, testing::ValuesIn(releases()), releaseName);
 INSTANTIATE_TEST_SUITE_P(Release, RealJournals, testing::Values(releases().front()), releaseName);
-INSTANTIATE_TEST_SUITE_P(Release, LaterJournals, testing::ValuesIn(releasesSince("0.2.0")), releaseName);
-INSTANTIATE_TEST_SUITE_P(Release, JournalsSince030, testing::ValuesIn(releasesSince("0.3.0")), releaseName);
+INSTANTIATE_TEST_SUITE_P(Release, LaterJournals, testing::ValuesIn(releasesSince("0.2.0", "0.4.0")), releaseName);
+INSTANTIATE_TEST_SUITE_P(Release, JournalsSince030, testing::ValuesIn(releasesSince("0.3.0", "0.4.0")), releaseName);
+INSTANTIATE_TEST_SUITE_P(Release, HeldJournals, testing::ValuesIn(releasesSince("0.4.0")), releaseName);
 
 TEST_P(Journals, AHalfDoneUpgradeGoesOnWhereItStood)
 {
@@ -148,6 +150,18 @@ TEST_P(Journals, TheWorkOfARunningGuideIsUnderstood)
     EXPECT_EQ(work.upgrade->to, u"11.7.9"_s);
 }
 
+TEST_P(HeldJournals, AHeldUpgradeStaysOnHold)
+{
+    expectResumed(u"held.journal"_s, cluster(), u"node1.soak"_s);
+    const QString journal = files.filePath(u"upgrade.journal"_s); // the name that it had
+    ASSERT_TRUE(QFile::rename(files.copy(u"held.journal"_s), journal));
+    const QJsonObject hold = workLeftIn(u"held.work.json"_s, cluster()).hold;
+    EXPECT_EQ(hold[u"failed"].toInt(), 725);
+    const auto rollout = Rollout::continueFrom(journal, cluster(), clock, {});
+    ASSERT_TRUE(rollout.ok());
+    EXPECT_TRUE(holdsAllOf(rollout.value()->expectations().hold, hold));
+}
+
 TEST_P(LaterJournals, AnInterruptedUpgradeIsStillPlannedWork)
 {
     expectResumed(u"half-done.journal"_s, cluster(), u"node1.start"_s);
@@ -221,7 +235,7 @@ TEST_P(JournalsSince030, GoroutinesAreSavedWithEveryKey)
     while (saved.isEmpty()) {
         const Result<bool> went = replay.value()->next();
         ASSERT_TRUE(went.ok() && went.value()) << "no dump was saved";
-        saveGoroutines(*replay.value()->state(), files.filePath(u"restart.journal"_s));
+        ASSERT_TRUE(saveGoroutines(*replay.value()->state(), files.filePath(u"restart.journal"_s)).ok());
         saved = QDir(files.path()).entryInfoList({u"restart.journal.goroutines-node2-*.json"_s});
     }
     QFile dump(saved.front().filePath());

@@ -5,6 +5,7 @@
 
 #include "commands/CommandLine.h"
 #include "health/state/Finding.h"
+#include "history/transfer/HistoryExcerpt.h"
 #include "live/commands/Program.h"
 #include "support/HostileServer.h"
 
@@ -117,9 +118,11 @@ protected:
 };
 using PrintedByLater = PrintedBy;
 using PrintedSince030 = PrintedBy;
+using PrintedSince040 = PrintedBy;
 INSTANTIATE_TEST_SUITE_P(Release, PrintedBy, testing::ValuesIn(releases()), releaseName);
-INSTANTIATE_TEST_SUITE_P(Release, PrintedByLater, testing::ValuesIn(releasesSince("0.2.0")), releaseName);
+INSTANTIATE_TEST_SUITE_P(Release, PrintedByLater, testing::ValuesIn(releasesSince("0.2.0", "0.4.0")), releaseName);
 INSTANTIATE_TEST_SUITE_P(Release, PrintedSince030, testing::ValuesIn(releasesSince("0.3.0")), releaseName);
+INSTANTIATE_TEST_SUITE_P(Release, PrintedSince040, testing::ValuesIn(releasesSince("0.4.0")), releaseName);
 
 TEST_P(PrintedBy, EveryCommandTakesItsFlags)
 {
@@ -179,7 +182,8 @@ TEST_P(PrintedSince030, ReportsAndGoroutinesOfStoredFiles)
     EXPECT_EQ(lostOf(u"report-list.json"_s, run({u"report"_s, night, u"--list"_s}, 0)), QStringList());
     EXPECT_EQ(lostOf(u"report.json"_s, run({u"report"_s, night, u"-o"_s, stored.filePath(u"incident.md"_s)}, 0)),
               QStringList());
-    EXPECT_EQ(lostOf(u"goroutines-bundle.json"_s, run({u"goroutines"_s, stored.copy(u"bundle.zip"_s)}, 0)),
+    EXPECT_EQ(lostOf(u"goroutines-bundle.json"_s,
+                     run({u"goroutines"_s, stored.copy(u"bundle.zip"_s)}, GetParam().goroutinesStatus)),
               QStringList());
 }
 
@@ -191,6 +195,30 @@ TEST_P(PrintedSince030, ATestOfAWebhook)
     EXPECT_EQ(lostOf(u"notify.json"_s, run(test, 0, {u"HOOK_URL="_s + hook.url("/alerts").toString()})), QStringList());
     ASSERT_EQ(hook.requests().size(), 1U);
     EXPECT_EQ(Shape(own(u"webhook-test.json"_s)).keysLostIn(Shape(hook.requests().front().body)), QStringList());
+}
+
+TEST_P(PrintedSince040, AKeptHistoryGivesTheSameSummaryAndExcerpt)
+{
+    stored.copyHistory();
+    ASSERT_TRUE(QDir(files.path()).mkpath(u"rollcall/rollcall"_s));
+    ASSERT_TRUE(QDir().rename(stored.filePath(u"history"_s), files.filePath(u"rollcall/rollcall/history"_s)));
+    const QString file = stored.copy(u"production.json"_s);
+    const auto report = start({u"report"_s, file, u"--period"_s, u"1d"_s, u"--json"_s});
+    ASSERT_EQ(report->status(), 0) << report->errors.toStdString();
+    EXPECT_EQ(lostOf(u"report-period.json"_s, Shape(report->out)), QStringList());
+    const QJsonDocument before = QJsonDocument::fromJson(own(u"report-period.json"_s));
+    for (const QStringView key :
+         {u"availability", u"watchedSeconds", u"outageSeconds", u"unclearSeconds", u"activities"})
+        EXPECT_TRUE(holdsAllOf(report->json().value(key), before[key])) << report->out.toStdString();
+
+    const QByteArray line = stored.read(u"excerpt.json"_s);
+    const auto history = start({u"history"_s, file, u"--to"_s, QString::fromLatin1(GetParam().madeAt)});
+    ASSERT_EQ(history->status(), 0);
+    EXPECT_EQ(Shape(line).lostIn(Shape(history->out)), QStringList());
+    const QJsonValue sent = QJsonDocument::fromJson(line)[u"history"];
+    const auto excerpt = HistoryExcerpt::parse(line, 0, sent[u"now"].toInteger());
+    ASSERT_TRUE(excerpt.ok()) << excerpt.error().message.toStdString();
+    EXPECT_TRUE(holdsAllOf(QJsonDocument::fromJson(excerpt.value().toLine())[u"history"], sent));
 }
 
 TEST_F(Printed, CommandsOnAHealthyCluster)
@@ -209,8 +237,8 @@ TEST_F(Printed, CommandsOnAHealthyCluster)
               QStringList());
 
     EXPECT_EQ(lostOf(u"audit.json"_s, run({u"audit"_s, file}, 1)), QStringList());
-    const ReleasedFiles newest(releases().back());
-    EXPECT_EQ(lostOf(u"compare-two.json"_s, run({u"compare"_s, newest.copy(u"bundle.zip"_s), file}, 1),
+    const ReleasedFiles ofOtherVersion(releasesSince("0.3.0").front());
+    EXPECT_EQ(lostOf(u"compare-two.json"_s, run({u"compare"_s, ofOtherVersion.copy(u"bundle.zip"_s), file}, 1),
                      releasesSince("0.3.0")),
               QStringList());
 

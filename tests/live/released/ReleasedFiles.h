@@ -32,6 +32,14 @@ public:
     {
         return write(name, read(name).replace("/home/admin", QFile::encodeName(path())));
     }
+    void copyHistory() const
+    {
+        using namespace Qt::StringLiterals;
+        const QString folder = u"history/production-ab8e18ef/"_s;
+        move(folder + u"cluster.json"_s);
+        for (const QString &name : {u"samples"_s, u"incidents"_s, u"recording"_s})
+            copy(folder + name + u".sqlite"_s);
+    }
     QString path() const { return QFileInfo(m_folder.path()).canonicalFilePath(); }
     QString filePath(const QString &name) const { return path() + u'/' + name; }
 

@@ -37,10 +37,12 @@ struct Release
     const char *workDueAt = "";
     const char *drainUntil;
     const char *alertQueue = ""; ///< in `stored/`, beside its silences
+    bool isOfWindow = true;      ///< or else `watch --keep` made its history, without maintenance or settings
+    int goroutinesStatus = 0;
 };
 
 /// Oldest first.
-inline const std::array<Release, 3> &releases()
+inline const std::array<Release, 4> &releases()
 {
     using enum HistoryEvent::Kind;
     static const std::array all{
@@ -113,14 +115,36 @@ inline const std::array<Release, 3> &releases()
                 .workUntil = "2026-12-30T16:06:40.516Z",
                 .workDueAt = "2026-12-30T14:08:05.727Z",
                 .drainUntil = "2026-12-30T16:06:13.519Z",
-                .alertQueue = "alerts/3b82176be1f36ad3/964bdaba34f42b1b.json"}};
+                .alertQueue = "alerts/3b82176be1f36ad3/964bdaba34f42b1b.json"},
+        Release{.version = "0.4.0",
+                .madeAt = "2027-01-01T18:40:00Z",
+                .commands = 16,
+                .codes = 118,
+                .replayStatus = 0,
+                .agreedCommands = "^",
+                .firstReminder = {},
+                .samples = 4909,
+                .events = {{Restart, 4}, {IncidentOpened, 7}, {IncidentClosed, 4}, {WatchStarted, 1}},
+                .incidents = 10,
+                .openIncidents = 5,
+                .changes = 29,
+                .night = {0, 0},
+                .recorded = {0, 0},
+                .bundledFiles = 82,
+                .workUntil = "2027-01-01T20:33:27.550Z",
+                .workDueAt = "2027-01-01T18:34:51.938Z",
+                .drainUntil = "2027-01-01T20:33:06.379Z",
+                .alertQueue = "alerts/7c39dbba05167988/964bdaba34f42b1b.json",
+                .isOfWindow = false,
+                .goroutinesStatus = 1}};
     return all;
 }
 
-/// That release and the later ones.
-inline std::vector<Release> releasesSince(std::string_view version)
+/// That release and the later ones, up to but without `end`.
+inline std::vector<Release> releasesSince(std::string_view version, std::string_view end = {})
 {
-    return {std::ranges::find(releases(), version, &Release::version), releases().end()};
+    return {std::ranges::find(releases(), version, &Release::version),
+            std::ranges::find(releases(), end, &Release::version)};
 }
 
 inline void PrintTo(const Release &release, std::ostream *out)

@@ -69,10 +69,7 @@ protected:
 
     std::unique_ptr<ClusterHistory> history()
     {
-        const QString folder = u"history/production-ab8e18ef/"_s;
-        files.move(folder + u"cluster.json"_s);
-        for (const QString &name : {u"samples"_s, u"incidents"_s, u"recording"_s})
-            files.copy(folder + name + u".sqlite"_s);
+        files.copyHistory();
         const ClusterFile file = cluster();
         const QString found =
             historyfolders::ofFile(files.filePath(u"history"_s), file.name, files.filePath(u"production.json"_s));
@@ -201,14 +198,16 @@ TEST_P(Stored, HistoryHasEveryIncidentAndMaintenanceWindow)
     EXPECT_TRUE(holdsAllOf(incidents, QJsonDocument::fromJson(bundled(u"incidents.json"_s))[u"incidents"_s]))
         << QJsonDocument(incidents).toJson().toStdString();
 
+    EXPECT_TRUE(waitFor([&] { return kept->openIncidents().size() == release.openIncidents; }));
+    EXPECT_EQ(kept->troubles(), QStringList());
+    if (!release.isOfWindow)
+        return;
     ASSERT_TRUE(waitFor([&kept] { return kept->maintenance().size() == 1; }));
     const MaintenanceWindow &window = kept->maintenance().front();
     EXPECT_EQ(window.reason, u"Kernel updates"_s);
     EXPECT_EQ(window.targets, QStringList{u"node1"_s});
     EXPECT_EQ(window.repeat, MaintenanceWindow::Repeat::Weekly);
     EXPECT_TRUE(window.holds(clock.utc(), u"node1"_s));
-    EXPECT_EQ(kept->openIncidents().size(), release.openIncidents);
-    EXPECT_EQ(kept->troubles(), QStringList());
 }
 
 TEST_P(Stored, HistoryHasEveryChangeOfState)
@@ -255,7 +254,10 @@ TEST_P(Stored, TheBundleHasEveryFile)
     EXPECT_EQ(read, release.bundledFiles);
 }
 
-TEST_P(Stored, SettingsStillApply)
+using StoredByWindow = Stored;
+INSTANTIATE_TEST_SUITE_P(Release, StoredByWindow, testing::ValuesIn(releasesSince("0.1.0", "0.4.0")), releaseName);
+
+TEST_P(StoredByWindow, SettingsStillApply)
 {
     const QStringList open{files.copy(u"production.json"_s)};
     QSettings settings(files.move(u"rollcall.conf"_s), QSettings::IniFormat);
