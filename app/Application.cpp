@@ -16,6 +16,7 @@
 #include "platform/Interrupt.h"
 #include "platform/NamedFile.h"
 #include "platform/ProcessPrivacy.h"
+#include "platform/StoredSettings.h"
 #include "platform/Streams.h"
 #include "platform/SystemClock.h"
 #include "secrets/SecretVault.h"
@@ -91,14 +92,6 @@ bool hasDisplay()
            !qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM");
 }
 
-/// Earlier versions left them readable by everybody, and the state command among them may hold a secret.
-void makeSettingsPrivate()
-{
-    const QString file = QSettings().fileName();
-    for (const QString &path : {QFileInfo(file).path(), file})
-        makePrivate(QFile::encodeName(path).constData());
-}
-
 } // namespace
 
 // The order of the members is the order of life: the window goes first, the clock last.
@@ -123,7 +116,7 @@ struct Application::Private
                      .secrets = {keychain.get(), environment.get(), files.get()},
                      .agreements = &agreements,
                      .language = words::wording().language()};
-    QSettings settings;
+    StoredSettings settings{clock, [this] { DesktopSession::reportUnsavedSettings(*window); }};
     Languages languages{settings};
     WatchedClusters clusters{watches};
     SavedSession session{clusters, settings};
@@ -573,7 +566,7 @@ int Application::run(int argc, char **argv, const Invocation &invocation)
     QApplication application(argc, argv);
     qInstallMessageHandler(before);
     QLoggingCategory::setFilterRules(logRules(invocation.logLevel));
-    makeSettingsPrivate();
+    StoredSettings::restrictToOwner();
     thread_local ExitGuard guard;
     guard.isArmed = true;
 

@@ -57,6 +57,15 @@ void DesktopSession::reportCrash(MainWindow &window)
                                      report->text);
 }
 
+void DesktopSession::reportUnsavedSettings(MainWindow &window)
+{
+    window.parts().prompts.showError(
+        &window, tr("Settings not saved"),
+        tr("%1 cannot be written. Is the disk full or read-only? Rollcall keeps trying while it runs.")
+            .arg(window.parts().settings.fileName()),
+        {});
+}
+
 void DesktopSession::save()
 {
     const MainWindow::Parts &parts = m_window.parts();

@@ -23,6 +23,7 @@ public:
     static void restore(MainWindow &window);
     /// Shows the report of a crash that the user has not seen yet.
     static void reportCrash(MainWindow &window);
+    static void reportUnsavedSettings(MainWindow &window);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

@@ -180,6 +180,9 @@ void GuideFollow::follow()
     if (const QString &trouble = m_session->workTrouble();
         trouble != std::exchange(m_workTrouble, trouble) && !trouble.isEmpty())
         complain(m_terminal.errors, u"other programs here are not told of this work: "_s + trouble);
+    if (const QString &trouble = m_session->dumpTrouble();
+        trouble != std::exchange(m_dumpTrouble, trouble) && !trouble.isEmpty())
+        complain(m_terminal.errors, u"a node's goroutines cannot be saved, and a restart will lose them: "_s + trouble);
     const QString unreachable = m_session->runner().trouble();
     if (unreachable != std::exchange(m_runTrouble, unreachable) && !unreachable.isEmpty())
         complain(m_terminal.errors, unreachable + u"; type abandon to stop waiting for the command"_s);

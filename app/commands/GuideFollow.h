@@ -90,6 +90,7 @@ private:
     std::optional<TimePoint> m_sweptAt; ///< when the first sweep ended
     QString m_trouble;
     QString m_workTrouble;
+    QString m_dumpTrouble;
     QString m_runTrouble;
     bool m_isFinished = false;
 };

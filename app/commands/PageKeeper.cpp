@@ -8,7 +8,6 @@
 #include "report/period/StatusPage.h"
 
 #include <QFileInfo>
-#include <QSaveFile>
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -23,9 +22,8 @@ PageKeeper::PageKeeper(QString path, QString history, std::function<void(const Q
 
 Result<void> PageKeeper::prepare(const QString &path)
 {
-
-    if (QSaveFile file(path); !file.open(QIODevice::WriteOnly))
-        return Error{u"file.unwritable"_s, u"cannot write %1: %2"_s.arg(path, file.errorString())};
+    if (const Result<void> allowed = checkSavable(path); !allowed)
+        return Error{u"file.unwritable"_s, u"cannot write %1: %2"_s.arg(path, allowed.error().message)};
     return {};
 }
 

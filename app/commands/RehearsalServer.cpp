@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/RehearsalServer.h"
+#include "platform/SavedFile.h"
 
 #include <QFile>
 #include <QJsonDocument>
 #include <QLocalSocket>
-#include <QSaveFile>
 
 namespace rollcall {
 
@@ -50,11 +50,8 @@ Result<void> RehearsalServer::start()
     m_lock = std::move(lock).value();
     if (const auto nodes = m_cluster.nodeStates(); !nodes.empty())
         m_release = nodes.front().installed;
-    QSaveFile file(m_place.clusterFile());
-    const QByteArray text = m_cluster.clusterFile();
-    if (!file.open(QFile::WriteOnly) || !file.setPermissions(QFile::ReadOwner | QFile::WriteOwner) ||
-        file.write(text) != text.size() || !file.commit())
-        return Error{u"rehearsal.no_folder"_s, u"%1: %2"_s.arg(m_place.clusterFile(), file.errorString())};
+    if (const Result<void> saved = savePrivateFile(m_place.clusterFile(), m_cluster.clusterFile()); !saved)
+        return Error{u"rehearsal.no_folder"_s, u"%1: %2"_s.arg(m_place.clusterFile(), saved.error().message)};
     // Whoever held the lock before left its socket behind if it was killed.
     QLocalServer::removeServer(m_place.socket());
     m_server.setSocketOptions(QLocalServer::UserAccessOption);

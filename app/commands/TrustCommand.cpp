@@ -101,8 +101,12 @@ Result<void> TrustCommand::start()
         m_wanted.push_back(agreementOn(*recorder));
     std::vector<Agreement> awaited = m_wanted;
     std::erase_if(awaited, [this](const Agreement &agreement) { return m_agreements.covers(agreement); });
-    m_question = TrustQuestion::ask(awaited, m_agreements, m_invocation, m_terminal,
-                                    [this](bool isAgreed) { finish(isAgreed); });
+    m_question = TrustQuestion::ask(awaited, m_agreements, m_invocation, m_terminal, [this](bool isAgreed) {
+        if (isAgreed && !m_question->isStored())
+            Q_EMIT finished(ExitUnknown);
+        else
+            finish(isAgreed);
+    });
     if (m_question)
         return {};
     if (!awaited.empty()) {

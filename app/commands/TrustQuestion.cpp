@@ -111,6 +111,7 @@ void TrustQuestion::read()
     const bool isAgreed = answer == "y" || answer == "yes";
     if (isAgreed) {
         const Result<void> kept = m_agreements.agree(m_awaited);
+        m_isStored = kept.ok();
         if (!kept)
             complain(m_terminal.errors, u"agreed for this run alone: "_s + kept.error().message);
     }

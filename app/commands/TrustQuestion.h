@@ -33,6 +33,8 @@ public:
     static std::unique_ptr<TrustQuestion> ask(const std::vector<Agreement> &awaited, Agreements &agreements,
                                               const Invocation &invocation, Terminal terminal,
                                               std::function<void(bool)> answered);
+    /// Whether the person agreed, and that outlasts this run.
+    bool isStored() const { return m_isStored; }
 
 private:
     TrustQuestion(std::vector<Agreement> awaited, Agreements &agreements, Terminal terminal,
@@ -45,6 +47,7 @@ private:
     std::function<void(bool)> m_answered;
     QSocketNotifier *m_notifier = nullptr;
     QByteArray m_line;
+    bool m_isStored = false;
 };
 
 } // namespace rollcall

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "demo/ProductCluster.h"
+#include "platform/SavedFile.h"
 
 #include <QDir>
 #include <QFile>
@@ -29,10 +30,7 @@ QByteArray Stage::newSecret()
 
 Result<void> Stage::keep(const QString &fileName, const QByteArray &secret) const
 {
-    QFile file(pathOf(fileName));
-    // The folder is 0700 already; the mode matters to those who check it.
-    if (!m_folder.isValid() || !file.open(QFile::WriteOnly | QFile::NewOnly) ||
-        !file.setPermissions(QFile::ReadOwner | QFile::WriteOwner) || file.write(secret + "\n") < 0 || !file.flush())
+    if (!m_folder.isValid() || !savePrivateFile(pathOf(fileName), secret + "\n"))
         return Error{u"demo.no_folder"_s, u"cannot write the demonstration's secrets below "_s + QDir::tempPath()};
     return {};
 }

@@ -32,8 +32,6 @@ bool tryLock(int descriptor);
 bool isLockedElsewhere(int descriptor);
 /// A name of exactly this open file, wherever its own name leads by now. It is a link to that name.
 QString pathOfDescriptor(int descriptor);
-/// Renames atomically, in place of whatever is there.
-bool replaceFile(const QString &from, const QString &to);
 /// A new name only survives a power failure once its folder is on the disk too.
 void syncFolderOf(const QString &path);
 /// Makes a folder for its owner alone, unless something has that name.

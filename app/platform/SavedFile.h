@@ -9,14 +9,17 @@
 namespace rollcall {
 
 // The one way to write a whole file: afterwards the new content is complete and on the disk, or the old file is
-// untouched. Error: `file.unwritable`, with the system's message and without the path.
+// untouched. A link stays, and its target is replaced. Error: `file.unwritable`, with the system's message and without
+// the path.
 
 /// For a file that the user edits or exports. It gets the user's normal permissions, or keeps those of the file it
-/// replaces. A link is followed.
+/// replaces.
 Result<void> saveFile(const QString &path, const QByteArray &content);
-/// For Rollcall's own files, which only their owner may read. A link is replaced, not followed.
+/// For Rollcall's own files, which only their owner may read.
 Result<void> savePrivateFile(const QString &path, const QByteArray &content);
-/// For content that is too large for memory: gives the finished `draft`, on the same file system, the name `path`.
+/// For a file that is streamed or locked first: gives the finished `draft`, on the same file system, the name `path`.
 Result<void> commitFile(const QString &draft, const QString &path);
+/// Whether the name and the permissions allow saving. Says nothing about room.
+Result<void> checkSavable(const QString &path);
 
 } // namespace rollcall

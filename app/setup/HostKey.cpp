@@ -68,13 +68,21 @@ QString HostKey::advice() const
 Result<void> HostKey::accept() const
 {
     QFile file(m_knownHosts);
-    if (isFetched() && file.open(QFile::Append, QFile::ReadOwner | QFile::WriteOwner)) {
-        // The last line may lack its line break.
-        const QByteArray line = QByteArray(file.size() > 0 ? "\n" : "") + m_words.join(' ') + '\n';
-        if (file.write(line) == line.size() && file.flush())
-            return {};
-    }
-    return Error{u"ssh.known_hosts"_s, tr("Cannot write %1: %2").arg(m_knownHosts, file.errorString())};
+    const auto failure = [&] {
+        return Error{u"ssh.known_hosts"_s, tr("Cannot write %1: %2").arg(m_knownHosts, file.errorString())};
+    };
+    // Appended, because ssh may add to this file at the same time.
+    if (!isFetched() || !file.open(QFile::Append | QFile::Unbuffered, QFile::ReadOwner | QFile::WriteOwner))
+        return failure();
+    const qint64 size = file.size();
+    // The last line may lack its line break.
+    const QByteArray line = QByteArray(size > 0 ? "\n" : "") + m_words.join(' ') + '\n';
+    const qint64 written = file.write(line);
+    if (written == line.size() || (written > 0 && file.write(line.sliced(written)) == line.size() - written))
+        return {};
+    const Error error = failure();
+    file.resize(size);
+    return error;
 }
 
 } // namespace rollcall

@@ -6,6 +6,7 @@
 #include "platform/FileLock.h"
 #include "platform/OpenFile.h"
 #include "platform/Process.h"
+#include "platform/SavedFile.h"
 #include "trust/OwnChange.h"
 
 #include <QDir>
@@ -13,7 +14,6 @@
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <QSaveFile>
 #include <algorithm>
 #include <cerrno>
 #include <chrono>
@@ -146,16 +146,6 @@ Content readFile(const QString &path)
     return readOpen(file.descriptor());
 }
 
-Result<void> writeFile(const QString &path, const QByteArray &bytes)
-{
-    QSaveFile file(path);
-    const bool isWritten = file.open(QFile::WriteOnly) && file.setPermissions(QFile::ReadOwner | QFile::WriteOwner) &&
-                           file.write(bytes) == bytes.size() && file.commit();
-    if (isWritten)
-        return {};
-    return Error{u"agreements.unwritable"_s, u"%1 cannot be written: %2"_s.arg(path, file.errorString())};
-}
-
 /// The folders of demonstrations that contain one of these secrets.
 std::set<QString> demoFolders(const std::vector<Agreement> &agreements)
 {
@@ -279,9 +269,8 @@ Result<void> Agreements::agree(const std::vector<Agreement> &agreements)
     all.insert(all.end(), given.begin(), given.end());
     if (all.size() > MostKept)
         all.erase(all.begin(), all.end() - static_cast<std::ptrdiff_t>(MostKept));
-    Result<void> written = writeFile(m_path, toBytes(all));
-    if (!written)
-        return written;
+    if (const Result<void> saved = savePrivateFile(m_path, toBytes(all)); !saved)
+        return Error{u"agreements.unwritable"_s, u"%1 cannot be written: %2"_s.arg(m_path, saved.error().message)};
     m_trouble.clear();
     m_kept = {all.begin(), all.end()};
     return {};

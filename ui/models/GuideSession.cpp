@@ -45,6 +45,9 @@ QStringList GuideSession::troubles() const
     if (!m_session->workTrouble().isEmpty())
         troubles << tr("Other programs on this computer do not know of the procedure, and may report it as a fault: %1")
                         .arg(m_session->workTrouble());
+    if (!m_session->dumpTrouble().isEmpty())
+        troubles << tr("A node's goroutines cannot be saved, and a restart will lose them: %1")
+                        .arg(m_session->dumpTrouble());
     return troubles;
 }
 

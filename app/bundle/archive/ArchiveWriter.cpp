@@ -7,6 +7,7 @@
 #include "bundle/archive/ZipWriter.h"
 #include "platform/OpenFile.h"
 #include "platform/PrivateFolder.h"
+#include "platform/SavedFile.h"
 
 #include <QBuffer>
 #include <QFileInfo>
@@ -135,9 +136,10 @@ Result<void> ArchiveRun::write(const QString &path)
 Result<void> putInPlace(const QString &file, const QString &path)
 {
     const OpenFile written = OpenFile::forReading(file);
-    if (!written || !written.restrictToOwner() || !written.sync() || !replaceFile(file, path))
+    if (!written || !written.restrictToOwner())
         return unwritable(path, systemMessage());
-    syncFolderOf(path);
+    if (const Result<void> saved = commitFile(file, path); !saved)
+        return unwritable(path, saved.error().message);
     return {};
 }
 

@@ -5,6 +5,7 @@
 #include "base/JsonReading.h"
 #include "health/state/PlannedWorkJson.h"
 #include "platform/NamedFile.h"
+#include "platform/SavedFile.h"
 
 #include <QDir>
 #include <QFile>
@@ -150,7 +151,6 @@ Result<std::unique_ptr<OngoingWork>> OngoingWork::publish(const ClusterFile &fil
     if (!QDir().mkpath(folder) ||
         !QFile::setPermissions(folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner))
         return unwritable(folder);
-    removeLeftOvers(file, folder, terms.leavesOthers ? journal : QString());
     std::unique_ptr<OngoingWork> work(
         new OngoingWork(folder + u'/' + QUuid::createUuid().toString(QUuid::WithoutBraces) + Suffix));
     work->m_journal = journal.isEmpty() ? QString() : QFileInfo(journal).absoluteFilePath();
@@ -163,6 +163,7 @@ Result<std::unique_ptr<OngoingWork>> OngoingWork::publish(const ClusterFile &fil
         work->m_places.insert(file.database.servers[i].name, serverPlaceOf(file, i));
     if (const Result<void> written = work->update({}); !written)
         return written.error();
+    removeLeftOvers(file, folder, terms.leavesOthers ? journal : QString());
     return work;
 }
 
@@ -174,7 +175,7 @@ OngoingWork::~OngoingWork()
 
 Result<void> OngoingWork::update(const PlannedWork &expectations)
 {
-    m_lasts = false;
+    m_lasts = m_lasts && !expectations.isEmpty(); // for the old file, if this one cannot be written
     QJsonObject content = toJson(renamed(expectations, m_places));
     content.insert(u"schema"_s, Schema);
     QStringList nodes = m_places.values(); // only they identify a cluster, because two can share a database server
@@ -189,7 +190,7 @@ Result<void> OngoingWork::update(const PlannedWork &expectations)
     if (!file)
         return unwritable(draft);
     const QByteArray bytes = QJsonDocument(content).toJson(QJsonDocument::Compact);
-    if (!tryLock(file.descriptor()) || !file.writeAll(bytes) || !replaceFile(draft, m_path)) {
+    if (!tryLock(file.descriptor()) || !file.writeAll(bytes) || !commitFile(draft, m_path)) {
         const Error error = unwritable(m_path);
         QFile::remove(draft);
         return error;

@@ -11,6 +11,7 @@
 #include "platform/Process.h"
 
 #include <QCoreApplication>
+#include <QFile>
 #include <algorithm>
 
 namespace rollcall {
@@ -81,8 +82,10 @@ Result<std::unique_ptr<Rollout>> Rollout::start(ProcedurePlan plan, const Cluste
     started.before = baselineOf(state);
     rollout->m_meter.skipWarningsOf(state, plan.addedNode());
     started.plan = std::make_shared<const ProcedurePlan>(std::move(plan));
-    if (const Result<void> recorded = rollout->record(started); !recorded)
+    if (const Result<void> recorded = rollout->record(started); !recorded) {
+        runWithTimeout([path] { QFile::remove(path); }); // empty, and in the way of the next attempt
         return recorded.error();
+    }
     return rollout;
 }
 

@@ -67,14 +67,8 @@ RolloutSession::RolloutSession(Cluster cluster, Clock &clock, std::unique_ptr<Ro
 {
     if (m_rollout->state().isOver())
         return;
-    const bool isNewWork = options.plan && m_rollout->state().plan->request.undo.isEmpty();
-    Result<std::unique_ptr<OngoingWork>> work =
-        OngoingWork::publish(*m_cluster.state()->file, options.workFolder, m_rollout->journalPath(),
-                             {.isRehearsal = options.isRehearsal, .leavesOthers = !isNewWork});
-    if (work)
-        m_work = std::move(work).value();
-    else
-        m_workTrouble = work.error().message;
+    m_isNewWork = options.plan && m_rollout->state().plan->request.undo.isEmpty();
+    openWork();
     connect(m_rollout.get(), &Rollout::changed, this, &RolloutSession::follow);
     connect(&m_runner, &StepRunner::changed, this, &RolloutSession::changed);
     connect(&m_runner, &StepRunner::stopped, this, [this] { m_cluster.probeNow({}); });
@@ -90,7 +84,7 @@ void RolloutSession::observe()
 {
     const ClusterStatePtr seen = m_cluster.state();
     if (!m_rollout->state().isOver())
-        saveGoroutines(*seen, m_rollout->journalPath());
+        storePending(*seen);
     m_runner.observe(*seen);
     if (seen->isFirstSweep)
         publishWork(); // a resumed procedure may have stopped a node, which must raise no alarm
@@ -128,17 +122,41 @@ void RolloutSession::follow()
     Q_EMIT changed();
 }
 
+void RolloutSession::openWork()
+{
+    Result<std::unique_ptr<OngoingWork>> work =
+        OngoingWork::publish(*m_cluster.state()->file, m_options.workFolder, m_rollout->journalPath(),
+                             {.isRehearsal = m_options.isRehearsal, .leavesOthers = !m_isNewWork});
+    if (work)
+        m_work = std::move(work).value();
+    else
+        m_workTrouble = work.error().message;
+}
+
 void RolloutSession::publishWork()
 {
     PlannedWork planned = m_rollout->expectations();
-    if (planned == m_published)
-        return;
+    const bool isChanged = planned != m_published;
     m_published = std::move(planned);
-    if (m_work) {
+    if (m_work && (isChanged || !m_workTrouble.isEmpty())) {
         const Result<void> written = m_work->update(m_published);
         m_workTrouble = written ? QString() : written.error().message;
     }
-    m_cluster.expect(m_published);
+    if (isChanged)
+        m_cluster.expect(m_published);
+}
+
+void RolloutSession::storePending(const ClusterState &state)
+{
+    const std::pair before(m_workTrouble, m_dumpTrouble);
+    const Result<void> saved = saveGoroutines(state, m_rollout->journalPath());
+    m_dumpTrouble = saved ? QString() : saved.error().message;
+    if (!m_work)
+        openWork();
+    if (!m_workTrouble.isEmpty())
+        publishWork();
+    if (before != std::pair(m_workTrouble, m_dumpTrouble))
+        Q_EMIT changed();
 }
 
 void RolloutSession::probeEarly()

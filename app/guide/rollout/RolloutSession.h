@@ -61,6 +61,8 @@ public:
     StepRunner &runner() { return m_runner; }
     /// Why other processes cannot be told of the work; empty if they can.
     const QString &workTrouble() const { return m_workTrouble; }
+    /// Why the goroutines of a sick node could not be saved; empty if they were.
+    const QString &dumpTrouble() const { return m_dumpTrouble; }
 
 Q_SIGNALS:
     /// The rollout or its runner has changed.
@@ -69,7 +71,10 @@ Q_SIGNALS:
 private:
     RolloutSession(Cluster cluster, Clock &clock, std::unique_ptr<Rollout> rollout, const Options &options);
     void follow();
+    void openWork();
     void publishWork();
+    /// Writes new dumps, and what could not be written before.
+    void storePending(const ClusterState &state);
     void probeEarly();
 
     Cluster m_cluster;
@@ -77,7 +82,9 @@ private:
     std::unique_ptr<Rollout> m_rollout;
     StepRunner m_runner;
     std::unique_ptr<OngoingWork> m_work; ///< null once the procedure is over, or if it cannot be written
+    bool m_isNewWork = false;
     QString m_workTrouble;
+    QString m_dumpTrouble;
     PlannedWork m_published;
     Options m_options;
     std::map<TargetId, TimePoint> m_probed;

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/SavedGoroutines.h"
+#include "platform/SavedFile.h"
 #include "stacks/Places.h"
 #include <QFile>
 #include <QJsonDocument>
@@ -10,18 +11,21 @@ using namespace Qt::StringLiterals;
 
 namespace rollcall {
 
-void saveGoroutines(const ClusterState &state, const QString &journal)
+Result<void> saveGoroutines(const ClusterState &state, const QString &journal)
 {
     for (const TargetStatePtr &node : state.targets) {
         const QJsonObject dump = node->facts.inspected[GoroutineTopic].toObject();
         if (!dump.contains(u"places"))
             continue;
         const QString name = node->settings.name + u'-' + dump[u"at"].toString().remove(u':');
-        QFile file(journal + u".goroutines-"_s + QString::fromLatin1(QUrl::toPercentEncoding(name)) + u".json"_s);
-        if (file.open(QFile::WriteOnly | QFile::NewOnly, QFile::ReadOwner | QFile::WriteOwner) &&
-            (file.write(QJsonDocument(dump).toJson()) < 0 || !file.flush()))
-            file.remove();
+        const QString path =
+            journal + u".goroutines-"_s + QString::fromLatin1(QUrl::toPercentEncoding(name)) + u".json"_s;
+        if (QFile::exists(path))
+            continue;
+        if (const Result<void> saved = savePrivateFile(path, QJsonDocument(dump).toJson()); !saved)
+            return Error{saved.error().code, u"%1: %2"_s.arg(path, saved.error().message)};
     }
+    return {};
 }
 
 } // namespace rollcall

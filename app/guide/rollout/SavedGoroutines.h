@@ -8,6 +8,6 @@ namespace rollcall {
 
 /// Saves where the goroutines of sick nodes pile up, because a restart destroys that evidence. Each dump is written
 /// once, to `JOURNAL.goroutines-NODE-TIME.json`; one that cannot be written is tried again with the next state.
-void saveGoroutines(const ClusterState &state, const QString &journal);
+Result<void> saveGoroutines(const ClusterState &state, const QString &journal);
 
 } // namespace rollcall

@@ -58,11 +58,6 @@ QString pathOfDescriptor(int descriptor)
     return u"/proc/self/fd/%1"_s.arg(descriptor);
 }
 
-bool replaceFile(const QString &from, const QString &to)
-{
-    return ::rename(QFile::encodeName(from).constData(), QFile::encodeName(to).constData()) == 0;
-}
-
 void syncFolderOf(const QString &path)
 {
     if (const OpenFile folder = OpenFile::forReading(QFileInfo(path).absolutePath()))

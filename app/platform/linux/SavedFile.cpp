@@ -9,6 +9,7 @@
 #include <QFile>
 #include <QRandomGenerator>
 #include <cerrno>
+#include <cstdio>
 #include <sys/stat.h>
 #include <tuple>
 #include <unistd.h>
@@ -22,19 +23,33 @@ Error unwritable(int number = errno)
     return {QStringLiteral("file.unwritable"), qt_error_string(number)};
 }
 
-/// Not QSaveFile: in Qt 6.4 it ignores a failed flush, and replaces the file by an empty one.
-Result<void> writeThroughDraft(const QString &path, const QByteArray &content, mode_t mode,
-                               const struct stat *replaced = nullptr)
+QString behindLinks(const QString &path)
 {
+    const QFileInfo info(path);
+    if (!info.isSymLink())
+        return path;
+    return info.exists() ? info.canonicalFilePath() : info.symLinkTarget();
+}
+
+/// Not QSaveFile: in Qt 6.4 it ignores a failed flush, and replaces the file by an empty one.
+Result<void> writeThroughDraft(const QString &name, const QByteArray &content, bool isPrivate)
+{
+    if (Result<void> allowed = checkSavable(name); !allowed)
+        return allowed;
+    const QString path = behindLinks(name);
     const QString draft =
         QFileInfo(path).dir().filePath(QStringLiteral(".rollcall-%1").arg(QRandomGenerator::system()->generate64()));
     const OpenFile file = OpenFile::createPrivate(draft);
     if (!file)
         return unwritable();
+    struct stat old = {};
+    const bool exists = ::stat(QFile::encodeName(path).constData(), &old) == 0;
     // Each may fail: only root gives files away, and some file systems know neither owners nor permissions.
-    if (replaced != nullptr && ::fchown(file.descriptor(), replaced->st_uid, replaced->st_gid) != 0)
-        std::ignore = ::fchown(file.descriptor(), ::geteuid(), replaced->st_gid);
-    ::fchmod(file.descriptor(), mode);
+    if (!isPrivate) {
+        if (exists && ::fchown(file.descriptor(), old.st_uid, old.st_gid) != 0)
+            std::ignore = ::fchown(file.descriptor(), ::geteuid(), old.st_gid);
+        ::fchmod(file.descriptor(), exists ? old.st_mode & 0777U : 0666U & ~inheritedMask());
+    }
     Result<void> saved = file.writeAll(content) ? commitFile(draft, path) : unwritable();
     if (!saved)
         QFile::remove(draft);
@@ -43,30 +58,34 @@ Result<void> writeThroughDraft(const QString &path, const QByteArray &content, m
 
 } // namespace
 
+Result<void> checkSavable(const QString &path)
+{
+    const auto isWritable = [](const QString &name) {
+        return ::access(QFile::encodeName(name).constData(), W_OK) == 0;
+    };
+    const std::optional<FileStatus> old = fileStatus(path, Links::Followed);
+    if (old && !old->isRegular)
+        return unwritable(old->isFolder ? EISDIR : ENOTSUP);
+    if ((old ? !isWritable(path) : errno != ENOENT) || !isWritable(QFileInfo(behindLinks(path)).path()))
+        return unwritable();
+    return {};
+}
+
 Result<void> saveFile(const QString &path, const QByteArray &content)
 {
-    const QByteArray name = QFile::encodeName(path);
-    struct stat old = {};
-    const bool exists = ::stat(name.constData(), &old) == 0;
-    if (exists ? ::access(name.constData(), W_OK) != 0 : errno != ENOENT)
-        return unwritable();
-    if (exists && !S_ISREG(old.st_mode))
-        return unwritable(S_ISDIR(old.st_mode) ? EISDIR : ENOTSUP);
-    if (exists)
-        return writeThroughDraft(QFileInfo(path).canonicalFilePath(), content, old.st_mode & 0777U, &old);
-    const QString linked = QFileInfo(path).symLinkTarget();
-    return writeThroughDraft(linked.isEmpty() ? path : linked, content, 0666U & ~inheritedMask());
+    return writeThroughDraft(path, content, false);
 }
 
 Result<void> savePrivateFile(const QString &path, const QByteArray &content)
 {
-    return writeThroughDraft(path, content, 0600);
+    return writeThroughDraft(path, content, true);
 }
 
 Result<void> commitFile(const QString &draft, const QString &path)
 {
     const OpenFile file = OpenFile::forReading(draft, Links::Refused);
-    if (!file || !file.sync() || !replaceFile(draft, path))
+    if (!file || !file.sync() ||
+        ::rename(QFile::encodeName(draft).constData(), QFile::encodeName(path).constData()) != 0)
         return unwritable();
     syncFolderOf(path);
     return {};

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Fixture.h"
 #include "Program.h"
+#include "support/SmallDisk.h"
 
 #include <QSocketNotifier>
 #include <gmock/gmock.h>
@@ -232,6 +233,25 @@ TEST_F(LiveTrust, AtATerminalItAsksFirst)
     TerminalProgram program({u"check"_s, file}, environment());
     EXPECT_EQ(program.status(), 0);
     EXPECT_THAT(program.said.toStdString(), Not(HasSubstr("Agree?")));
+}
+
+TEST_F(LiveTrust, OnAFullDiskItFailsAndKeepsEarlierAgreements)
+{
+    rollcall::SmallDisk::run([this](const rollcall::SmallDisk &disk) {
+        const QStringList variables = environment() + QStringList{u"XDG_CONFIG_HOME="_s + disk.path()};
+        ASSERT_EQ(Program({u"trust"_s, withVariable()}, variables).status(), 0);
+        disk.fill();
+        const QStringList second{u"trust"_s, write({{u"token"_s, QJsonObject{{u"env"_s, u"OTHER"_s}}}})};
+        Program scripted(second, variables);
+        EXPECT_EQ(scripted.status(), 3);
+        EXPECT_THAT(scripted.errors.toStdString(), HasSubstr("No space left"));
+        TerminalProgram seated(second, variables);
+        ASSERT_TRUE(seated.asks());
+        seated.type("y\n");
+        EXPECT_EQ(seated.status(), 3);
+        Program({u"check"_s, withVariable()}, variables).status();
+        EXPECT_TRUE(wasSent());
+    });
 }
 
 TEST_F(LiveTrust, WithJsonItNeverAsks)

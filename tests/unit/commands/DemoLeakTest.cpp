@@ -106,7 +106,7 @@ TEST_F(DemoLeakTest, ItsPlaceIsNamedWithFewRequests)
                 testing::ContainsRegex("^Between two dumps of node2.* rose from .*node1 has none there"));
 
     const QTemporaryDir folder;
-    saveGoroutines(*m_watch->state(), folder.filePath(u"a.journal"_s));
+    ASSERT_TRUE(saveGoroutines(*m_watch->state(), folder.filePath(u"a.journal"_s)).ok());
     EXPECT_EQ(QDir(folder.path()).entryList({u"a.journal.goroutines-node2-*.json"_s}).size(), 1);
 
     ASSERT_TRUE(m_demo->mend(u"goroutine-leak"_s, u"node2"_s).ok());

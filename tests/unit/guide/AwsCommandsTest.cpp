@@ -15,8 +15,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// What is sent to AWS to take a node out and put it back, up to the first failure.
-std::string sentToAws(const QByteArray &proxyName, const QString &targets)
+/// What is sent to AWS to take a node out and put it back, up to the first failure. In `afterwards`, %1 takes it out.
+std::string sentToAws(const QByteArray &proxyName, const QString &targets, const QString &afterwards = {})
 {
     const ClusterFile file =
         ClusterFile::parse(R"({"schema":1,"name":"my chat","proxy":{"kind":"aws","targetGroup":"g"},
@@ -32,8 +32,10 @@ std::string sentToAws(const QByteArray &proxyName, const QString &targets)
         for (const ProcedureCommand &command : plan.step(step)->commands)
             script += u" && "_s + command.run;
     }
+    if (!afterwards.isEmpty())
+        script += afterwards.arg(plan.step(u"a.drain"_s)->commands.front().run);
     const QTemporaryDir home;
-    for (const QString &tool : {u"awk"_s, u"cat"_s, u"wc"_s})
+    for (const QString &tool : {u"awk"_s, u"cat"_s, u"mv"_s, u"wc"_s})
         QFile::link(QStandardPaths::findExecutable(tool), home.filePath(tool));
     QProcess shell;
     shell.setEnvironment({u"HOME="_s + home.path(), u"PATH="_s + home.path(), u"TARGETS="_s + targets});
@@ -53,6 +55,9 @@ TEST(AwsCommands, ATargetLeavesAndReturnsWithItsOwnPort)
     EXPECT_EQ(sentToAws("10.9.0.1", group), both("Id=10.9.0.1,Port=80,AvailabilityZone=all"));
     EXPECT_EQ(sentToAws("i-2", group), "failed") << "on two ports";
     EXPECT_EQ(sentToAws("i-3", group), "failed") << "not in the group";
+    EXPECT_EQ(sentToAws("i-1", group, u"; (trap '' XFSZ; ulimit -f 0; %1) 2>&1; cat ~/*.target >&2"_s),
+              both("Id=i-1,Port=8065") + "Id=i-1,Port=8065\n")
+        << "a failed write keeps the saved target";
 }
 
 } // namespace
