@@ -75,7 +75,9 @@ if(ROLLCALL_SANITIZE)
   if(NOT ROLLCALL_ALL_CHECKS)
     # A quarter of the compiler's time. AddressSanitizer still finds null pointers and wild ones.
     target_compile_options(rollcall_flags
-                           INTERFACE -fno-sanitize=null,alignment,vptr,function,pointer-overflow,nonnull-attribute)
+                           INTERFACE -fno-sanitize=null,alignment,vptr,function,pointer-overflow,nonnull-attribute
+                                     # tests/run does not turn this check on.
+                                     $<$<CXX_COMPILER_ID:Clang>:-fsanitize-address-use-after-return=never>)
   endif()
 endif()
 if(ROLLCALL_FUZZ)

@@ -22,6 +22,11 @@ function(rollcall_precompile target header)
     target_compile_options(${target} PRIVATE "SHELL:-Xclang -fmodules-codegen")
     set_source_files_properties(${shared} PROPERTIES COMPILE_OPTIONS
                                 "-Xclang;-building-pch-with-obj;-ffunction-sections;-fdata-sections")
+    if(target STREQUAL "rollcall_base")
+      # Tests spend much of their time in Qt's strings and lists. The linker keeps the first copy of each function.
+      set_property(SOURCE ${shared} APPEND PROPERTY COMPILE_OPTIONS -O2 -Xclang -fno-validate-pch)
+      target_link_options(${target} INTERFACE $<FILTER:$<TARGET_OBJECTS:${target}>,INCLUDE,shared_code>)
+    endif()
     # They name functions of libraries that a program need not link.
     target_link_options(${target} INTERFACE -Wl,--gc-sections)
   endif()
