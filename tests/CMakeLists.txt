@@ -135,13 +135,13 @@ foreach(subject net host secrets gossip history notify commands guide bundle rep
   endif()
 endforeach()
 if(TARGET live_commands)
-  target_link_libraries(live_commands PRIVATE rollcall_test_stored)
+  target_link_libraries(live_commands PRIVATE rollcall_commands rollcall_test_stored)
 endif()
-# Every fault of the built-in cluster under a running watch, in virtual time.
+# Faults of parts and activities, pairs of faults, and recordings of real ones, in virtual time.
 rollcall_test(live_faults live/faults PRECOMPILED rollcall_test_health
               LIBRARIES rollcall_commands rollcall_test_health)
-# The same faults on the board.
-rollcall_test(live_board live/board GUI LIBRARIES rollcall_ui rollcall_demo rollcall_test_state)
+# Every other fault of the built-in cluster: in a check, in a watch and on the board.
+rollcall_test(live_board live/board GUI LIBRARIES rollcall_ui rollcall_commands rollcall_test_state)
 # The guide of the command beside that of the window.
 target_link_libraries(live_guide PRIVATE rollcall_commands rollcall_models)
 if(TARGET live_secrets)

@@ -15,17 +15,13 @@ set(live_faults_large "Twelve/*")
 set(live_bundle_large "BundleTest.OfALogWithoutEnd*")
 set(unit_bundle_large "ReadingLimits.VeryShortLinesEndTheIndexEarly")
 set(unit_longwatch_large "MonthTest.*")
-# PROGRAM_timed: healthy nodes must answer these within the built-in limits, so they run alone.
-string(JOIN : live_commands_timed
-       *.FaultsAboutTime* Faults.OneNodeAndItsBundle* Products.ACheckThatEnds* Commands.TheTimeoutOf*
-       LiveCanary.LostMessages* LiveCanary.SlowMessages* LiveCanary.ANodeThatHangs* LiveCanary.WatchSays*
-       # With --demo, no cluster file can raise the limits.
-       Commands.CheckPrints* Commands.QuietCheck* Watch.PlainLines* AuditCommand.JudgesTheBuiltIn* Compare.ShowsTheValues*
-       Compare.DoesNotCall* Streams.AnAnswerOnAFullDisk* TypedInput.OptionsAreRead*)
 # Long programs are divided among this many processes.
 set(live_commands_shards 4)
 set(live_faults_shards 3)
 set(live_guide_shards 2)
+set(live_board_shards 2)
+# These compute in virtual time, or have no time limits, so they leave the cores to the scenes that run in real time.
+set(yielding "^(live_faults|live_board|unit_longwatch|corpus|packages)")
 
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 set(isolated ${here}/support/isolated)
@@ -35,6 +31,9 @@ function(rollcall_schedule name part)
   set(slots 1) # tests/run has three for each core, because most tests with real parts wait
   if(part STREQUAL "quick")
     set(slots 2)
+  endif()
+  if(name MATCHES "${yielding}")
+    list(PREPEND ARGN nice)
   endif()
   add_test(NAME ${name} COMMAND ${ARGN})
   set_tests_properties(${name} PROPERTIES LABELS ${part} PROCESSORS ${slots}
@@ -68,16 +67,11 @@ foreach(program IN LISTS programs)
   if(program MATCHES "^(live_.*|unit_longwatch|corpus)$")
     set(part live)
   endif()
-  if(DEFINED ${program}_timed)
-    rollcall_schedule_program(${program}.timed ${part} ${program} ${${program}_timed})
-    set_tests_properties(${program}.timed PROPERTIES RUN_SERIAL ON)
-    string(APPEND rest :${${program}_timed})
-  endif()
   if(DEFINED ${program}_shards)
     math(EXPR last "${${program}_shards} - 1")
     foreach(shard RANGE ${last})
       rollcall_schedule_program(${program}.${shard} ${part} ${program} ${rest} GTEST_TOTAL_SHARDS=${${program}_shards}
-                                GTEST_SHARD_INDEX=${shard} ROLLCALL_BUSY=1)
+                                GTEST_SHARD_INDEX=${shard})
     endforeach()
   elseif(NOT rest STREQUAL "-:*")
     rollcall_schedule_program(${program} ${part} ${program} ${rest})
@@ -102,8 +96,6 @@ set(program ${CMAKE_SOURCE_DIR}/build/release/rollcall)
 rollcall_schedule(installer program ${isolated} ${CMAKE_SOURCE_DIR}/installer/run check --demo --quiet)
 rollcall_schedule(packages program env -u ROLLCALL_LONG ${here}/packages)
 rollcall_schedule(help program ${here}/help ${program})
-# Its examples with --demo keep the built-in limits, and one of them asks ten targets at once.
-set_tests_properties(help PROPERTIES RUN_SERIAL ON)
 rollcall_schedule(goroutines program ${isolated} ${here}/goroutines ${program})
 rollcall_schedule(large-files large ${here}/large-files ${program})
 rollcall_schedule(monitoring monitoring ${isolated} ${here}/monitoring ${program})
@@ -134,8 +126,8 @@ rollcall_schedule(containers.upgrade safety ${hosts} Kubernetes.test_an_upgrade_
 # turns with those that compute, so that no core is idle at the end.
 set(cost 1000)
 foreach(name window unit_guide unit_watch unit_health unit_bundle unit_history unit_commands unit_redaction models style
-             live_faults.0 live_faults.1 live_faults.2 live_commands.1 live_guide.0 hosts.others-die hosts.upgrade hosts.rollback
-             containers.upgrade live_released packages live_commands.3 live_alerts live_bundle hosts.failover live_board
+             live_faults.0 live_faults.1 live_board.0 live_board.1 live_faults.2 help live_commands.1 live_guide.0 hosts.others-die hosts.upgrade hosts.rollback
+             containers.upgrade live_released packages live_commands.3 live_alerts live_bundle hosts.failover
              hosts.silent-primary live_commands.0 live_gossip live_commands.2 live_guide.1 unit_longwatch
              hosts.wrong-yes hosts.last-node live_report)
   set_tests_properties(${name} PROPERTIES COST ${cost})

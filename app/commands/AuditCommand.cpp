@@ -5,12 +5,12 @@
 #include "base/TypedText.h"
 #include "health/wording/Wording.h"
 #include "platform/NamedFile.h"
+#include "platform/SavedFile.h"
 #include "platform/Streams.h"
 #include "trust/HostAgreement.h"
 
 #include <QJsonDocument>
 #include <QRegularExpression>
-#include <QSaveFile>
 #include <QSocketNotifier>
 #include <algorithm>
 #include <array>
@@ -174,12 +174,7 @@ void AuditCommand::ask()
 
 void AuditCommand::begin()
 {
-    m_limit.setSingleShot(true);
-    m_limit.setTimerType(Qt::PreciseTimer);
-    connect(&m_limit, &QTimer::timeout, this, &AuditCommand::fetchFromHosts);
-    // Slightly after the round's own deadline, so that its results are published first.
-    m_limit.start(m_engine->longestRound() + std::chrono::milliseconds(100));
-    m_engine->watch().start();
+    m_engine->startRound([this] { fetchFromHosts(); });
 }
 
 void AuditCommand::interrupt()
@@ -194,7 +189,7 @@ void AuditCommand::fetchFromHosts()
 {
     if (m_fetch || m_isFinished)
         return;
-    m_limit.stop();
+    m_engine->limit().stop();
     m_hosts = std::make_unique<SshAccess>(m_clock, agreedCommands(m_engine->agreements()));
     m_fetch = std::make_unique<HostFetch>(*m_hosts, *m_engine->watch().state(), m_answers);
     connect(m_fetch.get(), &HostFetch::finished, this, &AuditCommand::finish);
@@ -214,10 +209,9 @@ void AuditCommand::finish()
             complain(m_terminal.errors, problem);
     }
     if (!m_wish.hostScript.isEmpty()) {
-        QSaveFile file(m_wish.hostScript);
-        if (!file.open(QFile::WriteOnly) || file.write(hostScript(openQuestions(*state, checks)).toUtf8()) < 0 ||
-            !file.commit()) {
-            complain(m_terminal.errors, u"%1 cannot be written: %2"_s.arg(m_wish.hostScript, file.errorString()));
+        if (const auto saved = saveFile(m_wish.hostScript, hostScript(openQuestions(*state, checks)).toUtf8());
+            !saved) {
+            complain(m_terminal.errors, u"%1 cannot be written: %2"_s.arg(m_wish.hostScript, saved.error().message));
             Q_EMIT finished(ExitUnknown);
             return;
         }

@@ -10,8 +10,6 @@
 #include "host/SshAccess.h"
 #include "platform/SystemClock.h"
 
-#include <QTimer>
-
 class QSocketNotifier;
 
 namespace rollcall {
@@ -60,7 +58,6 @@ private:
     QSocketNotifier *m_notifier = nullptr; ///< for standard input; null if it is not read
     QString m_inputNode;                   ///< node given for standard input; may be empty
     QByteArray m_input;
-    QTimer m_limit;
     bool m_isFinished = false;
 };
 

@@ -197,17 +197,17 @@ void BundleCommand::begin()
 {
     BundleOptions options;
     if (m_wish.since)
-        options.from = m_clock.utc().addMSecs(-m_wish.since->count());
+        options.from = m_engine->clock().utc().addMSecs(-m_wish.since->count());
     if (m_wish.mostBytes)
         options.mostBytes = *m_wish.mostBytes;
     options.mode = m_wish.mode;
     options.hasLogs = m_wish.hasLogs;
     options.encryptTo = m_wish.encryptTo;
-    BundleMeans means{.clock = m_clock};
+    BundleMeans means{.clock = m_engine->clock()};
     means.history = historyOf(m_invocation.file, m_engine->watch().file());
     if (!m_invocation.isDemo)
         means.journals = journals::usualFolder();
-    m_hosts = std::make_unique<SshAccess>(m_clock, agreedCommands(m_engine->agreements()));
+    m_hosts = std::make_unique<SshAccess>(m_engine->clock(), agreedCommands(m_engine->agreements()));
     means.hosts = m_hosts.get();
     m_job = std::make_unique<CollectJob>(m_engine->watch().bundleSource(), options, means);
     connect(m_job.get(), &BundleJob::changed, this, &BundleCommand::proceed);

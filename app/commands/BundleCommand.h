@@ -57,7 +57,6 @@ private:
     Invocation m_invocation;
     Wish m_wish;
     Terminal m_terminal;
-    SystemClock m_clock;
     std::unique_ptr<CommandWatch> m_engine;
     std::unique_ptr<TrustQuestion> m_question; ///< null: nothing to ask
     std::unique_ptr<HostAccess> m_hosts;

@@ -64,12 +64,7 @@ Result<void> CheckCommand::start()
 void CheckCommand::begin()
 {
     // Guarantees the time limit of the contract: when it is reached, whatever is known is printed.
-    m_limit.setSingleShot(true);
-    m_limit.setTimerType(Qt::PreciseTimer); // a coarse timer may fire 5 % early, before anything is published
-    connect(&m_limit, &QTimer::timeout, this, &CheckCommand::finish);
-    // Slightly later than the round's own limit, at which it publishes its results.
-    m_limit.start(m_engine->longestRound() + std::chrono::milliseconds(100));
-    m_engine->watch().start();
+    m_deadline = m_engine->startRound([this] { finish(); });
 }
 
 void CheckCommand::interrupt()
@@ -86,14 +81,15 @@ bool CheckCommand::inspect()
     Watch &watch = m_engine->watch();
     watch.disconnect(this);
     m_round = watch.state();
+    const TimePoint now = m_engine->clock().now();
     Milliseconds left = watch.file().timeout + 2 * Margin;
     if (m_wish.readsLogs)
         watch.logs().readAll();
     else
-        left = std::min(left, Milliseconds(m_limit.remainingTime()) - Margin);
+        left = std::min(left, std::chrono::duration_cast<Milliseconds>(m_deadline - now) - Margin);
     if (left <= Milliseconds::zero())
         return false;
-    m_limit.start(left);
+    m_engine->limit().startAt(now + left);
     for (Inspector *inspector : watch.findChildren<Inspector *>()) {
         if (!inspector->lookOnce())
             continue;
@@ -113,7 +109,7 @@ void CheckCommand::finish()
         return;
     if (std::exchange(m_isFinished, true))
         return;
-    m_limit.stop();
+    m_engine->limit().stop();
     ClusterStatePtr state = m_engine->watch().state();
     // Answers age while the inspectors work, which must not change the result. Only what they find may.
     if (!m_wish.readsLogs && (outcomeOf(*state) != outcomeOf(*m_round) ||

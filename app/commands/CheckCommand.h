@@ -6,8 +6,6 @@
 #include "commands/CommandWatch.h"
 #include "commands/TrustQuestion.h"
 
-#include <QTimer>
-
 namespace rollcall {
 
 struct CheckWish
@@ -41,7 +39,7 @@ private:
     Terminal m_terminal;
     std::unique_ptr<CommandWatch> m_engine;
     std::unique_ptr<TrustQuestion> m_question; ///< null: nothing to ask
-    QTimer m_limit;
+    TimePoint m_deadline;
     ClusterStatePtr m_round; ///< as the round left it; null until then
     int m_pendingInspectors = 0;
     bool m_isFinished = false;

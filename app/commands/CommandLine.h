@@ -15,6 +15,7 @@ namespace rollcall {
 
 class Command;
 class ClusterFile;
+class HttpClient;
 struct Invocation;
 struct Terminal;
 
@@ -44,6 +45,9 @@ struct Invocation
     QString gossip = QStringLiteral("compressed");  ///< for the built-in cluster: one of DemoCluster::gossipModes()
     QStringList faults;                             ///< for the built-in cluster: `NAME` or `NAME:NODE`
     QString release; ///< for the built-in cluster: its version of Mattermost; empty: the usual one
+    // What the watch and the built-in cluster use; null: the real ones.
+    Clock *clock = nullptr;
+    HttpClient *http = nullptr;
 };
 
 /// Parses the arguments (without the program's name). The error is one line for people. It does not repeat any value,

@@ -39,9 +39,10 @@ Result<ClusterFile> loadCluster(const QString &path)
 
 Result<std::unique_ptr<CommandWatch>> CommandWatch::make(const Invocation &invocation, Watch::Options options)
 {
-    std::unique_ptr<CommandWatch> engine(new CommandWatch);
+    std::unique_ptr<CommandWatch> engine(new CommandWatch(invocation.clock));
     if (invocation.isDemo) {
-        DemoCluster::Options demo{.product = invocation.product, .gossip = invocation.gossip};
+        DemoCluster::Options demo{
+            .product = invocation.product, .gossip = invocation.gossip, .clock = invocation.clock};
         if (!invocation.release.isEmpty())
             demo.version = invocation.release;
         engine->m_demo = std::make_unique<DemoCluster>(demo);
@@ -74,7 +75,9 @@ Result<std::unique_ptr<CommandWatch>> CommandWatch::make(const Invocation &invoc
     engine->m_keychain = makeKeychainStore();
     engine->m_environment = makeEnvironmentStore();
     engine->m_files = makeFileStore();
-    engine->m_http = HttpClient::make(engine->m_clock, file.value().targetCount());
+    if (!invocation.http)
+        engine->m_ownHttp = HttpClient::make(engine->m_clock, file.value().targetCount());
+    engine->m_http = invocation.http ? invocation.http : engine->m_ownHttp.get();
     engine->m_watch = std::make_unique<Watch>(
         std::move(file).value(), engine->m_clock, *engine->m_http,
         SecretStores{engine->m_keychain.get(), engine->m_environment.get(), engine->m_files.get()}, options);
@@ -130,6 +133,16 @@ Milliseconds CommandWatch::longestRound() const
     for (const Node &node : file.nodes)
         timeout = std::max(timeout, node.timeout.value_or(0ms));
     return 2 * timeout + file.retryAfter + 800ms;
+}
+
+TimePoint CommandWatch::startRound(std::function<void()> overdue)
+{
+    // Slightly after the round's own deadline, so that its results are published first.
+    const TimePoint deadline = m_clock.now() + longestRound() + 100ms;
+    m_limit = m_clock.makeTimer(std::move(overdue));
+    m_limit->startAt(deadline);
+    m_watch->start();
+    return deadline;
 }
 
 } // namespace rollcall

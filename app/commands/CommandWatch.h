@@ -27,6 +27,7 @@ public:
     /// Loads the file (or starts the built-in cluster) and applies overrides from the command line.
     static Result<std::unique_ptr<CommandWatch>> make(const Invocation &invocation, Watch::Options options);
 
+    Clock &clock() { return m_clock; }
     Watch &watch() { return *m_watch; }
     Agreements &agreements() { return m_agreements; }
     AlertMeans alertMeans()
@@ -42,18 +43,25 @@ public:
     /// The longest time that a single round may take (contract: 2 × timeout + retryAfter + 1 s),
     /// minus a margin for printing.
     Milliseconds longestRound() const;
+    /// Starts the watch, and a timer that calls `overdue` if the round takes too long. Returns when that will be.
+    TimePoint startRound(std::function<void()> overdue);
+    /// That timer; only after startRound().
+    Timer &limit() { return *m_limit; }
 
 private:
-    CommandWatch() = default;
+    explicit CommandWatch(Clock *clock) : m_clock(clock ? *clock : m_systemClock) {}
 
-    SystemClock m_clock;
+    SystemClock m_systemClock;
+    Clock &m_clock;
+    std::unique_ptr<Timer> m_limit;
     Agreements m_agreements{Agreements::usualPath()};
     QString m_path; ///< of the cluster file; empty for the built-in cluster
     std::unique_ptr<DemoCluster> m_demo;
     std::unique_ptr<SecretStore> m_keychain;
     std::unique_ptr<SecretStore> m_environment;
     std::unique_ptr<SecretStore> m_files;
-    std::unique_ptr<HttpClient> m_http;
+    std::unique_ptr<HttpClient> m_ownHttp;
+    HttpClient *m_http = nullptr;
     std::unique_ptr<Watch> m_watch;
 };
 

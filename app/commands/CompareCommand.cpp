@@ -7,6 +7,7 @@
 #include "commands/ComparisonReport.h"
 #include "platform/BackgroundTask.h"
 #include <QJsonDocument>
+#include <QTimer>
 
 using namespace Qt::StringLiterals;
 
@@ -53,8 +54,6 @@ CompareCommand::CompareCommand(Invocation invocation, Wish sources, Terminal ter
 
 Result<void> CompareCommand::start()
 {
-    m_limit.setTimerType(Qt::PreciseTimer);
-    connect(&m_limit, &QTimer::timeout, this, &CompareCommand::endRound);
     QTimer::singleShot(0, this, &CompareCommand::readNext);
     return {};
 }
@@ -98,11 +97,7 @@ void CompareCommand::readCluster(const QString &path)
         return take(engine.error());
     m_engine = std::move(engine).value();
     connect(&m_engine->watch(), &Watch::finished, this, &CompareCommand::endRound);
-    const auto begin = [this](bool) {
-        // Slightly after the round's own deadline, so that its results are published first.
-        m_limit.start(m_engine->longestRound() + Milliseconds(100));
-        m_engine->watch().start();
-    };
+    const auto begin = [this](bool) { m_engine->startRound([this] { endRound(); }); };
     m_question = TrustQuestion::ask(m_engine->awaited(), m_engine->agreements(), m_invocation, m_terminal, begin);
     if (!m_question)
         begin(false);
@@ -110,7 +105,7 @@ void CompareCommand::readCluster(const QString &path)
 
 void CompareCommand::endRound()
 {
-    m_limit.stop();
+    m_engine->limit().stop();
     m_engine->watch().disconnect(this);
     ClusterInventory inventory = inventoryOf(*m_engine->watch().state());
     inventory.unread = m_engine->problems();

@@ -6,7 +6,6 @@
 #include "commands/CommandWatch.h"
 #include "commands/TrustQuestion.h"
 #include "watch/compare/ClusterInventory.h"
-#include <QTimer>
 
 namespace rollcall {
 
@@ -38,7 +37,6 @@ private:
     std::vector<ClusterInventory> m_inventories;
     std::unique_ptr<CommandWatch> m_engine;
     std::unique_ptr<TrustQuestion> m_question;
-    QTimer m_limit;
     bool m_lacksFiles = false;
     bool m_isFinished = false;
 };

@@ -353,12 +353,7 @@ Result<void> GuideCommand::startRound()
 
 void GuideCommand::begin()
 {
-    m_limit.setSingleShot(true);
-    m_limit.setTimerType(Qt::PreciseTimer);
-    connect(&m_limit, &QTimer::timeout, this, &GuideCommand::fetchFromHosts);
-    // Slightly after the round's own deadline, so that its results are published first.
-    m_limit.start(m_watch->longestRound() + std::chrono::milliseconds(100));
-    m_watch->watch().start();
+    m_watch->startRound([this] { fetchFromHosts(); });
 }
 
 void GuideCommand::interrupt()
@@ -413,7 +408,7 @@ void GuideCommand::fetchFromHosts()
 {
     if (std::exchange(m_isRoundOver, true) || m_isFinished)
         return;
-    m_limit.stop();
+    m_watch->limit().stop();
     m_hosts = std::make_unique<SshAccess>(m_clock, agreedCommands(m_watch->agreements()));
     m_fetch = std::make_unique<HostFetch>(*m_hosts, *m_watch->watch().state(), m_answers);
     connect(m_fetch.get(), &HostFetch::finished, this, &GuideCommand::finish, Qt::QueuedConnection);

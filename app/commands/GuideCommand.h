@@ -15,8 +15,6 @@
 #include "platform/SystemClock.h"
 #include "watch/RehearsalClient.h"
 
-#include <QTimer>
-
 namespace rollcall {
 
 /// What `guide` is to plan or to walk through.
@@ -88,7 +86,6 @@ private:
     HostAnswers m_answers;
     std::unique_ptr<HostAccess> m_hosts;
     std::unique_ptr<HostFetch> m_fetch;
-    QTimer m_limit;
     bool m_isRestarting = false; ///< the rehearsal: it is to begin anew
     bool m_isRoundOver = false;
     bool m_isFinished = false;

@@ -6,7 +6,6 @@
 
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QRegularExpression>
 
 namespace rollcall::test {
 
@@ -24,13 +23,6 @@ inline QJsonObject withPatience(QJsonObject cluster)
 inline QByteArray withPatience(const QByteArray &cluster)
 {
     return QJsonDocument(withPatience(QJsonDocument::fromJson(cluster).object())).toJson();
-}
-
-/// Whether a fault of the built-in cluster shows only when a limit passes, which patience would hide or draw out.
-inline bool isAboutTime(const QString &fault)
-{
-    static const QRegularExpression words(QStringLiteral(R"(\b(slow|hang|silent|skew))")); // not "changed"
-    return fault.contains(words);
 }
 
 } // namespace rollcall::test

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/ProblemWording.h"
-#include "live/faults/Faults.h"
-#include "live/faults/WatchedDemo.h"
+#include "live/faults/CheckedFault.h"
+#include "live/faults/WatchedFault.h"
 #include "support/ClippedText.h"
 #include "support/PrintTo.h"
 #include "support/WholeWindow.h"
@@ -21,24 +21,6 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// The state once the fault is diagnosed. No logs or dumps are read.
-ClusterStatePtr stateWith(const FaultRow &fault)
-{
-    WatchedDemo watched(3, fault.areas == Canary);
-    EXPECT_TRUE(watched.runUntil(2min, [&] { return watched.state().state == State::Ok; }));
-    watched.runUntil(5s, [] { return false; });
-    inject(watched.demo, fault, 2);
-    const auto isDiagnosed = [&] {
-        const DiagnosisPtr diagnosis = diagnosisOf(watched.state());
-        return diagnosis->problems.size() == 1 &&
-               familyOf(diagnosis->problems.front().cause().code) == familyOf(fault.code);
-    };
-    EXPECT_TRUE(watched.runUntil(6min, isDiagnosed));
-    watched.runUntil(20s, [] { return false; });
-    EXPECT_TRUE(watched.runUntil(6min, isDiagnosed));
-    return std::make_shared<const ClusterState>(watched.state());
-}
-
 /// Empty unless all of that part is in sight.
 std::string textInSight(const QWidget &card, const QString &name)
 {
@@ -53,15 +35,21 @@ std::string textInSight(const QWidget &card, const QString &name)
     return text.remove(u'\u200b').toStdString();
 }
 
-TEST(EveryFault, ShowsCauseEvidenceAndFirstStepWithoutScrolling)
+/// Which half of the faults, so that two processes share the work.
+using EveryFault = testing::TestWithParam<int>;
+INSTANTIATE_TEST_SUITE_P(Half, EveryFault, testing::Values(0, 1));
+
+TEST_P(EveryFault, IsNamedByACheckAndAWatchAndShownWithoutScrolling)
 {
     const QTemporaryDir scratch;
     QSettings settings(scratch.filePath(u"settings.ini"_s), QSettings::IniFormat);
     Theme theme(*qApp, settings);
     std::vector<std::pair<std::string, ClusterStatePtr>> states;
-    for (const FaultRow &fault : Faults) {
-        SCOPED_TRACE(fault.name.data());
-        states.emplace_back(fault.name.data(), stateWith(fault));
+    for (int i = GetParam(); i < std::ssize(Faults); i += 2) {
+        const FaultRow &fault = Faults[i];
+        expectCheckSays(fault.name + (fault.part < Part::Proxy ? u":node2"_s : QString()), fault.check);
+        ClusterStatePtr &state = states.emplace_back(fault.name.data(), nullptr).second;
+        ASSERT_NO_FATAL_FAILURE(expectOneProblemEach(3, {&fault}, &state));
     }
 
     WholeWindow whole(theme, settings, 3);

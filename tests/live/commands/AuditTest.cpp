@@ -4,6 +4,7 @@
 #include "Program.h"
 
 #include "audit/NginxSite.h"
+#include "support/VirtualCommand.h"
 
 #include <QStandardPaths>
 #include <gmock/gmock.h>
@@ -55,7 +56,7 @@ Nginx runNginx(const QTemporaryDir &folder, const QByteArray &http, const QStrin
 
 TEST(AuditCommand, JudgesTheBuiltInClusterAndWhatIsHandedIn)
 {
-    Program first({u"audit"_s, u"--demo"_s, u"--json"_s});
+    VirtualCommand first({u"audit"_s, u"--demo"_s, u"--json"_s});
     const int status = first.status();
     const QJsonObject report = first.json();
     EXPECT_GE(report[u"checks"_s].toArray().size(), 30) << first.errors.toStdString();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The canary from end to end: the program checks its own built-in cluster, also with a real nginx in front.
 #include "NginxFront.h"
+#include "support/VirtualCommand.h"
 
 #include <set>
 
@@ -17,9 +18,17 @@ struct Check
     explicit Check(const QString &file, const QStringList &more = {})
     {
         Program program(QStringList{u"check"_s, u"--json"_s, u"--trust"_s} + more + QStringList{file});
-        program.measure();
+        take(program);
+    }
+    explicit Check(VirtualDemo &demo, const QStringList &more = {})
+    {
+        VirtualCommand command(demo, QStringList{u"check"_s, u"--json"_s} + more);
+        take(command);
+        waited = command.waited();
+    }
+    void take(auto &program)
+    {
         status = program.status();
-        waited = program.waited();
         report = program.json();
         text = program.out;
         errors = program.errors;
@@ -115,8 +124,8 @@ TEST(LiveCanary, WithoutACanaryNothingIsPosted)
 
 TEST(LiveCanary, LostMessagesNameTheNodeThatGetsNone)
 {
-    DemoProgram demo({u"--canary"_s, u"--fault"_s, u"delivery-lost:node2"_s});
-    const Check check(demo.timedFile());
+    VirtualDemo demo(u"delivery-lost:node2"_s, {.canary = true});
+    const Check check(demo);
     EXPECT_EQ(check.status, 2);
     EXPECT_EQ(codes(check.report), QStringList{u"delivery.failed"_s});
     const QJsonObject finding = check.finding(u"delivery.failed"_s);
@@ -128,23 +137,23 @@ TEST(LiveCanary, LostMessagesNameTheNodeThatGetsNone)
     EXPECT_TRUE(check.matrix().contains(u"node2>node1 1/0"_s));
     EXPECT_LT(check.waited, 2 * 3s + 2s + 1s);
 
-    const Check hasty(demo.timedFile(), {u"--no-retry"_s});
+    const Check hasty(demo, {u"--no-retry"_s});
     EXPECT_EQ(hasty.status, 2);
     EXPECT_TRUE(hasty.matrix().contains(u"node1>node2 1/1"_s));
 }
 
 TEST(LiveCanary, SlowMessagesFilesAndWebSockets)
 {
-    DemoProgram demo({u"--canary"_s, u"--fault"_s, u"delivery-slow:node3"_s});
-    const Check slow(demo.timedFile());
+    VirtualDemo demo(u"delivery-slow:node3"_s, {.canary = true});
+    const Check slow(demo);
     EXPECT_EQ(slow.status, 1);
     EXPECT_EQ(codes(slow.report), QStringList{u"delivery.slow"_s});
     EXPECT_EQ(slow.finding(u"delivery.slow"_s)["evidence"_L1]["to"_L1].toArray(), QJsonArray{u"node3"_s});
     EXPECT_GE(slow.finding(u"delivery.slow"_s)["evidence"_L1]["ms"_L1].toDouble(), 2500);
 
-    demo.say("mend");
-    demo.say("fault file-not-shared:node3");
-    const Check files(demo.file());
+    ASSERT_TRUE(demo.cluster.mend().ok());
+    ASSERT_TRUE(demo.cluster.injectAll({u"file-not-shared:node3"_s}).ok());
+    const Check files(demo);
     EXPECT_EQ(files.status, 2);
     EXPECT_EQ(codes(files.report), QStringList{u"component.failed"_s});
     const QJsonObject store = files.finding(u"component.failed"_s);
@@ -153,9 +162,9 @@ TEST(LiveCanary, SlowMessagesFilesAndWebSockets)
     EXPECT_TRUE(store["evidence"_L1]["message"_L1].toString().endsWith(
         u": HTTP 404: api.file.read_file.reading_local.app_error"_s));
 
-    demo.say("mend");
-    demo.say("fault websocket-refused:node1");
-    const Check refused(demo.file());
+    ASSERT_TRUE(demo.cluster.mend().ok());
+    ASSERT_TRUE(demo.cluster.injectAll({u"websocket-refused:node1"_s}).ok());
+    const Check refused(demo);
     EXPECT_EQ(refused.status, 1);
     const QJsonObject websocket = refused.finding(u"node.websocket_refused"_s);
     EXPECT_EQ(websocket["nodes"_L1].toArray(), QJsonArray{u"node1"_s});
@@ -164,8 +173,8 @@ TEST(LiveCanary, SlowMessagesFilesAndWebSockets)
 
 TEST(LiveCanary, RefusedRightsAreWarnings)
 {
-    DemoProgram demo({u"--canary"_s, u"--fault"_s, u"token-forbidden:node1"_s});
-    const Check check(demo.file());
+    VirtualDemo demo(u"token-forbidden:node1"_s, {.canary = true});
+    const Check check(demo);
     const QJsonArray missing = check.finding(u"auth.forbidden"_s)["evidence"_L1]["permissions"_L1].toArray();
     EXPECT_TRUE(missing.contains(u"view_team"_s)) << check.text.toStdString();
     EXPECT_EQ(check.matrix(), (QStringList{u"node2>node3 1/0"_s, u"node3>node2 1/0"_s}));
@@ -173,8 +182,8 @@ TEST(LiveCanary, RefusedRightsAreWarnings)
 
 TEST(LiveCanary, NodesThatAreDownAreLeftOut)
 {
-    DemoProgram demo({u"--canary"_s, u"--fault"_s, u"node-crash:node2"_s});
-    const Check check(demo.file());
+    VirtualDemo demo(u"node-crash:node2"_s, {.canary = true});
+    const Check check(demo);
     EXPECT_EQ(check.status, 2);
     EXPECT_EQ(codes(check.report), QStringList{u"node.unreachable"_s});
     EXPECT_EQ(check.matrix(), (QStringList{u"node1>node3 1/0"_s, u"node3>node1 1/0"_s}));
@@ -182,8 +191,8 @@ TEST(LiveCanary, NodesThatAreDownAreLeftOut)
 
 TEST(LiveCanary, ANodeThatHangsHoldsNobodyUp)
 {
-    DemoProgram demo({u"--canary"_s, u"--fault"_s, u"node-hang:node1"_s});
-    const Check check(demo.timedFile());
+    VirtualDemo demo(u"node-hang:node1"_s, {.canary = true});
+    const Check check(demo);
     EXPECT_EQ(check.status, 2);
     EXPECT_LT(check.waited, 2 * 3s + 2s + 1s);
     EXPECT_EQ(check.matrix(), (QStringList{u"node2>node3 1/0"_s, u"node3>node2 1/0"_s}));
@@ -207,13 +216,14 @@ TEST(LiveCanary, ThroughARealProxy)
 
 TEST(LiveCanary, WatchSaysWhenMessagesStopAndComeBack)
 {
-    DemoProgram demo({u"--canary"_s, u"--nodes"_s, u"2"_s});
-    Program watch({u"watch"_s, u"--json"_s, demo.timedFile()});
-    ASSERT_TRUE(waitUntil([&] { return !watch.lines().isEmpty(); }));
-    demo.say("fault delivery-lost:node2");
-    ASSERT_TRUE(waitUntil([&] { return watch.out.contains("\"delivery.failed\""); }, 45s)) << watch.out.toStdString();
-    demo.say("mend");
-    ASSERT_TRUE(waitUntil(
+    VirtualDemo demo({}, {.nodes = 2, .canary = true});
+    VirtualCommand watch(demo, {u"watch"_s, u"--json"_s});
+    ASSERT_TRUE(watch.runUntil([&] { return !watch.lines().isEmpty(); }));
+    ASSERT_TRUE(demo.cluster.injectAll({u"delivery-lost:node2"_s}).ok());
+    ASSERT_TRUE(watch.runUntil([&] { return watch.out.contains("\"delivery.failed\""); }, 45s))
+        << watch.out.toStdString();
+    ASSERT_TRUE(demo.cluster.mend().ok());
+    ASSERT_TRUE(watch.runUntil(
         [&] { return QJsonDocument::fromJson(watch.lines().last()).object()["resolved"_L1].toArray().size() > 0; },
         45s))
         << watch.out.toStdString();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The commands as a script sees them: streams, exit status, signals.
 #include "Program.h"
+#include "support/VirtualCommand.h"
 
 #include <QFileInfo>
 #include <QTcpServer>
@@ -109,7 +110,7 @@ TEST(Commands, RefusedFilesAreOneLineAndStatusThree)
 
 TEST(Commands, CheckPrintsTheVerdictAndALineForEachNodeAndFinding)
 {
-    Program program({u"check"_s, u"--demo"_s});
+    VirtualCommand program({u"check"_s, u"--demo"_s});
     EXPECT_EQ(program.status(), 0);
     EXPECT_EQ(program.errors, "");
     const QList<QByteArray> lines = program.lines();
@@ -127,7 +128,7 @@ TEST(Commands, CheckPrintsTheVerdictAndALineForEachNodeAndFinding)
 
 TEST(Commands, QuietCheckSaysNothing)
 {
-    Program program({u"check"_s, u"--demo"_s, u"--quiet"_s});
+    VirtualCommand program({u"check"_s, u"--demo"_s, u"--quiet"_s});
     EXPECT_EQ(program.status(), 0);
     EXPECT_EQ(program.out + program.errors, "");
 }
@@ -162,9 +163,8 @@ TEST(Commands, WithoutRetryNoSplitIsSaid)
 
 TEST(Commands, TheTimeoutOfTheCommandLineWins)
 {
-    DemoProgram demo({u"--fault"_s, u"node-hang:node3"_s});
-    Program program({u"check"_s, demo.timedFile(), u"--json"_s, u"--no-retry"_s, u"--timeout"_s, u"900ms"_s});
-    program.measure({&demo});
+    VirtualDemo demo(u"node-hang:node3"_s);
+    VirtualCommand program(demo, {u"check"_s, u"--json"_s, u"--no-retry"_s, u"--timeout"_s, u"900ms"_s});
     EXPECT_EQ(program.status(), 2);
     EXPECT_LT(program.waited(), 2900ms); // the file says 3 s
     EXPECT_THAT(program.json()["verdict"_L1].toString().toStdString(), testing::HasSubstr("node3"));
@@ -250,7 +250,8 @@ TEST(Watch, WhatIsHalfKnownIsComparedWithNothing)
 
 TEST(Watch, PlainLinesHaveTimeStateAndVerdict)
 {
-    Program watch({u"watch"_s, u"--demo"_s});
+    DemoProgram demo;
+    Program watch({u"watch"_s, demo.file()});
     ASSERT_TRUE(waitUntil([&] { return watch.lines().size() == 1; }));
     EXPECT_THAT(watch.lines().first().toStdString(),
                 testing::MatchesRegex("20..-..-..T..:..:..Z  ok        .*healthy.*"));

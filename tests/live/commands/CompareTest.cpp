@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Program.h"
+#include "support/VirtualCommand.h"
 
 #include <QDir>
 #include <gmock/gmock.h>
@@ -11,9 +12,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Compared : Program
+template <class Run>
+struct ComparedBy : Run
 {
-    Compared(const QStringList &arguments, int expected) : Program(QStringList{u"compare"_s, u"--json"_s} + arguments)
+    using Run::errors, Run::json, Run::out, Run::status;
+    ComparedBy(const QStringList &arguments, int expected) : Run(QStringList{u"compare"_s, u"--json"_s} + arguments)
     {
         EXPECT_EQ(status(), expected) << out.toStdString() << errors.toStdString();
         for (const QJsonValue each : json().value(u"differences").toArray()) {
@@ -27,6 +30,8 @@ struct Compared : Program
     QJsonObject values;
     QByteArray omissions;
 };
+using Compared = ComparedBy<Program>;
+using ComparedDemo = ComparedBy<VirtualCommand>;
 
 void writePacketNode(const QTemporaryDir &packet, const QString &node, const QByteArray &config)
 {
@@ -43,10 +48,10 @@ void writePacketNode(const QTemporaryDir &packet, const QString &node, const QBy
 
 TEST(Compare, ShowsTheValuesOfEachNode)
 {
-    EXPECT_TRUE(Compared({u"--demo"_s}, 0).omissions.contains("SqlSettings.DataSource"));
-    const Compared odd({u"--demo"_s, u"--fault=config-mismatch:node2"_s, u"--fault=plugin-missing:node3"_s,
-                        u"--fault=licence-missing:node1"_s},
-                       1);
+    EXPECT_TRUE(ComparedDemo({u"--demo"_s}, 0).omissions.contains("SqlSettings.DataSource"));
+    const ComparedDemo odd({u"--demo"_s, u"--fault=config-mismatch:node2"_s, u"--fault=plugin-missing:node3"_s,
+                            u"--fault=licence-missing:node1"_s},
+                           1);
     EXPECT_EQ(odd.values[u"setting SqlSettings.MaxIdleConns"],
               (QJsonObject{{u"node1"_s, 20}, {u"node2"_s, 50}, {u"node3"_s, 20}}));
     EXPECT_TRUE(odd.values[u"plugin zoom"][u"node3"].isNull());
@@ -56,11 +61,12 @@ TEST(Compare, ShowsTheValuesOfEachNode)
 
 TEST(Compare, DoesNotCallTheSameWhatItCannotSee)
 {
-    EXPECT_EQ(Compared({u"--demo"_s, u"--fault=config-mismatch-masked"_s}, 1).values.keys(),
+    EXPECT_EQ(ComparedDemo({u"--demo"_s, u"--fault=config-mismatch-masked"_s}, 1).values.keys(),
               QStringList{u"setting configHash"_s});
-    EXPECT_TRUE(Compared({u"--demo"_s, u"--fault=node-crash:node2"_s, u"--no-retry"_s}, 3).omissions.contains("node2"));
     EXPECT_TRUE(
-        Compared({u"--demo"_s, u"--fault=token-of-viewer"_s}, 0).omissions.contains("JobSettings.RunScheduler"));
+        ComparedDemo({u"--demo"_s, u"--fault=node-crash:node2"_s, u"--no-retry"_s}, 3).omissions.contains("node2"));
+    EXPECT_TRUE(
+        ComparedDemo({u"--demo"_s, u"--fault=token-of-viewer"_s}, 0).omissions.contains("JobSettings.RunScheduler"));
 }
 
 TEST(Compare, ShowsWhatChangedSinceABundle)

@@ -1,8 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Every product of the documents as two processes: `rollcall demo --product` and `rollcall check`, each fault by its
+// Every product of the documents under `rollcall check`: each fault by its
 // codes, its component, its message and its exit status.
 #include "Program.h"
+#include "support/VirtualCommand.h"
 
 #include <gmock/gmock.h>
 #include <set>
@@ -97,38 +98,15 @@ const std::vector<Expected> &table()
     return rows;
 }
 
-/// One row on its way: a demo, then a check of it.
-struct Trial
+void judge(const Expected &expected)
 {
-    explicit Trial(const Expected &wanted) : expected(wanted)
-    {
-        QStringList arguments{u"--product"_s, QString::fromLatin1(expected.product)};
-        if (*expected.fault)
-            arguments += {u"--fault"_s, QString::fromLatin1(expected.fault)};
-        demo = std::make_unique<DemoProgram>(arguments);
-    }
-    QString file() const { return demo->fileFor(QString::fromLatin1(expected.fault)); }
-    bool isDone()
-    {
-        if (!check && demo->isServing())
-            check = std::make_unique<Program>(QStringList{u"check"_s, file(), u"--json"_s});
-        return demo->isFinished() || (check && check->isFinished());
-    }
-
-    const Expected &expected;
-    std::unique_ptr<DemoProgram> demo;
-    std::unique_ptr<Program> check;
-};
-
-void judge(Trial &run)
-{
-    const Expected &expected = run.expected;
     SCOPED_TRACE(std::string(expected.product) + " " + expected.fault);
-    ASSERT_TRUE(run.check) << run.demo->errors.toStdString();
-    EXPECT_EQ(run.check->status(), expected.status) << run.check->out.toStdString();
-    EXPECT_EQ(run.check->errors.toStdString(), "");
-    const QJsonObject report = run.check->json();
-    EXPECT_EQ(codes(report).join(u' ').toStdString(), expected.codes) << run.check->out.toStdString();
+    VirtualDemo demo(QString::fromLatin1(expected.fault), {.product = QString::fromLatin1(expected.product)});
+    VirtualCommand check(demo, {u"check"_s, u"--json"_s});
+    EXPECT_EQ(check.status(), expected.status) << check.out.toStdString();
+    EXPECT_EQ(check.errors.toStdString(), "");
+    const QJsonObject report = check.json();
+    EXPECT_EQ(codes(report).join(u' ').toStdString(), expected.codes) << check.out.toStdString();
     EXPECT_EQ(report["problems"_L1].toArray().size(), expected.status > 0 ? 1 : 0);
     const std::string faulty = QString::fromLatin1(expected.fault).section(u':', 1).toStdString();
     if (!faulty.empty() && expected.status > 0) {
@@ -141,7 +119,7 @@ void judge(Trial &run)
         texts += finding["message"_L1].toString() + u'\n' + finding["evidence"_L1]["message"_L1].toString() + u'\n';
     }
     if (*expected.component) {
-        EXPECT_TRUE(components.contains(QString::fromLatin1(expected.component))) << run.check->out.toStdString();
+        EXPECT_TRUE(components.contains(QString::fromLatin1(expected.component))) << check.out.toStdString();
     }
     EXPECT_THAT(texts.toStdString(), testing::HasSubstr(expected.message));
     for (const QJsonValue &node : report["nodes"_L1].toArray()) {
@@ -150,7 +128,7 @@ void judge(Trial &run)
                              codes(report).contains(u"setting.mismatch"_s) ||
                              codes(report).contains(u"version.mismatch"_s);
         if (!isNamed) {
-            EXPECT_EQ(node["state"_L1].toString().toStdString(), "ok") << run.check->out.toStdString();
+            EXPECT_EQ(node["state"_L1].toString().toStdString(), "ok") << check.out.toStdString();
         }
     }
 }
@@ -159,12 +137,29 @@ void judge(Trial &run)
 
 TEST(Products, EveryFaultGivesItsCodesItsMessageAndItsStatus)
 {
-    runTrials<Trial>(rowsAboutTime(table(), false), 2, judge);
+    for (const Expected &row : table())
+        judge(row);
 }
 
-TEST(Products, FaultsAboutTimeShowAtTheBuiltInLimits)
+TEST(Products, AProcessEndsWithEachStatus)
 {
-    runTrials<Trial>(rowsAboutTime(table(), true), 2, judge);
+    std::vector<Expected> rows = table();
+    rows.push_back({"mattermost", "", "", 0});
+    rows.push_back({"mattermost", "token-rejected:node2", "auth.rejected", 1});
+    rows.push_back({"mattermost", "node-crash:node2", "node.unreachable", 2});
+    std::set<std::pair<std::string, int>> tried;
+    for (const Expected &row : rows) {
+        if (!tried.emplace(row.product, row.status).second)
+            continue;
+        QStringList arguments{u"--product"_s, QString::fromLatin1(row.product)};
+        if (*row.fault)
+            arguments += {u"--fault"_s, QString::fromLatin1(row.fault)};
+        DemoProgram demo(arguments);
+        Program check({u"check"_s, demo.file(), u"--json"_s});
+        EXPECT_EQ(check.status(), row.status) << check.out.toStdString();
+        EXPECT_EQ(codes(check.json()).join(u' ').toStdString(), row.codes) << row.product;
+        EXPECT_EQ(check.errors, "");
+    }
 }
 
 TEST(Products, AMixedFileIsReportedProductByProduct)
@@ -199,8 +194,8 @@ TEST(Products, AnUnknownOneIsRefusedWithTheKnown)
 TEST(Products, ACheckThatEndsBeforeTheSlowestProbeSaysWhatIsKnown)
 {
     // Portus' health may take four times the timeout, and a check only twice that and `retryAfter`.
-    DemoProgram demo({u"--product"_s, u"portus"_s, u"--fault"_s, u"node-hang:portus1"_s});
-    Program check({u"check"_s, demo.file(), u"--json"_s, u"--timeout"_s, u"1500ms"_s});
+    VirtualDemo demo(u"node-hang:portus1"_s, {.product = u"portus"_s});
+    VirtualCommand check(demo, {u"check"_s, u"--json"_s, u"--timeout"_s, u"1500ms"_s});
     EXPECT_EQ(check.status(), 2);
     EXPECT_EQ(codes(check.json()), QStringList{u"node.unreachable"_s}) << check.out.toStdString();
     EXPECT_EQ(check.json()["nodes"_L1][1]["state"_L1].toString().toStdString(), "ok");

@@ -133,14 +133,6 @@ public:
         awaitFile();
         return save(QStringLiteral("demo.json"), QJsonDocument(withPatience(json())).toJson());
     }
-    /// The same as it was printed, for a test that is about time.
-    QString timedFile()
-    {
-        EXPECT_FALSE(qEnvironmentVariableIsSet("ROLLCALL_BUSY")) << "list this test as timed in Schedule.cmake";
-        awaitFile();
-        return save(QStringLiteral("timed.json"), out);
-    }
-    QString fileFor(const QString &fault) { return isAboutTime(fault) ? timedFile() : file(); }
     /// Writes a line of input and waits for its answer.
     QByteArray say(const QByteArray &line)
     {
@@ -171,36 +163,6 @@ private:
 
     QTemporaryDir m_folder;
 };
-
-/// The rows whose fault is about time, or the others.
-template <class Row>
-std::vector<Row> rowsAboutTime(std::vector<Row> rows, bool isWanted)
-{
-    std::erase_if(rows,
-                  [isWanted](const Row &row) { return isAboutTime(QAnyStringView(row.fault).toString()) != isWanted; });
-    EXPECT_FALSE(rows.empty());
-    return rows;
-}
-
-/// Runs a trial for each row, a few at a time: more would slow each other down until healthy nodes look slow.
-/// A `Trial` is made from a row and says with isDone() when it can be judged.
-template <class Trial, class Row, class Judge>
-void runTrials(const std::vector<Row> &rows, std::size_t atOnce, Judge judge)
-{
-    std::vector<std::unique_ptr<Trial>> running;
-    std::size_t next = 0;
-    const auto isDone = [](const std::unique_ptr<Trial> &trial) { return trial->isDone(); };
-    while (next < rows.size() || !running.empty()) {
-        while (next < rows.size() && running.size() < atOnce)
-            running.push_back(std::make_unique<Trial>(rows[next++]));
-        ASSERT_TRUE(waitUntil([&] { return std::any_of(running.begin(), running.end(), isDone); }));
-        for (const std::unique_ptr<Trial> &trial : running) {
-            if (trial->isDone())
-                judge(*trial);
-        }
-        running.erase(std::remove_if(running.begin(), running.end(), isDone), running.end());
-    }
-}
 
 /// Codes of the report's findings that weigh anything, sorted, each once.
 inline QStringList codes(const QJsonObject &report)

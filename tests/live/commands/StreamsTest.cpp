@@ -44,9 +44,10 @@ TEST(Streams, AnAnswerOnAFullDiskIsNoSuccess)
         program.process.setStandardOutputFile(u"/dev/full"_s);
         expectUnwritten(program, arguments);
     }
+    DemoProgram demo;
     Program quiet;
     quiet.process.setStandardOutputFile(u"/dev/full"_s);
-    quiet.start({u"check"_s, u"--demo"_s, u"--quiet"_s});
+    quiet.start({u"check"_s, demo.file(), u"--quiet"_s});
     EXPECT_EQ(quiet.status(), 0) << "there was nothing to write";
 }
 

@@ -4,6 +4,7 @@
 #include "Program.h"
 
 #include "bundle/archive/ArchiveReader.h"
+#include "support/VirtualCommand.h"
 
 #include <QFileInfo>
 #include <QStringEncoder>
@@ -144,7 +145,7 @@ TEST_F(TypedInput, OptionsAreReadAsPeopleTypeThem)
     EXPECT_EQ(report.value(u"path"), path);
     EXPECT_EQ(run(u"check"_s, {u"–quiet"_s}), 3);
     EXPECT_THAT(errors, HasSubstr("a typographic dash (U+2013)"));
-    EXPECT_EQ(Program({u"check"_s, u"--demo"_s, u"--product"_s, u"GitLab"_s}).status(), 0);
+    EXPECT_EQ(VirtualCommand({u"check"_s, u"--demo"_s, u"--product"_s, u"GitLab"_s}).status(), 0);
 }
 
 TEST_F(TypedInput, ARepeatedAddressAndAnUnknownCodeOnlyWarn)

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every output names what users cannot do, and stays quiet while only the figures move.
-#include "Faults.h"
+#include "CheckedFault.h"
 #include "WatchedDemo.h"
 #include "alerts/AlertLedger.h"
 #include "alerts/AlertText.h"
@@ -79,6 +79,7 @@ TEST_P(ActivityOutputs, NameItOnce)
 {
     const ActivityFault &fault = GetParam();
     SCOPED_TRACE(fault.name);
+    expectCheckSays(QString::fromLatin1(fault.name), fault.check);
     const std::string title = fault.title;
     ASSERT_TRUE(watched.demo.inject(QString::fromLatin1(fault.name)).ok());
     ASSERT_TRUE(awaitMessage("Affects: [A-Za-z, ]*" + title)) << messages();

@@ -1,11 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every fault of the built-in cluster, alone and in pairs, gives one problem that blames the right part.
-#include "Faults.h"
-#include "WatchedDemo.h"
-#include "diagnosis/ProblemWording.h"
-#include "history/incidents/Recovery.h"
-#include "support/PrintTo.h"
+#include "WatchedFault.h"
 
 #include <random>
 
@@ -30,87 +26,6 @@ bool areIndependent(const FaultRow &a, const FaultRow &b, int nodes)
            !outvotes(a, b) && !outvotes(b, a);
 }
 
-QString blameOf(Part part, int node, int nodes)
-{
-    QStringList names;
-    switch (part) {
-    case Part::Node:
-        return nodeName(node);
-    case Part::Link:
-        return nodeName(node) + u' ' + nodeName(node + 1);
-    case Part::Island:
-        for (int i = node; i < node + nodes / 3; ++i)
-            names << nodeName(i);
-        return names.join(u' ');
-    case Part::AllNodes:
-        for (int i = 1; i <= nodes; ++i)
-            names << nodeName(i);
-        return names.join(u' ');
-    case Part::Path:
-        return nodeName(node) + u" proxy"_s;
-    case Part::Proxy:
-        return u"proxy"_s;
-    case Part::Primary:
-        return u"db1"_s;
-    case Part::Replica:
-        return u"db2"_s;
-    }
-    return {};
-}
-
-/// `code: blamed` of each, sorted. The stages of a leak count as one.
-QStringList problemsOf(const ClusterState &state)
-{
-    QStringList lines;
-    const DiagnosisPtr diagnosis = diagnosisOf(state);
-    for (const Problem &problem : diagnosis->problems) {
-        const Code code = problem.cause().code;
-        lines << codeName(code == Code::GoroutinesRising || code == Code::GoroutinesWaiting ? Code::GoroutinesAbovePeers
-                                                                                            : code) +
-                     u':';
-        for (const TargetId id : problem.blamed)
-            lines.last() += u' ' + state.file->targetName(id);
-    }
-    lines.sort();
-    return lines;
-}
-
-/// Puts the first fault on node2 and the second on node1.
-void expectOneProblemEach(int nodes, const std::vector<const FaultRow *> &faults)
-{
-    SCOPED_TRACE(QString(faults.front()->name + u' ' + faults.back()->name).toStdString());
-    WatchedDemo watched(nodes, faults.front()->areas == Canary);
-    const auto isWell = [&] { return watched.state().state == State::Ok && problemsOf(watched.state()).isEmpty(); };
-    ASSERT_TRUE(watched.runUntil(2min, isWell));
-    ASSERT_FALSE(watched.runUntil(5s, std::not_fn(isWell)));
-    QStringList expected;
-    int node = 2;
-    for (const FaultRow *fault : faults) {
-        inject(watched.demo, *fault, node);
-        expected << codeName(fault->code) + u": "_s + blameOf(fault->part, node--, nodes);
-    }
-    expected.sort();
-    const auto isDiagnosed = [&] { return problemsOf(watched.state()) == expected; };
-    watched.runUntil(6min, isDiagnosed);
-    watched.runUntil(45s, std::not_fn(isDiagnosed));
-    EXPECT_EQ(problemsOf(watched.state()).join(u" | "_s), expected.join(u" | "_s));
-    EXPECT_LE(headlineOf(watched.state()).size(), 90);
-    std::vector<TargetFault> causes;
-    const DiagnosisPtr diagnosis = diagnosisOf(watched.state());
-    for (const Problem &problem : diagnosis->problems)
-        std::ranges::copy(faultsOf(*watched.state().file, problem.cause()), std::back_inserter(causes));
-    const auto areAll = [&](Recovery::Proof proof) {
-        const Recovery recovery(*watched.snapshot());
-        return std::ranges::all_of(causes, [&](TargetFault &cause) { return recovery.check(cause) == proof; });
-    };
-    EXPECT_TRUE(areAll(Recovery::Proof::Faulty));
-    ASSERT_TRUE(watched.demo.mend().ok());
-    EXPECT_TRUE(watched.runUntil(10min, isWell)) << headlineOf(watched.state()).toStdString();
-    EXPECT_TRUE(watched.runUntil(30s, [&] { return areAll(Recovery::Proof::Well); })) << "its end cannot be proven";
-    if (faults.front()->areas & Data) // failed requests stay in the counters
-        EXPECT_FALSE(watched.runUntil(1min, std::not_fn(isWell))) << headlineOf(watched.state()).toStdString();
-}
-
 class OneProblem : public testing::TestWithParam<int>
 {};
 
@@ -118,7 +33,10 @@ class OneProblem : public testing::TestWithParam<int>
 class OneProblemInHalves : public testing::TestWithParam<std::pair<int, int>>
 {};
 
-TEST_P(OneProblemInHalves, ForEachFault)
+/// live/board has them on three nodes.
+using OneProblemAmongMany = OneProblemInHalves;
+
+TEST_P(OneProblemAmongMany, ForEachFault)
 {
     const auto [nodes, half] = GetParam();
     for (int i = half; i < std::ssize(Faults); i += 2)
@@ -181,6 +99,7 @@ INSTANTIATE_TEST_SUITE_P(Three, OneProblem, testing::Values(3));
 INSTANTIATE_TEST_SUITE_P(Twelve, OneProblem, testing::Values(12));
 INSTANTIATE_TEST_SUITE_P(Three, OneProblemInHalves, testing::Values(std::pair(3, 0), std::pair(3, 1)));
 INSTANTIATE_TEST_SUITE_P(Twelve, OneProblemInHalves, testing::Values(std::pair(12, 0), std::pair(12, 1)));
+INSTANTIATE_TEST_SUITE_P(Twelve, OneProblemAmongMany, testing::Values(std::pair(12, 0), std::pair(12, 1)));
 
 } // namespace
 } // namespace rollcall::test
