@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "postgres/Access.h"
 
+#include "base/ShellQuoting.h"
+
 #include <QFileInfo>
 #include <libpq-fe.h>
 #include <openssl/x509.h>
@@ -59,13 +61,16 @@ Secret connectionString(const Access &access, const QString &host, int port, con
     return Secret(std::move(text));
 }
 
-QString roleStatements(const QString &user, const QStringList &tables)
+QString roleCommand(const QString &user, const QString &database, const QStringList &tables)
 {
     const QString role = u'"' + QString(user).replace(u'"', u"\"\""_s) + u'"';
-    QString text = u"CREATE ROLE %1 LOGIN PASSWORD '…' IN ROLE pg_monitor;"_s.arg(role);
+    QStringList lines{u"sudo -u postgres createuser --pwprompt %1;"_s.arg(shellWord(user)),
+                      u"sudo -u postgres psql %1"_s.arg(shellWord(database)),
+                      u"  -c "_s + shellWord(u"GRANT pg_monitor TO "_s + role)};
     if (!tables.isEmpty())
-        text += u"\nGRANT SELECT ON %1 TO %2;"_s.arg(tables.join(u", "_s), role);
-    return text;
+        lines << u"  -c "_s + shellWord(u"GRANT SELECT ON %1 TO %2"_s.arg(tables.join(u", "_s), role));
+    // One line to the shell, or the prompt could take the next pasted line for the password.
+    return lines.join(u" \\\n"_s);
 }
 
 } // namespace rollcall::postgres

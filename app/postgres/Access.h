@@ -23,7 +23,8 @@ struct Access
 /// overridden because a secret reference may name it.
 Secret connectionString(const Access &access, const QString &host, int port, const QString &keyFile);
 
-/// The SQL that creates the monitoring role and lets it read `tables`.
-QString roleStatements(const QString &user, const QStringList &tables);
+/// A shell command that asks for a password, creates the monitoring role and lets it read `tables`. An existing role
+/// gets the rights and keeps its password, because it may be the product's own.
+QString roleCommand(const QString &user, const QString &database, const QStringList &tables);
 
 } // namespace rollcall::postgres

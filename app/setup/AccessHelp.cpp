@@ -28,9 +28,10 @@ AccessHelp AccessHelp::of(const QString &product)
     return help;
 }
 
-QString AccessHelp::databaseRole(const QString &product, const QString &user)
+QString AccessHelp::databaseRole(const QString &product, const QString &user, const QString &database)
 {
-    return postgres::roleStatements(user, profileOf(product).databaseTables);
+    const ProductProfile &profile = profileOf(product);
+    return postgres::roleCommand(user.isEmpty() ? u"rollcall"_s : user, database.isEmpty() ? profile.database : database, profile.databaseTables);
 }
 
 QString AccessHelp::subjectOf(const QString &probe)

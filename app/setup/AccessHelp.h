@@ -20,8 +20,8 @@ struct AccessHelp
     QString notAllowed; ///< what to do about a 404 from its health check; empty: it answers any address
 
     static AccessHelp of(const QString &product);
-    /// The SQL that creates the read-only role for the product's database.
-    static QString databaseRole(const QString &product, const QString &user);
+    /// The command that creates the read-only role. An empty user or database means the default.
+    static QString databaseRole(const QString &product, const QString &user, const QString &database);
     /// What a probe reads with a credential. Empty if its answer proves nothing about the credential.
     static QString subjectOf(const QString &probe);
 

@@ -25,6 +25,7 @@ public:
     void addServers(const QString &servers);
     /// Null if no login is asked for.
     QLineEdit *userField() const { return m_user; }
+    QLineEdit *databaseField() const { return m_database; }
     /// If something is wrong, its field gets the focus.
     Result<DatabaseAddress> collect();
 

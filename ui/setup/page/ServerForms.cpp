@@ -189,8 +189,8 @@ public:
           m_servers(
               new DatabaseFields(m_theme, m_change->draft(), true, DatabaseAddress{before().database.servers}.hosts()))
     {
-        addText(tr("Create a read-only role in the product's database, with a password of your own in place of the "
-                   "dots. Then admit it in pg_hba.conf."));
+        addText(tr("Run this on the primary to create a read-only role. It asks for a new password; an existing role "
+                   "keeps its own. Then admit the role in pg_hba.conf."));
         CodeBlock *role = newCode({});
         m_body->addWidget(role);
         m_body->addWidget(m_servers);
@@ -201,9 +201,10 @@ public:
         if (user->text().isEmpty())
             user->setText(u"rollcall"_s);
         const auto showRole = [this, role, user] {
-            role->setCode(AccessHelp::databaseRole(before().product, user->text().trimmed()));
+            role->setCode(AccessHelp::databaseRole(before().product, user->text().trimmed(), m_servers->databaseField()->text().trimmed()));
         };
         connect(user, &QLineEdit::textChanged, this, showRole);
+        connect(m_servers->databaseField(), &QLineEdit::textChanged, this, showRole);
         showRole();
     }
 
@@ -246,7 +247,7 @@ private:
     {
         if (!std::exchange(report.command, {}).isEmpty())
             report.advice =
-                tr("Check the password and pg_hba.conf, and that the statements above have run in this database.");
+                tr("Check the password and pg_hba.conf, and that the command above has run on the primary.");
     }
 
     void takeRemedy(const ConnectionReport &report) override { m_servers->addServers(report.servers); }
