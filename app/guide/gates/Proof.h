@@ -12,7 +12,7 @@ namespace rollcall {
 
 /// Commands whose output a person can paste as proof of what cannot be seen from outside.
 enum class ProofKind {
-    DatabaseBackup,   ///< `pg_restore -l`: what a dump of PostgreSQL holds
+    DatabaseBackup,   ///< `pg_restore`: what a dump of PostgreSQL holds, and that all of it can be read
     Checksum,         ///< `sha256sum -c`
     InstalledVersion, ///< `mattermost version`, not running yet
     ProxyConfig,      ///< `nginx -t`

@@ -21,7 +21,7 @@ QString listing(const QString &created, const QString &name = u"mattermost"_s, c
            ";     Dump Version: 1.14-0\n;     Format: CUSTOM\n;\n;\n; Selected TOC Entries:\n;\n"
            "259; 1259 16673 TABLE public audits mmuser\n"
            "3811; 0 16673 TABLE DATA public audits mmuser\n"
-           "3790; 0 16520 TABLE DATA public %3 mmuser\n"_s.arg(created, name, table);
+           "3790; 0 16520 TABLE DATA public %3 mmuser\nThe whole dump was read.\n"_s.arg(created, name, table);
 }
 
 ProofResult judge(ProofKind kind, const QString &text, const QString &expected = {})
@@ -45,6 +45,13 @@ TEST(Proof, ABackupIsOfTheRightDatabaseAndNewAndHoldsThePosts)
     EXPECT_FALSE(backup(listing(u"one day"_s)).isGood);
     EXPECT_FALSE(backup(u"pg_restore: error: could not open input file \"mattermost.dump\""_s).isGood);
     EXPECT_FALSE(backup({}).isGood);
+}
+
+TEST(Proof, HalfADumpIsNoBackup)
+{
+    const QString contents = listing(u"2026-12-17 09:30:00 UTC"_s).remove(u"The whole dump was read."_s);
+    EXPECT_FALSE(judge(ProofKind::DatabaseBackup, contents).isGood);
+    EXPECT_FALSE(judge(ProofKind::DatabaseBackup, u"> echo 'The whole dump was read.'\n"_s + contents).isGood);
 }
 
 TEST(Proof, AChecksumEndsInOk)

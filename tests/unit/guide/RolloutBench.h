@@ -10,11 +10,12 @@
 
 namespace rollcall::test {
 
-/// What `pg_restore -l` prints of a dump made at that moment.
+/// What the backup's check prints of a dump made at that moment.
 inline QString listingOfDump(const QDateTime &utc)
 {
     return u";\n; Archive created at %1 UTC\n;     dbname: mattermost\n;     TOC Entries: 3\n;\n"
-           "215; 1259 16390 TABLE public posts mmuser\n3456; 0 16390 TABLE DATA public posts mmuser\n"_s.arg(
+           "215; 1259 16390 TABLE public posts mmuser\n3456; 0 16390 TABLE DATA public posts mmuser\n"
+"The whole dump was read.\n"_s.arg(
                utc.toString(u"yyyy-MM-dd HH:mm:ss"_s));
 }
 
