@@ -55,6 +55,7 @@ constexpr std::array Phases{
     Name{"soak"_L1, QT_TRANSLATE_NOOP("GuideWords", "Soak")},
     Name{"verify"_L1, QT_TRANSLATE_NOOP("GuideWords", "Verify")},
     Name{"tidy"_L1, QT_TRANSLATE_NOOP("GuideWords", "Clean up")},
+    Name{"passwords"_L1, QT_TRANSLATE_NOOP("GuideWords", "Passwords")},
     Name{"schema"_L1, QT_TRANSLATE_NOOP("GuideWords", "Schema")},
     Name{"reload"_L1, QT_TRANSLATE_NOOP("GuideWords", "Reload")},
     Name{"stop-all"_L1, QT_TRANSLATE_NOOP("GuideWords", "Stop")},

@@ -260,6 +260,9 @@ private:
             m_steps[0].drained = m_steps[1].drained;
             m_steps[0].worked = m_steps[1].worked;
         }
+        // A second attempt finds the schema migrated already, but still changes passwords.
+        if ((asks || m_request.values.contains(u"hasLosses"_s)) && m_book.steps.contains(u"passwords"_s))
+            addSteps({.role = {}, .steps = {u"passwords"_s}}, {});
         QStringList present = m_order; // a node that was being added is gone again
         if (hasPart(Part::For::Present))
             present.removeAll(m_request.node);

@@ -455,7 +455,7 @@ const QStringList &ownPlaceholders()
                                          u"hasChecksum"_s, u"isFirst"_s,    u"kubectl"_s,       u"databaseIn"_s,
                                          u"procedure"_s,   u"variables"_s,  u"strategy"_s,      u"isEdited"_s,
                                          u"isRepair"_s,    u"source"_s,     u"namedSettings"_s, u"ownSettings"_s,
-                                         u"configFile"_s,  u"sourceFile"_s, u"seeksVariables"_s};
+                                         u"configFile"_s,  u"sourceFile"_s, u"seeksVariables"_s, u"rehashesPasswords"_s};
     return names;
 }
 

@@ -139,6 +139,8 @@ Result<ProcedurePlan> planRollback(const RolloutState &state, const ClusterState
             request.undo.append(step->id);
         if (plan.procedure.startsWith("upgrade"_L1))
             request.values.insert(u"schema"_s, schemaSince(state, cluster));
+        if (!lossesOf(state).empty())
+            request.values.insert(u"hasLosses"_s, u"yes"_s);
     }
     if (request.undo.isEmpty())
         return Error{u"rollback.nothing"_s, u"there is nothing to roll back"_s};

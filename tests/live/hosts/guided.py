@@ -123,6 +123,11 @@ class Scenes:
         self.assertIn("By the nodes' counters, requests go to the other nodes and not to node1", guide.text)
         self.assert_unnoticed(guide, NEW)
 
+        steps = json.loads(self.journal.read_text().partition('\n')[0])['plan']['steps']
+        check = next(each['run'] for step in steps for each in step.get('commands', []) if 'pg_restore' in each['run'])
+        cut = self.site.hosts['database'].run(f'cd /home/deploy; truncate -s -20 *.dump; ({check}) 2>&1 || true')
+        self.assertRegex(cut, '^pg_restore: error: .*end of file$')
+
     def test_the_proxy_is_inspected_with_sudo(self):
         self.site = self.enterContext(Site())
         self.site.open(self.desktop, 2)
@@ -269,6 +274,7 @@ class Scenes:
         guide = Guide(self.site, 'rollback', self.journal)
         guide.walk()
         self.assert_unnoticed(guide, OLD)
+        self.assertEqual(self.site.hosts['database'].run('cat /home/deploy/locked-out.txt'), 'new@example.com')
 
     def test_a_package_gets_the_planned_version_and_the_old_one_back(self):
         self.open(start_nginx, 2)

@@ -132,7 +132,10 @@ class Site(contextlib.ExitStack):
         self.hosts['database'].run('''rm -rf /etc/postgresql; install -d -o postgres /run/postgresql /var/lib/postgresql
             pg_createcluster --start "$(ls /usr/lib/postgresql | tail -1)" main -- --no-sync
             runuser -u postgres -- sh -ec 'createuser mmuser; createdb -O mmuser mattermost
-                psql mattermost -c "CREATE TABLE posts AS SELECT 1 AS id"' ''')
+                psql mattermost -c "CREATE TABLE posts AS SELECT 1 AS id"'
+            runuser -u postgres psql mattermost <<'SQL'
+                CREATE TABLE users (email, password, deleteat) AS VALUES ('old@example.com', '$2a$10$x', 0),
+                    ('new@example.com', '$pbkdf2$f=SHA256', 0), ('gone@example.com', '$pbkdf2$f=SHA256', 1)\nSQL''')
 
     def publish_release(self):
         """Serves a small release under the vendor's name, and gives the program its checksum as newer upgrade data."""
