@@ -3,6 +3,7 @@
 // From facts to findings: what the rules get to see, and which of their findings count by now.
 #include "health/EvaluatorPrivate.h"
 #include "health/rules/HostCauses.h"
+#include "health/rules/PendingMigrations.h"
 #include "health/tracking/DatabaseRechecks.h"
 #include "health/tracking/WorkInProgress.h"
 
@@ -309,6 +310,7 @@ std::vector<ProposedFinding> Evaluator::Private::runRules(bool &offline)
     addLogFindings(input, findings);
     addHostCauses(input, findings);
     addPartFacts(input, findings);
+    markPendingMigrations(input, findings);
     // The advice depends on it.
     if (const QString software = file.hasProxy() ? input.target(file.proxyId()).facts->software : QString();
         !software.isEmpty() && software != u"nginx") {

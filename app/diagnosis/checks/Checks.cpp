@@ -4,6 +4,7 @@
 #include "diagnosis/checks/Examination.h"
 #include "diagnosis/checks/GoroutineChecks.h"
 #include "health/state/Databases.h"
+#include "health/state/RestartRisk.h"
 #include "health/wording/FindingAdvice.h"
 
 namespace rollcall {
@@ -71,6 +72,10 @@ std::vector<ProblemCheck> checksOf(const ClusterState &state, const Problem &pro
 std::vector<Step> adviceFor(const ClusterState &state, const Problem &problem, const Wording &wording)
 {
     constexpr std::size_t MostSteps = 3;
+    for (const Finding &root : problem.roots) {
+        if (root.evidence.contains(PendingMigrationKey))
+            return wording.advice(*state.file, root);
+    }
     const Examination exam = examine(state, problem, wording);
     std::vector<Step> steps = exam.fixes;
     Finding cause = problem.cause();

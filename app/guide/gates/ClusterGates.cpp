@@ -3,6 +3,7 @@
 // What several nodes have to agree on: who is a member, which configuration, which migrations.
 #include "guide/gates/Judging.h"
 #include "guide/gates/OwnSettings.h"
+#include "health/state/RestartRisk.h"
 #include "health/tracking/MemberMatcher.h"
 
 #include <QCoreApplication>
@@ -296,6 +297,23 @@ GateResult sameConfiguration(const Judging &judging)
                                            "addresses and folders. Secrets cannot be compared.")
             : QT_TRANSLATE_NOOP("Wording", "Checked {nodes}: the configuration does not differ within a version."),
         {{u"nodes"_s, namesValue(judging.gate.nodes)}}, oldest);
+}
+
+GateResult safeToStart(const Judging &judging)
+{
+    const RestartRisk &risk = RestartRisk::of(judging.state.file->product);
+    bool isKnown = false;
+    for (const TargetStatePtr &target : judging.state.targets) {
+        const std::optional<bool> isPending = risk.isMigrationPending(target->facts);
+        if (isPending == true)
+            return result(Verdict::NotYet, risk.instead.front().constData());
+        isKnown = isKnown || (isPending.has_value() && std::ranges::count(judging.nodes, target.get()) > 0);
+    }
+    if (isKnown)
+        return result(Verdict::Holds, QT_TRANSLATE_NOOP("Wording", "The last health check showed no pending migration."));
+    GateResult unknown = result(Verdict::Unknown, QT_TRANSLATE_NOOP("Wording", "It is unknown whether a migration is pending. If one is, a start empties the database."));
+    unknown.isForPerson = unknown.isDoubtful = true;
+    return unknown;
 }
 
 GateResult migrations(const Judging &judging)

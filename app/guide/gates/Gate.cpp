@@ -22,7 +22,7 @@ struct Row
     GateKind kind;
     QLatin1StringView name;
 };
-constexpr std::array<Row, 26> rows{{
+constexpr std::array<Row, 27> rows{{
     {GateKind::Stopped, "stopped"_L1},
     {GateKind::Restarted, "restarted"_L1},
     {GateKind::Healthy, "healthy"_L1},
@@ -49,6 +49,7 @@ constexpr std::array<Row, 26> rows{{
     {GateKind::Promoted, "promoted"_L1},
     {GateKind::RolledOut, "rolled-out"_L1},
     {GateKind::NoWorse, "no-worse"_L1},
+    {GateKind::SafeToStart, "safe-to-start"_L1},
 }};
 
 GateResult judged(const gates::Judging &judging)
@@ -63,6 +64,8 @@ GateResult judged(const gates::Judging &judging)
                    ? soak::resultOf(*judging.context.trial)
                    : gates::result(Verdict::Unknown,
                                    QT_TRANSLATE_NOOP("Wording", "Too few requests were seen to compare any activity."));
+    case GateKind::SafeToStart:
+        return gates::safeToStart(judging);
     case GateKind::Restarted:
         return judging.eachNode(gates::restarted);
     case GateKind::Healthy:
@@ -226,6 +229,7 @@ std::vector<WantedAnswer> wantedFor(const Gate &gate, const ClusterState &state,
         if (state.file->kubernetes)
             wanted.push_back({Kind::Health, state.file->workloadId()});
         break;
+    case GateKind::SafeToStart:
     case GateKind::Healthy:
         ofNodes(Kind::ThoroughHealth);
         break;

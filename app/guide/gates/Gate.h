@@ -46,6 +46,7 @@ enum class GateKind {
     /// `image TAG` is set.
     RolledOut,
     NoWorse, ///< than the unchanged nodes or the time before; see soak::Trial
+    SafeToStart, ///< no node has reported a pending migration; see RestartRisk
 };
 inline constexpr QLatin1StringView SynchronousPrefix("synchronous: ");
 inline bool isOfDatabase(GateKind kind)

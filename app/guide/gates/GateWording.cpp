@@ -55,6 +55,8 @@ const char *conditionName(const Gate &gate)
         return QT_TRANSLATE_NOOP("Wording", "{server} takes no writes");
     case GateKind::NoOtherPrimary:
         return QT_TRANSLATE_NOOP("Wording", "No primary besides {server}");
+    case GateKind::SafeToStart:
+        return QT_TRANSLATE_NOOP("Wording", "No pending migration");
     case GateKind::NoWorse:
         return QT_TRANSLATE_NOOP("Wording", "Not clearly worse");
     case GateKind::RolledOut:

@@ -67,6 +67,7 @@ NodeResult inCluster(const Judging &judging, const TargetState &node);
 NodeResult leftCluster(const Judging &judging, const TargetState &node);
 GateResult sameConfiguration(const Judging &judging);
 GateResult migrations(const Judging &judging);
+GateResult safeToStart(const Judging &judging);
 GateResult outOfProxy(const Judging &judging);
 GateResult inProxy(const Judging &judging);
 GateResult proxyDown(const Judging &judging);

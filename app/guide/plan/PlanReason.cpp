@@ -66,6 +66,8 @@ QString PlanReason::code() const
         return u"plan.nodes_left_out"_s;
     case Kind::CannotStart:
         return u"plan.cannot_start"_s;
+    case Kind::MigrationPending:
+        return u"plan.migration_pending"_s;
     case Kind::Downtime:
         return u"plan.downtime"_s;
     case Kind::AppsReload:

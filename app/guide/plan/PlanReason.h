@@ -45,6 +45,7 @@ struct PlanReason
         AppsReload,
         Repair,       ///< what it copies, and from where
         StartUnknown, ///< a running version is newer than the data
+        MigrationPending, ///< and a start would empty the database
     };
     /// Ascending.
     enum class Weight {

@@ -111,6 +111,8 @@ const char *sentenceOf(const PlanReason &reason)
                                                   "Unmask it first: sudo systemctl unmask {service}")
                    : QT_TRANSLATE_NOOP("Wording", "systemd cannot load the unit {service} on {node} ({state}), so it "
                                                   "could not be started again. Repair the unit first.");
+    case Kind::MigrationPending:
+        return QT_TRANSLATE_NOOP("Wording", "{node} has reported a pending migration, so a restart would empty the database. Back it up and run the migration first.");
     case Kind::Downtime:
         return reason.values.contains(u"setting"_s)
                    ? QT_TRANSLATE_NOOP("Wording", "There will be downtime, because the nodes must not differ in "

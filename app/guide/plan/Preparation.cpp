@@ -12,6 +12,7 @@
 #include "guide/plan/WorkloadValues.h"
 #include "health/state/Balancer.h"
 #include "health/state/Databases.h"
+#include "health/state/RestartRisk.h"
 #include "health/state/Workload.h"
 
 #include <algorithm>
@@ -149,6 +150,20 @@ void announce(Plan &plan, const ProcedurePlan &steps, const ProcedureBook &book,
                                        {u"settings"_s, steps.request.keys.join(u", "_s)}});
 }
 
+/// An error as well as a reason, so that not even the steps are shown.
+Result<void> refusePendingMigration(Plan &plan, const ClusterState &state)
+{
+    for (const TargetStatePtr &target : state.targets) {
+        if (RestartRisk::of(plan.product).isMigrationPending(target->facts) != true)
+            continue;
+        const PlanReason reason{PlanReason::Kind::MigrationPending, PlanReason::Weight::Refusal, {{u"node"_s, target->settings.name}}};
+        plan.decision = Plan::Decision::Refuse;
+        plan.reasons.insert(plan.reasons.begin(), reason);
+        return Error{reason.code(), u"a migration is pending"_s};
+    }
+    return {};
+}
+
 /// systemd stops a unit that it cannot load, but does not start it.
 void refuseUnstartable(Plan &plan, const ProcedurePlan &steps, const ClusterState &state, const HostAnswers &answers)
 {
@@ -236,7 +251,8 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         std::erase_if(made.checks, isMendedByRepair);
     made.decision = decisionWith(made.plan, made.checks);
 
-    if (const Result<void> complete = completeStage(made.stage, state); !complete) {
+    const Result<void> safe = refusePendingMigration(made.plan, state);
+    if (const Result<void> complete = safe ? completeStage(made.stage, state) : safe; !complete) {
         made.decision = Plan::Decision::Refuse;
         made.steps = std::make_shared<const Result<ProcedurePlan>>(complete.error());
         return made;

@@ -38,6 +38,7 @@ bool isLasting(GateKind kind)
     case GateKind::Promoted:
     case GateKind::RolledOut:
     case GateKind::NoWorse:
+    case GateKind::SafeToStart:
     case GateKind::Confirmed:
     case GateKind::Proved:
         return false;

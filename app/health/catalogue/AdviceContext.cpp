@@ -13,6 +13,7 @@
 #include "health/parts/PartWording.h"
 #include "health/state/Balancer.h"
 #include "health/state/Databases.h"
+#include "health/state/RestartRisk.h"
 #include "health/tracking/ApiTraffic.h"
 
 #include <QJsonArray>
@@ -93,6 +94,14 @@ const StepText &forProxy(const StepText &step, const QString &kind, bool isAbout
     if (!isForNginx || kind == u"nginx")
         return step;
     return kind == u"haproxy" && does != Does::ReadNginxTls ? HaProxy : Other;
+}
+
+/// Steps from data files have only the text of their command.
+bool startsServer(const StepCommand &command)
+{
+    const QLatin1StringView text(command.text);
+    return command.does == Does::Start || text == "{service.start}"_L1 || text == "{service.restart}"_L1 ||
+           text == "{service.retry}"_L1 || text.endsWith(" up -d"_L1);
 }
 
 const char *withoutShell(Does does, bool isServerKnown)
@@ -315,6 +324,9 @@ Step AdviceContext::step(const StepText &shared) const
     result.text = text.section(u'\n', 0, 0);
     result.results = text.section(u'\n', 1);
     result.does = step.command.does;
+    // A node that was down before it was first asked has not told of its migrations.
+    if (startsServer(shared.command) && m_node.isNode() && !RestartRisk::of(m_node.product).component.isEmpty())
+        result.text = m_phrases.say({QT_TRANSLATE_NOOP("Wording", "{step} First make sure that no migration is pending, or the start empties the database.")}, {{"step", result.text}});
     const bool isOnDatabase = step.where == Where::Database || (step.where == Where::Node && m_node.isDatabase);
     // Clouds and operators give no shell on their database servers.
     const bool isFromAfar = step.command.text && isOnDatabase && !offersShell(word(u"manager"));

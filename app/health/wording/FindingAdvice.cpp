@@ -6,6 +6,7 @@
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/KnownCauses.h"
 #include "health/parts/PartWording.h"
+#include "health/state/RestartRisk.h"
 #include "health/wording/CauseWording.h"
 
 namespace rollcall {
@@ -108,6 +109,10 @@ std::vector<Step> adviceAfter(const Looks &done, const Phrases &phrases, const F
     const ClusterFile &file = *phrases.file();
     const AdviceContext situation(phrases, finding);
     std::vector<Step> steps;
+    for (const QByteArray &advice : RestartRisk::of(finding.evidence[PendingMigrationKey].toString()).instead)
+        steps.push_back(situation.step({advice.constData()}));
+    if (!steps.empty())
+        return steps;
     for (const StepText &step : stepsForReason(situation))
         steps.push_back(situation.step(step));
     if (!steps.empty())
