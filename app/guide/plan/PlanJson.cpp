@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/plan/PlanJson.h"
 
+#include "guide/plan/Disruption.h"
 #include "guide/plan/PlanWording.h"
 
 #include <QJsonArray>
@@ -104,7 +105,8 @@ QJsonObject toJson(const Preparation &prepared, const PlanOutline &outline)
     for (const PlanTask &task : prepared.tasks)
         tasks.append(
             QJsonObject{{u"id"_s, task.id},
-                        {u"due"_s, QStringList{u"before"_s, u"start"_s, u"after"_s}.at(static_cast<int>(task.due))},
+                        {u"due"_s, QStringList{u"before"_s, u"before"_s, u"start"_s, u"after"_s}.at(static_cast<int>(task.due))},
+{u"afterBackup"_s, task.due != PlanTask::Due::Before},
                         {u"stage"_s, task.laterStage.isEmpty() ? prepared.stage.to : task.laterStage},
                         {u"title"_s, task.title},
                         {u"do"_s, task.action},
@@ -119,6 +121,7 @@ QJsonObject toJson(const Preparation &prepared, const PlanOutline &outline)
     QJsonObject json = toJson(prepared.plan);
     json.insert(u"decision"_s, decisionName(prepared.decision));
     json.insert(u"minutes"_s, outline.minutes ? QJsonValue(*outline.minutes) : QJsonValue());
+    json.insert(u"mayCutOff"_s, hasDowntime(prepared.plan) || !prepared.steps->ok() || isBeyondData(prepared.plan) || disruptionOf(prepared.plan) != nullptr);
     json.insert(u"answers"_s, answers);
     json.insert(u"tasks"_s, tasks);
     json.insert(u"versions"_s, versions);

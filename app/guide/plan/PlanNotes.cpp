@@ -55,7 +55,13 @@ PlanNote PlanBuilder::judged(const UpgradeNote &note, const PlanStage &stage) co
         if (const qint64 count = m_input.facts.value(u"rows."_s + table).toLongLong(); count > 0)
             rows.append(table + u' ' + QLocale(QLocale::English).toString(count));
     }
-    return {note, isMeant ? partOf(note) : PlanNote::Part::NotConcerned, relevance == Relevance::Asked, stage,
+    const auto isLarge = [this](const QString &table) {
+        return m_input.facts.value(u"rows."_s + table).toLongLong() >= 1'000'000;
+    };
+    UpgradeNote shown = note;
+    if (note.isForLargeTables && std::ranges::none_of(note.tables, isLarge))
+        shown.before.clear();
+    return {shown, isMeant ? partOf(shown) : PlanNote::Part::NotConcerned, relevance == Relevance::Asked, stage,
             rows.join(u"; "_s)};
 }
 

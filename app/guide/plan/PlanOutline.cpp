@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/plan/PlanOutline.h"
 
+#include "guide/plan/Disruption.h"
 #include "guide/plan/PlanWording.h"
 #include "health/wording/Phrases.h"
 
@@ -103,6 +104,13 @@ private:
             return {say(QT_TRANSLATE_NOOP("Wording", "Without steps, it is unknown whether users are cut off.")),
                     {},
                     Tone::Unknown};
+        const PlanReason *risk = disruptionOf(plan);
+        const bool isRiskKnown = risk && (risk->kind == Kind::BlocksReads || risk->kind == Kind::StopsParts);
+        if (isBeyondData(plan))
+            return {say(QT_TRANSLATE_NOOP("Wording", "It is unknown whether users are cut off: the release data does not cover this upgrade.")),
+                    asOneLine({isRiskKnown ? once(say(*risk)) : QString()}), Tone::Unknown};
+        if (risk)
+            return {once(say(*risk)), {}, isRiskKnown ? Tone::Warning : Tone::Unknown};
         if (std::ranges::count(plan.reasons, Kind::RollingFault, &PlanReason::kind) > 0)
             return {say(QT_TRANSLATE_NOOP(
                         "Wording", "No step cuts users off, but some requests can fail while two versions run.")),
@@ -113,7 +121,7 @@ private:
 
     Line duration(const Plan &plan, Milliseconds soak)
     {
-        if (!m_steps)
+        if (!m_steps || isBeyondData(plan))
             return {say(QT_TRANSLATE_NOOP("Wording", "It is unknown how long it takes.")), {}, Tone::Unknown};
         const bool copies = m_steps->step(u"rebuild-replica"_s) ||
                             std::ranges::count(m_steps->steps, u"backup"_s, &ProcedureStep::name) > 0;
@@ -143,6 +151,8 @@ private:
             if (row.note.isIrreversible && row.part != PlanNote::Part::NotConcerned)
                 lasting << once(row.note.title);
         }
+        if (isBeyondData(plan))
+            return {say(QT_TRANSLATE_NOOP("Wording", "It is unknown whether it can be undone.")), lasting, Tone::Unknown};
         if (lasting.isEmpty())
             return {say(QT_TRANSLATE_NOOP(
                         "Wording", "It can be rolled back, but undoing migrations may need the database backup.")),
@@ -194,6 +204,8 @@ private:
                 say(QT_TRANSLATE_NOOP("Wording", "For the later stage {value}"), task.laterStage), lineOf(task));
         else if (task.due == PlanTask::Due::After)
             add(m_made.tasks, u"after"_s, say(QT_TRANSLATE_NOOP("Wording", "After the upgrade")), lineOf(task));
+        else if (task.due == PlanTask::Due::AfterBackup)
+            add(m_made.tasks, u"backed-up"_s, say(QT_TRANSLATE_NOOP("Wording", "After the backup")), lineOf(task));
         else if (step == 0)
             add(m_made.tasks, u"tasks"_s, say(QT_TRANSLATE_NOOP("Wording", "Before the upgrade")), lineOf(task));
         else

@@ -68,6 +68,14 @@ QString PlanReason::code() const
         return u"plan.cannot_start"_s;
     case Kind::MigrationPending:
         return u"plan.migration_pending"_s;
+    case Kind::BlocksReads:
+        return u"plan.blocks_reads"_s;
+    case Kind::LocksUnknown:
+        return u"plan.locks_unknown"_s;
+    case Kind::StopsParts:
+        return u"plan.stops_parts"_s;
+    case Kind::PeersUnknown:
+        return u"plan.peers_unknown"_s;
     case Kind::Downtime:
         return u"plan.downtime"_s;
     case Kind::AppsReload:

@@ -46,6 +46,10 @@ struct PlanReason
         Repair,       ///< what it copies, and from where
         StartUnknown, ///< a running version is newer than the data
         MigrationPending, ///< and a start would empty the database
+        BlocksReads, ///< a migration does
+        LocksUnknown,
+        StopsParts, ///< a node may hold the only database
+        PeersUnknown, ///< whether the nodes can stand in for each other
     };
     /// Ascending.
     enum class Weight {

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/plan/PlanTasks.h"
 
+#include "guide/plan/Disruption.h"
+
 #include <algorithm>
 
 namespace rollcall {
@@ -13,7 +15,8 @@ namespace {
 std::vector<PlanTask> tasksIn(const UpgradeNote &note)
 {
     using enum PlanTask::Due;
-    return {{note.id, note.since, note.isDueWhileMixed ? FirstStart : Before, note.title, note.before, note.beforeSql},
+    const PlanTask::Due due = note.isDueWhileMixed ? FirstStart : note.altersDatabase ? AfterBackup : Before;
+    return {{note.id, note.since, due, note.title, note.before, note.beforeSql},
             {note.id, note.since, After, note.title, note.after, note.afterSql}};
 }
 
@@ -21,6 +24,16 @@ std::vector<PlanTask> tasksIn(const UpgradeRule &rule)
 {
     using enum PlanTask::Due;
     return {{rule.id, {}, rule.isDueAtStart ? FirstStart : Before, rule.title, rule.remedy}};
+}
+
+/// For every upgrade whose migrations may lock tables.
+PlanTask openTransactionsTask()
+{
+    return {u"open-transactions"_s, {}, PlanTask::Due::FirstStart,
+            u"A migration waits for open transactions, and users wait behind it."_s,
+            u"Right before the start, let open transactions and dumps finish, or end them. This lists them when run as postgres:"_s,
+            u"SELECT pid, usename, state, xact_start FROM pg_stat_activity\n"
+            "  WHERE datname = current_database() AND xact_start < now() - interval '2 seconds';"_s};
 }
 
 QString journalKey(const PlanTask &task)
@@ -46,6 +59,8 @@ std::vector<PlanTask> rememberedTasks(const ProcedurePlan &steps)
                 tasks.push_back(std::move(task));
         }
     };
+    if (steps.request.values.contains(journalKey(openTransactionsTask())))
+        tasks.push_back(openTransactionsTask());
     if (const Result<LoadedUpgradeData> loaded = loadUpgradeData(steps.product)) {
         std::ranges::for_each(loaded.value().data.notes, take);
         std::ranges::for_each(loaded.value().data.changelog, take);
@@ -59,10 +74,17 @@ std::vector<PlanTask> rememberedTasks(const ProcedurePlan &steps)
 
 std::size_t PlanTask::stepIn(const ProcedurePlan &steps) const
 {
+    if (due == Due::AfterBackup) {
+        const auto backup = std::ranges::find(steps.steps, u"backup"_s, &ProcedureStep::id);
+        return static_cast<std::size_t>(backup - steps.steps.begin()) + 1;
+    }
     if (due != Due::FirstStart)
         return due == Due::Before ? 0 : steps.steps.size();
     static const QStringList starts{u"start"_s, u"roll"_s, u"scale-up"_s};
-    const auto first = std::ranges::find_if(steps.steps, [](const auto &step) { return starts.contains(step.name()); });
+    const auto first = std::ranges::find_if(steps.steps, [](const auto &step) {
+        // A package starts the server as soon as it is installed.
+        return starts.contains(step.name()) || (step.name() == "replace"_L1 && step.isMixed);
+    });
     return first == steps.steps.end() ? 0 : static_cast<std::size_t>(first - steps.steps.begin());
 }
 
@@ -83,6 +105,8 @@ std::vector<PlanTask> tasksOf(const Plan &plan, const UpgradeData &data)
                 add(task, row.isAsked ? row.note.condition.text : QString());
         }
     }
+    if (!data.releases.empty() && (disruptionOf(plan) || isBeyondData(plan)))
+        add(openTransactionsTask(), {});
     for (const PlanReason &reason : plan.reasons) {
         const auto rule = std::ranges::find(data.rules, reason.id, &UpgradeRule::id);
         if (rule != data.rules.end() && (rule->isDueAtStart || reason.values.contains(u"condition"_s)))

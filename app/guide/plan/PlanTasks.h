@@ -10,7 +10,7 @@ namespace rollcall {
 /// Something that an upgrade note asks a person to do. Its texts are English.
 struct PlanTask
 {
-    enum class Due { Before, FirstStart, After };
+    enum class Due { Before, AfterBackup, FirstStart, After };
 
     QString id; ///< of its note or rule
     Version since;

@@ -8,6 +8,7 @@
 #include "guide/gates/OwnSettings.h"
 #include "guide/gates/Stickiness.h"
 #include "guide/plan/ConfigSource.h"
+#include "guide/plan/Disruption.h"
 #include "guide/plan/Failover.h"
 #include "guide/plan/WorkloadValues.h"
 #include "health/state/Balancer.h"
@@ -236,6 +237,7 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         made.hasUpgradePlan = true;
         made.questions = questionsOf(made.plan, data, input.facts, wording);
         dropDenied(made.plan, request.denied);
+        remarkOnLocks(made.plan, data);
         // A long path has several stages, and each is a procedure of its own.
         const PlanStage first = made.plan.path.empty() ? PlanStage{*wanted} : made.plan.path.front();
         made.stage.to = first.toString();
@@ -243,6 +245,8 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
         addDatabaseVersion(made, state, data.release(first.version) != nullptr);
         made.versions = versionOffers(data, made.plan.from.value_or(Version()), input.today, wording);
         made.tasks = tasksOf(made.plan, data);
+        if (made.stage.values.value(u"driver"_s) == u"mysql")
+            std::erase_if(made.tasks, [](const PlanTask &task) { return task.sql.contains("pg_stat_"_L1); });
         rememberTasks(made.stage, made.tasks);
     }
 
@@ -264,6 +268,7 @@ Preparation prepare(const ClusterState &state, const GuideRequest &request, cons
             rules.book ? rules.book.value().plan(*made.file, made.stage) : rules.book.error());
     if (made.steps->ok()) {
         announce(made.plan, made.steps->value(), rules.book.value(), state);
+        remarkOnStoppedNodes(made.plan, made.steps->value(), state);
         refuseUnstartable(made.plan, made.steps->value(), state, request.answers);
         made.decision = decisionWith(made.plan, made.checks);
     }

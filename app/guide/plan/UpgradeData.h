@@ -79,6 +79,8 @@ struct UpgradeNote
     QString beforeSql = {};
     QString afterSql = {};
     bool isDueWhileMixed = false; ///< `before` is for the time in which two versions run
+    bool altersDatabase = false; ///< `before` does, so it waits for the backup
+    bool isForLargeTables = false; ///< `before` is offered only if one of the tables is seen to be large
     bool operator==(const UpgradeNote &) const = default;
 };
 

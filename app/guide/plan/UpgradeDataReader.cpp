@@ -199,6 +199,8 @@ UpgradeNote readNote(const Field &row)
     note.beforeSql = row.at("beforeSql"_L1).texts().join(u'\n');
     note.afterSql = row.at("afterSql"_L1).texts().join(u'\n');
     note.isDueWhileMixed = row.at("due"_L1).choice({u"before"_s, u"mixed"_s}) == 1;
+    note.altersDatabase = row.at("altersDatabase"_L1).flag();
+    note.isForLargeTables = row.at("forLargeTables"_L1).flag();
     return note;
 }
 

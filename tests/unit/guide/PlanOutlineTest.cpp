@@ -36,7 +36,7 @@ protected:
 TEST_F(PlanOutlines, OpenWithThreeAnswers)
 {
     EXPECT_THAT(page(prepared()),
-                testing::ContainsRegex("^Upgrade[^\n]*\nNo step cuts users off, but some[^\n]*\nIt takes about 30 "
+                testing::ContainsRegex("^Upgrade[^\n]*\nUsers may be cut off while[^\n]*\nIt takes about 30 "
                                        "min.\n[^\n]*\nIt can be rolled back, but a"));
     EXPECT_THAT(page(prepared(u"upgrade-with-downtime"_s)), HasSubstr("11.7.13\nThere will be downtime"));
     EXPECT_THAT(page(prepared(u"restart"_s)), HasSubstr("nothing to undo"));
@@ -66,7 +66,7 @@ TEST_F(PlanOutlines, KeepSourcesForTheDetails)
     const std::string text = page(made, PlanForm::Markdown);
     EXPECT_THAT(text, testing::StartsWith("# Upgrade of \\<b\\>\\[prod\\](x)\\*"));
     EXPECT_THAT(text, Not(HasSubstr("\n# a")));
-    EXPECT_THAT(text, HasSubstr("\n- [ ] Upgrade PostgreSQL to 14 or later.\n"));
+    EXPECT_THAT(text, HasSubstr("\n- [ ] Back up the database, then upgrade PostgreSQL to 14 or later.\n"));
 }
 
 TEST_F(PlanOutlines, HaveOnlyTheTasksOfThisWay)
@@ -86,7 +86,7 @@ TEST_F(PlanOutlines, AJournalBringsEachTaskToItsStep)
             due.insert(i < steps.steps.size() ? steps.steps[i].id : u"end"_s, lines.join(u' ').toStdString());
     }
     EXPECT_EQ(due.keys(), (QStringList{u"app1.start"_s, u"end"_s, u"notes"_s}));
-    EXPECT_THAT(due[u"notes"_s], testing::AllOf(HasSubstr("CREATE INDEX"), Not(HasSubstr("mmctl"))));
+    EXPECT_THAT(due[u"notes"_s], testing::AllOf(HasSubstr("SELECT count"), Not(HasSubstr("mmctl"))));
     EXPECT_THAT(due[u"app1.start"_s], HasSubstr("only to new nodes"));
     EXPECT_THAT(due[u"end"_s], HasSubstr("VACUUM"));
     steps.procedure = u"rollback"_s;
