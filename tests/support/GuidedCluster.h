@@ -99,6 +99,21 @@ public:
         }
         return wanted.isEmpty() ? session().state().phase == RolloutPhase::Completed : step() == wanted;
     }
+
+    /// Upgrades to a version that breaks uploads, up to the question whether the cause is fixed.
+    bool holdAndDrain()
+    {
+        bench.cluster.breakUploadsByVersion();
+        start();
+        runTo(u"app1.soak"_s);
+        for (int i = 0; i < 20 && !session().rollout().setAside(); ++i)
+            sweep();
+        for (int i = 0; i < 20 && !session().rollout().question(); ++i) {
+            sweep();
+            perform();
+        }
+        return step() == u"hold1.app1.undrain";
+    }
 };
 
 } // namespace rollcall::test

@@ -468,17 +468,30 @@ TEST_F(GuidePageTest, ARepeatedPressDoesNotAnswerTheNextQuestion)
         settle();
         return cluster.session().state().statements.size();
     };
-    ASSERT_EQ(answersAfter(RepeatGuard::KeyPause, Qt::Key_Return), 1U);
+    ASSERT_EQ(answersAfter(RepeatGuard::KeyPause, Qt::Key_Space), 1U);
     cluster.sweep();
     settle();
     ASSERT_EQ(cluster.step(), u"backup"_s);
-    ASSERT_EQ(button->text(), u"Yes, confirm"_s);
-    EXPECT_EQ(answersAfter(RepeatGuard::KeyPause, Qt::Key_Return, true), 1U) << "held down";
+    ASSERT_EQ(button->text(), u"The dump is complete"_s);
+    for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter})
+        EXPECT_EQ(answersAfter(RepeatGuard::KeyPause, key), 1U) << "Enter confirms nothing";
+    EXPECT_EQ(answersAfter(RepeatGuard::KeyPause, Qt::Key_Space, true), 1U) << "held down";
     for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Space, Qt::Key_Enter, Qt::Key_Space})
         EXPECT_EQ(answersAfter(RepeatGuard::KeyPause / 2, key), 1U) << "hammered";
     QTest::mouseClick(button, Qt::LeftButton);
-    EXPECT_EQ(answersAfter({}, Qt::Key_Return), 1U);
+    EXPECT_EQ(answersAfter({}, Qt::Key_Space), 1U);
     EXPECT_EQ(answersAfter(RepeatGuard::KeyPause, Qt::Key_Space), 2U);
+}
+
+TEST_F(GuidePageTest, RollingBackLeadsOnceAHeldNodeIsDrained)
+{
+    ASSERT_TRUE(cluster.holdAndDrain());
+    open();
+    EXPECT_EQ(find<QPushButton>(u"guidePrimary"_s)->text(), u"Roll Back…"_s);
+    EXPECT_FALSE(summary().contains(u"Do not run"));
+    EXPECT_NE(find<QAbstractButton>(u"fixed:"_s + gate(GateKind::Confirmed)), nullptr);
+    click(u"guidePrimary"_s);
+    EXPECT_EQ(cluster.session().state().plan->procedure, u"rollback"_s);
 }
 
 TEST_F(GuidePageTest, ALinkChoosesAProcedureAndStartsNothing)

@@ -5,6 +5,7 @@
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/Label.h"
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QMenu>
 
 using namespace Qt::StringLiterals;
@@ -18,6 +19,7 @@ GuideActionButton::GuideActionButton(const Theme &theme, RepeatGuard &guard, QWi
       m_more(newButton(tr("More"), u"guideMore"_s, ButtonRole::Plain, this)),
       m_primary(newButton({}, u"guidePrimary"_s, ButtonRole::Primary, this))
 {
+    m_primary->installEventFilter(this);
     m_primary->installEventFilter(&guard);
     setFocusProxy(m_primary);
     m_waiting->setWordWrap(false);
@@ -52,6 +54,17 @@ void GuideActionButton::setChoices(std::vector<GuideAction> actions)
         QAction *entry = m_more->menu()->addAction(shown(action.text), this, [this, action] { want(action); });
         entry->setObjectName(action.id + u':' + action.subject);
     }
+}
+
+bool GuideActionButton::eventFilter(QObject *, QEvent *event)
+{
+    if (event->type() != QEvent::KeyPress || m_actions.empty() || m_actions.front().id != "confirm"_L1)
+        return false;
+    const int key = static_cast<QKeyEvent *>(event)->key();
+    if (key != Qt::Key_Return && key != Qt::Key_Enter)
+        return false;
+    Q_EMIT enterIgnored();
+    return true;
 }
 
 void GuideActionButton::want(const GuideAction &action)

@@ -26,6 +26,11 @@ public:
 Q_SIGNALS:
     /// From the event loop.
     void actionWanted(const QString &action, const QString &subject);
+    /// Enter leads from step to step, so it must not also vouch for a backup.
+    void enterIgnored();
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void want(const GuideAction &action);

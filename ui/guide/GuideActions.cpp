@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the user does on the guide page.
+#include "guide/plan/Disruption.h"
 #include "guide/plan/PlanWording.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
@@ -102,7 +103,9 @@ void GuidePage::act(const QString &action, const QString &row)
         m_steps->setCurrentIndex(m_stepsModel->currentCell());
     else if (action == "resume"_L1 || action == "deny"_L1)
         pauseOrResume();
-    else if (action == "confirm"_L1)
+    else if (action == "rollback"_L1)
+        rollBack();
+    else if (action == "confirm"_L1 || action == "fixed"_L1)
         report(session()->rollout().confirm(row));
     else if (action == "prove"_L1)
         prove(row);
@@ -143,7 +146,7 @@ void GuidePage::start()
         question.sections.push_back(
             {tr("Before the upgrade"), {tr("%n task(s) are not ticked as done.", nullptr, open)}});
     const auto begin = [this, plan = *m_draft.steps()] { report(m_guide.start(m_cluster, plan, m_form->soak())); };
-    if (isProduction || m_draft.isUpgrade() || hasDowntime(m_draft.prepared()->plan) || !question.sections.empty())
+    if (isProduction || m_draft.isUpgrade() || hasDowntime(m_draft.prepared()->plan) || disruptionOf(m_draft.prepared()->plan) || !question.sections.empty())
         m_prompts.confirm(this, question, begin);
     else
         begin();

@@ -144,6 +144,9 @@ void GuidePage::makeFooter()
     m_primary = new GuideActionButton(m_theme, *m_guard, this);
     row->addWidget(m_primary);
     connect(m_primary, &GuideActionButton::actionWanted, this, &GuidePage::act);
+    connect(m_primary, &GuideActionButton::enterIgnored, this, [this] {
+        Q_EMIT announced(tr("Enter does not confirm this. Click the button or press Space."));
+    });
     connect(m_guard, &RepeatGuard::keyDropped, this, [this] {
         Q_EMIT announced(tr("That key came too soon and was ignored. Wait a moment, then press it again."));
     });
@@ -251,7 +254,7 @@ void GuidePage::showControls()
     m_abort->setVisible(running && !isOver);
     m_close->setVisible(isOver);
     m_primary->setVisible(running && !isOver);
-    m_rollBack->setVisible(running && (running->state().plan->request.undo.isEmpty()
+    m_rollBack->setVisible(running && !guide_sections::asksWhetherFixed(running->rollout()) && (running->state().plan->request.undo.isEmpty()
                                            ? !isOver || !stepsToUndo(running->state()).empty()
                                            : running->state().phase == RolloutPhase::Aborted));
     if (!running || isOver)
@@ -366,7 +369,7 @@ void GuidePage::showProgress(GuideSession &session)
     std::optional<StepAdvice> hazard = outageOf(session.rollout());
     if (!hazard)
         hazard = hazardOf(session.rollout());
-    if (hazard)
+    if (hazard && (session.rollout().outage() || !guide_sections::asksWhetherFixed(session.rollout())))
         parts.first() = guide_words::text(hazard->headline);
     setSummary(hazard           ? GuideMark::Bad
                : state.isPaused ? GuideMark::Warning

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The part of a step that runs its commands over ssh.
 #include "guide/rollout/RolloutReport.h"
+#include "guide/soak/Hold.h"
 #include "ui/models/GuideSections.h"
 #include "ui/models/GuideWords.h"
 
@@ -40,7 +41,32 @@ void describeOpenRun(GuideRow &row, const CommandRun &run, const ProcedureStep &
     *row.output += runner.unsavedOutput();
 }
 
+/// The question may be far from the button, so the button repeats what it confirms.
+QString confirmationOf(const Gate &gate, const ProcedureStep &step)
+{
+    const bool isProof = gate.kind == GateKind::Proved;
+    if (step.name().startsWith("backup"_L1))
+        return isProof ? GuideRuns::tr("The dump is complete") : GuideRuns::tr("The configuration is copied");
+    if (isProof && gate.proof == ProofKind::Checksum)
+        return GuideRuns::tr("The checksum matches");
+    if (isProof && gate.proof == ProofKind::InstalledVersion)
+        return GuideRuns::tr("The version is %1").arg(Wording::plain(gate.expected, 24));
+    if (gate.question.text.contains("gpgv"_L1))
+        return GuideRuns::tr("The signature is good");
+    if (step.id == "schema"_L1)
+        return GuideRuns::tr("Keep the database");
+    if (isProof || gate.kind == GateKind::Confirmed)
+        return std::ranges::count(step.exit, gate.id, &Gate::id) > 0 ? GuideRuns::tr("Yes, this is done") : GuideRuns::tr("Yes, confirm");
+    return GuideRuns::tr("Confirm “%1”").arg(Wording::plain(guide_words::gate(gate), 40));
+}
+
 } // namespace
+
+bool asksWhetherFixed(const Rollout &rollout)
+{
+    const GateStatus *question = rollout.question();
+    return question && question->isEntry && question->gate.kind == GateKind::Confirmed && !soak::holdOf(rollout.state()).isEmpty();
+}
 
 void addRuns(std::vector<GuideSection> &sections, const GuideSession &session, std::size_t step)
 {
@@ -112,11 +138,14 @@ std::vector<GuideAction> actions(const GuideSession &session, bool canRehearse)
         next.push_back({u"rehearse"_s, state.current()->id, GuideRuns::tr("Do it in the rehearsal")});
     if (const GateStatus *question = rollout.question()) {
         const QString &gate = question->gate.id;
+        const bool isHeld = asksWhetherFixed(rollout);
+        if (isHeld)
+            next.push_back({u"rollback"_s, {}, GuideRuns::tr("Roll Back…")});
         if (!state.isPaused) // a yes against what is seen should not be one key away
             (question->result.isDoubtful ? next : others)
                 .push_back({u"deny"_s, gate, GuideRuns::tr("No, or don't know: pause")});
         if (!rollout.isRejected(gate))
-            next.push_back({u"confirm"_s, gate, GuideRuns::tr("Yes, confirm")});
+            next.push_back({u"confirm"_s, gate, isHeld ? GuideRuns::tr("The cause is fixed") : confirmationOf(question->gate, *state.current())});
         if (question->gate.kind == GateKind::Proved)
             next.push_back({u"prove"_s, gate, GuideRuns::tr("Check the output")});
     }

@@ -39,5 +39,7 @@ std::vector<GuideSection> report(const Rollout &rollout, const QDateTime &utc);
 std::vector<GuideRow> undo(const Rollout &rollout);
 /// What that would not bring back. It may have no rows.
 GuideSection losses(const RolloutState &state);
+/// Whether a hold has drained its node, and the choice is between going on and rolling back.
+bool asksWhetherFixed(const Rollout &rollout);
 
 } // namespace rollcall::guide_sections

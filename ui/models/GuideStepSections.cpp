@@ -196,7 +196,10 @@ private:
             row.text = guide_words::text(asked->result.evidence);
             row.details << GuideSections::tr("This needs new output, or an override.");
         }
-        return {.id = u"question"_s, .heading = GuideSections::tr("Question"), .rows = {row}, .isCondition = true};
+        const bool isHeld = asksWhetherFixed(m_rollout);
+        if (isHeld)
+            row.actions = {{u"fixed"_s, GuideSections::tr("The cause is fixed")}};
+        return {.id = u"question"_s, .heading = GuideSections::tr("Question"), .rows = {row}, .isCondition = !isHeld};
     }
 
     GuideSection commands() const
