@@ -1902,16 +1902,16 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>Testen und speichern</translation>
     </message>
     <message>
-        <source>Create a read-only role in the product&apos;s database, with a password of your own in place of the dots. Then admit it in pg_hba.conf.</source>
-        <translation>Legen Sie in der Datenbank des Produkts eine Rolle nur zum Lesen an, mit einem eigenen Passwort anstelle der Punkte. Lassen Sie sie dann in pg_hba.conf zu.</translation>
-    </message>
-    <message>
-        <source>Check the password and pg_hba.conf, and that the statements above have run in this database.</source>
-        <translation>Prüfen Sie das Passwort, pg_hba.conf und ob die Anweisungen oben in dieser Datenbank ausgeführt wurden.</translation>
-    </message>
-    <message>
         <source>You can also paste a connection string. The password goes into your keychain; without one, keep a copy.</source>
         <translation>Sie können auch einen Verbindungsstring einfügen. Das Passwort kommt in Ihren Schlüsselbund; haben Sie keinen, bewahren Sie eine Kopie auf.</translation>
+    </message>
+    <message>
+        <source>Run this on the primary to create a read-only role. It asks for a new password; an existing role keeps its own. Then admit the role in pg_hba.conf.</source>
+        <translation>Führen Sie dies auf dem Primärserver aus, um eine Rolle nur zum Lesen anzulegen. Der Befehl fragt nach einem neuen Passwort; eine vorhandene Rolle behält ihres. Lassen Sie die Rolle dann in pg_hba.conf zu.</translation>
+    </message>
+    <message>
+        <source>Check the password and pg_hba.conf, and that the command above has run on the primary.</source>
+        <translation>Prüfen Sie das Passwort, pg_hba.conf und ob der Befehl oben auf dem Primärserver ausgeführt wurde.</translation>
     </message>
 </context>
 <context>
@@ -2906,10 +2906,6 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <translation>In der Übung ausführen</translation>
     </message>
     <message>
-        <source>Yes, confirm</source>
-        <translation>Ja, bestätigen</translation>
-    </message>
-    <message>
         <source>Check the output</source>
         <translation>Ausgabe prüfen</translation>
     </message>
@@ -2932,6 +2928,50 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>Drain %1…</source>
         <translation>%1 herausnehmen…</translation>
+    </message>
+    <message>
+        <source>The dump is complete</source>
+        <translation>Der Dump ist vollständig</translation>
+    </message>
+    <message>
+        <source>The configuration is copied</source>
+        <translation>Die Konfiguration ist kopiert</translation>
+    </message>
+    <message>
+        <source>The checksum matches</source>
+        <translation>Die Prüfsumme stimmt</translation>
+    </message>
+    <message>
+        <source>The version is %1</source>
+        <translation>Die Version ist %1</translation>
+    </message>
+    <message>
+        <source>The signature is good</source>
+        <translation>Die Signatur ist gültig</translation>
+    </message>
+    <message>
+        <source>Failovers are manual</source>
+        <translation>Failover erfolgen von Hand</translation>
+    </message>
+    <message>
+        <source>Keep the database</source>
+        <translation>Datenbank behalten</translation>
+    </message>
+    <message>
+        <source>Yes, this is done</source>
+        <translation>Ja, das ist erledigt</translation>
+    </message>
+    <message>
+        <source>Confirm “%1”</source>
+        <translation>„%1“ bestätigen</translation>
+    </message>
+    <message>
+        <source>Roll Back…</source>
+        <translation>Zurückrollen…</translation>
+    </message>
+    <message>
+        <source>The cause is fixed</source>
+        <translation>Die Ursache ist behoben</translation>
     </message>
 </context>
 <context>
@@ -3243,6 +3283,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>Not proven</source>
         <translation>Nicht belegt</translation>
     </message>
+    <message>
+        <source>The cause is fixed</source>
+        <translation>Die Ursache ist behoben</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3432,6 +3476,10 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
     <message>
         <source>All but one together, with downtime</source>
         <translation>Alle bis auf einen zusammen, mit Ausfallzeit</translation>
+    </message>
+    <message>
+        <source>Passwords</source>
+        <translation>Passwörter</translation>
     </message>
 </context>
 <context>
@@ -9154,10 +9202,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
         <translation>Fügen Sie die Ausgabe von mattermost version ein. Oder bestätigen Sie, dass sie auf {nodes} die Version {to} nennt.</translation>
     </message>
     <message>
-        <source>Paste the output of pg_restore -l. Or confirm that there is a dump that can be read.</source>
-        <translation>Fügen Sie die Ausgabe von pg_restore -l ein. Oder bestätigen Sie, dass es einen lesbaren Dump gibt.</translation>
-    </message>
-    <message>
         <source>Prevent Mattermost on {nodes} from starting at boot</source>
         <translation>Verhindern, dass Mattermost auf {nodes} wieder startet</translation>
     </message>
@@ -9340,10 +9384,6 @@ true: er braucht mehr Speicher; false und eine andere Zahl als 0: er stürzt ab.
     <message>
         <source>nginx says that the test is successful.</source>
         <translation>nginx meldet, dass der Test erfolgreich war.</translation>
-    </message>
-    <message>
-        <source>pg_restore lists the tables of the dump, posts among them. The other commands print nothing.</source>
-        <translation>pg_restore listet die Tabellen des Dumps auf, darunter posts. Die anderen Befehle geben nichts aus.</translation>
     </message>
     <message>
         <source>{from}, and the same checksum on every server.</source>
@@ -16123,6 +16163,106 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>New messages show up live on only one side of the split.</source>
         <translation>Neue Nachrichten erscheinen nur auf einer Seite der Spaltung sofort.</translation>
     </message>
+    <message>
+        <source>The last health check showed no pending migration.</source>
+        <translation>Die letzte Zustandsprüfung zeigte keine ausstehende Migration.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether a migration is pending. If one is, a start empties the database.</source>
+        <translation>Ob eine Migration aussteht, ist unbekannt. Falls ja, leert ein Start die Datenbank.</translation>
+    </message>
+    <message>
+        <source>No pending migration</source>
+        <translation>Keine ausstehende Migration</translation>
+    </message>
+    <message>
+        <source>This does not show that the dump was read to its end. Run the whole check, and make a new dump if it fails.</source>
+        <translation>Das zeigt nicht, dass der Dump bis zum Ende gelesen wurde. Führen Sie die ganze Prüfung aus und erstellen Sie einen neuen Dump, falls sie fehlschlägt.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether users are cut off: the release data does not cover this upgrade.</source>
+        <translation>Ob es einen Ausfall gibt, ist unbekannt: Die Release-Daten decken dieses Upgrade nicht ab.</translation>
+    </message>
+    <message>
+        <source>After the backup</source>
+        <translation>Nach der Sicherung</translation>
+    </message>
+    <message>
+        <source>{node} has reported a pending migration, so a restart would empty the database. Back it up and run the migration first.</source>
+        <translation>{node} hat eine ausstehende Migration gemeldet, ein Neustart würde daher die Datenbank leeren. Sichern Sie sie und führen Sie zuerst die Migration aus.</translation>
+    </message>
+    <message>
+        <source>Users may be cut off while migrations block reads and writes of tables such as {tables}. An open transaction prolongs this.</source>
+        <translation>Der Dienst kann ausfallen, solange Migrationen Tabellen wie {tables} zum Lesen und Schreiben sperren. Eine offene Transaktion verlängert das.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether users are cut off: a migration may lock tables that they need.</source>
+        <translation>Ob es einen Ausfall gibt, ist unbekannt: Eine Migration könnte benötigte Tabellen sperren.</translation>
+    </message>
+    <message>
+        <source>Users may be cut off: stopping a node also stops any database, Redis or Gitaly that is bundled with it.</source>
+        <translation>Der Dienst kann ausfallen: Mit einem Knoten stoppen auch Datenbank, Redis und Gitaly, sofern sie dort mitgeliefert laufen.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether users are cut off: Rollcall cannot tell whether these nodes stand in for each other.</source>
+        <translation>Ob es einen Ausfall gibt, ist unbekannt: Rollcall kann nicht erkennen, ob diese Knoten einander ersetzen.</translation>
+    </message>
+    <message>
+        <source>Expect downtime: the database {server} has the address of {node}, and a bundled database stops with its node.</source>
+        <translation>Rechnen Sie mit einem Ausfall: Die Datenbank {server} hat die Adresse von {node}, und eine mitgelieferte Datenbank stoppt mit ihrem Knoten.</translation>
+    </message>
+    <message>
+        <source>{step} First make sure that no migration is pending, or the start empties the database.</source>
+        <translation>{step} Stellen Sie zuvor sicher, dass keine Migration aussteht, sonst leert der Start die Datenbank.</translation>
+    </message>
+    <message>
+        <source>Anyone who entered a password on {to} cannot log in with it on {from}. If mail does not work or you are locked out yourself, use mmctl --local user change-password on a node.</source>
+        <translation>Wer unter {to} ein Passwort eingegeben hat, kann sich damit unter {from} nicht anmelden. Falls E-Mail nicht funktioniert oder Sie selbst ausgesperrt sind, verwenden Sie mmctl --local user change-password auf einem Knoten.</translation>
+    </message>
+    <message>
+        <source>Back up the database. Then run portusctl exec rake db:migrate in a container that is still running, or in a one-off container with another entry point.</source>
+        <translation>Sichern Sie die Datenbank. Führen Sie dann portusctl exec rake db:migrate in einem noch laufenden Container aus, oder in einem temporären Container mit anderem Entrypoint.</translation>
+    </message>
+    <message>
+        <source>Copy the list to this computer, then mail each account a reset link.</source>
+        <translation>Kopieren Sie die Liste auf diesen Computer und senden Sie jedem Konto einen Link zum Zurücksetzen.</translation>
+    </message>
+    <message>
+        <source>Do not start or restart Portus: it has reported a pending migration, and a start in that state empties its database.</source>
+        <translation>Starten Sie Portus nicht, auch nicht neu: Es hat eine ausstehende Migration gemeldet, und ein Start in diesem Zustand leert seine Datenbank.</translation>
+    </message>
+    <message>
+        <source>Does rake db:migrate:status list every migration as up?</source>
+        <translation>Zeigt rake db:migrate:status jede Migration als up?</translation>
+    </message>
+    <message>
+        <source>Has every listed account been given a reset link or a new password?</source>
+        <translation>Hat jedes aufgeführte Konto einen Link zum Zurücksetzen oder ein neues Passwort erhalten?</translation>
+    </message>
+    <message>
+        <source>List the affected accounts.</source>
+        <translation>Listen Sie die betroffenen Konten auf.</translation>
+    </message>
+    <message>
+        <source>Paste the output of the check. Or confirm that there is a dump that can be read to its end.</source>
+        <translation>Fügen Sie die Ausgabe der Prüfung ein. Oder bestätigen Sie, dass es einen bis zum Ende lesbaren Dump gibt.</translation>
+    </message>
+    <message>
+        <source>Reset the passwords that {from} rejects</source>
+        <translation>Passwörter zurücksetzen, die {from} ablehnt</translation>
+    </message>
+    <message>
+        <source>Start the service on {nodes}, unless a migration is pending: the start would then empty the database.</source>
+        <translation>Starten Sie den Dienst auf {nodes}, außer wenn eine Migration aussteht: Dann würde der Start die Datenbank leeren.</translation>
+    </message>
+    <message>
+        <source>The number of affected accounts. If it is 0, there is nothing to reset.</source>
+        <translation>Die Zahl der betroffenen Konten. Bei 0 ist nichts zurückzusetzen.</translation>
+    </message>
+    <message>
+        <source>pg_restore lists the tables of the dump, posts among them. The last line is &quot;The whole dump was read.&quot;</source>
+        <translation>pg_restore listet die Tabellen des Dumps auf, darunter posts. Die letzte Zeile lautet „The whole dump was read.“</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -19212,6 +19352,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Complete at %1. At least one comparison was inconclusive.</source>
         <translation>Abgeschlossen (%1). Mindestens ein Vergleich blieb ohne klares Ergebnis.</translation>
+    </message>
+    <message>
+        <source>Enter does not confirm this. Click the button or press Space.</source>
+        <translation>Die Eingabetaste bestätigt dies nicht. Klicken Sie auf die Schaltfläche oder drücken Sie die Leertaste.</translation>
     </message>
 </context>
 <context>

@@ -1902,16 +1902,16 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Probar y guardar</translation>
     </message>
     <message>
-        <source>Create a read-only role in the product&apos;s database, with a password of your own in place of the dots. Then admit it in pg_hba.conf.</source>
-        <translation>Cree un rol de solo lectura en la base de datos del producto, con una contraseña propia en lugar de los puntos. Después admítalo en pg_hba.conf.</translation>
-    </message>
-    <message>
-        <source>Check the password and pg_hba.conf, and that the statements above have run in this database.</source>
-        <translation>Compruebe la contraseña, pg_hba.conf y que las sentencias de arriba se ejecutaron en esta base de datos.</translation>
-    </message>
-    <message>
         <source>You can also paste a connection string. The password goes into your keychain; without one, keep a copy.</source>
         <translation>También puede pegar una cadena de conexión. La contraseña se guarda en su llavero; si no tiene, conserve una copia.</translation>
+    </message>
+    <message>
+        <source>Run this on the primary to create a read-only role. It asks for a new password; an existing role keeps its own. Then admit the role in pg_hba.conf.</source>
+        <translation>Ejecute esto en el primario para crear un rol de solo lectura. Se pide una contraseña nueva; un rol existente conserva la suya. Después admita el rol en pg_hba.conf.</translation>
+    </message>
+    <message>
+        <source>Check the password and pg_hba.conf, and that the command above has run on the primary.</source>
+        <translation>Compruebe la contraseña, pg_hba.conf y que el comando de arriba se ejecutó en el primario.</translation>
     </message>
 </context>
 <context>
@@ -2906,10 +2906,6 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <translation>Hacerlo en el ensayo</translation>
     </message>
     <message>
-        <source>Yes, confirm</source>
-        <translation>Sí, confirmar</translation>
-    </message>
-    <message>
         <source>Check the output</source>
         <translation>Comprobar la salida</translation>
     </message>
@@ -2932,6 +2928,50 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>Drain %1…</source>
         <translation>Retirar %1…</translation>
+    </message>
+    <message>
+        <source>The dump is complete</source>
+        <translation>El volcado está completo</translation>
+    </message>
+    <message>
+        <source>The configuration is copied</source>
+        <translation>La configuración está copiada</translation>
+    </message>
+    <message>
+        <source>The checksum matches</source>
+        <translation>La suma de comprobación coincide</translation>
+    </message>
+    <message>
+        <source>The version is %1</source>
+        <translation>La versión es %1</translation>
+    </message>
+    <message>
+        <source>The signature is good</source>
+        <translation>La firma es válida</translation>
+    </message>
+    <message>
+        <source>Failovers are manual</source>
+        <translation>La conmutación es manual</translation>
+    </message>
+    <message>
+        <source>Keep the database</source>
+        <translation>Conservar la base de datos</translation>
+    </message>
+    <message>
+        <source>Yes, this is done</source>
+        <translation>Sí, está hecho</translation>
+    </message>
+    <message>
+        <source>Confirm “%1”</source>
+        <translation>Confirmar «%1»</translation>
+    </message>
+    <message>
+        <source>Roll Back…</source>
+        <translation>Revertir…</translation>
+    </message>
+    <message>
+        <source>The cause is fixed</source>
+        <translation>La causa está corregida</translation>
     </message>
 </context>
 <context>
@@ -3243,6 +3283,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>Not proven</source>
         <translation>Sin demostrar</translation>
     </message>
+    <message>
+        <source>The cause is fixed</source>
+        <translation>La causa está corregida</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3432,6 +3476,10 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
     <message>
         <source>All but one together, with downtime</source>
         <translation>Todos a la vez, menos uno, con interrupción</translation>
+    </message>
+    <message>
+        <source>Passwords</source>
+        <translation>Contraseñas</translation>
     </message>
 </context>
 <context>
@@ -9687,10 +9735,6 @@ Sin filas: no es un bloqueo.</translation>
         <translation>Pegue la salida de mattermost version o confirme que indica {to} en {nodes}.</translation>
     </message>
     <message>
-        <source>Paste the output of pg_restore -l. Or confirm that there is a dump that can be read.</source>
-        <translation>Pegue la salida de pg_restore -l o confirme que hay un volcado legible.</translation>
-    </message>
-    <message>
         <source>Prevent Mattermost on {nodes} from starting at boot</source>
         <translation>Impedir que Mattermost arranque con el sistema en {nodes}</translation>
     </message>
@@ -9897,10 +9941,6 @@ Sin filas: no es un bloqueo.</translation>
     <message>
         <source>nginx says that the test is successful.</source>
         <translation>nginx indica que la prueba es correcta.</translation>
-    </message>
-    <message>
-        <source>pg_restore lists the tables of the dump, posts among them. The other commands print nothing.</source>
-        <translation>pg_restore lista las tablas del volcado, entre ellas posts. Los demás comandos no muestran nada.</translation>
     </message>
     <message>
         <source>{from}, and the same checksum on every server.</source>
@@ -16123,6 +16163,106 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>New messages show up live on only one side of the split.</source>
         <translation>Los mensajes nuevos solo aparecen al instante en un lado de la división.</translation>
     </message>
+    <message>
+        <source>The last health check showed no pending migration.</source>
+        <translation>La última comprobación de estado no mostró migraciones pendientes.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether a migration is pending. If one is, a start empties the database.</source>
+        <translation>No se sabe si hay una migración pendiente. Si la hay, el arranque vacía la base de datos.</translation>
+    </message>
+    <message>
+        <source>No pending migration</source>
+        <translation>Sin migraciones pendientes</translation>
+    </message>
+    <message>
+        <source>This does not show that the dump was read to its end. Run the whole check, and make a new dump if it fails.</source>
+        <translation>Esto no demuestra que el volcado se leyera hasta el final. Ejecute la comprobación completa y, si falla, haga otro volcado.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether users are cut off: the release data does not cover this upgrade.</source>
+        <translation>No se sabe si se interrumpirá el servicio: los datos de versiones no cubren esta actualización.</translation>
+    </message>
+    <message>
+        <source>After the backup</source>
+        <translation>Después de la copia de seguridad</translation>
+    </message>
+    <message>
+        <source>{node} has reported a pending migration, so a restart would empty the database. Back it up and run the migration first.</source>
+        <translation>{node} ha notificado una migración pendiente, por lo que un reinicio vaciaría la base de datos. Haga antes una copia y ejecute la migración.</translation>
+    </message>
+    <message>
+        <source>Users may be cut off while migrations block reads and writes of tables such as {tables}. An open transaction prolongs this.</source>
+        <translation>El servicio puede interrumpirse mientras las migraciones bloquean la lectura y la escritura de tablas como {tables}. Una transacción abierta prolonga el bloqueo.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether users are cut off: a migration may lock tables that they need.</source>
+        <translation>No se sabe si se interrumpirá el servicio: una migración puede bloquear tablas necesarias.</translation>
+    </message>
+    <message>
+        <source>Users may be cut off: stopping a node also stops any database, Redis or Gitaly that is bundled with it.</source>
+        <translation>El servicio puede interrumpirse: al detener un nodo se detienen también la base de datos, Redis o Gitaly que incluya.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether users are cut off: Rollcall cannot tell whether these nodes stand in for each other.</source>
+        <translation>No se sabe si se interrumpirá el servicio: Rollcall no puede saber si estos nodos se sustituyen entre sí.</translation>
+    </message>
+    <message>
+        <source>Expect downtime: the database {server} has the address of {node}, and a bundled database stops with its node.</source>
+        <translation>Cuente con una interrupción: la base de datos {server} tiene la dirección de {node}, y una base de datos integrada se detiene con su nodo.</translation>
+    </message>
+    <message>
+        <source>{step} First make sure that no migration is pending, or the start empties the database.</source>
+        <translation>{step} Asegúrese antes de que no hay migraciones pendientes; si las hay, el arranque vacía la base de datos.</translation>
+    </message>
+    <message>
+        <source>Anyone who entered a password on {to} cannot log in with it on {from}. If mail does not work or you are locked out yourself, use mmctl --local user change-password on a node.</source>
+        <translation>Quien haya introducido su contraseña en {to} no puede iniciar sesión con ella en {from}. Si el correo no funciona o usted tampoco puede entrar, use mmctl --local user change-password en un nodo.</translation>
+    </message>
+    <message>
+        <source>Back up the database. Then run portusctl exec rake db:migrate in a container that is still running, or in a one-off container with another entry point.</source>
+        <translation>Haga una copia de la base de datos. Después ejecute portusctl exec rake db:migrate en un contenedor que siga en marcha, o en uno temporal con otro punto de entrada.</translation>
+    </message>
+    <message>
+        <source>Copy the list to this computer, then mail each account a reset link.</source>
+        <translation>Copie la lista a este equipo y envíe a cada cuenta un enlace de restablecimiento.</translation>
+    </message>
+    <message>
+        <source>Do not start or restart Portus: it has reported a pending migration, and a start in that state empties its database.</source>
+        <translation>No inicie ni reinicie Portus: ha notificado una migración pendiente, y arrancarlo en ese estado vacía su base de datos.</translation>
+    </message>
+    <message>
+        <source>Does rake db:migrate:status list every migration as up?</source>
+        <translation>¿Muestra rake db:migrate:status todas las migraciones como up?</translation>
+    </message>
+    <message>
+        <source>Has every listed account been given a reset link or a new password?</source>
+        <translation>¿Han recibido todas las cuentas de la lista un enlace de restablecimiento o una contraseña nueva?</translation>
+    </message>
+    <message>
+        <source>List the affected accounts.</source>
+        <translation>Liste las cuentas afectadas.</translation>
+    </message>
+    <message>
+        <source>Paste the output of the check. Or confirm that there is a dump that can be read to its end.</source>
+        <translation>Pegue la salida de la comprobación o confirme que hay un volcado legible hasta el final.</translation>
+    </message>
+    <message>
+        <source>Reset the passwords that {from} rejects</source>
+        <translation>Restablecer las contraseñas que {from} rechaza</translation>
+    </message>
+    <message>
+        <source>Start the service on {nodes}, unless a migration is pending: the start would then empty the database.</source>
+        <translation>Inicie el servicio en {nodes}, salvo que haya una migración pendiente: en ese caso, el arranque vaciaría la base de datos.</translation>
+    </message>
+    <message>
+        <source>The number of affected accounts. If it is 0, there is nothing to reset.</source>
+        <translation>El número de cuentas afectadas. Si es 0, no hay nada que restablecer.</translation>
+    </message>
+    <message>
+        <source>pg_restore lists the tables of the dump, posts among them. The last line is &quot;The whole dump was read.&quot;</source>
+        <translation>pg_restore lista las tablas del volcado, entre ellas posts. La última línea es «The whole dump was read.»</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -19212,6 +19352,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Complete at %1. At least one comparison was inconclusive.</source>
         <translation>Completado (%1). Al menos una comparación no fue concluyente.</translation>
+    </message>
+    <message>
+        <source>Enter does not confirm this. Click the button or press Space.</source>
+        <translation>Intro no confirma esto. Haga clic en el botón o pulse Espacio.</translation>
     </message>
 </context>
 <context>

@@ -1902,16 +1902,16 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Tester et enregistrer</translation>
     </message>
     <message>
-        <source>Create a read-only role in the product&apos;s database, with a password of your own in place of the dots. Then admit it in pg_hba.conf.</source>
-        <translation>Créez un rôle en lecture seule dans la base du produit, avec votre propre mot de passe à la place des points. Autorisez-le ensuite dans pg_hba.conf.</translation>
-    </message>
-    <message>
-        <source>Check the password and pg_hba.conf, and that the statements above have run in this database.</source>
-        <translation>Vérifiez le mot de passe, pg_hba.conf, et que les instructions ci-dessus ont été exécutées dans cette base.</translation>
-    </message>
-    <message>
         <source>You can also paste a connection string. The password goes into your keychain; without one, keep a copy.</source>
         <translation>Vous pouvez aussi coller une chaîne de connexion. Le mot de passe va dans votre trousseau&#xa0;; sans trousseau, gardez-en une copie.</translation>
+    </message>
+    <message>
+        <source>Run this on the primary to create a read-only role. It asks for a new password; an existing role keeps its own. Then admit the role in pg_hba.conf.</source>
+        <translation>Exécutez ceci sur le primaire pour créer un rôle en lecture seule. Un nouveau mot de passe est demandé&#xa0;; un rôle existant garde le sien. Autorisez ensuite le rôle dans pg_hba.conf.</translation>
+    </message>
+    <message>
+        <source>Check the password and pg_hba.conf, and that the command above has run on the primary.</source>
+        <translation>Vérifiez le mot de passe, pg_hba.conf, et que la commande ci-dessus a été exécutée sur le primaire.</translation>
     </message>
 </context>
 <context>
@@ -2906,10 +2906,6 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <translation>Exécuter dans la simulation</translation>
     </message>
     <message>
-        <source>Yes, confirm</source>
-        <translation>Oui, confirmer</translation>
-    </message>
-    <message>
         <source>Check the output</source>
         <translation>Vérifier la sortie</translation>
     </message>
@@ -2932,6 +2928,50 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>Drain %1…</source>
         <translation>Retirer %1…</translation>
+    </message>
+    <message>
+        <source>The dump is complete</source>
+        <translation>Le dump est complet</translation>
+    </message>
+    <message>
+        <source>The configuration is copied</source>
+        <translation>La configuration est copiée</translation>
+    </message>
+    <message>
+        <source>The checksum matches</source>
+        <translation>La somme de contrôle correspond</translation>
+    </message>
+    <message>
+        <source>The version is %1</source>
+        <translation>La version est %1</translation>
+    </message>
+    <message>
+        <source>The signature is good</source>
+        <translation>La signature est valide</translation>
+    </message>
+    <message>
+        <source>Failovers are manual</source>
+        <translation>Les basculements sont manuels</translation>
+    </message>
+    <message>
+        <source>Keep the database</source>
+        <translation>Garder la base</translation>
+    </message>
+    <message>
+        <source>Yes, this is done</source>
+        <translation>Oui, c’est fait</translation>
+    </message>
+    <message>
+        <source>Confirm “%1”</source>
+        <translation>Confirmer «&#xa0;%1&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Roll Back…</source>
+        <translation>Revenir en arrière…</translation>
+    </message>
+    <message>
+        <source>The cause is fixed</source>
+        <translation>La cause est corrigée</translation>
     </message>
 </context>
 <context>
@@ -3243,6 +3283,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>Not proven</source>
         <translation>Non prouvé</translation>
     </message>
+    <message>
+        <source>The cause is fixed</source>
+        <translation>La cause est corrigée</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3432,6 +3476,10 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
     <message>
         <source>All but one together, with downtime</source>
         <translation>Tous ensemble, sauf un, avec interruption</translation>
+    </message>
+    <message>
+        <source>Passwords</source>
+        <translation>Mots de passe</translation>
     </message>
 </context>
 <context>
@@ -9687,10 +9735,6 @@ Aucune ligne&#xa0;: ce n’est pas un verrou.</translation>
         <translation>Collez la sortie de mattermost version, ou confirmez qu’elle indique {to} sur {nodes}.</translation>
     </message>
     <message>
-        <source>Paste the output of pg_restore -l. Or confirm that there is a dump that can be read.</source>
-        <translation>Collez la sortie de pg_restore -l, ou confirmez qu’il existe un dump lisible.</translation>
-    </message>
-    <message>
         <source>Prevent Mattermost on {nodes} from starting at boot</source>
         <translation>Désactiver le lancement de Mattermost au démarrage sur {nodes}</translation>
     </message>
@@ -9897,10 +9941,6 @@ Aucune ligne&#xa0;: ce n’est pas un verrou.</translation>
     <message>
         <source>nginx says that the test is successful.</source>
         <translation>nginx indique que le test a réussi.</translation>
-    </message>
-    <message>
-        <source>pg_restore lists the tables of the dump, posts among them. The other commands print nothing.</source>
-        <translation>pg_restore liste les tables du dump, dont posts. Les autres commandes n’affichent rien.</translation>
     </message>
     <message>
         <source>{from}, and the same checksum on every server.</source>
@@ -16123,6 +16163,106 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>New messages show up live on only one side of the split.</source>
         <translation>Les nouveaux messages n’apparaissent en direct que d’un côté de la scission.</translation>
     </message>
+    <message>
+        <source>The last health check showed no pending migration.</source>
+        <translation>Le dernier contrôle de santé n’indiquait aucune migration en attente.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether a migration is pending. If one is, a start empties the database.</source>
+        <translation>On ne sait pas si une migration est en attente. Si c’est le cas, un démarrage vide la base.</translation>
+    </message>
+    <message>
+        <source>No pending migration</source>
+        <translation>Aucune migration en attente</translation>
+    </message>
+    <message>
+        <source>This does not show that the dump was read to its end. Run the whole check, and make a new dump if it fails.</source>
+        <translation>Cela ne montre pas que le dump a été lu jusqu’au bout. Lancez la vérification complète et refaites un dump si elle échoue.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether users are cut off: the release data does not cover this upgrade.</source>
+        <translation>On ne sait pas si le service sera interrompu&#xa0;: les données de version ne couvrent pas cette mise à niveau.</translation>
+    </message>
+    <message>
+        <source>After the backup</source>
+        <translation>Après la sauvegarde</translation>
+    </message>
+    <message>
+        <source>{node} has reported a pending migration, so a restart would empty the database. Back it up and run the migration first.</source>
+        <translation>{node} a signalé une migration en attente&#xa0;: un redémarrage viderait la base. Sauvegardez-la et exécutez d’abord la migration.</translation>
+    </message>
+    <message>
+        <source>Users may be cut off while migrations block reads and writes of tables such as {tables}. An open transaction prolongs this.</source>
+        <translation>Le service peut être interrompu pendant que des migrations bloquent la lecture et l’écriture de tables comme {tables}. Une transaction ouverte prolonge ce blocage.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether users are cut off: a migration may lock tables that they need.</source>
+        <translation>On ne sait pas si le service sera interrompu&#xa0;: une migration peut verrouiller des tables nécessaires.</translation>
+    </message>
+    <message>
+        <source>Users may be cut off: stopping a node also stops any database, Redis or Gitaly that is bundled with it.</source>
+        <translation>Le service peut être interrompu&#xa0;: arrêter un nœud arrête aussi la base, Redis ou Gitaly s’ils y sont intégrés.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether users are cut off: Rollcall cannot tell whether these nodes stand in for each other.</source>
+        <translation>On ne sait pas si le service sera interrompu&#xa0;: Rollcall ignore si ces nœuds peuvent se remplacer.</translation>
+    </message>
+    <message>
+        <source>Expect downtime: the database {server} has the address of {node}, and a bundled database stops with its node.</source>
+        <translation>Prévoyez une interruption&#xa0;: la base {server} a l’adresse de {node}, et une base intégrée s’arrête avec son nœud.</translation>
+    </message>
+    <message>
+        <source>{step} First make sure that no migration is pending, or the start empties the database.</source>
+        <translation>{step} Vérifiez d’abord qu’aucune migration n’est en attente, sinon le démarrage vide la base.</translation>
+    </message>
+    <message>
+        <source>Anyone who entered a password on {to} cannot log in with it on {from}. If mail does not work or you are locked out yourself, use mmctl --local user change-password on a node.</source>
+        <translation>Un mot de passe saisi sous {to} ne permet plus de se connecter sous {from}. Si l’e-mail ne fonctionne pas ou si vous n’avez plus accès vous-même, utilisez mmctl --local user change-password sur un nœud.</translation>
+    </message>
+    <message>
+        <source>Back up the database. Then run portusctl exec rake db:migrate in a container that is still running, or in a one-off container with another entry point.</source>
+        <translation>Sauvegardez la base. Exécutez ensuite portusctl exec rake db:migrate dans un conteneur encore actif, ou dans un conteneur temporaire avec un autre point d’entrée.</translation>
+    </message>
+    <message>
+        <source>Copy the list to this computer, then mail each account a reset link.</source>
+        <translation>Copiez la liste sur cet ordinateur, puis envoyez à chaque compte un lien de réinitialisation.</translation>
+    </message>
+    <message>
+        <source>Do not start or restart Portus: it has reported a pending migration, and a start in that state empties its database.</source>
+        <translation>Ne démarrez ni ne redémarrez Portus&#xa0;: il a signalé une migration en attente, et un démarrage dans cet état vide sa base.</translation>
+    </message>
+    <message>
+        <source>Does rake db:migrate:status list every migration as up?</source>
+        <translation>La commande rake db:migrate:status indique-t-elle up pour chaque migration&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Has every listed account been given a reset link or a new password?</source>
+        <translation>Chaque compte de la liste a-t-il reçu un lien de réinitialisation ou un nouveau mot de passe&#xa0;?</translation>
+    </message>
+    <message>
+        <source>List the affected accounts.</source>
+        <translation>Listez les comptes concernés.</translation>
+    </message>
+    <message>
+        <source>Paste the output of the check. Or confirm that there is a dump that can be read to its end.</source>
+        <translation>Collez la sortie de la vérification, ou confirmez qu’il existe un dump lisible jusqu’au bout.</translation>
+    </message>
+    <message>
+        <source>Reset the passwords that {from} rejects</source>
+        <translation>Réinitialiser les mots de passe que {from} refuse</translation>
+    </message>
+    <message>
+        <source>Start the service on {nodes}, unless a migration is pending: the start would then empty the database.</source>
+        <translation>Démarrez le service sur {nodes}, sauf si une migration est en attente&#xa0;: le démarrage viderait alors la base.</translation>
+    </message>
+    <message>
+        <source>The number of affected accounts. If it is 0, there is nothing to reset.</source>
+        <translation>Le nombre de comptes concernés. S’il vaut 0, il n’y a rien à réinitialiser.</translation>
+    </message>
+    <message>
+        <source>pg_restore lists the tables of the dump, posts among them. The last line is &quot;The whole dump was read.&quot;</source>
+        <translation>pg_restore liste les tables du dump, dont posts. La dernière ligne est «&#xa0;The whole dump was read.&#xa0;»</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -19212,6 +19352,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Complete at %1. At least one comparison was inconclusive.</source>
         <translation>Procédure terminée (%1). Au moins une comparaison n’a pas été concluante.</translation>
+    </message>
+    <message>
+        <source>Enter does not confirm this. Click the button or press Space.</source>
+        <translation>La touche Entrée ne confirme pas. Cliquez sur le bouton ou appuyez sur Espace.</translation>
     </message>
 </context>
 <context>

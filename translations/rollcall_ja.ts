@@ -1898,16 +1898,16 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>テストして保存</translation>
     </message>
     <message>
-        <source>Create a read-only role in the product&apos;s database, with a password of your own in place of the dots. Then admit it in pg_hba.conf.</source>
-        <translation>製品のデータベースに読み取り専用ロールを作成してください。「…」は任意のパスワードに置き換えます。その後、pg_hba.conf で接続を許可します。</translation>
-    </message>
-    <message>
-        <source>Check the password and pg_hba.conf, and that the statements above have run in this database.</source>
-        <translation>パスワードと pg_hba.conf、および上の文をこのデータベースで実行したことを確認してください。</translation>
-    </message>
-    <message>
         <source>You can also paste a connection string. The password goes into your keychain; without one, keep a copy.</source>
         <translation>接続文字列も貼り付けられます。パスワードはキーチェーンに保存されます。ない場合は控えを保管してください。</translation>
+    </message>
+    <message>
+        <source>Run this on the primary to create a read-only role. It asks for a new password; an existing role keeps its own. Then admit the role in pg_hba.conf.</source>
+        <translation>プライマリでこれを実行し、読み取り専用ロールを作成してください。新しいパスワードを求められますが、既存のロールのパスワードは変わりません。その後、pg_hba.conf で接続を許可します。</translation>
+    </message>
+    <message>
+        <source>Check the password and pg_hba.conf, and that the command above has run on the primary.</source>
+        <translation>パスワードと pg_hba.conf、および上のコマンドをプライマリで実行したことを確認してください。</translation>
     </message>
 </context>
 <context>
@@ -2902,10 +2902,6 @@ Or, after step 1 and mmctl auth login:</source>
         <translation>リハーサルで実行</translation>
     </message>
     <message>
-        <source>Yes, confirm</source>
-        <translation>はい、確認しました</translation>
-    </message>
-    <message>
         <source>Check the output</source>
         <translation>出力をチェック</translation>
     </message>
@@ -2928,6 +2924,50 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>Drain %1…</source>
         <translation>%1を切り離す…</translation>
+    </message>
+    <message>
+        <source>The dump is complete</source>
+        <translation>ダンプは完全です</translation>
+    </message>
+    <message>
+        <source>The configuration is copied</source>
+        <translation>設定はコピー済みです</translation>
+    </message>
+    <message>
+        <source>The checksum matches</source>
+        <translation>チェックサムは一致しています</translation>
+    </message>
+    <message>
+        <source>The version is %1</source>
+        <translation>バージョンは%1です</translation>
+    </message>
+    <message>
+        <source>The signature is good</source>
+        <translation>署名は有効です</translation>
+    </message>
+    <message>
+        <source>Failovers are manual</source>
+        <translation>フェイルオーバーは手動です</translation>
+    </message>
+    <message>
+        <source>Keep the database</source>
+        <translation>データベースを維持</translation>
+    </message>
+    <message>
+        <source>Yes, this is done</source>
+        <translation>はい、完了しました</translation>
+    </message>
+    <message>
+        <source>Confirm “%1”</source>
+        <translation>「%1」を確認</translation>
+    </message>
+    <message>
+        <source>Roll Back…</source>
+        <translation>ロールバック…</translation>
+    </message>
+    <message>
+        <source>The cause is fixed</source>
+        <translation>原因は解消済みです</translation>
     </message>
 </context>
 <context>
@@ -3234,6 +3274,10 @@ Or, after step 1 and mmctl auth login:</source>
         <source>Not proven</source>
         <translation>未実証</translation>
     </message>
+    <message>
+        <source>The cause is fixed</source>
+        <translation>原因は解消済みです</translation>
+    </message>
 </context>
 <context>
     <name>GuideSoak</name>
@@ -3423,6 +3467,10 @@ Or, after step 1 and mmctl auth login:</source>
     <message>
         <source>All but one together, with downtime</source>
         <translation>1台を残して一括（停止あり）</translation>
+    </message>
+    <message>
+        <source>Passwords</source>
+        <translation>パスワード</translation>
     </message>
 </context>
 <context>
@@ -9500,10 +9548,6 @@ No rows: no lock is involved.</source>
         <translation>mattermost versionの出力を貼り付けるか、{nodes}で{to}と表示されることを確認してください。</translation>
     </message>
     <message>
-        <source>Paste the output of pg_restore -l. Or confirm that there is a dump that can be read.</source>
-        <translation>pg_restore -lの出力を貼り付けるか、読み取り可能なダンプがあることを確認してください。</translation>
-    </message>
-    <message>
         <source>Prevent Mattermost on {nodes} from starting at boot</source>
         <translation>{nodes}のMattermostの自動起動を無効化</translation>
     </message>
@@ -9710,10 +9754,6 @@ No rows: no lock is involved.</source>
     <message>
         <source>nginx says that the test is successful.</source>
         <translation>nginxがテストの成功を表示します。</translation>
-    </message>
-    <message>
-        <source>pg_restore lists the tables of the dump, posts among them. The other commands print nothing.</source>
-        <translation>pg_restoreが、postsを含むダンプ内のテーブルを表示します。他のコマンドは何も出力しません。</translation>
     </message>
     <message>
         <source>{from}, and the same checksum on every server.</source>
@@ -15909,6 +15949,106 @@ No output: nothing since the last boot points to memory.</source>
         <source>New messages show up live on only one side of the split.</source>
         <translation>新しいメッセージは、分断された片側にしかリアルタイムで表示されません。</translation>
     </message>
+    <message>
+        <source>The last health check showed no pending migration.</source>
+        <translation>直近のヘルスチェックでは、未適用のマイグレーションはありませんでした。</translation>
+    </message>
+    <message>
+        <source>It is unknown whether a migration is pending. If one is, a start empties the database.</source>
+        <translation>未適用のマイグレーションがあるかどうかは不明です。ある場合、起動するとデータベースが空になります。</translation>
+    </message>
+    <message>
+        <source>No pending migration</source>
+        <translation>未適用のマイグレーションなし</translation>
+    </message>
+    <message>
+        <source>This does not show that the dump was read to its end. Run the whole check, and make a new dump if it fails.</source>
+        <translation>この出力では、ダンプを最後まで読み取れたか分かりません。チェック全体を実行し、失敗した場合はダンプを取り直してください。</translation>
+    </message>
+    <message>
+        <source>It is unknown whether users are cut off: the release data does not cover this upgrade.</source>
+        <translation>このアップグレードはリリースデータにないため、サービスが止まるかどうかは不明です。</translation>
+    </message>
+    <message>
+        <source>After the backup</source>
+        <translation>バックアップ後</translation>
+    </message>
+    <message>
+        <source>{node} has reported a pending migration, so a restart would empty the database. Back it up and run the migration first.</source>
+        <translation>{node}が未適用のマイグレーションを報告しており、再起動するとデータベースが空になります。先にバックアップを取り、マイグレーションを実行してください。</translation>
+    </message>
+    <message>
+        <source>Users may be cut off while migrations block reads and writes of tables such as {tables}. An open transaction prolongs this.</source>
+        <translation>マイグレーションが{tables}などのテーブルの読み書きをブロックする間、サービスが止まる可能性があります。未完了のトランザクションがあると長引きます。</translation>
+    </message>
+    <message>
+        <source>It is unknown whether users are cut off: a migration may lock tables that they need.</source>
+        <translation>マイグレーションが必要なテーブルをロックする可能性があり、サービスが止まるかどうかは不明です。</translation>
+    </message>
+    <message>
+        <source>Users may be cut off: stopping a node also stops any database, Redis or Gitaly that is bundled with it.</source>
+        <translation>ノードを停止すると同梱のデータベース、Redis、Gitalyも停止するため、サービスが止まる可能性があります。</translation>
+    </message>
+    <message>
+        <source>It is unknown whether users are cut off: Rollcall cannot tell whether these nodes stand in for each other.</source>
+        <translation>これらのノードが互いを代替できるかRollcallには判断できないため、サービスが止まるかどうかは不明です。</translation>
+    </message>
+    <message>
+        <source>Expect downtime: the database {server} has the address of {node}, and a bundled database stops with its node.</source>
+        <translation>ダウンタイムを見込んでください。データベース{server}は{node}と同じアドレスにあり、同梱のデータベースはノードとともに停止します。</translation>
+    </message>
+    <message>
+        <source>{step} First make sure that no migration is pending, or the start empties the database.</source>
+        <translation>{step}その前に、未適用のマイグレーションがないことを確認してください。ある場合、起動するとデータベースが空になります。</translation>
+    </message>
+    <message>
+        <source>Anyone who entered a password on {to} cannot log in with it on {from}. If mail does not work or you are locked out yourself, use mmctl --local user change-password on a node.</source>
+        <translation>{to}で入力されたパスワードでは、{from}にログインできません。メールが使えない場合や自分もログインできない場合は、ノード上でmmctl --local user change-passwordを使ってください。</translation>
+    </message>
+    <message>
+        <source>Back up the database. Then run portusctl exec rake db:migrate in a container that is still running, or in a one-off container with another entry point.</source>
+        <translation>データベースをバックアップしてください。その後、稼働中のコンテナか、エントリポイントを変えた一時コンテナでportusctl exec rake db:migrateを実行します。</translation>
+    </message>
+    <message>
+        <source>Copy the list to this computer, then mail each account a reset link.</source>
+        <translation>一覧をこのコンピューターにコピーし、各アカウントにリセット用リンクを送信します。</translation>
+    </message>
+    <message>
+        <source>Do not start or restart Portus: it has reported a pending migration, and a start in that state empties its database.</source>
+        <translation>Portusを起動または再起動しないでください。未適用のマイグレーションが報告されており、この状態で起動するとデータベースが空になります。</translation>
+    </message>
+    <message>
+        <source>Does rake db:migrate:status list every migration as up?</source>
+        <translation>rake db:migrate:statusで、すべてのマイグレーションがupになっていますか？</translation>
+    </message>
+    <message>
+        <source>Has every listed account been given a reset link or a new password?</source>
+        <translation>一覧のすべてのアカウントに、リセット用リンクか新しいパスワードを渡しましたか？</translation>
+    </message>
+    <message>
+        <source>List the affected accounts.</source>
+        <translation>影響を受けるアカウントの一覧を作成します。</translation>
+    </message>
+    <message>
+        <source>Paste the output of the check. Or confirm that there is a dump that can be read to its end.</source>
+        <translation>チェックの出力を貼り付けるか、最後まで読み取れるダンプがあることを確認してください。</translation>
+    </message>
+    <message>
+        <source>Reset the passwords that {from} rejects</source>
+        <translation>{from}で使えないパスワードをリセット</translation>
+    </message>
+    <message>
+        <source>Start the service on {nodes}, unless a migration is pending: the start would then empty the database.</source>
+        <translation>{nodes}でサービスを起動します。ただし未適用のマイグレーションがある場合は、データベースが空になるため起動しないでください。</translation>
+    </message>
+    <message>
+        <source>The number of affected accounts. If it is 0, there is nothing to reset.</source>
+        <translation>影響を受けるアカウントの数。0ならリセットは不要です。</translation>
+    </message>
+    <message>
+        <source>pg_restore lists the tables of the dump, posts among them. The last line is &quot;The whole dump was read.&quot;</source>
+        <translation>pg_restoreが、postsを含むダンプ内のテーブルを表示します。最後の行は「The whole dump was read.」です。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -18982,6 +19122,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Complete at %1. At least one comparison was inconclusive.</source>
         <translation>%1に完了しました。結論が出なかった比較があります。</translation>
+    </message>
+    <message>
+        <source>Enter does not confirm this. Click the button or press Space.</source>
+        <translation>Enterキーでは確定できません。ボタンをクリックするか、スペースキーを押してください。</translation>
     </message>
 </context>
 <context>

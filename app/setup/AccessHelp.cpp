@@ -31,7 +31,8 @@ AccessHelp AccessHelp::of(const QString &product)
 QString AccessHelp::databaseRole(const QString &product, const QString &user, const QString &database)
 {
     const ProductProfile &profile = profileOf(product);
-    return postgres::roleCommand(user.isEmpty() ? u"rollcall"_s : user, database.isEmpty() ? profile.database : database, profile.databaseTables);
+    return postgres::roleCommand(user.isEmpty() ? u"rollcall"_s : user,
+                                 database.isEmpty() ? profile.database : database, profile.databaseTables);
 }
 
 QString AccessHelp::subjectOf(const QString &probe)

@@ -245,8 +245,8 @@ void ConnectionTest::reportDatabase(const QByteArray &answer)
         m_report.add(TestStep::Rights,
                      tr("May read: %1").arg((QStringList{u"pg_monitor"_s} + fact.readable).join(u", ")));
     if (m_report.hasFailed())
-        m_report.command =
-            postgres::roleCommand(d->settings.login ? d->settings.login->user : u"rollcall"_s, d->file->databaseName(), tables);
+        m_report.command = postgres::roleCommand(d->settings.login ? d->settings.login->user : u"rollcall"_s,
+                                                 d->file->databaseName(), tables);
     m_report.servers = relatedServers(fact, d->databases).join(u", ");
     if (m_report.servers.isEmpty())
         return;

@@ -173,6 +173,11 @@ void holds(const MakeStage &make)
         guide.cluster.sweep();
     guide.show();
     guide.take(u"guide-held"_s);
+
+    GuideStage drained(make, 3);
+    drained.cluster.holdAndDrain();
+    drained.show();
+    drained.take(u"guide-held-drained"_s);
 }
 
 void corners(const MakeStage &make)

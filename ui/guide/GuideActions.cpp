@@ -146,7 +146,8 @@ void GuidePage::start()
         question.sections.push_back(
             {tr("Before the upgrade"), {tr("%n task(s) are not ticked as done.", nullptr, open)}});
     const auto begin = [this, plan = *m_draft.steps()] { report(m_guide.start(m_cluster, plan, m_form->soak())); };
-    if (isProduction || m_draft.isUpgrade() || hasDowntime(m_draft.prepared()->plan) || disruptionOf(m_draft.prepared()->plan) || !question.sections.empty())
+    if (isProduction || m_draft.isUpgrade() || hasDowntime(m_draft.prepared()->plan) ||
+        disruptionOf(m_draft.prepared()->plan) || !question.sections.empty())
         m_prompts.confirm(this, question, begin);
     else
         begin();

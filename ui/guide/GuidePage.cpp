@@ -144,9 +144,8 @@ void GuidePage::makeFooter()
     m_primary = new GuideActionButton(m_theme, *m_guard, this);
     row->addWidget(m_primary);
     connect(m_primary, &GuideActionButton::actionWanted, this, &GuidePage::act);
-    connect(m_primary, &GuideActionButton::enterIgnored, this, [this] {
-        Q_EMIT announced(tr("Enter does not confirm this. Click the button or press Space."));
-    });
+    connect(m_primary, &GuideActionButton::enterIgnored, this,
+            [this] { Q_EMIT announced(tr("Enter does not confirm this. Click the button or press Space.")); });
     connect(m_guard, &RepeatGuard::keyDropped, this, [this] {
         Q_EMIT announced(tr("That key came too soon and was ignored. Wait a moment, then press it again."));
     });
@@ -254,9 +253,10 @@ void GuidePage::showControls()
     m_abort->setVisible(running && !isOver);
     m_close->setVisible(isOver);
     m_primary->setVisible(running && !isOver);
-    m_rollBack->setVisible(running && !guide_sections::asksWhetherFixed(running->rollout()) && (running->state().plan->request.undo.isEmpty()
-                                           ? !isOver || !stepsToUndo(running->state()).empty()
-                                           : running->state().phase == RolloutPhase::Aborted));
+    m_rollBack->setVisible(running && !guide_sections::asksWhetherFixed(running->rollout()) &&
+                           (running->state().plan->request.undo.isEmpty()
+                                ? !isOver || !stepsToUndo(running->state()).empty()
+                                : running->state().phase == RolloutPhase::Aborted));
     if (!running || isOver)
         m_conditions->hide();
     m_export->setVisible(isOpen);

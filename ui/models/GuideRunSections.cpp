@@ -53,10 +53,12 @@ QString confirmationOf(const Gate &gate, const ProcedureStep &step)
         return GuideRuns::tr("The version is %1").arg(Wording::plain(gate.expected, 24));
     if (gate.question.text.contains("gpgv"_L1))
         return GuideRuns::tr("The signature is good");
+    if (step.id == "pick-replica"_L1 && gate.kind == GateKind::Confirmed)
+        return GuideRuns::tr("Failovers are manual");
     if (step.id == "schema"_L1)
         return GuideRuns::tr("Keep the database");
     if (isProof || gate.kind == GateKind::Confirmed)
-        return std::ranges::count(step.exit, gate.id, &Gate::id) > 0 ? GuideRuns::tr("Yes, this is done") : GuideRuns::tr("Yes, confirm");
+        return GuideRuns::tr("Yes, this is done");
     return GuideRuns::tr("Confirm “%1”").arg(Wording::plain(guide_words::gate(gate), 40));
 }
 
@@ -65,7 +67,8 @@ QString confirmationOf(const Gate &gate, const ProcedureStep &step)
 bool asksWhetherFixed(const Rollout &rollout)
 {
     const GateStatus *question = rollout.question();
-    return question && question->isEntry && question->gate.kind == GateKind::Confirmed && !soak::holdOf(rollout.state()).isEmpty();
+    return question && question->isEntry && question->gate.kind == GateKind::Confirmed &&
+           !soak::holdOf(rollout.state()).isEmpty();
 }
 
 void addRuns(std::vector<GuideSection> &sections, const GuideSession &session, std::size_t step)
@@ -145,7 +148,9 @@ std::vector<GuideAction> actions(const GuideSession &session, bool canRehearse)
             (question->result.isDoubtful ? next : others)
                 .push_back({u"deny"_s, gate, GuideRuns::tr("No, or don't know: pause")});
         if (!rollout.isRejected(gate))
-            next.push_back({u"confirm"_s, gate, isHeld ? GuideRuns::tr("The cause is fixed") : confirmationOf(question->gate, *state.current())});
+            next.push_back(
+                {u"confirm"_s, gate,
+                 isHeld ? GuideRuns::tr("The cause is fixed") : confirmationOf(question->gate, *state.current())});
         if (question->gate.kind == GateKind::Proved)
             next.push_back({u"prove"_s, gate, GuideRuns::tr("Check the output")});
     }

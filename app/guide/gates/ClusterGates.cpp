@@ -310,8 +310,12 @@ GateResult safeToStart(const Judging &judging)
         isKnown = isKnown || (isPending.has_value() && std::ranges::count(judging.nodes, target.get()) > 0);
     }
     if (isKnown)
-        return result(Verdict::Holds, QT_TRANSLATE_NOOP("Wording", "The last health check showed no pending migration."));
-    GateResult unknown = result(Verdict::Unknown, QT_TRANSLATE_NOOP("Wording", "It is unknown whether a migration is pending. If one is, a start empties the database."));
+        return result(Verdict::Holds,
+                      QT_TRANSLATE_NOOP("Wording", "The last health check showed no pending migration."));
+    GateResult unknown = result(
+        Verdict::Unknown,
+        QT_TRANSLATE_NOOP("Wording",
+                          "It is unknown whether a migration is pending. If one is, a start empties the database."));
     unknown.isForPerson = unknown.isDoubtful = true;
     return unknown;
 }

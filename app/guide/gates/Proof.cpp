@@ -101,7 +101,8 @@ ProofResult judgeBackup(const QStringList &lines, const QString &database, const
 {
     // The table of contents comes first in a dump, so half a dump lists the same as a whole one.
     if (capturedIn(lines, uR"(^\s*(The whole dump was read\.)\s*$)"_s).isEmpty())
-        return bad(QT_TRANSLATE_NOOP("Wording", "This does not show that the dump was read to its end. Run the whole check, and make a new dump if it fails."));
+        return bad(QT_TRANSLATE_NOOP("Wording", "This does not show that the dump was read to its end. Run the whole "
+                                                "check, and make a new dump if it fails."));
     const QString created = headValue(lines, "Archive created at "_L1);
     const QString name = headValue(lines, "dbname: "_L1);
     if (created.isEmpty() || name.isEmpty())

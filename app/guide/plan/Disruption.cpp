@@ -18,9 +18,10 @@ bool hasUndescribedMigration(const Plan &plan, const UpgradeData &data, const st
 {
     const Release *line = data.release(plan.to);
     return line && std::ranges::any_of(line->patchesWithMigrations, [&](const Version &patch) {
-        return plan.from < patch && patch <= plan.to &&
-               std::ranges::none_of(migrations, [&patch](const PlanNote &row) { return row.note.since == patch; });
-    });
+               return plan.from < patch && patch <= plan.to &&
+                      std::ranges::none_of(migrations,
+                                           [&patch](const PlanNote &row) { return row.note.since == patch; });
+           });
 }
 
 } // namespace
@@ -44,7 +45,9 @@ void remarkOnLocks(Plan &plan, const UpgradeData &data)
     tables.sort();
     tables.removeDuplicates();
     if (!tables.isEmpty())
-        plan.remarks.push_back({PlanReason::Kind::BlocksReads, PlanReason::Weight::Remark, {{u"tables"_s, tables.mid(0, 3).join(u", "_s)}}});
+        plan.remarks.push_back({PlanReason::Kind::BlocksReads,
+                                PlanReason::Weight::Remark,
+                                {{u"tables"_s, tables.mid(0, 3).join(u", "_s)}}});
     else if (mayLock)
         plan.remarks.push_back({PlanReason::Kind::LocksUnknown});
 }
@@ -55,12 +58,16 @@ void remarkOnStoppedNodes(Plan &plan, const ProcedurePlan &steps, const ClusterS
         plan.remarks.push_back({PlanReason::Kind::PeersUnknown});
     if (!RestartRisk::of(steps.product).stopsParts || state.file->kubernetes)
         return;
-    const TargetState *database = state.file->database.servers.size() == 1 ? databaseNamed(state, state.file->database.servers.front().name) : primaryOf(state);
+    const TargetState *database = state.file->database.servers.size() == 1
+                                      ? databaseNamed(state, state.file->database.servers.front().name)
+                                      : primaryOf(state);
     for (const TargetStatePtr &node : state.targets) {
         const QString &name = node->settings.name;
         if (database && database->settings.url.host() == node->settings.url.host() &&
             std::ranges::any_of(steps.steps, [&name](const auto &step) { return step.worked.contains(name); })) {
-            plan.remarks.push_back({PlanReason::Kind::Downtime, PlanReason::Weight::Remark, {{u"server"_s, database->settings.name}, {u"node"_s, name}}});
+            plan.remarks.push_back({PlanReason::Kind::Downtime,
+                                    PlanReason::Weight::Remark,
+                                    {{u"server"_s, database->settings.name}, {u"node"_s, name}}});
             return;
         }
     }
@@ -71,7 +78,8 @@ const PlanReason *disruptionOf(const Plan &plan)
 {
     const auto found = std::ranges::find_if(plan.remarks, [](const PlanReason &remark) {
         using enum PlanReason::Kind;
-        return remark.kind == BlocksReads || remark.kind == LocksUnknown || remark.kind == StopsParts || remark.kind == PeersUnknown;
+        return remark.kind == BlocksReads || remark.kind == LocksUnknown || remark.kind == StopsParts ||
+               remark.kind == PeersUnknown;
     });
     return found == plan.remarks.end() ? nullptr : &*found;
 }
@@ -80,7 +88,8 @@ bool isBeyondData(const Plan &plan)
 {
     return std::ranges::any_of(plan.reasons, [](const PlanReason &reason) {
         using enum PlanReason::Kind;
-        return reason.kind == ReleaseUnknown || reason.kind == StartUnknown || reason.kind == VersionUnknown || reason.kind == NotesMissing;
+        return reason.kind == ReleaseUnknown || reason.kind == StartUnknown || reason.kind == VersionUnknown ||
+               reason.kind == NotesMissing;
     });
 }
 

@@ -103,15 +103,15 @@ QJsonObject toJson(const Preparation &prepared, const PlanOutline &outline)
         answers.append((QStringList{line.text} + line.details).join(u' '));
     QJsonArray tasks;
     for (const PlanTask &task : prepared.tasks)
-        tasks.append(
-            QJsonObject{{u"id"_s, task.id},
-                        {u"due"_s, QStringList{u"before"_s, u"before"_s, u"start"_s, u"after"_s}.at(static_cast<int>(task.due))},
-{u"afterBackup"_s, task.due != PlanTask::Due::Before},
-                        {u"stage"_s, task.laterStage.isEmpty() ? prepared.stage.to : task.laterStage},
-                        {u"title"_s, task.title},
-                        {u"do"_s, task.action},
-                        {u"sql"_s, textOrNull(task.sql)},
-                        {u"onlyFor"_s, textOrNull(task.condition)}});
+        tasks.append(QJsonObject{
+            {u"id"_s, task.id},
+            {u"due"_s, QStringList{u"before"_s, u"before"_s, u"start"_s, u"after"_s}.at(static_cast<int>(task.due))},
+            {u"afterBackup"_s, task.due != PlanTask::Due::Before},
+            {u"stage"_s, task.laterStage.isEmpty() ? prepared.stage.to : task.laterStage},
+            {u"title"_s, task.title},
+            {u"do"_s, task.action},
+            {u"sql"_s, textOrNull(task.sql)},
+            {u"onlyFor"_s, textOrNull(task.condition)}});
     QJsonArray versions;
     for (const VersionOffer &offer : prepared.versions)
         versions.append(QJsonObject{{u"version"_s, offer.release.latest.toString()},
@@ -121,7 +121,8 @@ QJsonObject toJson(const Preparation &prepared, const PlanOutline &outline)
     QJsonObject json = toJson(prepared.plan);
     json.insert(u"decision"_s, decisionName(prepared.decision));
     json.insert(u"minutes"_s, outline.minutes ? QJsonValue(*outline.minutes) : QJsonValue());
-    json.insert(u"mayCutOff"_s, hasDowntime(prepared.plan) || !prepared.steps->ok() || isBeyondData(prepared.plan) || disruptionOf(prepared.plan) != nullptr);
+    json.insert(u"mayCutOff"_s, hasDowntime(prepared.plan) || !prepared.steps->ok() || isBeyondData(prepared.plan) ||
+                                    disruptionOf(prepared.plan) != nullptr);
     json.insert(u"answers"_s, answers);
     json.insert(u"tasks"_s, tasks);
     json.insert(u"versions"_s, versions);

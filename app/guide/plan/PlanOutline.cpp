@@ -107,7 +107,9 @@ private:
         const PlanReason *risk = disruptionOf(plan);
         const bool isRiskKnown = risk && (risk->kind == Kind::BlocksReads || risk->kind == Kind::StopsParts);
         if (isBeyondData(plan))
-            return {say(QT_TRANSLATE_NOOP("Wording", "It is unknown whether users are cut off: the release data does not cover this upgrade.")),
+            return {say(QT_TRANSLATE_NOOP(
+                        "Wording",
+                        "It is unknown whether users are cut off: the release data does not cover this upgrade.")),
                     asOneLine({isRiskKnown ? once(say(*risk)) : QString()}), Tone::Unknown};
         if (risk)
             return {once(say(*risk)), {}, isRiskKnown ? Tone::Warning : Tone::Unknown};
@@ -152,7 +154,8 @@ private:
                 lasting << once(row.note.title);
         }
         if (isBeyondData(plan))
-            return {say(QT_TRANSLATE_NOOP("Wording", "It is unknown whether it can be undone.")), lasting, Tone::Unknown};
+            return {say(QT_TRANSLATE_NOOP("Wording", "It is unknown whether it can be undone.")), lasting,
+                    Tone::Unknown};
         if (lasting.isEmpty())
             return {say(QT_TRANSLATE_NOOP(
                         "Wording", "It can be rolled back, but undoing migrations may need the database backup.")),

@@ -43,12 +43,12 @@ struct PlanReason
         CannotStart, ///< a service that would be stopped
         Downtime,
         AppsReload,
-        Repair,       ///< what it copies, and from where
-        StartUnknown, ///< a running version is newer than the data
+        Repair,           ///< what it copies, and from where
+        StartUnknown,     ///< a running version is newer than the data
         MigrationPending, ///< and a start would empty the database
-        BlocksReads, ///< a migration does
+        BlocksReads,      ///< a migration does
         LocksUnknown,
-        StopsParts, ///< a node may hold the only database
+        StopsParts,   ///< a node may hold the only database
         PeersUnknown, ///< whether the nodes can stand in for each other
     };
     /// Ascending.

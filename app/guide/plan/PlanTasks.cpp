@@ -29,11 +29,14 @@ std::vector<PlanTask> tasksIn(const UpgradeRule &rule)
 /// For every upgrade whose migrations may lock tables.
 PlanTask openTransactionsTask()
 {
-    return {u"open-transactions"_s, {}, PlanTask::Due::FirstStart,
-            u"A migration waits for open transactions, and users wait behind it."_s,
-            u"Right before the start, let open transactions and dumps finish, or end them. This lists them when run as postgres:"_s,
-            u"SELECT pid, usename, state, xact_start FROM pg_stat_activity\n"
-            "  WHERE datname = current_database() AND xact_start < now() - interval '2 seconds';"_s};
+    return {
+        u"open-transactions"_s,
+        {},
+        PlanTask::Due::FirstStart,
+        u"A migration waits for open transactions, and users wait behind it."_s,
+        u"Right before the start, let open transactions and dumps finish, or end them. This lists them when run as postgres:"_s,
+        u"SELECT pid, usename, state, xact_start FROM pg_stat_activity\n"
+        "  WHERE datname = current_database() AND xact_start < now() - interval '2 seconds';"_s};
 }
 
 QString journalKey(const PlanTask &task)

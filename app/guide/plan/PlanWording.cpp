@@ -112,18 +112,25 @@ const char *sentenceOf(const PlanReason &reason)
                    : QT_TRANSLATE_NOOP("Wording", "systemd cannot load the unit {service} on {node} ({state}), so it "
                                                   "could not be started again. Repair the unit first.");
     case Kind::MigrationPending:
-        return QT_TRANSLATE_NOOP("Wording", "{node} has reported a pending migration, so a restart would empty the database. Back it up and run the migration first.");
+        return QT_TRANSLATE_NOOP("Wording", "{node} has reported a pending migration, so a restart would empty the "
+                                            "database. Back it up and run the migration first.");
     case Kind::BlocksReads:
-        return QT_TRANSLATE_NOOP("Wording", "Users may be cut off while migrations block reads and writes of tables such as {tables}. An open transaction prolongs this.");
+        return QT_TRANSLATE_NOOP("Wording", "Users may be cut off while migrations block reads and writes of tables "
+                                            "such as {tables}. An open transaction prolongs this.");
     case Kind::LocksUnknown:
-        return QT_TRANSLATE_NOOP("Wording", "It is unknown whether users are cut off: a migration may lock tables that they need.");
+        return QT_TRANSLATE_NOOP(
+            "Wording", "It is unknown whether users are cut off: a migration may lock tables that they need.");
     case Kind::StopsParts:
-        return QT_TRANSLATE_NOOP("Wording", "Users may be cut off: stopping a node also stops any database, Redis or Gitaly that is bundled with it.");
+        return QT_TRANSLATE_NOOP(
+            "Wording",
+            "Users may be cut off: stopping a node also stops any database, Redis or Gitaly that is bundled with it.");
     case Kind::PeersUnknown:
-        return QT_TRANSLATE_NOOP("Wording", "It is unknown whether users are cut off: Rollcall cannot tell whether these nodes stand in for each other.");
+        return QT_TRANSLATE_NOOP("Wording", "It is unknown whether users are cut off: Rollcall cannot tell whether "
+                                            "these nodes stand in for each other.");
     case Kind::Downtime:
         if (reason.values.contains(u"server"_s))
-            return QT_TRANSLATE_NOOP("Wording", "Expect downtime: the database {server} has the address of {node}, and a bundled database stops with its node.");
+            return QT_TRANSLATE_NOOP("Wording", "Expect downtime: the database {server} has the address of {node}, and "
+                                                "a bundled database stops with its node.");
         return reason.values.contains(u"setting"_s)
                    ? QT_TRANSLATE_NOOP("Wording", "There will be downtime, because the nodes must not differ in "
                                                   "{setting}. All users are cut off until the first node is back.")

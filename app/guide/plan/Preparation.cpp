@@ -157,7 +157,8 @@ Result<void> refusePendingMigration(Plan &plan, const ClusterState &state)
     for (const TargetStatePtr &target : state.targets) {
         if (RestartRisk::of(plan.product).isMigrationPending(target->facts) != true)
             continue;
-        const PlanReason reason{PlanReason::Kind::MigrationPending, PlanReason::Weight::Refusal, {{u"node"_s, target->settings.name}}};
+        const PlanReason reason{
+            PlanReason::Kind::MigrationPending, PlanReason::Weight::Refusal, {{u"node"_s, target->settings.name}}};
         plan.decision = Plan::Decision::Refuse;
         plan.reasons.insert(plan.reasons.begin(), reason);
         return Error{reason.code(), u"a migration is pending"_s};

@@ -78,8 +78,8 @@ struct UpgradeNote
     QString title = {};  ///< a few words; the summary if the file has none
     QString beforeSql = {};
     QString afterSql = {};
-    bool isDueWhileMixed = false; ///< `before` is for the time in which two versions run
-    bool altersDatabase = false; ///< `before` does, so it waits for the backup
+    bool isDueWhileMixed = false;  ///< `before` is for the time in which two versions run
+    bool altersDatabase = false;   ///< `before` does, so it waits for the backup
     bool isForLargeTables = false; ///< `before` is offered only if one of the tables is seen to be large
     bool operator==(const UpgradeNote &) const = default;
 };

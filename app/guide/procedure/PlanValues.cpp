@@ -286,7 +286,8 @@ QString PlanValues::ofRequest(const QString &name, const QString &node) const
     if (name == "hasChecksum"_L1)
         return answer(m_request.values.contains(u"sha256"_s) && value(u"arch"_s, node) == u"amd64");
     if (name == "rehashesPasswords"_L1)
-        return answer(m_request.from.section(u'.', 0, 0).toInt() < 11 && m_request.to.section(u'.', 0, 0).toInt() >= 11);
+        return answer(m_request.from.section(u'.', 0, 0).toInt() < 11 &&
+                      m_request.to.section(u'.', 0, 0).toInt() >= 11);
     if (name == "isFirst"_L1)
         return answer(node == m_order.front());
     if (name == "cluster"_L1)

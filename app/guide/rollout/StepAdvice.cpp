@@ -166,7 +166,7 @@ std::vector<Step> remedyFor(const Finding &down, const ClusterState &cluster, co
         return step.does == Does::Start || step.command == retry.command;
     };
     if (!down.evidence.contains(u"hostCause") && !down.evidence[u"log"].toObject().contains(u"step") &&
-!down.evidence.contains(PendingMigrationKey) &&        std::ranges::none_of(steps, starts))
+        !down.evidence.contains(PendingMigrationKey) && std::ranges::none_of(steps, starts))
         steps.push_back(retry);
     return steps;
 }

@@ -326,7 +326,10 @@ Step AdviceContext::step(const StepText &shared) const
     result.does = step.command.does;
     // A node that was down before it was first asked has not told of its migrations.
     if (startsServer(shared.command) && m_node.isNode() && !RestartRisk::of(m_node.product).component.isEmpty())
-        result.text = m_phrases.say({QT_TRANSLATE_NOOP("Wording", "{step} First make sure that no migration is pending, or the start empties the database.")}, {{"step", result.text}});
+        result.text = m_phrases.say(
+            {QT_TRANSLATE_NOOP(
+                "Wording", "{step} First make sure that no migration is pending, or the start empties the database.")},
+            {{"step", result.text}});
     const bool isOnDatabase = step.where == Where::Database || (step.where == Where::Node && m_node.isDatabase);
     // Clouds and operators give no shell on their database servers.
     const bool isFromAfar = step.command.text && isOnDatabase && !offersShell(word(u"manager"));

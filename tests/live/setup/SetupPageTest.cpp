@@ -46,6 +46,11 @@ public:
     Q_DISABLE_COPY_MOVE(PostgresServer)
 
     void sql(const QString &statements) { run(u"psql -v ON_ERROR_STOP=1 mattermost"_s, statements); }
+    /// Without a terminal, the password is read from the input.
+    void paste(const QString &command, const QString &password)
+    {
+        run(uR"(sudo() { shift 2; setsid -w "$@"; }; )"_s + command, password + password);
+    }
 
 private:
     void run(const QString &command, const QString &input = {})
@@ -212,7 +217,8 @@ TEST_F(SetupPageTest, FromAnAddressToATestedAlertInAtMost25Actions)
     enter();
     write("127.0.0.1");
     click(row(u"database"_s), u"copyCommand"_s);
-    postgres.sql(QGuiApplication::clipboard()->text().replace(u'…', u"own-choice"_s));
+    postgres.paste(QGuiApplication::clipboard()->text(), u"own-choice\n"_s);
+    postgres.paste(QGuiApplication::clipboard()->text(), u"ignored-the-second-time\n"_s);
     write(row(u"database"_s), u"password"_s, "own-choice");
     takePicture(u"database"_s);
     enter();

@@ -15,8 +15,7 @@ inline QString listingOfDump(const QDateTime &utc)
 {
     return u";\n; Archive created at %1 UTC\n;     dbname: mattermost\n;     TOC Entries: 3\n;\n"
            "215; 1259 16390 TABLE public posts mmuser\n3456; 0 16390 TABLE DATA public posts mmuser\n"
-"The whole dump was read.\n"_s.arg(
-               utc.toString(u"yyyy-MM-dd HH:mm:ss"_s));
+           "The whole dump was read.\n"_s.arg(utc.toString(u"yyyy-MM-dd HH:mm:ss"_s));
 }
 
 /// A whole rollout: the simulated cluster, and a person who does what the steps say. A test withholds one condition.

@@ -144,6 +144,7 @@ void withhold(RolloutBench &bench, const Gate &gate)
     case GateKind::NoOtherPrimary:
     case GateKind::Promoted:
     case GateKind::NoWorse:
+    case GateKind::SafeToStart:
     case GateKind::RolledOut:
         FAIL() << "the simulated cluster has no database servers";
     }

@@ -201,7 +201,8 @@ public:
         if (user->text().isEmpty())
             user->setText(u"rollcall"_s);
         const auto showRole = [this, role, user] {
-            role->setCode(AccessHelp::databaseRole(before().product, user->text().trimmed(), m_servers->databaseField()->text().trimmed()));
+            role->setCode(AccessHelp::databaseRole(before().product, user->text().trimmed(),
+                                                   m_servers->databaseField()->text().trimmed()));
         };
         connect(user, &QLineEdit::textChanged, this, showRole);
         connect(m_servers->databaseField(), &QLineEdit::textChanged, this, showRole);
