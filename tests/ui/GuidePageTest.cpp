@@ -182,7 +182,8 @@ TEST_F(GuidePageTest, AnswersBlockersAndTheFirstQuestionNeedNoScrolling)
         ASSERT_EQ(window().size(), QSize(1280, 800));
         ASSERT_TRUE(shows(u"from 10.11.15"_s));
         ASSERT_TRUE(find<QComboBox>(u"guideVersion"_s)->currentText().startsWith(u"11.7.13, extended"));
-        EXPECT_TRUE(shows(u"No step cuts"_s) && shows(u"It takes about"_s) && shows(u"It can be rolled back"_s));
+        EXPECT_TRUE(shows(u"Users may be cut off"_s) && shows(u"It takes about"_s) &&
+                    shows(u"It can be rolled back"_s));
         const QList<QWidget *> parts{find<QWidget>(u"section:outlook"_s),
                                      find<QWidget>(isBlocked ? u"section:blockers"_s : u"section:warnings"_s),
                                      find<QWidget>(u"section:conditions"_s)->findChild<GuideRowView *>()};
@@ -201,7 +202,7 @@ TEST_F(GuidePageTest, TheFirstStepListsItsTasksAfterARestartOfTheProgram)
     cluster.makeGuide();
     open();
     click(u"continue:"_s + cluster.guide->interrupted(cluster.key)->journal);
-    EXPECT_TRUE(shows(u"Tasks for this step"_s) && shows(u"build three indexes"_s));
+    EXPECT_TRUE(shows(u"Tasks for this step"_s) && shows(u"Count the thread memberships"_s));
     EXPECT_FALSE(shows(u"then vacuum"_s));
 }
 

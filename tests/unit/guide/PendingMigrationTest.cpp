@@ -54,7 +54,8 @@ TEST_F(PendingMigration, AStartComesWithAWarningIfNothingIsKnown)
 {
     bench.pingAll();
     bench.down(1, NetFailure::Timeout);
-    const Phrases phrases(Wording().language(), &bench.file);
+    const Wording wording;
+    const Phrases phrases(wording.language(), &bench.file);
     EXPECT_TRUE(AdviceContext(phrases, bench.state()->findings.at(0))
                     .step(SharedSteps::Start)
                     .text.contains(u"no migration is pending"));
