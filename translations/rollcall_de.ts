@@ -16263,6 +16263,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>pg_restore lists the tables of the dump, posts among them. The last line is &quot;The whole dump was read.&quot;</source>
         <translation>pg_restore listet die Tabellen des Dumps auf, darunter posts. Die letzte Zeile lautet „The whole dump was read.“</translation>
     </message>
+    <message>
+        <source>Some requests can fail while two versions run.</source>
+        <translation>Solange zwei Versionen laufen, können manche Anfragen fehlschlagen.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

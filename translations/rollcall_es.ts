@@ -16263,6 +16263,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>pg_restore lists the tables of the dump, posts among them. The last line is &quot;The whole dump was read.&quot;</source>
         <translation>pg_restore lista las tablas del volcado, entre ellas posts. La última línea es «The whole dump was read.»</translation>
     </message>
+    <message>
+        <source>Some requests can fail while two versions run.</source>
+        <translation>Algunas solicitudes pueden fallar mientras convivan dos versiones.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -16263,6 +16263,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>pg_restore lists the tables of the dump, posts among them. The last line is &quot;The whole dump was read.&quot;</source>
         <translation>pg_restore liste les tables du dump, dont posts. La dernière ligne est «&#xa0;The whole dump was read.&#xa0;»</translation>
     </message>
+    <message>
+        <source>Some requests can fail while two versions run.</source>
+        <translation>Certaines requêtes peuvent échouer tant que deux versions coexistent.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

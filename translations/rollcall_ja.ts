@@ -16049,6 +16049,10 @@ No output: nothing since the last boot points to memory.</source>
         <source>pg_restore lists the tables of the dump, posts among them. The last line is &quot;The whole dump was read.&quot;</source>
         <translation>pg_restoreが、postsを含むダンプ内のテーブルを表示します。最後の行は「The whole dump was read.」です。</translation>
     </message>
+    <message>
+        <source>Some requests can fail while two versions run.</source>
+        <translation>2つのバージョンが混在する間、一部のリクエストが失敗することがあります。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

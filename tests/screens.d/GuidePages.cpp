@@ -180,6 +180,23 @@ void holds(const MakeStage &make)
     drained.take(u"guide-held-drained"_s);
 }
 
+void passwords(const MakeStage &make)
+{
+    GuideStage guide(make, 2);
+    const ProcedureRequest back{.procedure = u"upgrade"_s,
+                                .from = u"10.11.2"_s,
+                                .to = u"11.7.13"_s,
+                                .values = {{u"schema"_s, u"moved"_s}},
+                                .undo = {u"all.prepare"_s}};
+    const auto plan =
+        ProcedureBook::builtIn(u"mattermost"_s).value().plan(guide.cluster.bench.cluster.bench.file, back);
+    std::ignore = guide.cluster.guide->start(guide.cluster.key, plan.value(), 30s);
+    guide.cluster.runTo(u"passwords"_s);
+    guide.cluster.sweep();
+    guide.show();
+    guide.take(u"guide-passwords"_s);
+}
+
 void corners(const MakeStage &make)
 {
     {
@@ -216,6 +233,7 @@ void guidePages(const MakeStage &make)
     troubles(make);
     progress(make);
     holds(make);
+    passwords(make);
     corners(make);
 }
 

@@ -110,11 +110,11 @@ public:
             add(soak());
         add(tasks(*m_state.plan, static_cast<std::size_t>(&m_step - m_state.plan->steps.data())));
         add(back());
+        if (m_isCurrent)
+            add(question());
         if (!m_step.source.isEmpty())
             add({.id = u"source"_s,
                  .rows = {{.details = {GuideSections::tr("See %1").arg(Wording::plain(m_step.source, 400))}}}});
-        if (m_isCurrent)
-            add(question());
         add({.id = u"exit"_s,
              .heading = GuideSections::tr("Done when"),
              .rows = gates(m_step.exit, false),

@@ -111,9 +111,13 @@ private:
                         "Wording",
                         "It is unknown whether users are cut off: the release data does not cover this upgrade.")),
                     asOneLine({isRiskKnown ? once(say(*risk)) : QString()}), Tone::Unknown};
+        const bool failsWhileMixed = std::ranges::count(plan.reasons, Kind::RollingFault, &PlanReason::kind) > 0;
+        const QString also = failsWhileMixed
+                                 ? say(QT_TRANSLATE_NOOP("Wording", "Some requests can fail while two versions run."))
+                                 : QString();
         if (risk)
-            return {once(say(*risk)), {}, isRiskKnown ? Tone::Warning : Tone::Unknown};
-        if (std::ranges::count(plan.reasons, Kind::RollingFault, &PlanReason::kind) > 0)
+            return {asOneLine({once(say(*risk)), also}).value(0), {}, isRiskKnown ? Tone::Warning : Tone::Unknown};
+        if (failsWhileMixed)
             return {say(QT_TRANSLATE_NOOP(
                         "Wording", "No step cuts users off, but some requests can fail while two versions run.")),
                     {},

@@ -179,14 +179,15 @@ class Scenes(unittest.TestCase):
         desk.go_to('^Starten$')
         self.say('space', r'Schritt 1 von \d+')
         start = desk.mark
-        wait_for(lambda: re.match('In der Übung|Ja, bestätigen', desk.focus.name), 'the focus on the primary button')
+        wait_for(lambda: re.match('In der Übung|Ja, das ist', desk.focus.name), 'the focus on the primary button')
         page = desk.focus.parent
         self.examine()
         desk.go_to('^Einzelheiten', 'shift+Tab')
         desk.go_to('Befehl 1 kopieren', 'Down')
         self.say('space', 'Der Befehl ist kopiert')
-        desk.go_to('^In der Übung|^Ja, bestätigen')
+        desk.go_to('^In der Übung|^Ja, das ist')
         rehearsed = set()
+        confirms = '^(Ja, das ist|Der Dump ist|Die (Konfiguration|Signatur|Version) ist|Die Prüfsumme stimmt|„.+“ bestätigen)'
 
         def step():
             return int(re.findall(r'Schritt (\d+) von', ' '.join(desk.speech))[-1])
@@ -195,7 +196,7 @@ class Scenes(unittest.TestCase):
             return desk.heard('Abgeschlossen .*Alle Prüfpunkte waren erfüllt', start) if IS_LONG else step() > 3
 
         def next_button():
-            return (step() not in rehearsed and find('In der Übung', page)) or find('Ja, bestätigen', page)
+            return (step() not in rehearsed and find('In der Übung', page)) or find(confirms, page)
 
         while True:
             name = wait_for(lambda: 'over' if is_over() else (button := next_button()) and button.name, 'the next step', 240)

@@ -228,11 +228,9 @@ TEST_F(PortusTest, FailedPartsReachTheReport)
         reportOf("2.4.3/health-registry-refused"),
         QStringList{u"critical component.failed pt1 component=registry message=SocketError: connection refused"_s});
     EXPECT_EQ(bench.verdict(), u"The registry fails on pt1 (SocketError: connection refused)."_s);
-    EXPECT_EQ(
-        reportOf("2.4.3/health-initializing"),
-        (QStringList{
-            u"critical component.failed pt1 component=database message=database is initializing pendingMigration=portus"_s,
-            u"warning component.failed pt1 component=registry message=no registry configured pendingMigration=portus"_s}));
+    EXPECT_EQ(reportOf("2.4.3/health-initializing"),
+              (QStringList{u"critical component.failed pt1 component=database message=database is initializing"_s,
+                           u"warning component.failed pt1 component=registry message=no registry configured"_s}));
     EXPECT_EQ(reportOf("2.4.3/health-clair-down"), QStringList{u"critical component.failed pt1 component=clair "
                                                                "message=clair is not reachable: SocketError"_s});
     EXPECT_EQ(bench.verdict(), u"Clair fails on pt1 (clair is not reachable: SocketError)."_s);
