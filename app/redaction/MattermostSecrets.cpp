@@ -120,14 +120,34 @@ QByteArrayView textBefore(QByteArrayView text, qsizetype at, qsizetype most)
     return text.first(at).last(std::min(at, most));
 }
 
+/// Invitations, password resets and the like. A digest of the same length has only hexadecimal digits.
+bool isOneTimeToken(QByteArrayView word)
+{
+    constexpr qsizetype Size = 64;
+    return word.size() == Size && std::ranges::any_of(word, [](char c) { return c > 'f'; }) &&
+           std::ranges::any_of(word, [](char c) { return is(c, Digit); }) &&
+           std::ranges::all_of(word, [](char c) { return c >= 'a' || is(c, Digit); });
+}
+
+/// A phone's push token follows its platform: `apple_rn-v2:`.
+bool endsInPushPlatform(QByteArrayView before)
+{
+    if (!before.endsWith(':'))
+        return false;
+    before.chop(hasEnding(before, "-v2:") ? 4 : 1);
+    return hasEnding(before, "_rn") || hasEnding(before, "_rnbeta") || hasEnding(before, "apple");
+}
+
 } // namespace
 
 bool isSecretId(QByteArrayView text, TextRange id)
 {
     const QByteArrayView before = textBefore(text, id.begin, 80);
+    const QByteArrayView word = text.sliced(id.begin, id.end - id.begin);
+    if (isOneTimeToken(word) || endsInPushPlatform(before))
+        return true;
     if (before.isEmpty() || hasEnding(before, "\":\"")) // most ids are values in JSON, whose keys decide
         return false;
-    const QByteArrayView word = text.sliced(id.begin, id.end - id.begin);
     if (std::ranges::all_of(word, [](char c) { return is(c, Digit) || (c | 0x20) == 'e'; })) // a number in JSON
         return false;
     if (followsSubject(before))

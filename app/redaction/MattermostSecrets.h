@@ -11,7 +11,8 @@ namespace rollcall {
 /// Ids have this many letters and digits, and tokens for one use have more.
 inline constexpr qsizetype MattermostIdSize = 26;
 
-/// Whether the words around this id say that it grants access: `for incoming webhook …`, `Token with value …`.
+/// Whether its form or the words around it say that an id grants access: `for incoming webhook …`, `Token with value
+/// …`.
 bool isSecretId(QByteArrayView text, TextRange id);
 
 /// Whether this parameter of a link is an invitation, a login, an OAuth code or the key to a public file. Its value

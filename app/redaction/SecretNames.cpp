@@ -44,6 +44,7 @@ constexpr std::array Endings{
     Ending{"masterkey"},
     Ending{"hookid"},
     Ending{"inviteid"},
+    Ending{"deviceid"},
     Ending{"samlresponse"},
     Ending{"codeverifier"},
     Ending{"accesskey"},

@@ -6,12 +6,14 @@
 #include "redaction/CalledUrls.h"
 #include "redaction/DataSourceErrors.h"
 #include "redaction/DatabaseErrors.h"
+#include "redaction/EchoedCommands.h"
 #include "redaction/ErrorChains.h"
 #include "redaction/IdentityFilter.h"
 #include "redaction/JsonLayers.h"
 #include "redaction/LastLetters.h"
 #include "redaction/Logins.h"
 #include "redaction/MattermostSecrets.h"
+#include "redaction/NumberForms.h"
 #include "redaction/SecretNames.h"
 #include "redaction/SecretTokens.h"
 #include "redaction/TextKinds.h"
@@ -100,29 +102,6 @@ bool isValueForJq(QByteArrayView before)
     return before.endsWith(' ') && hasEnding(before.first(name), "--arg ");
 }
 
-int hexDigit(char c)
-{
-    if (c >= '0' && c <= '9')
-        return c - '0';
-    const char lower = static_cast<char>(c | 0x20);
-    return lower >= 'a' && lower <= 'f' ? lower - 'a' + 10 : -1;
-}
-
-/// The number in these hexadecimal digits; -1: there are others or too few.
-int hexNumber(QByteArrayView text, qsizetype at, qsizetype digits)
-{
-    if (at + digits > text.size())
-        return -1;
-    int number = 0;
-    for (qsizetype i = at; i < at + digits; ++i) {
-        const int digit = hexDigit(text[i]);
-        if (digit < 0)
-            return -1;
-        number = number << 4 | digit;
-    }
-    return number;
-}
-
 } // namespace
 
 void SecretScan::run(QByteArrayView text, qsizetype limit, bool isLast, std::vector<HiddenRange> &found)
@@ -168,6 +147,13 @@ Q_ALWAYS_INLINE void SecretScan::takeWord(QByteArrayView text, qsizetype begin)
     qsizetype end = labelEnd;
     char next = charIn(text, end);
     if (is(next, Word)) { // most words are one label
+        // Each line of a log has a time, whose parts would all be checked as names and addresses.
+        if (const qsizetype time =
+                next == '-' && end - begin == 4 && m_cursor.login < 0 ? endOfTimestamp(text, begin) : 0) {
+            m_cursor.at = time;
+            m_cursor.isNamed = false;
+            return;
+        }
         end = quickEndOf<Word>(text, end + 1);
         next = charIn(text, end);
     }
@@ -260,6 +246,14 @@ void SecretScan::takeCommandLine(QByteArrayView word)
             m_cursor.isNamed = false;
             m_values.takeValue(from, false, Hiding::ToBlank);
         }
+        return;
+    }
+    if (const TextRange login = mayPrecedeEchoedLogin(word) ? echoedLogin(m_cursor) : TextRange();
+        login.end > login.begin) {
+        m_hider.hide(login.begin, login.end, HiddenBy::Pattern);
+        if (m_cursor.charAt(login.begin - 1) != '"') // the scan must see both quotes
+            m_cursor.at = login.end;
+        m_cursor.isNamed = false;
         return;
     }
     if ((first | 0x20) == 'b' && isAnyOf(word, {"bearer", "basic"})) {

@@ -58,6 +58,7 @@ constexpr std::array Makes{
     Make{"xapp-", 13},
     // Google, Vault, npm, PyPI, Docker, OpenAI, Anthropic, SendGrid, Stripe
     Make{"AIza", 35},
+    Make{"APA91", 60},
     Make{"ya29.", 20},
     Make{"hvs.", 20},
     Make{"npm_", 36},

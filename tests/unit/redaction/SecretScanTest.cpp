@@ -224,6 +224,35 @@ TEST(SecretScan, FindsSecretsInEveryNotationBelowAnyLayersOfJson)
         expectHiddenBelowAnyLayers(text);
 }
 
+TEST(SecretScan, HidesOneTimeTokensAndThoseOfPhones)
+{
+    const QByteArray token = QByteArray("zq9secret").leftJustified(64, 'a');
+    for (const char *place :
+         {R"({"token_id":"%1"})", "token_id=%1", "cannot delete %1: EOF", R"({"deviceId":"zq9secret"})",
+          "device_id=\"android_rn-v2:a:zq9secret\"", "sent to dQw4:APA91b%1", "sent to apple_rn-v2:A%1"})
+        expectHiddenBelowAnyLayers(QByteArray(place).replace("%1", token));
+}
+
+TEST(SecretScan, HidesTheLoginThatAServerRepeats)
+{
+    for (const char *text : {
+             "ERR unknown command `HELLO`, with args beginning with: `3`, `AUTH`, `default`, `zq9secret`, ",
+             "ERR unknown command 'hello', with args beginning with: '3' 'auth' 'chat' 'a' \"b zq9secret' ",
+             "ERR unknown command 'AUTH', with args beginning with: 'chat' 'zq9secret",
+             R"(ERR unknown command \u0027AUTH\u0027, with args beginning with: \u0027zq9secret\u0027)",
+             "hello 3 auth default zq9secret: EOF",
+             R"(500 5.5.1 Command unrecognized: "AUTH PLAIN AG/zq9secret==")",
+             R"(500 5.5.1 Command unrecognized: "zq9secret+A=")",
+             "502 unknown: auth xoauth2 zq9secret",
+         })
+        expectHiddenBelowAnyLayers(text);
+    for (const char *text :
+         {"250-AUTH PLAIN OAUTHBEARER", "AUTH LOGIN authentication failed", R"(Command unrecognized: "STARTTLS")",
+          "ERR unknown command 'CLIENT', with args beginning with: 'TRACKING' 'ON'",
+          "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"})
+        EXPECT_TRUE(findSecretText(text).empty()) << text;
+}
+
 // A rule that hides the key's title as a value must not keep the scan from seeing the key.
 TEST(SecretScan, HidesAPrivateKeyInThePlaceOfAnySecret)
 {
