@@ -9,6 +9,7 @@ set(resources ${CMAKE_SOURCE_DIR}/resources)
 file(GLOB knowledge CONFIGURE_DEPENDS ${resources}/products/*.json ${resources}/proxies/*.json ${resources}/services/*.json
      ${resources}/causes/*.json ${resources}/checks/*.json ${resources}/parts/*.json)
 qt_add_resources(rollcall_cluster knowledge PREFIX / BASE ${resources} FILES ${knowledge})
+qt_add_resources(rollcall_redaction fields PREFIX / BASE ${resources} FILES ${resources}/redaction/log-fields.json)
 rollcall_room(stacks stacks DEPENDS rollcall_base)
 qt_add_resources(rollcall_stacks places PREFIX / BASE ${resources} FILES ${resources}/stacks/places.json)
 rollcall_room(document document DEPENDS rollcall_base)

@@ -10,6 +10,7 @@
 #include "redaction/BinaryFormat.h"
 #include "redaction/Pseudonyms.h"
 #include "redaction/SettingValues.h"
+#include "redaction/UserTextFilter.h"
 
 #include <algorithm>
 #include <map>
@@ -144,7 +145,10 @@ public:
           m_path(staging.newFile()),
           m_bytes(m_path, most),
           m_isConfiguration(isConfiguration(m_file.path))
-    {}
+    {
+        if (const auto scope = pseudonyms ? UserTextFilter::scopeOf(m_file.path) : std::nullopt)
+            m_userText.emplace(*staging.redaction, *pseudonyms, *scope);
+    }
     ~StagedWriter() override
     {
         if (m_isFinished)
@@ -166,15 +170,18 @@ public:
             m_configuration += chunk.first(std::min(chunk.size(), LargestConfiguration - m_configuration.size()));
             return true;
         }
-        return m_bytes.fault().isEmpty() && m_bytes.write(m_stream.take(chunk));
+        return m_bytes.fault().isEmpty() && store(m_stream.take(chunk));
     }
     qint64 taken() const override { return m_taken; }
     void finish(BundleFile::Status status, const QString &reason) override;
 
 private:
+    bool store(const QByteArray &redacted) { return m_bytes.write(m_userText ? m_userText->take(redacted) : redacted); }
+
     Private &m_staging;
     BundleFile m_file;
     RedactionStream m_stream;
+    std::optional<UserTextFilter> m_userText;
     QString m_path;
     StagedBytes m_bytes;
     bool m_isConfiguration;
@@ -190,8 +197,10 @@ void Staging::StagedWriter::finish(BundleFile::Status status, const QString &rea
         return;
     m_isFinished = true;
     const ExportedConfiguration configuration = exportedConfiguration(m_configuration, *m_staging.redaction);
-    m_bytes.write(m_stream.take(configuration.bytes));
-    m_bytes.write(m_stream.finish());
+    store(m_stream.take(configuration.bytes));
+    store(m_stream.finish());
+    if (m_userText)
+        m_bytes.write(m_userText->finish());
     const StagedPlace place = m_bytes.finish();
     m_file.status = status;
     m_file.reason = m_staging.redacted(reason);
@@ -204,6 +213,7 @@ void Staging::StagedWriter::finish(BundleFile::Status status, const QString &rea
     if (m_file.hasContent()) {
         m_file.size = place.size;
         m_file.hidden = m_stream.counts();
+        m_file.hidden.identities += m_userText ? m_userText->hidden() : 0;
         m_file.hidden.named = std::max(m_file.hidden.named, configuration.hidden); // the stream counts some again
         if (!configuration.isReadable)
             addReason(m_file, u"hidden whole, because its settings could not be read"_s);

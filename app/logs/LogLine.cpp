@@ -331,6 +331,11 @@ private:
                 takeLevel(value);
             return;
         case Role::Message:
+            // Beside Mattermost's own words, `message` is a user's post, which no finding may quote.
+            if (key == "message" && (m_hasMsg || (m_line.form == Form::Text && !m_line.context.isEmpty())))
+                break;
+            if (key == "msg" && !std::exchange(m_hasMsg, true) && !m_line.message.isEmpty())
+                take("message", std::exchange(m_line.message, {}));
             return append(m_line.message);
         case Role::Error:
             append(m_line.error);
@@ -371,6 +376,7 @@ private:
 
     QJsonObject *m_fields;
     LogLine &m_line;
+    bool m_hasMsg = false;
     bool m_isCollected = false; ///< a collector has added fields
 };
 

@@ -4,6 +4,7 @@
 #include "redaction/Pseudonyms.h"
 #include "redaction/Redaction.h"
 #include "redaction/RedactionStream.h"
+#include "redaction/UserTextFilter.h"
 #include "support/HostileTexts.h"
 #include "support/Places.h"
 
@@ -30,9 +31,18 @@ double costOf(const Redaction &redaction, Pseudonyms *pseudonyms, const QByteArr
     for (int run = 0; run < runs; ++run) {
         const auto before = processorTime();
         RedactionStream stream(redaction, pseudonyms, TextSource::ServerLog);
-        for (qsizetype at = 0; at < text.size(); at += Chunk)
-            stream.take(QByteArrayView(text).sliced(at, std::min(Chunk, text.size() - at)));
-        stream.finish();
+        const auto filter =
+            pseudonyms ? std::make_unique<UserTextFilter>(redaction, *pseudonyms, UserTextScope::Log) : nullptr;
+        for (qsizetype at = 0; at < text.size(); at += Chunk) {
+            const QByteArray part = stream.take(QByteArrayView(text).sliced(at, std::min(Chunk, text.size() - at)));
+            if (filter)
+                filter->take(part);
+        }
+        const QByteArray rest = stream.finish();
+        if (filter) {
+            filter->take(rest);
+            filter->finish();
+        }
         best = std::min(best, double((processorTime() - before).count()) / double(text.size()));
     }
     return best;

@@ -6,6 +6,7 @@
 #include "redaction/Redaction.h"
 #include "redaction/RedactionStream.h"
 #include "redaction/TerminalSequences.h"
+#include "redaction/UserTextFilter.h"
 
 #include <QJsonDocument>
 
@@ -51,5 +52,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size
     require(redacted(redaction, &pseudonyms, text, isLong ? 4001 : 1 + data[0]) == whole);
     const QByteArray secrets = redacted(redaction, nullptr, part, part.size() + 1);
     require(!QJsonDocument::fromJson(part).isObject() || QJsonDocument::fromJson(secrets).isObject());
+    const QJsonDocument json = QJsonDocument::fromJson(part);
+    UserTextFilter filter(redaction, pseudonyms, data[0] % 4 == 1 ? UserTextScope::Quotations : UserTextScope::Log);
+    QByteArray filtered = filter.take(json.isObject() ? json.toJson(QJsonDocument::Compact) : part);
+    filtered += filter.finish();
+    require(!json.isObject() || QJsonDocument::fromJson(filtered).isObject());
     return 0;
 }

@@ -209,10 +209,11 @@ QString redactionText(const std::vector<BundleFile> &files, RedactionMode mode)
     text += wrapped(u"Not guaranteed: a secret with fewer than eight characters is only hidden where it is the whole "
                     "value of a key that means a secret, and one that Rollcall does not know and that looks like any "
                     "other text may still be there."_s);
-    text += wrapped(mode == RedactionMode::Identities
-                        ? u"Names of users and hosts, e-mail and network addresses were replaced by pseudonyms, the "
-                          "same in all files. The names of the nodes stay, and so may a name in a sentence."_s
-                        : u"Names of users and hosts, e-mail and network addresses were not hidden."_s);
+    text += wrapped(
+        mode == RedactionMode::Identities
+            ? u"Names of users and hosts, e-mail and network addresses were replaced by pseudonyms, the "
+              "same in all files. In logs, only fields known to be safe keep their values. The names of the nodes stay, and so may a name in a sentence."_s
+            : u"Names of users and hosts, e-mail and network addresses were not hidden."_s);
     return text;
 }
 

@@ -3,6 +3,7 @@
 // No text takes the redaction much longer than any other of its size.
 #include "redaction/Redaction.h"
 #include "redaction/RedactionStream.h"
+#include "redaction/UserTextFilter.h"
 #include "support/HostileTexts.h"
 
 #include <ctime>
@@ -26,6 +27,9 @@ TEST(HostileText, TakesNoLongerThanItsSize)
         RedactionStream log(redaction, &pseudonyms, TextSource::ServerLog);
         log.take(text);
         log.finish();
+        UserTextFilter filter(redaction, pseudonyms, UserTextScope::Log);
+        filter.take(text);
+        filter.finish();
         return static_cast<double>(std::clock() - begun) / static_cast<double>(text.size());
     };
     const QByteArray plain =
