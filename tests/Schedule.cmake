@@ -4,7 +4,7 @@
 
 # PROGRAM_PART: the tests that belong to another part than the rest of their program, as a GoogleTest filter.
 set(unit_guide_live "ProxyCommandsTest.*")
-set(window_live "LifetimeTest.EveryPage*")
+set(window_live "LifetimeTest.EveryPage*:Seeds/RandomUse.*")
 set(unit_cluster_root "*.AFileSystemThatNeverAnswers*")
 set(unit_secrets_root "*.AFileSystemThatNeverAnswers*")
 set(live_net_root "SshTunnelLiveTest.NobodyElse*")

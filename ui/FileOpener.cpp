@@ -168,6 +168,8 @@ void FileOpener::discoverCluster(const QString &pasted)
 
 void FileOpener::editCluster(ClusterKey cluster)
 {
+    if (!m_parts.clusters.contains(cluster))
+        return;
     const QString path = m_parts.clusters.path(cluster);
     constexpr qint64 Largest = qint64(8) * 1024 * 1024;
     const Result<QByteArray> text = NamedFile::readPatiently(path, Largest);

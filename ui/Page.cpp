@@ -6,6 +6,7 @@
 #include "ui/widgets/PageHead.h"
 
 #include <QDialog>
+#include <QMenu>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -28,6 +29,8 @@ Page::Page(const PageContext &context, QWidget *parent)
             if (dialog->isVisible())
                 dialog->reject();
         }
+        for (QMenu *menu : findChildren<QMenu *>())
+            menu->close();
         showCluster({});
     });
 }

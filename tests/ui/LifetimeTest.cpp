@@ -1,8 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "RandomUser.h"
 #include "bundle/collect/CollectJob.h"
 #include "demo/DemoCluster.h"
+#include "secrets/SecretVault.h"
 #include "support/Patience.h"
+#include "support/Places.h"
 #include "support/WholeWindow.h"
 #include "trust/TrustPlan.h"
 #include "ui/FileOpener.h"
@@ -10,6 +13,7 @@
 
 #include <QApplication>
 #include <QDialog>
+#include <QMenu>
 #include <gtest/gtest.h>
 #include <mutex>
 #include <sys/stat.h>
@@ -133,7 +137,8 @@ protected:
                            }};
     QSettings settings{folder.filePath(u"settings.ini"_s), QSettings::IniFormat};
     Theme theme{*qApp, settings};
-    ScriptedPrompts prompts;
+    ConfinedPrompts prompts;
+    SecretVault vault;
     MainWindow window{MainWindow::Parts{.clusters = clusters,
                                         .theme = theme,
                                         .prompts = prompts,
@@ -141,7 +146,8 @@ protected:
                                         .extraMenus = {},
                                         .tryBuiltIn = {},
                                         .guide = &guide,
-                                        .bundles = &bundles}};
+                                        .bundles = &bundles,
+                                        .secrets = &vault}};
 };
 
 TEST_F(LifetimeTest, EveryPageOutlivesTheLastCluster)
@@ -169,6 +175,69 @@ TEST_F(LifetimeTest, EveryPageOutlivesAReloadWithoutItsNodeAndThenTurnsToAnother
     });
 }
 
+class RandomUse : public LifetimeTest, public testing::WithParamInterface<int>
+{};
+
+// The seed decides the choices. What there is to choose from also depends on when the nodes answer.
+TEST_P(RandomUse, CrashesNoPageWhileClustersOpenAndClose)
+{
+    const ExpectWarning offscreen(u"does not support grabbing"_s);
+    RandomUser user(window, unsigned(GetParam()));
+    const bool isShort = GetParam() == 0; // the seed of every run
+    if (isShort)
+        window.resize(800, 500);
+    const auto act = [&](int times) {
+        for (int i = 0; i < times; ++i) {
+            user.act();
+            if (user.below(3) > (isShort ? 1 : 0)) // otherwise replies are still on their way
+                release();
+        }
+    };
+    ASSERT_TRUE(demo.inject(u"node-crash"_s));
+    ClusterFile other = file;
+    other.name = u"other"_s;
+    other.environment = ClusterFile::Environment::Production;
+    other.nodes.resize(1);
+    const QString otherPath = folder.filePath(u"other.json"_s);
+    ASSERT_TRUE(other.save(otherPath));
+    prompts.folder = folder.path();
+    for (const Page *page : window.shell().pages()) {
+        RandomUser::note(u"--- " + page->id());
+        prompts.toOpen = user.below(2) == 0 ? otherPath : dataPath(u"bundle/logs/app2.log"_s);
+        if (user.below(isShort ? 6 : 3) == 0)
+            window.files().openFile(prompts.toOpen);
+        const Link place{.page = page->id(), .cluster = open(), .target = TargetId{page->id() == u"node" ? 2 : -1}};
+        window.shell().go(place);
+        release();
+        act(isShort ? 3 : 8);
+        if (user.below(4) == 0 && clusters.contains(place.cluster)) {
+            RandomUser::note(u"reload with one node"_s);
+            ASSERT_TRUE(other.save(path));
+            ASSERT_TRUE(clusters.reload(place.cluster));
+            act(isShort ? 1 : 3);
+        }
+        if (!QApplication::activeModalWidget() && !QApplication::activePopupWidget()) {
+            window.shell().go(place);
+            user.press(Qt::CTRL | Qt::Key_W);
+        }
+        for (const ClusterKey key : clusters.keys()) {
+            RandomUser::note(u"close a cluster"_s);
+            clusters.close(key);
+        }
+        const QWidget *focus = QApplication::focusWidget();
+        EXPECT_TRUE(!focus || focus->isVisible()) << "keys still reach a hidden " << focus->metaObject()->className();
+        user.press(Qt::Key_Return); // whatever has kept the focus
+        act(isShort ? 1 : 4);
+        user.closeDialogs();
+        bundles.opened().close();
+        for (const ClusterKey key : clusters.keys())
+            clusters.close(key);
+        release();
+    }
+}
+
+INSTANTIATE_TEST_SUITE_P(Seeds, RandomUse, testing::Range(0, qEnvironmentVariableIsSet("ROLLCALL_LONG") ? 40 : 1));
+
 TEST_F(LifetimeTest, ABundleAndTheQuestionsOfAPageEndWithTheirCluster)
 {
     const auto staged = [this] { return QDir(folder.path()).entryList({u".rollcall-*"_s}, QDir::Dirs | QDir::Hidden); };
@@ -178,7 +247,15 @@ TEST_F(LifetimeTest, ABundleAndTheQuestionsOfAPageEndWithTheirCluster)
     ASSERT_TRUE(waitFor([&] { return !staged().isEmpty(); }));
     QDialog question(window.currentPage());
     question.open();
+    const ExpectWarning offscreen(u"does not support grabbing"_s);
+    QMenu menu(window.currentPage());
+    menu.addAction(u"Act on it"_s);
+    menu.popup({});
     close(key);
+    EXPECT_FALSE(menu.isVisible());
+    window.showNode({}, TargetId{0});
+    window.files().editCluster(key);
+    EXPECT_EQ(window.currentPage()->id(), u"bundle"_s);
     EXPECT_FALSE(question.isVisible());
     EXPECT_TRUE(waitFor([&] { return staged().isEmpty(); }));
 }

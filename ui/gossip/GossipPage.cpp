@@ -153,6 +153,7 @@ void GossipPage::refresh()
         notices << verdictOf(*state, words::wording());
     m_notices->setNotices(notices);
     if (!isOpen) {
+        qDeleteAll(std::exchange(m_panels, {}));
         m_tools->hide();
         m_summary->hide();
         m_empty->show(tr("No cluster is open"),

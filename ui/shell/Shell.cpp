@@ -226,7 +226,7 @@ void Shell::go(const Link &link)
     else if (!m_live.contains(place.cluster))
         return;
     const auto page = std::ranges::find(m_pages, place.page, &Page::id);
-    if (page == m_pages.end())
+    if (page == m_pages.end() || (place.page == u"node" && m_live.keys().empty()))
         return;
     place.isOfFile = m_file && m_file->isOpen() && (*page)->canShowFile() &&
                      (link.isOfFile || (m_showsFile && !link.cluster.isValid()));
