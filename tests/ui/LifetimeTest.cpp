@@ -216,17 +216,20 @@ TEST_P(RandomUse, CrashesNoPageWhileClustersOpenAndClose)
             ASSERT_TRUE(clusters.reload(place.cluster));
             act(isShort ? 1 : 3);
         }
-        if (!QApplication::activeModalWidget() && !QApplication::activePopupWidget()) {
-            window.shell().go(place);
+        window.shell().go(place);
+        if (!QApplication::activeModalWidget() && !QApplication::activePopupWidget())
             user.press(Qt::CTRL | Qt::Key_W);
-        }
         for (const ClusterKey key : clusters.keys()) {
             RandomUser::note(u"close a cluster"_s);
             clusters.close(key);
         }
-        const QWidget *focus = QApplication::focusWidget();
-        EXPECT_TRUE(!focus || focus->isVisible()) << "keys still reach a hidden " << focus->metaObject()->className();
-        user.press(Qt::Key_Return); // whatever has kept the focus
+        if (user.focused().window() != &window) {
+            user.act();
+            user.closeDialogs();
+        }
+        const QWidget &focus = user.focused();
+        EXPECT_TRUE(focus.isVisible()) << "keys still reach a hidden " << focus.metaObject()->className();
+        user.press(Qt::Key_Return);
         act(isShort ? 1 : 4);
         user.closeDialogs();
         bundles.opened().close();

@@ -62,6 +62,7 @@ public:
     int below(qsizetype limit) { return int(m_random() % std::size_t(limit)); }
     void act();
     void press(QKeyCombination keys);
+    QWidget &focused();
     void closeDialogs();
     static void note(const QString &action);
 
@@ -69,7 +70,6 @@ private:
     Q_SLOT void ignoreLink(const QUrl &) {}
     /// The popup, dialog or window that takes input.
     QWidget &front();
-    QWidget &focused();
     void click(QWidget &within, bool wantsButton);
     void choose(QList<QAction *> actions);
 
