@@ -175,6 +175,18 @@ TEST_F(LifetimeTest, EveryPageOutlivesAReloadWithoutItsNodeAndThenTurnsToAnother
     });
 }
 
+TEST_F(LifetimeTest, TheGossipMatrixTakesNoKeysOnceItsClusterIsClosed)
+{
+    RandomUser user(window, 0);
+    open();
+    user.press(Qt::CTRL | Qt::Key_G);
+    ASSERT_TRUE(waitFor([this] { return window.findChild<QWidget *>(u"beliefs"_s) != nullptr; }));
+    user.press(Qt::CTRL | Qt::Key_W);
+    EXPECT_EQ(user.focused().objectName(), u"emptyAction"_s);
+    user.press(Qt::Key_Return);
+    EXPECT_EQ(window.currentPage()->id(), u"gossip"_s);
+}
+
 class RandomUse : public LifetimeTest, public testing::WithParamInterface<int>
 {};
 
@@ -210,11 +222,11 @@ TEST_P(RandomUse, CrashesNoPageWhileClustersOpenAndClose)
         window.shell().go(place);
         release();
         act(isShort ? 3 : 8);
-        if (user.below(4) == 0 && clusters.contains(place.cluster)) {
+        if (!isShort && user.below(4) == 0 && clusters.contains(place.cluster)) {
             RandomUser::note(u"reload with one node"_s);
             ASSERT_TRUE(other.save(path));
             ASSERT_TRUE(clusters.reload(place.cluster));
-            act(isShort ? 1 : 3);
+            act(3);
         }
         window.shell().go(place);
         if (!QApplication::activeModalWidget() && !QApplication::activePopupWidget())
