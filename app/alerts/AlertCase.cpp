@@ -31,6 +31,7 @@ std::optional<AlertCase> AlertCase::from(const QJsonObject &json)
     const auto listOf = [](const QJsonValue &texts) { return texts.toVariant().toStringList(); };
     AlertCase made;
     made.told = {*current, *incident, userImpactFrom(json["impact"_L1].toObject()).level, json["hasCause"_L1].toBool()};
+    made.told.causes = listOf(json["causes"_L1]);
     made.status = Status(std::clamp(json["status"_L1].toInt(), 0, int(Status::Resolved)));
     made.m_endedAt = timeOf(json["endedAt"_L1]);
     for (const QJsonValue each : json["faults"_L1].toArray()) {
@@ -69,6 +70,7 @@ QJsonObject AlertCase::stored() const
             {u"incident"_s, toJson(told.incident)},
             {u"impact"_s, toJson(UserImpact{told.impact, {}, {}})},
             {u"hasCause"_s, told.hasCause},
+            {u"causes"_s, QJsonArray::fromStringList(told.causes)},
             {u"status"_s, int(status)},
             {u"endedAt"_s, m_endedAt.toString(Qt::ISODateWithMs)},
             {u"faults"_s, faults}};

@@ -21,6 +21,7 @@ public:
         Incident incident; ///< with the id and the start of the first message in its problem
         UserImpact::Level impact = UserImpact::Level::Unknown;
         bool hasCause = false;
+        QStringList causes = {}; ///< digests of those that any message has named
     };
     struct Ending
     {

@@ -27,22 +27,47 @@ QStringList toldActivities(const AlertCase &known)
     return known.told.incident.problem["activities"_L1].toVariant().toStringList();
 }
 
+/// The kind of fault, without and with its reason. Its stages and its nodes make no difference.
+QStringList causeDigests(const Incident &incident)
+{
+    const QString kind = TargetFault{.code = incident.code, .subject = subjectOf(incident.evidence)}.kin();
+    const QJsonValue log = incident.evidence["log"_L1];
+    const QString reason =
+        incident.code == Code::ComponentFailed ? incident.evidence["reason"_L1].toString() : QString();
+    return {alertFileName({kind}),
+            alertFileName({kind + reason + log["known"_L1].toString() + log["reason"_L1].toString()})};
+}
+
+/// A flapping incident stays open long after its effects have had time to end.
+bool isLongGone(const Incident &incident, const ClusterState &state)
+{
+    return incident.isFlapping && !incident.course.back().severity &&
+           Milliseconds(incident.course.back().at.msecsTo(state.utc)) >=
+               std::max<Milliseconds>(2 * state.file->interval, std::chrono::seconds(30));
+}
+
 /// The targets of `news` are those that the problem blames.
 bool isUpdateDue(const AlertCase &known, const AlertCase::Told &news, const Problem &problem, TimePoint now)
 {
     const AlertCase::Told &told = known.told;
     const Incident &before = told.incident;
     const Incident &incident = news.incident;
-    if (incident.severity > before.severity || (incident.isFlapping && !before.isFlapping))
+    const bool isWorse = news.impact > told.impact;
+    if (incident.severity > before.severity || (isWorse && news.impact == UserImpact::Level::Outage) ||
+        (incident.isFlapping && !before.isFlapping))
         return true;
     const auto hasPassed = [&](Milliseconds pause) { return !known.updatedAt || now >= *known.updatedAt + pause; };
-    if (std::ranges::any_of(incident.targets, [&](const QString &name) { return !before.targets.contains(name); }))
+    // A milder fault in its place is what remains of the known one.
+    const bool isCauseNew = (problem.severity >= before.severity || news.impact == UserImpact::Level::Outage) &&
+                            !(told.causes + causeDigests(before)).contains(causeDigests(incident).constLast());
+    if (isWorse || isCauseNew ||
+        std::ranges::any_of(incident.targets, [&](const QString &name) { return !before.targets.contains(name); }))
         return hasPassed(AlertLedger::UpdatePause);
     const bool isLossNew = told.impact < UserImpact::Level::Outage &&
                            std::ranges::any_of(problem.activities(), [&known](const QString &id) {
                                return !toldActivities(known).contains(id);
                            });
-    const bool isNews = isLossNew || before.code != incident.code || before.isFlapping || news.impact > told.impact ||
+    const bool isNews = isLossNew || before.code != incident.code || before.isFlapping ||
                         (before.targets != incident.targets && !isShared(incident.code)) ||
                         (news.hasCause && !told.hasCause) ||
                         (incident.evidence.contains("log"_L1) && !before.evidence.contains("log"_L1));
@@ -141,7 +166,13 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, const AlertSilences &
 std::vector<AlertLedger::Current> AlertLedger::currentProblems(const Diagnosis &diagnosis) const
 {
     const ClusterFile &file = *m_state->file;
-    const std::vector<Incident> open = m_tracker.open();
+    std::vector<Incident> open = m_tracker.open();
+    for (const Incident &cause : open) {
+        if (!isLongGone(cause, *m_state))
+            continue;
+        for (Incident &effect : open)
+            effect.cause = effect.cause == cause.id ? 0 : effect.cause;
+    }
     QHash<QString, qint64> leads;
     QHash<qint64, QSet<QString>> filed;
     for (const Incident &incident : open) {
@@ -230,8 +261,12 @@ void AlertLedger::consider(Current &current, TimePoint now)
     known.add(current.causes, true);
     known.add(current.effects, false);
 
-    AlertCase::Told news{current.lead, current.lead,
-                         userImpactFrom(current.lead.problem.value("impact"_L1).toObject()).level};
+    AlertCase::Told news{current.lead, current.lead};
+    // The present impact, which the message states. With several problems, it is put down to the worst.
+    if (const UserImpact impact =
+            diagnosisOf(state)->problems.front().id == problem.id ? userImpactOf(state) : UserImpact();
+        impact.isFelt())
+        news.impact = impact.level;
     news.incident.targets = blamedNames(*state.file, problem);
     news.incident.isFlapping = known.isFlapping();
     news.hasCause =
@@ -282,14 +317,17 @@ void AlertLedger::tell(const QString &event, AlertCase &known, AlertCase::Told n
     alert.insert(u"cause"_s, story.sentence);
     if (!others.isEmpty())
         alert.insert(u"stillOpen"_s, u"the same on %1"_s.arg(others.join(u", "_s)));
-    if (incident.isFlapping)
-        alert.insert(u"detail"_s, u"It comes and goes. The next message follows when it spreads, stays or is over."_s);
+    if (incident.isFlapping && !known.told.incident.isFlapping) // later news may be of a fault that stays
+        alert.insert(u"detail"_s,
+                     u"It comes and goes. The next message follows when it gets worse, stays or is over."_s);
     m_due.append(alert);
     json.insert("impact"_L1, incident.problem.value("impact"_L1));
     QStringList activities = toldActivities(known) + problem.activities(); // one that comes and goes is news once
     activities.removeDuplicates();
     json.insert("activities"_L1, QJsonArray::fromStringList(activities));
     incident.problem = json;
+    news.causes = known.told.causes + causeDigests(incident);
+    news.causes.removeDuplicates();
     known.told = std::move(news);
     known.isNewToReceiver = false;
     known.locate(Recovery(*m_state));

@@ -19,7 +19,7 @@ class AlertLedger
 public:
     /// Lets the findings of one fault come together.
     static constexpr Milliseconds Settling = std::chrono::seconds(2);
-    /// The least time between updates of a problem, unless its severity rises.
+    /// The least time between updates of a problem, unless its severity rises or it becomes an outage.
     static constexpr Milliseconds UpdatePause = std::chrono::minutes(1);
 
     /// `stored` is from stored(), or empty.

@@ -157,6 +157,62 @@ TEST_F(OutboxTest, FlappingIsToldOnce)
     EXPECT_EQ(events(), u"opened changed resolved"_s);
 }
 
+class FlappingDatabase : public OutboxTest
+{
+protected:
+    FlappingDatabase()
+    {
+        for (int i = 0; i < 7; ++i)
+            flap(u"reset"_s, false);
+        EXPECT_TRUE(got.last().value("detail"_L1).toString().contains(u"comes and goes"));
+        got.clear();
+    }
+    void stopPosts()
+    {
+        cluster.add(Code::ActivityFailing, {0, 1, 2},
+                    {{u"activity"_s, u"post"_s}, {u"most"_s, true}, {u"needs"_s, QJsonArray{u"database"_s}}});
+    }
+    void flap(const QString &reason, bool isOutage)
+    {
+        cluster.add(Code::ComponentFailed, {0, 1, 2},
+                    {{u"component"_s, u"database"_s}, {u"log"_s, QJsonObject{{u"reason"_s, reason}}}});
+        if (isOutage)
+            stopPosts();
+        run(15s);
+        mend();
+        run(15s);
+    }
+};
+
+TEST_F(FlappingDatabase, AnOutageIsSentOnce)
+{
+    for (const bool isOutage : {true, false, false, true})
+        flap(u"reset"_s, isOutage);
+    ASSERT_EQ(events(), u"changed"_s);
+    EXPECT_EQ(got.at(0)["impact"_L1]["level"_L1].toString(), u"outage"_s);
+}
+
+TEST_F(FlappingDatabase, AnotherReasonIsSentOnce)
+{
+    flap(u"refused"_s, false);
+    EXPECT_EQ(events(), u"changed"_s);
+    restart();
+    for (const QString &reason : {u"reset"_s, u"reset"_s, u"refused"_s})
+        flap(reason, false);
+    EXPECT_EQ(events(), u"changed"_s);
+}
+
+TEST_F(FlappingDatabase, AnOutageWhileItWorksIsSent)
+{
+    flap(u"reset"_s, true);
+    got.clear();
+    stopPosts();
+    run(50s);
+    ASSERT_EQ(got.size(), 1);
+    EXPECT_EQ(got.at(0)["problem"_L1]["code"_L1].toString(), u"activity.failing"_s);
+    EXPECT_FALSE(got.at(0).contains("detail"_L1)) << "this one was not seen to come and go";
+}
+
 TEST_F(OutboxTest, RetriesInOrderAndSaysThatItFails)
 {
     reply = test::FakeHttp::answer(500, "no hook abcdefghij");
