@@ -112,9 +112,8 @@ Result<void> WatchCommand::keepHistory()
     if (!path.isFile())
         return usageError(u"--keep needs a cluster file on disk"_s);
     const ClusterFile &file = m_engine->watch().file();
-    m_history =
-        std::make_unique<ClusterHistory>(historyfolders::ofFile(historyRoot(), file.name, path.canonicalFilePath()),
-                                         file, m_clock, m_invocation.retries);
+    m_history = std::make_unique<ClusterHistory>(historyfolders::ofFile(historyRoot(), file, path.canonicalFilePath()),
+                                                 file, m_clock, m_invocation.retries);
     m_handover = std::make_unique<HistoryHandover>(*m_history, m_clock, HistoryHandover::Role::Service);
     m_observers.all.push_back(m_history.get());
     connect(m_history.get(), &ClusterHistory::troublesChanged, this, [this, printed = QStringList()]() mutable {

@@ -19,7 +19,7 @@ QString historyOf(const QString &path, const ClusterFile &file)
 {
     if (path.isEmpty())
         return {};
-    return historyfolders::existingOfFile(historyRoot(), file.name, QFileInfo(path).canonicalFilePath());
+    return historyfolders::existingOfFile(historyRoot(), file, QFileInfo(path).canonicalFilePath());
 }
 
 } // namespace rollcall

@@ -2,13 +2,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/HistoryFolders.h"
 
+#include "history/StoredHistory.h"
+#include "history/recording/RecordingQueries.h"
+#include "platform/SavedFile.h"
+
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QSaveFile>
+#include <QSet>
 
 namespace rollcall::historyfolders {
 
@@ -36,18 +40,42 @@ QString ownerOf(const QString &folder)
     return QJsonDocument::fromJson(file.read(qint64(64) * 1024)).object().value(u"path"_s).toString();
 }
 
-/// Notes the owner in the folder. If that fails, the folder is still found by its name.
+/// Notes the owner in the folder. If that fails, the folder is found again like that of a moved file.
 void claim(const QString &folder, const QString &path)
 {
     constexpr auto OwnerOnly = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
     if (!QFileInfo::exists(folder) && QDir().mkpath(folder))
         QFile::setPermissions(folder, OwnerOnly | QFileDevice::ExeOwner);
-    QSaveFile file(QDir(folder).filePath(noteName()));
-    if (!file.open(QIODevice::WriteOnly))
-        return;
-    file.setPermissions(OwnerOnly);
-    file.write(QJsonDocument(QJsonObject{{u"path"_s, path}}).toJson(QJsonDocument::Indented));
-    file.commit();
+    std::ignore =
+        savePrivateFile(QDir(folder).filePath(noteName()), QJsonDocument(QJsonObject{{u"path"_s, path}}).toJson());
+}
+
+QSet<QString> serverAddressesOf(const ClusterFile &file)
+{
+    QSet<QString> addresses;
+    if (const auto &pods = file.kubernetes)
+        addresses.insert(u"%1 %2 %3"_s.arg(pods->context, pods->space, pods->selector));
+    else // private addresses repeat behind different jump hosts
+        for (const Node &node : file.nodes)
+            addresses.insert(u"%1 %2 %3"_s.arg(file.jumpHost, node.url.authority(), node.connectTo));
+    if (!file.publicUrl.isEmpty())
+        addresses.insert(file.publicUrl.authority());
+    return addresses;
+}
+
+enum class FolderMatch { None, Name, Servers, NameAndServers };
+
+/// The recording says what was last watched, also in the folders of earlier releases. Without it, the name decides.
+FolderMatch matchOfFolder(const QString &folder, const ClusterFile &file, bool isNamedAfterIt)
+{
+    const std::optional<ClusterFile> watched = recording::lastClusterFile(storedhistory::recordingIn(folder));
+    if (!watched)
+        return isNamedAfterIt ? FolderMatch::Name : FolderMatch::None;
+    const QSet<QString> former = serverAddressesOf(*watched);
+    const qsizetype shared = serverAddressesOf(file).intersect(former).size();
+    if (shared > 0 && watched->name == file.name)
+        return FolderMatch::NameAndServers;
+    return 2 * shared > former.size() ? FolderMatch::Servers : FolderMatch::None;
 }
 
 } // namespace
@@ -60,29 +88,41 @@ QString ofName(const QString &root, const QString &cluster)
     return QDir(root).filePath(readable + u'-' + shortHash(cluster));
 }
 
-QString existingOfFile(const QString &root, const QString &cluster, const QString &path)
+QString existingOfFile(const QString &root, const ClusterFile &file, const QString &path)
 {
-    const QDir folders(root);
-    for (const QString &name : folders.entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name)) {
-        if (ownerOf(folders.filePath(name)) == path)
-            return folders.filePath(name);
+    const QFileInfoList folders = QDir(root).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
+    for (const QFileInfo &folder : folders) {
+        if (!path.isEmpty() && ownerOf(folder.filePath()) == path)
+            return folder.filePath();
     }
-    const QString usual = ofName(root, cluster);
-    return QFileInfo::exists(usual) && ownerOf(usual).isEmpty() ? usual : QString();
+    QString found;
+    std::pair<FolderMatch, QDateTime> best;
+    for (const QFileInfo &each : folders) {
+        const QString folder = each.filePath();
+        // A move may leave a link behind.
+        if (const QFileInfo owner(ownerOf(folder)); owner.exists() && owner.canonicalFilePath() != path)
+            continue;
+        const std::pair rank(matchOfFolder(folder, file, folder.startsWith(ofName(root, file.name))),
+                             QFileInfo(storedhistory::incidentsIn(folder)).lastModified());
+        if (rank.first != FolderMatch::None && rank > best) {
+            best = rank;
+            found = folder;
+        }
+    }
+    return found;
 }
 
-QString ofFile(const QString &root, const QString &cluster, const QString &path)
+QString ofFile(const QString &root, const ClusterFile &file, const QString &path)
 {
-    if (QString existing = existingOfFile(root, cluster, path); !existing.isEmpty()) {
-        if (ownerOf(existing).isEmpty())
-            claim(existing, path);
-        return existing;
+    QString folder = existingOfFile(root, file, path);
+    if (folder.isEmpty()) {
+        folder = ofName(root, file.name);
+        // Another process may have just made the folder for the same file.
+        while (QFileInfo::exists(folder) && !QDir(folder).isEmpty() && ownerOf(folder) != path)
+            folder += u'-' + shortHash(path);
     }
-    const QString usual = ofName(root, cluster);
-    const QString owner = ownerOf(usual);
-    // If the owner's file still exists, the folder belongs to another cluster.
-    QString folder = owner.isEmpty() || !QFileInfo::exists(owner) ? usual : usual + u'-' + shortHash(path);
-    claim(folder, path);
+    if (ownerOf(folder) != path)
+        claim(folder, path);
     return folder;
 }
 

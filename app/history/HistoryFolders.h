@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QString>
+#include "cluster/ClusterFile.h"
 
 namespace rollcall::historyfolders {
 
@@ -10,11 +10,11 @@ namespace rollcall::historyfolders {
 QString ofName(const QString &root, const QString &cluster);
 
 /// The folder for the cluster file at `path`, not shared with any other cluster file. A note in the folder records the
-/// path, so the folder is found again after the cluster was renamed. If the file was moved, or the folder predates
-/// these notes, it is found by name. `path` must be canonical.
-QString ofFile(const QString &root, const QString &cluster, const QString &path);
+/// path, so the folder is found again after any edit. Once that path is gone, the folder passes to a file that
+/// describes the same servers. `path` must be canonical.
+QString ofFile(const QString &root, const ClusterFile &file, const QString &path);
 
 /// The same folder if there is one; empty if not. Changes nothing.
-QString existingOfFile(const QString &root, const QString &cluster, const QString &path);
+QString existingOfFile(const QString &root, const ClusterFile &file, const QString &path);
 
 } // namespace rollcall::historyfolders

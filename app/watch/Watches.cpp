@@ -120,7 +120,7 @@ int Watches::insert(ClusterFile file, const QString &path, const QString &notice
     options.isBuiltIn = path.isEmpty();
     if (!d->historyFolder.isEmpty()) {
         const QString folder = path.isEmpty() ? d->passing.filePath(QString::number(d->passed++))
-                                              : historyfolders::ofFile(d->historyFolder, file.name, path);
+                                              : historyfolders::ofFile(d->historyFolder, file, path);
         entry->history = std::make_unique<ClusterHistory>(folder, file, d->clock);
         options.history = entry->history.get();
         if (!path.isEmpty())

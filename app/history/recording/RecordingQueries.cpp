@@ -3,6 +3,7 @@
 #include "history/recording/RecordingQueries.h"
 
 #include "base/Utc.h"
+#include "history/recording/PackedContent.h"
 #include "history/recording/RecordingFile.h"
 #include "platform/NamedFile.h"
 #include "platform/Streams.h"
@@ -26,6 +27,19 @@ bool hasHeader(const QString &path)
     const auto head = file ? streams::readSome(file.value().descriptor(), PlaceOfId + 4) : std::nullopt;
     return head && head->size() == PlaceOfId + 4 && head->startsWith("SQLite format 3") &&
            qFromBigEndian<qint32>(head->constData() + PlaceOfId) == recordingSchema().applicationId;
+}
+
+std::optional<ClusterFile> lastClusterFile(const QString &path)
+{
+    const auto database = Database::open(path, recordingSchema(), Database::Mode::Salvage);
+    if (!database)
+        return std::nullopt;
+    QSqlQuery query(database.value()->connection());
+    if (!query.exec(u"SELECT file FROM session ORDER BY id DESC LIMIT 1"_s) || !query.next())
+        return std::nullopt;
+    const auto text = packedcontent::unpacked(query.value(0).toByteArray(), {}, packedcontent::LargestText);
+    Result<ClusterFile> file = ClusterFile::parse(text.value_or(QByteArray()), u"recorded cluster file"_s);
+    return file ? std::optional(std::move(file).value()) : std::nullopt;
 }
 
 Result<Extent> extent(Database &database, const QString &path, bool findsDamage)

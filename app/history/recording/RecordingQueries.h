@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "cluster/ClusterFile.h"
 #include "history/Database.h"
 #include "history/recording/RecordingOutline.h"
 
@@ -12,6 +13,8 @@ namespace rollcall::recording {
 Error damaged(const QString &path, const QString &what = QStringLiteral("a part of the file is missing or corrupt"));
 /// Whether the file's first bytes look like a recording. Only reads from regular files.
 bool hasHeader(const QString &path);
+/// The cluster file of the latest watch; absent if it cannot be read.
+std::optional<ClusterFile> lastClusterFile(const QString &path);
 /// The changes within that time, after the last one before it.
 Result<std::vector<RecordedChange>> changes(Database &database, const QString &path, const QDateTime &from,
                                             const QDateTime &to);

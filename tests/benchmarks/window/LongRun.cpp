@@ -147,7 +147,7 @@ bool startWithHistory()
     const auto restore = qScopeGuard([&usualHome] { qputenv("HOME", usualHome); });
     const QString path = home.filePath(u"production.json"_s);
     const QString root = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) + u"/history"_s;
-    RecordingMaker maker(historyfolders::ofFile(root, u"production"_s, path), Nodes, RecordingMaker::Keeps::History);
+    RecordingMaker maker(historyfolders::ofFile(root, ClusterFile(), path), Nodes, RecordingMaker::Keeps::History);
     maker.keepsSeen = false;
     maker.clock().setBack(Milliseconds(QDateTime::currentDateTimeUtc().msecsTo(maker.utc())) + 24h);
     maker.run(24h);

@@ -72,7 +72,7 @@ protected:
         files.copyHistory();
         const ClusterFile file = cluster();
         const QString found =
-            historyfolders::ofFile(files.filePath(u"history"_s), file.name, files.filePath(u"production.json"_s));
+            historyfolders::ofFile(files.filePath(u"history"_s), file, files.filePath(u"production.json"_s));
         return std::make_unique<ClusterHistory>(found, file, clock);
     }
 

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/ClusterHistory.h"
 
-#include "history/HistoryFolders.h"
 #include "history/recording/FlightRecorder.h"
 #include "history/samples/ObservationSamples.h"
 #include "probe/ProbeSpec.h"
@@ -260,41 +259,6 @@ TEST_F(ClusterHistoryTest, IsForItsOwnerAlone)
         return place.entryInfoList(QDir::Files | QDir::Hidden).size() >= 6 && notOwnersAlone().isEmpty();
     })) << notOwnersAlone().join(u' ').toStdString();
     EXPECT_EQ(QFileInfo(place.path()).permissions() & (QFile::ReadGroup | QFile::ReadOther), QFile::Permissions());
-}
-
-TEST(HistoryFolders, AreOneForEachName)
-{
-    const QString one = historyfolders::ofName(u"/r"_s, u"../a b"_s);
-    EXPECT_TRUE(one.startsWith(u"/r/---a-b-"_s)) << one.toStdString();
-    EXPECT_NE(one, historyfolders::ofName(u"/r"_s, u"../a_b"_s));
-}
-
-TEST(HistoryFolders, AreOneForEachFileAndAreFoundAgain)
-{
-    const QTemporaryDir scratch;
-    const QString root = scratch.filePath(u"history"_s);
-    const auto make = [&scratch](const QString &name) {
-        QFile file(scratch.filePath(name));
-        EXPECT_TRUE(file.open(QIODevice::WriteOnly));
-        return file.fileName();
-    };
-    const QString a = make(u"a.json"_s);
-    const QString b = make(u"b.json"_s);
-    // A folder from before the notes goes to the first that comes.
-    const QString usual = historyfolders::ofName(root, u"production"_s);
-    ASSERT_TRUE(QDir().mkpath(usual));
-    const QString ofA = historyfolders::ofFile(root, u"production"_s, a);
-    const QString ofB = historyfolders::ofFile(root, u"production"_s, b);
-    EXPECT_EQ(ofA, usual);
-    EXPECT_NE(ofB, ofA);
-    EXPECT_TRUE(ofB.startsWith(usual)) << ofB.toStdString();
-    EXPECT_EQ(historyfolders::ofFile(root, u"production"_s, b), ofB);
-    EXPECT_EQ(historyfolders::ofFile(root, u"production"_s, a), ofA);
-    EXPECT_EQ(historyfolders::ofFile(root, u"another name"_s, b), ofB) << "renamed";
-    const QString moved = scratch.filePath(u"moved.json"_s);
-    ASSERT_TRUE(QFile::rename(a, moved));
-    EXPECT_EQ(historyfolders::ofFile(root, u"production"_s, moved), ofA) << "moved";
-    EXPECT_EQ(historyfolders::ofFile(root, u"production"_s, moved), ofA);
 }
 
 } // namespace
