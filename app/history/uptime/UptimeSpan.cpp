@@ -7,6 +7,7 @@
 #include <QJsonArray>
 #include <algorithm>
 #include <array>
+#include <set>
 
 using namespace Qt::StringLiterals;
 
@@ -48,11 +49,23 @@ std::vector<UptimeSpan> spansWithin(std::vector<UptimeSpan> spans, qint64 from, 
 {
     std::ranges::sort(spans, {}, [](const UptimeSpan &span) { return std::pair(span.from, -span.to); });
     std::vector<UptimeSpan> within;
-    for (UptimeSpan &span : spans) {
-        span.from = std::max(span.from, within.empty() ? from : within.back().to);
-        span.to = std::min(span.to, to);
-        if (span.from < span.to)
-            within.push_back(std::move(span));
+    std::set<std::pair<int, std::size_t>> begun; // the worst first, with their places in `spans`
+    std::size_t next = 0;
+    std::size_t last = spans.size();
+    for (qint64 at = from; at < to;) {
+        for (; next < spans.size() && spans[next].from <= at; ++next)
+            begun.emplace(-int(spans[next].level), next);
+        while (!begun.empty() && spans[begun.begin()->second].to <= at)
+            begun.erase(begun.begin());
+        qint64 until = next < spans.size() ? std::min(to, spans[next].from) : to;
+        if (!begun.empty()) {
+            const std::size_t worst = begun.begin()->second;
+            if (std::exchange(last, worst) != worst)
+                within.emplace_back(spans[worst]).from = at;
+            until = std::min(until, spans[worst].to);
+            within.back().to = until;
+        }
+        at = until;
     }
     return within;
 }

@@ -35,7 +35,8 @@ QJsonObject toJson(const UptimeSpan &span);
 /// Absent if the JSON is no span.
 std::optional<UptimeSpan> uptimeSpanFrom(const QJsonObject &json);
 
-/// Cut to that range, oldest first, and without overlaps: where two cover the same time, the earlier one counts.
+/// Cut to that range, oldest first, and without overlaps. Where two cover the same time, as after the clock was set
+/// back, the worse one counts, or else the earlier one.
 std::vector<UptimeSpan> spansWithin(std::vector<UptimeSpan> spans, qint64 from, qint64 to);
 /// The parts of that range that no span covers, oldest first.
 std::vector<std::pair<qint64, qint64>> unwatchedWithin(const std::vector<UptimeSpan> &spans, qint64 from, qint64 to);
