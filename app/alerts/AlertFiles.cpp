@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/AlertFiles.h"
 #include "history/incidents/IncidentJson.h"
+#include "platform/SavedFile.h"
 #include <QCryptographicHash>
 #include <QDir>
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <QSaveFile>
 
 using namespace Qt::StringLiterals;
 
@@ -26,12 +26,11 @@ Result<QJsonObject> readAlertFile(const QString &path)
 Result<void> writeAlertFile(const QString &path, const QJsonObject &content)
 {
     QDir().mkpath(QFileInfo(path).path());
-    QSaveFile file(path);
-    if (file.open(QFile::WriteOnly) && file.setPermissions(QFile::ReadOwner | QFile::WriteOwner) &&
-        file.write(QJsonDocument(content).toJson(QJsonDocument::Compact)) > 0 && file.commit())
+    const Result<void> saved = savePrivateFile(path, QJsonDocument(content).toJson(QJsonDocument::Compact));
+    if (saved)
         return {};
     return Error{u"alerts.unwritable"_s,
-                 u"%1 cannot be written, so a restart may lose messages: %2"_s.arg(path, file.errorString())};
+                 u"%1 cannot be written, so a restart may lose messages: %2"_s.arg(path, saved.error().message)};
 }
 
 QString alertFileName(const QStringList &parts)

@@ -26,6 +26,7 @@ void AlertSurvey::refreshFolder(const ClusterFile &file, const QString &folder, 
         m_folder = folder;
         silences = *own;
     }
+    areSilencesUnsaved = own && (m_folder != folder || silences != *own);
 }
 
 void AlertSurvey::refreshFile(const QString &path)

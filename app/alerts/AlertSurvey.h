@@ -18,6 +18,7 @@ struct AlertSurvey
     /// The cluster file as another program has saved it since; null: it has not, or not in a readable state.
     std::shared_ptr<const ClusterFile> edited;
     bool isFileBroken = false;
+    bool areSilencesUnsaved = false;
 
     /// `own`: the silences to store, for the process that has the history.
     void refreshFolder(const ClusterFile &file, const QString &folder, const std::optional<QJsonObject> &own,

@@ -228,6 +228,9 @@ void ClusterAlerts::collectTroubles()
             troubles << tr("%1: Apprise cannot close incidents in PagerDuty. Add a PagerDuty channel instead.")
                             .arg(channelLabel(line->channel));
     }
+    if (m_survey.areSilencesUnsaved && !m_lines.empty())
+        troubles << tr("%1 cannot be written, so alerts may ignore acknowledgements and maintenance windows.")
+                        .arg(silencesIn(m_folder));
     if (m_survey.isFileBroken)
         troubles << tr("The cluster file has changed and cannot be read. Its earlier content still applies.");
     else if (m_survey.edited && !hasSameChannels(*m_survey.edited, *m_state->file))

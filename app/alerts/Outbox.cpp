@@ -25,7 +25,7 @@ Outbox::Outbox(const AlertMeans &means, const ChannelAccess &access, const QStri
 
 Outbox::~Outbox()
 {
-    if (m_ledger && (m_isUnsaved || isWaitingForDisk()))
+    if (m_ledger && (m_isUnsaved || isWaitingForDisk() || !m_storeTrouble.isEmpty()))
         m_thread.post([file = m_file, place = m_place, content = stored()] { file->visit(place, content, false); });
 }
 

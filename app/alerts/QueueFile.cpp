@@ -41,11 +41,29 @@ QJsonObject QueueFile::read(const QString &path)
     return stored ? stored.value() : QJsonObject();
 }
 
-bool QueueFile::write(const QJsonObject &content)
+void QueueFile::save()
 {
-    const Result<void> written = writeAlertFile(m_path, content);
+    if (!m_isSender || !m_unsaved)
+        return;
+    const Result<void> written = writeAlertFile(m_path, *m_unsaved);
     m_trouble = written ? QString() : written.error().message;
-    return written.ok();
+    if (written)
+        m_unsaved.reset();
+    else
+        m_readVersion = QFileInfo(m_path).lastModified();
+}
+
+/// Removes the former queue, once its content and its silences are stored in the new place.
+void QueueFile::retireFormer()
+{
+    if (!m_formerLock || m_unsaved)
+        return;
+    const QString path = silencesIn(QFileInfo(m_path).path());
+    const Result<QJsonObject> silences = readAlertFile(silencesIn(QFileInfo(m_former).path()));
+    if (silences && !silences.value().isEmpty() && !QFileInfo::exists(path) && !writeAlertFile(path, silences.value()))
+        return;
+    if (QFile::remove(m_former) || !QFileInfo::exists(m_former))
+        m_formerLock.reset();
 }
 
 void QueueFile::release()
@@ -95,7 +113,11 @@ QueueFile::Visit QueueFile::visit(const QueuePlace &place, const std::optional<Q
         return {}; // what it remembers is outdated
     }
     if (m_isSender && content)
-        write(*content);
+        m_unsaved = content;
+    save();
+    retireFormer();
+    if (m_path != place.path)
+        m_unsaved.reset(); // the outbox brings it along
     if (std::exchange(m_path, place.path) != place.path || !wantsToSend) {
         release();
         m_isTrailDone = false;
@@ -103,28 +125,28 @@ QueueFile::Visit QueueFile::visit(const QueuePlace &place, const std::optional<Q
     if (!wantsToSend)
         return {};
     Visit result;
-    const bool mayInherit = !m_isTrailDone && lockFormer(place.trail);
+    const bool mayInherit = !m_isTrailDone && !m_formerLock && lockFormer(place.trail);
     if (!m_isSender) {
         const bool isTaken = (m_isTrailDone || mayInherit || ++m_waitedVisits > MostWaitedVisits) && takeTurn();
-        if (const QDateTime version = QFileInfo(m_path).lastModified();
-            std::exchange(m_readVersion, version) != version || isTaken)
-            result.content = read(m_path);
+        const QDateTime version = QFileInfo(m_path).lastModified();
+        const bool isChanged = std::exchange(m_readVersion, version) != version;
+        if (isChanged)
+            m_unsaved.reset(); // another sender knows better
+        if (isChanged || isTaken)
+            result.content = m_unsaved ? *m_unsaved : read(m_path);
     }
     if (m_lock)
         QFile::resize(m_path + u".lock"_s, m_pulse = m_pulse % 100 + 1);
-    if (m_isSender && m_formerLock) {
-        result.content = mergedQueues(read(m_path), read(m_former));
-        QFile::copy(silencesIn(QFileInfo(m_former).path()), silencesIn(QFileInfo(m_path).path()));
-        if (write(*result.content))
-            QFile::remove(m_former);
+    if (m_isSender && mayInherit && m_formerLock) {
+        m_unsaved = result.content = mergedQueues(m_unsaved ? *m_unsaved : read(m_path), read(m_former));
+        save();
+        retireFormer();
     }
-    if (mayInherit && (m_isSender || !m_formerLock)) {
-        m_isTrailDone = true;
-        const Result<void> noted =
-            writeAlertFile(place.trail, {{u"queue"_s, QFileInfo(place.trail).dir().relativeFilePath(m_path)}});
-        Q_UNUSED(noted) // the queue reports a folder that cannot be written
-    }
-    m_formerLock.reset();
+    if (mayInherit && !m_formerLock) // the queue reports a folder that cannot be written
+        m_isTrailDone =
+            writeAlertFile(place.trail, {{u"queue"_s, QFileInfo(place.trail).dir().relativeFilePath(m_path)}}).ok();
+    if (!m_isSender)
+        m_formerLock.reset();
     result.isSender = m_isSender;
     result.trouble = m_trouble;
     return result;

@@ -41,15 +41,17 @@ private:
     void release();
     bool lockFormer(const QString &trail);
     QJsonObject read(const QString &path);
-    bool write(const QJsonObject &content);
+    void save();
+    void retireFormer();
 
     QString m_path;
+    std::optional<QJsonObject> m_unsaved; ///< tried again with each visit
     bool m_isSender = false;
     std::unique_ptr<FileLock> m_lock; ///< null for a sender if no lock can be made
     qint64 m_pulse = 0;               ///< the size of the lock file, which can change on a full disk
     int m_stillVisits = 0;
-    QString m_former; ///< the queue from before an edit
-    std::unique_ptr<FileLock> m_formerLock;
+    QString m_former;                       ///< the queue from before an edit
+    std::unique_ptr<FileLock> m_formerLock; ///< held until its content is stored in the new place
     int m_waitedVisits = 0;
     bool m_isTrailDone = false;
     QDateTime m_readVersion;
