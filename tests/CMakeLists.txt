@@ -134,6 +134,7 @@ foreach(subject net host secrets gossip history notify commands guide bundle rep
                   LIBRARIES rollcall_core rollcall_test_health rollcall_test_net Qt6::Network)
   endif()
 endforeach()
+target_link_libraries(live_history PRIVATE rollcall_test_watch rollcall_alerts)
 if(TARGET live_commands)
   target_link_libraries(live_commands PRIVATE rollcall_commands rollcall_test_stored)
 endif()

@@ -16267,6 +16267,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>Some requests can fail while two versions run.</source>
         <translation>Solange zwei Versionen laufen, können manche Anfragen fehlschlagen.</translation>
     </message>
+    <message>
+        <source>Some of the stored data cannot be read, so this summary may be incomplete.</source>
+        <translation>Ein Teil der gespeicherten Daten ist nicht lesbar. Diese Zusammenfassung ist daher möglicherweise unvollständig.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -17389,6 +17393,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>The alert channels in the cluster file have changed. Restart Rollcall to use them.</source>
         <translation>Die Alarmkanäle in der Clusterdatei wurden geändert. Starten Sie Rollcall neu, um sie zu nutzen.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written, so alerts may ignore acknowledgements and maintenance windows.</source>
+        <translation>%1 kann nicht geschrieben werden. Alarme berücksichtigen Bestätigungen und Wartungsfenster daher möglicherweise nicht.</translation>
     </message>
 </context>
 <context>

@@ -16267,6 +16267,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>Some requests can fail while two versions run.</source>
         <translation>Algunas solicitudes pueden fallar mientras convivan dos versiones.</translation>
     </message>
+    <message>
+        <source>Some of the stored data cannot be read, so this summary may be incomplete.</source>
+        <translation>No se puede leer parte de los datos guardados, por lo que este resumen puede estar incompleto.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -17389,6 +17393,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>The alert channels in the cluster file have changed. Restart Rollcall to use them.</source>
         <translation>Los canales de alertas del archivo del clúster han cambiado. Reinicie Rollcall para usarlos.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written, so alerts may ignore acknowledgements and maintenance windows.</source>
+        <translation>No se puede escribir en %1, por lo que las alertas podrían ignorar los reconocimientos y las ventanas de mantenimiento.</translation>
     </message>
 </context>
 <context>

@@ -16267,6 +16267,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>Some requests can fail while two versions run.</source>
         <translation>Certaines requêtes peuvent échouer tant que deux versions coexistent.</translation>
     </message>
+    <message>
+        <source>Some of the stored data cannot be read, so this summary may be incomplete.</source>
+        <translation>Une partie des données enregistrées est illisible. Ce résumé peut donc être incomplet.</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -17389,6 +17393,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>The alert channels in the cluster file have changed. Restart Rollcall to use them.</source>
         <translation>Les canaux d’alerte du fichier de cluster ont changé. Redémarrez Rollcall pour les utiliser.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written, so alerts may ignore acknowledgements and maintenance windows.</source>
+        <translation>Impossible d’écrire dans %1. Les alertes risquent donc d’ignorer les acquittements et les plages de maintenance.</translation>
     </message>
 </context>
 <context>

@@ -16053,6 +16053,10 @@ No output: nothing since the last boot points to memory.</source>
         <source>Some requests can fail while two versions run.</source>
         <translation>2つのバージョンが混在する間、一部のリクエストが失敗することがあります。</translation>
     </message>
+    <message>
+        <source>Some of the stored data cannot be read, so this summary may be incomplete.</source>
+        <translation>保存データの一部を読み取れないため、このサマリーは不完全な可能性があります。</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>
@@ -17167,6 +17171,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>The alert channels in the cluster file have changed. Restart Rollcall to use them.</source>
         <translation>クラスターファイルのアラートチャンネルが変更されました。反映するには Rollcall を再起動してください。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written, so alerts may ignore acknowledgements and maintenance windows.</source>
+        <translation>%1 に書き込めないため、障害確認とメンテナンス期間がアラートに反映されない可能性があります。</translation>
     </message>
 </context>
 <context>

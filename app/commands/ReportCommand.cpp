@@ -73,12 +73,13 @@ Result<void> saveReport(const Invocation &invocation, const QString &path, const
 }
 
 Result<QString> reportPeriod(const Invocation &invocation, const ReportCommand::Wish &wish,
-                             const IncidentSource &source)
+                             const IncidentSource &source, QString &damage)
 {
     if (!source.end().isValid())
         return Error{u"report.no_history"_s, invocation.file + u" has no watched time yet"_s};
     const qint64 end = source.end().toMSecsSinceEpoch();
     const PeriodInput period = source.period(end - wish.period.count(), end);
+    damage = period.damage;
     const std::optional<ReportFormat> format = reportFormatOf(wish.output);
     if (const auto saved = format ? saveReport(invocation, wish.output, periodReport(period, *format)) : Result<void>();
         !saved)
@@ -99,7 +100,7 @@ Result<QString> runReport(const Invocation &invocation, const ReportCommand::Wis
         return source.error();
     damage = source.value().damage();
     if (wish.period.count() > 0)
-        return reportPeriod(invocation, wish, source.value());
+        return reportPeriod(invocation, wish, source.value(), damage);
     if (!format)
         return listOfCases(source.value(), invocation.isJson);
 
@@ -116,7 +117,7 @@ Result<QString> runReport(const Invocation &invocation, const ReportCommand::Wis
                      invocation.file +
                          (cases.empty() ? u" has no incidents"_s : u" has no such incident; --list shows them all"_s)};
     if (const auto saved =
-            saveReport(invocation, wish.output, incidentReport(source.value().completed(*found), *format));
+            saveReport(invocation, wish.output, incidentReport(source.value().completed(*found, &damage), *format));
         !saved)
         return saved.error();
     const QJsonObject json = caseJson(*found);

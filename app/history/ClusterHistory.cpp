@@ -19,7 +19,7 @@ namespace {
 /// How often ongoing findings are processed. Hold and calm times are tens of seconds, so this is precise enough.
 constexpr std::chrono::seconds LookEvery{1};
 constexpr std::chrono::seconds SaveUptimeEvery{5};
-constexpr std::chrono::hours ForgetEvery{1};
+constexpr Milliseconds ForgetEvery = std::chrono::hours(1);
 constexpr std::chrono::seconds TakeOverEvery{10};
 constexpr Milliseconds OldestFetched = std::chrono::days(90);
 
@@ -44,6 +44,8 @@ ClusterHistory::ClusterHistory(const QString &folder, const ClusterFile &file, c
     connect(&m_incidents, &IncidentStore::troubleChanged, this, &ClusterHistory::troublesChanged);
     connect(m_samples.get(), &SampleStore::troubleChanged, this, &ClusterHistory::troublesChanged);
     connect(m_recorder.get(), &FlightRecorder::troubleChanged, this, &ClusterHistory::troublesChanged);
+    m_samples->setAgeLimit(0); // until forgetOld() has checked the clock
+    m_recorder->setAgeLimit(0);
     m_samples->add(HistoryEvent{m_clock.utc().toMSecsSinceEpoch(), HistoryEvent::Kind::WatchStarted, {}, {}});
     m_loading = m_incidents.load([this](IncidentStore::Content &&content) {
         m_book.restore(std::move(content.open), content.nextId);
@@ -62,7 +64,7 @@ ClusterHistory::~ClusterHistory()
 void ClusterHistory::setFile(const ClusterFile &file)
 {
     m_retention = file.retention;
-    m_forgottenAt = TimePoint::min();
+    m_forgottenAt = 0;
     m_samples->setRetention(m_retention);
 }
 
@@ -135,12 +137,6 @@ void ClusterHistory::published(const ClusterStatePtr &state)
     addUptime(*state); // also while following, so that a handover leaves no gap
     if (isFollowing())
         return;
-    if (const StoreTrouble trouble = m_incidents.trouble();
-        (trouble == StoreTrouble::Locked || trouble == StoreTrouble::Unavailable) &&
-        !isWithin(m_triedAt, state->at, TakeOverEvery)) {
-        m_triedAt = state->at;
-        takeOver();
-    }
     if (m_takingOver.isRunning())
         return; // the next incident ids are not known yet
     m_takenAt = state->at;
@@ -149,10 +145,24 @@ void ClusterHistory::published(const ClusterStatePtr &state)
     apply(m_book.take(*state));
     if (isNews || m_uptimeSavedAt == state->at)
         saveCourses();
-    if (!isWithin(m_forgottenAt, state->at, ForgetEvery)) {
-        m_forgottenAt = state->at;
-        m_incidents.forget(state->utc.toMSecsSinceEpoch() - m_retention.hour.count());
+    if (m_incidents.trouble() != StoreTrouble::None && !isWithin(m_triedAt, state->at, TakeOverEvery)) {
+        m_triedAt = state->at;
+        takeOver();
     }
+    forgetOld(state->utc.toMSecsSinceEpoch());
+}
+
+void ClusterHistory::forgetOld(qint64 now)
+{
+    if (std::abs(now - m_forgottenAt) < ForgetEvery.count() || m_forgetting.isRunning())
+        return;
+    m_forgottenAt = now;
+    m_forgetting = m_incidents.readAgeLimit(now, [this](qint64 limit) {
+        m_incidents.forget(limit - m_retention.hour.count());
+        // These two delete on their own schedule, and may go on until the next check.
+        m_samples->setAgeLimit(limit + ForgetEvery.count());
+        m_recorder->setAgeLimit(limit + ForgetEvery.count());
+    });
 }
 
 /// A finding that went away is no change until the calm is over, but readers of the file must not take it for present.
@@ -206,7 +216,7 @@ bool ClusterHistory::isFollowing() const
 
 bool ClusterHistory::canSave() const
 {
-    return !m_takingOver.isRunning() && m_incidents.trouble() == StoreTrouble::None;
+    return !m_takingOver.isRunning() && m_incidents.trouble() != StoreTrouble::Locked;
 }
 
 void ClusterHistory::setTurn(Turn turn)
@@ -236,9 +246,10 @@ void ClusterHistory::takeOver()
         return;
     m_takingOver =
         m_incidents.takeOver([this, wasFollowing = isFollowing()](std::optional<IncidentStore::Content> &&content) {
-            if (!content)
+            if (content)
+                adopt(*std::move(content), wasFollowing);
+            else if (wasFollowing || m_incidents.trouble() == StoreTrouble::Locked)
                 return;
-            adopt(*std::move(content), wasFollowing);
             m_unsavedAcknowledgements.clear();
             m_incidents.write(m_book.open());
             if (std::exchange(m_hasUnsavedMaintenance, false))

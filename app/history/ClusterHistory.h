@@ -95,6 +95,7 @@ private:
     bool isFollowing() const;
     bool canSave() const;
     void saveCourses();
+    void forgetOld(qint64 now);
     void takeOver();
     void adopt(IncidentStore::Content content, bool wasFollowing);
     void replaceOpen(std::vector<Incident> open, qint64 nextId, const std::vector<Incident> &fetched);
@@ -115,6 +116,7 @@ private:
     std::unique_ptr<SampleStore> m_samples;
     std::unique_ptr<FlightRecorder> m_recorder;
     Job m_loading;
+    Job m_forgetting;
     bool m_wantsPast = false;
     bool m_wantsPastRates = false;
     Job m_takingOver; ///< checking whether the other copy of the program has ended
@@ -129,8 +131,8 @@ private:
     TimePoint m_takenAt = TimePoint::min(); ///< last snapshot passed to the book
     State m_takenState = State::Ok;
     std::size_t m_takenFindings = 0;
-    TimePoint m_forgottenAt = TimePoint::min(); ///< when old incidents were last deleted
-    QDateTime m_utc;                            ///< time of the last snapshot
+    qint64 m_forgottenAt = 0; ///< when old data was last deleted; UTC, so that a jump is noticed
+    QDateTime m_utc;          ///< time of the last snapshot
 };
 
 } // namespace rollcall

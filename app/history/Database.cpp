@@ -10,6 +10,7 @@
 #include <QFileInfo>
 #include <QSqlError>
 #include <QSqlQuery>
+#include <QStorageInfo>
 #include <QUuid>
 #include <QVariant>
 
@@ -34,6 +35,20 @@ constexpr int SqliteNotADatabase = 26;
 Error fault(const QString &path, const QString &what)
 {
     return Error{u"history.unavailable"_s, u"%1: %2"_s.arg(path, what)};
+}
+
+/// While a file is being opened, SQLite reports a full disk as an I/O error.
+Error openingFault(const QString &path, Database::Mode mode, const QString &what)
+{
+    constexpr qint64 Needed = qint64(128) * 1024;
+    if (mode != Database::Mode::Write)
+        return fault(path, what);
+    QFileInfo place(QFileInfo(path).absolutePath());
+    while (!place.exists() && !place.isRoot())
+        place.setFile(place.absolutePath());
+    const QStorageInfo disk(place.filePath());
+    const bool isFull = disk.bytesTotal() > 0 && !disk.isReadOnly() && disk.bytesAvailable() < Needed;
+    return isFull ? Error{u"history.full"_s, noRoomFor(path)} : fault(path, what);
 }
 
 std::optional<int> number(QSqlDatabase &connection, const QString &pragma)
@@ -103,6 +118,19 @@ StoreTrouble storeTroubleOf(const QSqlError &error)
     }
 }
 
+StoreTrouble storeTroubleOf(const Error &error)
+{
+    return error.code == u"history.too_new"   ? StoreTrouble::TooNew
+           : error.code == u"history.damaged" ? StoreTrouble::Damaged
+           : error.code == u"history.full"    ? StoreTrouble::Full
+                                              : StoreTrouble::Unavailable;
+}
+
+QString noRoomFor(const QString &path)
+{
+    return u"there is no room for %1: make room on its disk; it is tried again"_s.arg(path);
+}
+
 QString Database::setAside(const QString &path)
 {
     for (int i = 1; i < 100; ++i) {
@@ -155,12 +183,13 @@ Result<std::unique_ptr<Database>> Database::open(const QString &path, const Sche
     if (QFileInfo(path).exists() && !QFileInfo(path).isFile())
         return fault(path, u"it is not a regular file"_s);
     if (!writes && !QFileInfo(path).isReadable())
-        return fault(path, database->m_detail.isEmpty() ? u"there is no such file, or it cannot be read"_s
-                                                        : database->m_detail);
+        return openingFault(path, mode,
+                            database->m_detail.isEmpty() ? u"there is no such file, or it cannot be read"_s
+                                                         : database->m_detail);
     if (writes && !QFile::exists(path)) {
         QFile file(path);
         if (!makeEmpty(file))
-            return fault(path, file.errorString());
+            return openingFault(path, mode, file.errorString());
     }
     // One thread must be the first to ask for a driver. Qt 6.4 then registers its clean-up without a lock, and if two
     // threads do that, the clean-up repeats for ever when the program ends.
@@ -224,10 +253,10 @@ Result<std::unique_ptr<Database>> Database::open(const QString &path, const Sche
                 path, QFileInfo(database->m_setAsideAs).fileName());
             QFile file(path);
             if (!makeEmpty(file))
-                return fault(path, file.errorString());
+                return openingFault(path, mode, file.errorString());
             continue;
         }
-        return fault(path, error.text());
+        return openingFault(path, mode, error.text());
     }
 }
 

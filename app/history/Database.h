@@ -27,6 +27,10 @@ enum class StoreTrouble {
 
 /// Classifies an SQLite error. `None` for errors unrelated to the store's condition, such as an invalid statement.
 StoreTrouble storeTroubleOf(const QSqlError &error);
+/// The same for a file that could not be opened.
+StoreTrouble storeTroubleOf(const Error &error);
+/// Says that the file's disk is full, in English.
+QString noRoomFor(const QString &path);
 
 /// One SQLite file of the history: locked against a second copy of the program and migrated to the newest
 /// schema. Uses WAL with synchronous NORMAL, so committed data survives if the program is killed. Belongs to
@@ -57,7 +61,7 @@ public:
     using Stop = std::function<bool()>;
 
     /// Opens the file and creates its folder; both are accessible to their owner only. On error, nothing is open
-    /// (`history.too_new`: written by a newer version).
+    /// (`history.too_new`: written by a newer version; `history.full`: there is no room to write it).
     static Result<std::unique_ptr<Database>> open(const QString &path, const Schema &schema, Mode mode, Stop stop = {});
     ~Database();
     Database(const Database &) = delete;

@@ -6,19 +6,20 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-StoreFile::StoreFile(QString path, const Database::Schema &schema, Report report)
-    : m_path(std::move(path)), m_schema(schema), m_report(std::move(report))
+StoreFile::StoreFile(QString path, const Database::Schema &schema, Repair repair, Report report)
+    : m_path(std::move(path)), m_schema(schema), m_repair(repair), m_report(std::move(report))
 {}
 
 Database *StoreFile::database()
 {
     if (m_database || m_hasFailed)
         return m_database.get();
+    if (QString note = m_mode == Database::Mode::Write ? m_repair(m_path) : QString(); !note.isEmpty())
+        m_repairNote = std::move(note);
     auto opened = Database::open(m_path, m_schema, m_mode);
     if (!opened) {
         m_hasFailed = true;
-        say(opened.error().code == u"history.too_new"_s ? StoreTrouble::TooNew : StoreTrouble::Unavailable,
-            opened.error().message);
+        say(storeTroubleOf(opened.error()), opened.error().message);
         return nullptr;
     }
     m_database = std::move(opened).value();
@@ -28,9 +29,8 @@ Database *StoreFile::database()
 
 bool StoreFile::takeOver()
 {
-    if (m_database && m_database->canWrite())
-        return false;
-    if (m_said.trouble != StoreTrouble::Locked && m_said.trouble != StoreTrouble::Unavailable)
+    if (trouble() == StoreTrouble::TooNew ||
+        (m_database && m_database->canWrite() && trouble() != StoreTrouble::Damaged))
         return false;
     m_database.reset();
     m_hasFailed = false;
@@ -58,7 +58,8 @@ bool StoreFile::transaction(const std::function<bool(QSqlQuery &query)> &work)
         error = query.lastError();
     }
     if (isDone) {
-        say(StoreTrouble::None, {});
+        if (trouble() != StoreTrouble::Damaged) // only a repair ends that
+            say(StoreTrouble::None, {});
         return true;
     }
     query.exec(u"ROLLBACK"_s);
@@ -68,16 +69,17 @@ bool StoreFile::transaction(const std::function<bool(QSqlQuery &query)> &work)
 
 void StoreFile::check(const QSqlError &error)
 {
-    if (!error.isValid())
+    if (!error.isValid() || m_said.trouble == StoreTrouble::Locked) // the writer reports and repairs it
         return;
     const StoreTrouble trouble = storeTroubleOf(error);
     say(trouble == StoreTrouble::None ? StoreTrouble::Unavailable : trouble,
-        u"%1: %2"_s.arg(m_path, error.databaseText()));
+        trouble == StoreTrouble::Full ? noRoomFor(m_path) : u"%1: %2"_s.arg(m_path, error.databaseText()));
 }
 
 void StoreFile::say(StoreTrouble trouble, const QString &detail)
 {
-    const Status status{trouble, detail, m_database ? m_database->note() : QString()};
+    const Status status{trouble, detail,
+                        m_database && !m_database->note().isEmpty() ? m_database->note() : m_repairNote};
     if (status == m_said)
         return;
     m_said = status;

@@ -23,15 +23,17 @@ public:
         bool operator==(const Status &) const = default;
     };
     using Report = std::function<void(const Status &)>;
+    /// Called before the file is opened for writing. Returns a note if it has repaired the file.
+    using Repair = QString (*)(const QString &path);
 
     /// `report` is called on the worker's thread.
-    StoreFile(QString path, const Database::Schema &schema, Report report);
+    StoreFile(QString path, const Database::Schema &schema, Repair repair, Report report);
 
     const QString &path() const { return m_path; }
     /// Null if it cannot even be read.
     Database *database();
-    /// Reopens the file after another copy of the program was writing to it, or after it could not be opened. Returns
-    /// whether it is writable now.
+    StoreTrouble trouble() const { return m_said.trouble; }
+    /// Reopens a file that is damaged or could not be opened for writing. Returns whether that made it writable.
     bool takeOver();
     /// StandBy releases the lock at once; Write lets takeOver() take it again.
     void setMode(Database::Mode mode);
@@ -45,6 +47,8 @@ public:
 private:
     QString m_path;
     const Database::Schema &m_schema;
+    Repair m_repair;
+    QString m_repairNote;
     Report m_report;
     Database::Mode m_mode = Database::Mode::Write;
     std::unique_ptr<Database> m_database;

@@ -19,9 +19,14 @@ QString recordingIn(const QString &folder);
 
 /// All series, each with at most `columns` points, and the events.
 Result<SeriesAnswer> trends(const QString &folder, qint64 from, qint64 to, int columns);
+
+// A damaged file is an error, unless `damage` is given: then these return what is readable, and say so there in
+// English.
+
 /// See IncidentStore::read().
-Result<std::vector<Incident>> incidents(const QString &folder, qint64 from, qint64 to, int most);
+Result<std::vector<Incident>> incidents(const QString &folder, qint64 from, qint64 to, int most,
+                                        QString *damage = nullptr);
 /// The spans that overlap the range, oldest first. Format 1 has none.
-Result<std::vector<UptimeSpan>> uptime(const QString &folder, qint64 from, qint64 to);
+Result<std::vector<UptimeSpan>> uptime(const QString &folder, qint64 from, qint64 to, QString *damage = nullptr);
 
 } // namespace rollcall::storedhistory

@@ -9,6 +9,7 @@
 #include "report/IncidentCharts.h"
 #include "report/ReplayedHistory.h"
 #include "watch/replay/ShortReplay.h"
+#include <QFileInfo>
 #include <limits>
 
 namespace rollcall {
@@ -44,13 +45,18 @@ Result<IncidentSource> IncidentSource::ofRecording(const QString &path, bool may
     source.m_isRecording = true;
     source.m_series = std::move(history.series);
     source.m_uptime = std::move(history.uptime);
+    source.endBy(QDateTime::currentDateTimeUtc(), history.incidents);
     source.setCases(history.incidents);
     return source;
 }
 
-Result<IncidentSource> IncidentSource::ofHistory(const QString &folder, const QString &cluster)
+Result<IncidentSource> IncidentSource::ofHistory(const QString &folder, const QString &cluster, const QDateTime &now)
 {
-    const auto incidents = storedhistory::incidents(folder, 0, LatestUtc, std::numeric_limits<int>::max());
+    IncidentSource source;
+    source.m_path = folder;
+    source.m_cluster = cluster;
+    const auto incidents =
+        storedhistory::incidents(folder, 0, LatestUtc, std::numeric_limits<int>::max(), &source.m_damage);
     if (!incidents)
         return incidents.error();
     // Not the present: nobody may have watched since.
@@ -58,7 +64,13 @@ Result<IncidentSource> IncidentSource::ofHistory(const QString &folder, const QS
     QDateTime end = recording ? recording.value()->end() : QDateTime();
     for (const Incident &each : incidents.value())
         end = std::max({end, each.openedAt, each.closedAt});
-    return ofWatch(folder, cluster, incidents.value(), 0, end);
+    source.readUptime(0);
+    for (const UptimeSpan &span : source.m_uptime)
+        end = std::max(end, QDateTime::fromMSecsSinceEpoch(span.to, Utc));
+    source.m_end = end;
+    source.endBy(now, incidents.value());
+    source.setCases(incidents.value());
+    return source;
 }
 
 IncidentSource IncidentSource::ofWatch(const QString &folder, const QString &cluster,
@@ -70,12 +82,35 @@ IncidentSource IncidentSource::ofWatch(const QString &folder, const QString &clu
     source.m_end = now;
     for (const Incident &each : incidents)
         from = std::min(from, each.openedAt.toMSecsSinceEpoch());
-    if (auto uptime = storedhistory::uptime(folder, from, LatestUtc))
-        source.m_uptime = std::move(uptime).value();
-    for (const UptimeSpan &span : source.m_uptime)
-        source.m_end = std::max(source.m_end, QDateTime::fromMSecsSinceEpoch(span.to, Utc));
+    source.readUptime(from);
     source.setCases(incidents);
     return source;
+}
+
+void IncidentSource::readUptime(qint64 from)
+{
+    if (auto uptime = storedhistory::uptime(m_path, from, LatestUtc, &m_damage))
+        m_uptime = std::move(uptime).value();
+    else if (QFileInfo::exists(storedhistory::incidentsIn(m_path)))
+        m_damage = uptime.error().message;
+}
+
+/// Disregards what was stored while the clock was ahead, unless there is nothing else.
+void IncidentSource::endBy(const QDateTime &now, const std::vector<Incident> &incidents)
+{
+    if (m_end <= now)
+        return;
+    QDateTime last;
+    const auto take = [&](const QDateTime &from, const QDateTime &to) {
+        if (from <= now)
+            last = std::max({last, from, std::min(to, now)});
+    };
+    for (const UptimeSpan &span : m_uptime)
+        take(QDateTime::fromMSecsSinceEpoch(span.from, Utc), QDateTime::fromMSecsSinceEpoch(span.to, Utc));
+    for (const Incident &each : incidents)
+        take(each.openedAt, each.closedAt);
+    if (last.isValid())
+        m_end = last;
 }
 
 void IncidentSource::setCases(const std::vector<Incident> &incidents)
@@ -95,7 +130,7 @@ QDateTime IncidentSource::begin() const
                     m_cases.empty() ? m_end : m_cases.back().begin());
 }
 
-SeriesAnswer IncidentSource::series(SeriesQuery query, bool (*isWanted)(const QString &)) const
+SeriesAnswer IncidentSource::series(SeriesQuery query, bool (*isWanted)(const QString &), QString *damage) const
 {
     if (m_isRecording || m_path.isEmpty()) {
         const auto isOutside = [&query](const auto &each) { return each.at < query.from || each.at > query.to; };
@@ -108,18 +143,24 @@ SeriesAnswer IncidentSource::series(SeriesQuery query, bool (*isWanted)(const QS
         return answer;
     }
     const auto file = SampleFile::open(storedhistory::samplesIn(m_path), {}, {}, Database::Mode::ReadOnly);
-    if (!file)
+    if (!file) {
+        if (damage && QFileInfo(storedhistory::samplesIn(m_path)).size() > 0)
+            *damage = file.error().message;
         return {};
+    }
     for (const auto &[key, id] : file.value()->ids()) {
         if (isWanted(key.metric))
             query.keys.push_back(key);
     }
-    return file.value()->read(query, {}, {});
+    SeriesAnswer answer = file.value()->read(query, {}, {});
+    if (damage && damage->isEmpty())
+        *damage = file.value()->damage();
+    return answer;
 }
 
-IncidentCase IncidentSource::completed(IncidentCase incident) const
+IncidentCase IncidentSource::completed(IncidentCase incident, QString *damage) const
 {
-    incident.series = series({{}, incident.shownFrom(), incident.shownTo(), 2000}, isChartedInReports);
+    incident.series = series({{}, incident.shownFrom(), incident.shownTo(), 2000}, isChartedInReports, damage);
     incident.during = stateDuring(incident, m_isRecording ? m_path : storedhistory::recordingIn(m_path));
     return incident;
 }
@@ -136,6 +177,7 @@ std::vector<ProcedureCase> IncidentSource::procedures(qint64 from, qint64 to) co
 PeriodInput IncidentSource::period(qint64 from, qint64 to, const Wording &wording) const
 {
     PeriodInput input{m_cluster, from, to};
+    input.damage = m_damage;
     std::ranges::copy_if(m_uptime, std::back_inserter(input.uptime),
                          [&](const UptimeSpan &span) { return span.to >= from && span.from <= to; });
     const auto add = [&](const auto &each) {
@@ -153,7 +195,7 @@ PeriodInput IncidentSource::period(qint64 from, qint64 to, const Wording &wordin
     const qint64 hours = std::clamp<qint64>(to / Hour - first + 1, 1, 1'000'000);
     input.load = series(hours > 25 ? SeriesQuery{{}, first * Hour, (first + hours) * Hour, int(hours)}
                                    : SeriesQuery{{}, from, to, 300},
-                        PeriodInput::isLoad);
+                        PeriodInput::isLoad, &input.damage);
     std::erase_if(input.load.events, [&](const HistoryEvent &event) { return event.at < from || event.at > to; });
     return input;
 }

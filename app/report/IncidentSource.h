@@ -16,27 +16,31 @@ public:
     /// Replays it up to any damage. A long one is skimmed where nothing changed. `stop`: see Replay::open().
     static Result<IncidentSource> ofRecording(const QString &path, bool maySkim = true,
                                               const std::function<bool()> &stop = {});
-    static Result<IncidentSource> ofHistory(const QString &folder, const QString &cluster);
+    static Result<IncidentSource> ofHistory(const QString &folder, const QString &cluster,
+                                            const QDateTime &now = QDateTime::currentDateTimeUtc());
     /// For a running watch, which knows its incidents even if it cannot store them. Covers the time since `from`.
     static IncidentSource ofWatch(const QString &folder, const QString &cluster, const std::vector<Incident> &incidents,
                                   qint64 from, const QDateTime &now);
 
     /// Newest first, and without figures and state.
     const std::vector<IncidentCase> &cases() const { return m_cases; }
-    /// Adds the figures and the state of that time, as far as they are still kept.
-    IncidentCase completed(IncidentCase incident) const;
+    /// Adds the figures and the state of that time, as far as they are still kept. Sets `damage` if figures are
+    /// unreadable.
+    IncidentCase completed(IncidentCase incident, QString *damage = nullptr) const;
     /// From this user's journals.
     std::vector<ProcedureCase> procedures(qint64 from, qint64 to) const;
     /// The first and the last moment of which anything is known; invalid if there is none.
     QDateTime begin() const;
     QDateTime end() const { return m_end; }
     PeriodInput period(qint64 from, qint64 to, const Wording &wording = {}) const;
-    /// Why and where a recording ends early, in English; empty if it is whole.
+    /// Why a recording ends early or a history is incomplete, in English; empty if it is whole.
     const QString &damage() const { return m_damage; }
 
 private:
+    void readUptime(qint64 from);
+    void endBy(const QDateTime &now, const std::vector<Incident> &incidents);
     void setCases(const std::vector<Incident> &incidents);
-    SeriesAnswer series(SeriesQuery query, bool (*isWanted)(const QString &metric)) const;
+    SeriesAnswer series(SeriesQuery query, bool (*isWanted)(const QString &metric), QString *damage) const;
 
     QString m_path;
     QString m_cluster;

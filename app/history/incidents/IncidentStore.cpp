@@ -2,10 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/incidents/IncidentStore.h"
 
-#include "history/StoredHistory.h"
+#include "history/AgeLimit.h"
+#include "history/incidents/IncidentBacklog.h"
 #include "history/incidents/IncidentJson.h"
+#include "history/incidents/IncidentRepair.h"
 
-#include <QJsonDocument>
 #include <QSqlError>
 #include <QSqlQuery>
 #include <QVariant>
@@ -14,103 +15,12 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-constexpr int ApplicationId = 0x526C6349; // "RlcI"
-
-const Database::Schema &schema()
-{
-    static const Database::Schema the{
-        .applicationId = ApplicationId,
-        .steps = {{("CREATE TABLE incident(id INTEGER PRIMARY KEY, opened INTEGER NOT NULL, closed INTEGER, "
-                    "content TEXT NOT NULL)"),
-                   "CREATE INDEX incident_opened ON incident(opened)",
-                   "CREATE INDEX incident_closed ON incident(closed)",
-                   "CREATE TABLE maintenance(id TEXT PRIMARY KEY, content TEXT NOT NULL)",
-                   "CREATE TABLE next(id INTEGER NOT NULL)", "INSERT INTO next VALUES (1)"},
-                  {"CREATE TABLE uptime(began INTEGER PRIMARY KEY, ended INTEGER NOT NULL, content TEXT NOT NULL)",
-                   "CREATE TABLE fetched(recorder TEXT NOT NULL, began INTEGER NOT NULL, ended INTEGER NOT NULL)"}},
-        .oldestRead = 1};
-    return the;
-}
-
-QString compact(const QJsonObject &json)
-{
-    return QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
-}
-
-QJsonObject objectOf(const QVariant &text)
-{
-    return QJsonDocument::fromJson(text.toString().toUtf8()).object();
-}
-
-bool insertSpan(QSqlQuery &query, const UptimeSpan &span)
-{
-    query.prepare(u"INSERT OR REPLACE INTO uptime(began, ended, content) VALUES (?, ?, ?)"_s);
-    query.addBindValue(span.from);
-    query.addBindValue(span.to);
-    query.addBindValue(compact(toJson(span)));
-    return query.exec();
-}
-
-std::vector<Incident> readIncidents(QSqlQuery &query, qint64 from, qint64 to, int most)
-{
-    std::vector<Incident> incidents;
-    query.prepare(u"SELECT content FROM incident WHERE opened <= ? AND (closed IS NULL OR closed >= ?) "
-                  "ORDER BY opened DESC, id DESC LIMIT ?"_s);
-    query.addBindValue(to);
-    query.addBindValue(from);
-    query.addBindValue(most);
-    if (query.exec()) {
-        while (query.next()) {
-            if (auto incident = incidentFrom(objectOf(query.value(0))))
-                incidents.push_back(std::move(*incident));
-        }
-    }
-    return incidents;
-}
-
-} // namespace
-
-Result<std::vector<Incident>> storedhistory::incidents(const QString &folder, qint64 from, qint64 to, int most)
-{
-    const auto database = Database::open(incidentsIn(folder), schema(), Database::Mode::ReadOnly);
-    if (!database)
-        return database.error();
-    QSqlQuery query(database.value()->connection());
-    std::vector<Incident> incidents = readIncidents(query, from, to, most);
-    if (query.lastError().isValid())
-        return Error{u"history.unavailable"_s, u"%1: %2"_s.arg(incidentsIn(folder), query.lastError().text())};
-    return incidents;
-}
-
-Result<std::vector<UptimeSpan>> storedhistory::uptime(const QString &folder, qint64 from, qint64 to)
-{
-    const auto database = Database::open(incidentsIn(folder), schema(), Database::Mode::ReadOnly);
-    if (!database)
-        return database.error();
-    std::vector<UptimeSpan> spans;
-    if (!database.value()->connection().tables().contains(u"uptime"))
-        return spans;
-    QSqlQuery query(database.value()->connection());
-    query.prepare(u"SELECT content FROM uptime WHERE began <= ? AND ended >= ? ORDER BY began"_s);
-    query.addBindValue(to);
-    query.addBindValue(from);
-    for (query.exec(); query.next();) {
-        if (auto span = uptimeSpanFrom(objectOf(query.value(0))))
-            spans.push_back(*std::move(span));
-    }
-    if (query.lastError().isValid())
-        return Error{u"history.unavailable"_s, u"%1: %2"_s.arg(incidentsIn(folder), query.lastError().text())};
-    return spans;
-}
-
 /// Lives on the store's thread and opens the file on first use.
 class IncidentStore::Worker
 {
 public:
     Worker(IncidentStore &owner, QString path)
-        : m_file(std::move(path), schema(),
+        : m_file(std::move(path), incidenttables::schema(), repairIncidentFile,
                  [to = &owner, link = owner.m_thread.owner()](const StoreFile::Status &status) {
                      link.post([to, status] { to->report(status); });
                  })
@@ -121,92 +31,72 @@ public:
         Content content;
         if (!m_file.database())
             return content;
-        QSqlQuery query(m_file.database()->connection());
-        if (query.exec(u"SELECT content FROM incident WHERE closed IS NULL ORDER BY id"_s)) {
-            while (query.next()) {
-                if (auto incident = incidentFrom(objectOf(query.value(0))))
-                    content.open.push_back(std::move(*incident));
-            }
-        }
-        if (query.exec(u"SELECT max(coalesce((SELECT max(id) + 1 FROM incident), 1), (SELECT id FROM next))"_s) &&
-            query.next())
-            content.nextId = query.value(0).toLongLong();
-        if (query.exec(u"SELECT content FROM maintenance ORDER BY id"_s)) {
-            while (query.next()) {
-                if (auto window = maintenanceFrom(objectOf(query.value(0))))
-                    content.maintenance.push_back(std::move(*window));
-            }
-        }
-        m_file.check(query.lastError());
+        m_isLoaded = true;
+        content.open = select(u"SELECT content FROM incident WHERE closed IS NULL ORDER BY id"_s, incidentFrom);
+        content.nextId = storedNextId();
+        content.maintenance = storedMaintenance();
+        if (m_backlog.incidents.empty())
+            m_firstOwnId = content.nextId;
+        if (isLeftToOther())
+            return content;
+        m_backlog.applyTo(content.open);
+        std::erase_if(content.open, std::not_fn(&Incident::isOpen));
+        content.nextId = std::max(content.nextId, idAfterBacklog());
+        content.maintenance = m_backlog.maintenance.value_or(content.maintenance);
         return content;
     }
 
     std::optional<Content> takeOver()
     {
-        if (!m_file.takeOver())
-            return std::nullopt;
-        return load();
+        const bool isReopened = m_file.takeOver();
+        if (isReopened)
+            reconcile();
+        save();
+        return isReopened ? std::optional(load()) : std::nullopt;
     }
 
     std::vector<Incident> read(qint64 from, qint64 to, int most)
     {
-        if (!m_file.database())
-            return {};
-        QSqlQuery query(m_file.database()->connection());
-        std::vector<Incident> incidents = readIncidents(query, from, to, most);
-        m_file.check(query.lastError());
+        std::vector<Incident> incidents = select(incidenttables::incidentsWithin(from, to, most), incidentFrom);
+        if (!m_backlog.isEmpty() && !isLeftToOther()) {
+            m_backlog.applyTo(incidents);
+            incidenttables::keepWithin(incidents, from, to, most);
+        }
         return incidents;
     }
 
     bool write(const std::vector<Incident> &incidents, const std::vector<qint64> &removed = {})
     {
-        return m_file.transaction([&](QSqlQuery &query) {
-            const auto remove = [&query](qint64 id) {
-                return query.exec(u"DELETE FROM incident WHERE id = %1"_s.arg(id));
-            };
-            bool isDone = std::ranges::all_of(removed, remove) &&
-                          query.prepare(u"INSERT OR REPLACE INTO incident(id, opened, closed, content) "
-                                        "VALUES (?, ?, ?, ?)"_s);
-            qint64 next = 0;
-            for (const Incident &incident : incidents) {
-                query.addBindValue(incident.id);
-                query.addBindValue(incident.openedAt.toMSecsSinceEpoch());
-                query.addBindValue(incident.isOpen() ? QVariant(QMetaType::fromType<qint64>())
-                                                     : QVariant(incident.closedAt.toMSecsSinceEpoch()));
-                query.addBindValue(compact(toJson(incident)));
-                isDone = isDone && query.exec();
-                next = std::max(next, incident.id + 1);
-            }
-            // Stored separately, so that ids are not reused after an incident was deleted.
-            isDone = isDone && query.prepare(u"UPDATE next SET id = max(id, ?)"_s);
-            query.addBindValue(next);
-            return isDone && query.exec();
-        });
+        if (isLeftToOther())
+            return false;
+        for (const qint64 id : removed) {
+            m_backlog.incidents.erase(id);
+            m_backlog.removed.insert(id);
+        }
+        for (const Incident &incident : incidents)
+            m_backlog.incidents[incident.id] = incident;
+        return save();
     }
 
     void writeMaintenance(const std::vector<MaintenanceWindow> &windows)
     {
-        m_file.transaction([&](QSqlQuery &query) {
-            bool isDone = query.exec(u"DELETE FROM maintenance"_s) &&
-                          query.prepare(u"INSERT INTO maintenance(id, content) VALUES (?, ?)"_s);
-            for (const MaintenanceWindow &window : windows) {
-                query.addBindValue(window.id);
-                query.addBindValue(compact(toJson(window)));
-                isDone = isDone && query.exec();
-            }
-            return isDone;
-        });
+        if (!isLeftToOther())
+            m_backlog.maintenance = windows;
+        save();
     }
 
     void writeUptime(const UptimeSpan &span)
     {
-        m_file.transaction([&span](QSqlQuery &query) { return insertSpan(query, span); });
+        if (!isLeftToOther())
+            m_backlog.spans[span.from] = span;
+        save();
     }
 
     bool markFetched(const QString &recorder, Gap gap, const std::vector<UptimeSpan> &spans)
     {
-        return m_file.transaction([&](QSqlQuery &query) {
-            if (!std::ranges::all_of(spans, [&query](const UptimeSpan &span) { return insertSpan(query, span); }))
+        return save([&](QSqlQuery &query) {
+            if (!std::ranges::all_of(spans,
+                                     [&query](const UptimeSpan &span) { return incidenttables::insert(query, span); }))
                 return false;
             query.prepare(u"INSERT INTO fetched VALUES (?, %1, %2)"_s.arg(gap.first).arg(gap.second));
             query.addBindValue(recorder);
@@ -224,25 +114,123 @@ public:
                 .arg(from));
         query.addBindValue(recorder);
         std::vector<UptimeSpan> known;
+        known.reserve(m_backlog.spans.size());
+        for (const auto &[start, span] : m_backlog.spans)
+            known.push_back(span);
         for (query.exec(); query.next();)
             known.push_back({query.value(0).toLongLong(), query.value(1).toLongLong()});
         return query.lastError().isValid() ? std::vector<Gap>() : unwatchedWithin(known, from, to);
     }
 
+    qint64 ageLimit(qint64 now)
+    {
+        if (!m_file.database())
+            return now;
+        QSqlQuery query(m_file.database()->connection());
+        // The histories of 0.3.0 and earlier have only incidents.
+        query.exec(u"SELECT began, ended FROM uptime UNION ALL SELECT opened, opened + 1 FROM incident"_s);
+        std::vector<UptimeSpan> watched;
+        while (query.next())
+            watched.push_back({query.value(0).toLongLong(), query.value(1).toLongLong()});
+        m_file.check(query.lastError());
+        return query.lastError().isValid() ? 0 : ageLimitOf(std::move(watched), now);
+    }
+
     void forget(qint64 before)
     {
-        m_file.transaction([before](QSqlQuery &query) {
+        save([before](QSqlQuery &query) {
             return query.exec(u"DELETE FROM incident WHERE closed < %1"_s.arg(before)) &&
                    query.exec(u"DELETE FROM fetched WHERE ended < %1"_s.arg(before)) &&
                    query.exec(u"DELETE FROM uptime WHERE ended < %1"_s.arg(before));
         });
     }
 
-    void setMode(Database::Mode mode) { m_file.setMode(mode); }
-    void close() { m_file.close(); }
+    void setMode(Database::Mode mode)
+    {
+        if (mode == Database::Mode::StandBy)
+            save();
+        m_file.setMode(mode);
+    }
+
+    void close()
+    {
+        if (!m_backlog.isEmpty())
+            takeOver();
+        m_file.close();
+    }
 
 private:
+    /// Whether another copy of the program writes the file. That copy sees what still lasts, so only what is over
+    /// stays in the backlog.
+    bool isLeftToOther()
+    {
+        if (!m_file.database() || m_file.trouble() != StoreTrouble::Locked)
+            return false;
+        std::erase_if(m_backlog.incidents, [](const auto &entry) { return entry.second.isOpen(); });
+        return true;
+    }
+
+    template <class Row>
+    std::vector<Row> select(const QString &statement, std::optional<Row> (*parse)(const QJsonObject &))
+    {
+        std::vector<Row> rows;
+        if (!m_file.database())
+            return rows;
+        QSqlQuery query(m_file.database()->connection());
+        for (query.exec(statement); query.next();) {
+            if (std::optional<Row> row = parse(incidenttables::contentOf(query.value(0))))
+                rows.push_back(*std::move(row));
+        }
+        m_file.check(query.lastError());
+        return rows;
+    }
+
+    std::vector<MaintenanceWindow> storedMaintenance()
+    {
+        return select(u"SELECT content FROM maintenance ORDER BY id"_s, maintenanceFrom);
+    }
+
+    qint64 storedNextId()
+    {
+        QSqlQuery query(m_file.database()->connection());
+        query.exec(u"SELECT max(coalesce((SELECT max(id) + 1 FROM incident), 1), (SELECT id FROM next))"_s);
+        m_file.check(query.lastError());
+        return query.next() ? query.value(0).toLongLong() : 1;
+    }
+
+    qint64 idAfterBacklog() const { return m_backlog.incidents.empty() ? 1 : m_backlog.incidents.rbegin()->first + 1; }
+
+    /// Keeps the backlog from overwriting what this copy has not read.
+    void reconcile()
+    {
+        constexpr qint64 Never = std::numeric_limits<qint64>::max();
+        qint64 from = Never;
+        for (const auto &[id, incident] : m_backlog.incidents)
+            from = std::min(from, incident.openedAt.toMSecsSinceEpoch());
+        const qint64 firstFree = storedNextId();
+        m_backlog.renumber(
+            std::exchange(m_firstOwnId, firstFree), firstFree,
+            select(incidenttables::incidentsWithin(from, Never, std::numeric_limits<int>::max()), incidentFrom));
+        if (m_backlog.maintenance && !m_isLoaded)
+            std::ranges::copy(storedMaintenance(), std::back_inserter(*m_backlog.maintenance));
+    }
+
+    /// Commits the backlog, together with `more`.
+    bool save(const std::function<bool(QSqlQuery &)> &more = {})
+    {
+        if (!m_file.transaction([&](QSqlQuery &query) { return m_backlog.writeTo(query) && (!more || more(query)); })) {
+            m_backlog.trim();
+            return false;
+        }
+        m_firstOwnId = std::max(m_firstOwnId, idAfterBacklog());
+        m_backlog = {};
+        return true;
+    }
+
     StoreFile m_file;
+    IncidentBacklog m_backlog;
+    qint64 m_firstOwnId = 1; ///< from here on, the ids in the backlog are of incidents that were never stored
+    bool m_isLoaded = false;
 };
 
 IncidentStore::IncidentStore(QString path, QObject *parent)
@@ -315,6 +303,11 @@ Job IncidentStore::markFetched(const QString &recorder, Gap gap, const std::vect
 {
     return m_thread.ask<bool>([=, worker = m_worker] { return worker->markFetched(recorder, gap, spans); },
                               std::move(done));
+}
+
+Job IncidentStore::readAgeLimit(qint64 now, std::function<void(qint64 &&)> done)
+{
+    return m_thread.ask<qint64>([worker = m_worker, now] { return worker->ageLimit(now); }, std::move(done));
 }
 
 void IncidentStore::forget(qint64 before)

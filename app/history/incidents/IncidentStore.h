@@ -14,7 +14,7 @@
 namespace rollcall {
 
 /// The incidents and maintenance windows of one cluster, in a separate file. Works on its own thread, so every call
-/// returns at once. If nothing can be written, it reports trouble(), and incidents are lost when the program ends.
+/// returns at once. If nothing can be written, it reports trouble(), and keeps the changes in memory until it can.
 class IncidentStore final : public QObject
 {
     Q_OBJECT
@@ -33,8 +33,8 @@ public:
 
     /// The incidents that were open when the program ended.
     Job load(std::function<void(Content &&)> done);
-    /// Checks whether the copy of the program that was writing the file has ended. If so, this one takes over, and
-    /// `done` gets the stored content; otherwise nothing. Cheap, but not meant to be called every second.
+    /// Tries to end the trouble(), such as another copy of the program that was writing the file. If this reopens the
+    /// file for writing, `done` gets its content; otherwise nothing. Not meant to be called every second.
     Job takeOver(std::function<void(std::optional<Content> &&)> done);
     /// Incidents that overlap the time range, newest first, at most `most`. Times are UTC in milliseconds since 1970.
     Job read(qint64 from, qint64 to, int most, std::function<void(std::vector<Incident> &&)> done);
@@ -45,6 +45,8 @@ public:
     void writeMaintenance(std::vector<MaintenanceWindow> windows);
     /// Adds the span, or replaces the one with the same start.
     void writeUptime(const std::optional<UptimeSpan> &span);
+    /// See ageLimitOf().
+    Job readAgeLimit(qint64 now, std::function<void(qint64 &&)> done);
     /// Deletes incidents and spans that ended before that time.
     void forget(qint64 before);
     /// See StoreFile::setMode().

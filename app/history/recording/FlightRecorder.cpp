@@ -10,6 +10,7 @@
 #include <QMutex>
 #include <QTemporaryFile>
 #include <algorithm>
+#include <deque>
 
 namespace rollcall {
 
@@ -19,6 +20,7 @@ namespace {
 
 constexpr std::size_t MostQueued = 20000;
 constexpr std::size_t MostWaiting = 64;
+constexpr int RetriedAtOnce = 16;
 /// In milliseconds.
 constexpr qint64 GapIsTold = 3'600'000;
 constexpr qint64 BetweenGaps = 60'000;
@@ -51,13 +53,12 @@ public:
             m_queue->bytes = 0;
             m_queue->isDue = false;
         }
-        const bool isWritten = m_file.write(items);
+        const bool isWritten = writeBacklog() && m_file.write(items);
         say(); // report the cause before the losses
         // Entries are not lost if another copy of the program writes them.
         if (!isWritten && m_file.trouble() != StoreTrouble::Locked)
-            m_link.post([owner = m_owner, count = items.size(), utc = items.back().utc()] {
-                owner->lose(static_cast<qint64>(count), utc);
-            });
+            std::ranges::move(items, std::back_inserter(m_backlog));
+        trimBacklog();
         if (std::exchange(m_saidChanges, m_file.changesWritten()) != m_file.changesWritten())
             m_link.post([owner = m_owner] { Q_EMIT owner->changed(); });
     }
@@ -68,6 +69,8 @@ public:
         drain();
         return m_file;
     }
+
+    void setAgeLimit(qint64 limit) { m_file.setAgeLimit(limit); }
 
     void close()
     {
@@ -89,10 +92,36 @@ public:
     }
 
 private:
+    /// A few at a time, so that an attempt costs little while the disk is still full.
+    bool writeBacklog()
+    {
+        while (!m_backlog.empty()) {
+            const auto end = std::ranges::next(m_backlog.begin(), RetriedAtOnce, m_backlog.end());
+            if (!m_file.write(std::vector(m_backlog.begin(), end)))
+                return false;
+            m_backlog.erase(m_backlog.begin(), end);
+        }
+        return true;
+    }
+
+    /// Keeps the newest entries while the disk is full, and reports the others as lost.
+    void trimBacklog()
+    {
+        const std::size_t most = m_file.trouble() == StoreTrouble::Full ? MostQueued : 0;
+        std::size_t lost = m_backlog.size();
+        for (qint64 bytes = 0; lost > 0 && m_backlog.size() - lost < most && bytes < MostQueuedBytes / 2;)
+            bytes += m_backlog[--lost].size();
+        if (lost == 0)
+            return;
+        m_link.post([owner = m_owner, lost, utc = m_backlog[lost - 1].utc()] { owner->lose(qint64(lost), utc); });
+        m_backlog.erase(m_backlog.begin(), m_backlog.begin() + std::ptrdiff_t(lost));
+    }
+
     FlightRecorder *m_owner; ///< only for calls through m_link
     Job::Link m_link;
     RecordingFile m_file;
     std::shared_ptr<Queue> m_queue;
+    std::deque<RecordedItem> m_backlog;
     StoreTrouble m_said = StoreTrouble::None;
     QString m_saidDetail;
     QString m_saidNote;
@@ -171,7 +200,8 @@ void FlightRecorder::observed(const Observation &observation, const QDateTime &,
 void FlightRecorder::published(const ClusterStatePtr &state)
 {
     push({.answer = {}, .observation = {}, .state = state, .past = {}});
-    tellGap(state->utc);
+    if (m_trouble != StoreTrouble::Full) // losses from the backlog are older than this snapshot
+        tellGap(state->utc);
 }
 
 void FlightRecorder::remembered(const GoroutineTracker &past, const QDateTime &utc, const QString &target)
@@ -301,6 +331,11 @@ void FlightRecorder::reopen(Database::Mode mode)
         worker->file().reopen(mode);
         worker->say();
     });
+}
+
+void FlightRecorder::setAgeLimit(qint64 limit)
+{
+    m_thread.post([worker = m_worker, limit] { worker->setAgeLimit(limit); });
 }
 
 Job FlightRecorder::fill(const ChangeRows &changes, std::function<void(bool &&)> done)

@@ -15,7 +15,7 @@ namespace rollcall {
 /// Records one watch in one file: the raw answers of the last 24 hours, without secrets and with equal bodies stored
 /// once; every moment at which the rules ran, so that they can be replayed; and all state changes of the last 90 days.
 /// Works on its own thread behind a bounded queue. All times come from the data. If it cannot write, it reports
-/// trouble() and the watch continues.
+/// trouble() and the watch continues. On a full disk, the newest entries wait in memory.
 class FlightRecorder final : public QObject, public WatchObserver
 {
     Q_OBJECT
@@ -55,6 +55,8 @@ public:
     Job readSpan(std::function<void(RecordedSpan &&)> done);
     /// See RecordingFile::reopen().
     void reopen(Database::Mode mode);
+    /// Entries do not age beyond this time; see ageLimitOf().
+    void setAgeLimit(qint64 limit);
     /// Adds the changes that another recorder saw.
     Job fill(const ChangeRows &changes, std::function<void(bool &&)> done);
 

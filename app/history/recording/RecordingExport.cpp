@@ -4,12 +4,12 @@
 
 #include "base/Utc.h"
 #include "history/recording/RecordingFile.h"
+#include "platform/SavedFile.h"
 
 #include <QFile>
 #include <QFileInfo>
 #include <QSqlQuery>
 #include <QUrl>
-#include <cstdio>
 
 namespace rollcall {
 
@@ -71,8 +71,8 @@ Result<void> RecordingExport::run(qint64 from, qint64 to, ExportProgress &progre
     const QString part = m_path + u".part"_s;
     QFile::remove(part);
     Result<void> result = write(part, from, to, progress);
-    if (result.ok() && std::rename(QFile::encodeName(part).constData(), QFile::encodeName(m_path).constData()) != 0)
-        result = unwritable(u"it cannot be put in place of what is there"_s);
+    if (const Result<void> placed = result ? commitFile(part, m_path) : Result<void>(); !placed)
+        result = unwritable(placed.error().message);
     for (const QString &each : {u""_s, u"-wal"_s, u"-shm"_s, u"-journal"_s})
         QFile::remove(part + each);
     return result;

@@ -7,6 +7,7 @@
 #include "health/state/PlannedWorkJson.h"
 #include "health/tracking/WorkInProgress.h"
 #include "health/wording/Wording.h"
+#include "history/AgeLimit.h"
 #include "history/recording/ChangeRows.h"
 #include "history/recording/PackedContent.h"
 #include "redaction/SettingValues.h"
@@ -124,10 +125,11 @@ bool RecordingFile::open()
     m_retryAt = m_newest + RetryEvery;
     auto opened = Database::open(m_path, recordingSchema(), m_mode);
     if (!opened) {
-        const bool isTooNew = opened.error().code == u"history.too_new"_s;
-        if (isTooNew)
+        m_trouble = storeTroubleOf(opened.error());
+        if (m_trouble == StoreTrouble::TooNew)
             m_retryAt = std::numeric_limits<qint64>::max();
-        m_trouble = isTooNew ? StoreTrouble::TooNew : StoreTrouble::Unavailable;
+        if (m_trouble == StoreTrouble::Full)
+            m_retryAt = 0; // the same items come again, so their time stands still
         m_detail = opened.error().message;
         return false;
     }
@@ -214,7 +216,7 @@ bool RecordingFile::write(const std::vector<RecordedItem> &items)
         std::ranges::max(items, {}, [](const RecordedItem &item) { return item.utc(); }).utc().toMSecsSinceEpoch());
     if (!open() || !m_database->canWrite())
         return false;
-    const QString outline = m_outline;
+    const std::tuple before(m_session, m_file, m_outline);
     QSqlQuery query(m_database->connection());
     bool isDone = run(query, u"BEGIN IMMEDIATE"_s);
     for (const RecordedItem &item : items) {
@@ -232,9 +234,8 @@ bool RecordingFile::write(const std::vector<RecordedItem> &items)
     const QSqlError error = m_error;
     query.exec(u"ROLLBACK"_s);
     query.clear(); // must happen before the file may be closed
-    m_session = 0; // the rollback has removed it
     forgetBases();
-    m_outline = outline;
+    std::tie(m_session, m_file, m_outline) = before;
     suffer(error);
     return false;
 }
@@ -267,10 +268,8 @@ void RecordingFile::suffer(const QSqlError &error)
     }
     if (m_trouble == StoreTrouble::None)
         m_trouble = StoreTrouble::Unavailable;
-    const QString what = m_trouble == StoreTrouble::Full
-                             ? u"there is no room for %1: make room on its disk; it is tried again (%2)"_s
-                             : u"%1 cannot be written: %2"_s;
-    m_detail = what.arg(m_path, error.text());
+    m_detail =
+        m_trouble == StoreTrouble::Full ? noRoomFor(m_path) : u"%1 cannot be written: %2"_s.arg(m_path, error.text());
 }
 
 bool RecordingFile::write(const RecordedItem &item)
@@ -531,17 +530,28 @@ bool RecordingFile::removeChanges(qint64 last, bool &isDone)
            run(query, u"INSERT INTO gone VALUES (?)"_s, {to});
 }
 
+void RecordingFile::setAgeLimit(qint64 limit)
+{
+    if (std::exchange(m_ageLimit, limit) == 0)
+        m_pruned = 0; // a short watch must delete old answers too
+}
+
 bool RecordingFile::prune()
 {
     if (m_newest - m_pruned < PruneEvery)
         return true;
-    m_pruned = m_newest;
     QSqlQuery query(m_database->connection());
-    const qint64 oldestChange = m_newest - qint64(m_options.changes.count());
+    qint64 agedUntil = std::min(m_newest, m_ageLimit);
+    // takeTime() cannot see a jump between two watches.
+    if (std::exchange(m_pruned, m_newest) == 0 &&
+        run(query, u"SELECT utc FROM entry WHERE session <> ? ORDER BY id DESC LIMIT 1"_s, {m_session}) &&
+        query.next() && query.value(0).toLongLong() < agedUntil - LongestPlausibleGap.count())
+        agedUntil = std::max<qint64>(0, query.value(0).toLongLong());
+    const qint64 oldestChange = agedUntil - qint64(m_options.changes.count());
     if (!run(query, u"DELETE FROM change WHERE utc < ?"_s, {oldestChange}) ||
         !run(query, u"DELETE FROM gone WHERE utc < ?"_s, {oldestChange}))
         return false;
-    qint64 oldest = m_newest - qint64(m_options.answers.count());
+    qint64 oldest = agedUntil - qint64(m_options.answers.count());
     if (!removeEntries(oldest))
         return false;
     std::optional<qint64> bytes = bytesInUse();

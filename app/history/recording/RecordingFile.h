@@ -86,6 +86,8 @@ public:
     /// Leaves the file to another copy of the program, or tries at once to take it over.
     void reopen(Database::Mode mode);
     bool fill(const ChangeRows &given);
+    /// See ageLimitOf().
+    void setAgeLimit(qint64 limit);
 
     StoreTrouble trouble() const { return m_trouble; }
     /// English, with the path and a remedy; empty without trouble.
@@ -153,6 +155,7 @@ private:
     qint64 m_changesWritten = 0;
     qint64 m_newest = 0;
     qint64 m_pruned = 0;
+    qint64 m_ageLimit = std::numeric_limits<qint64>::max();
 };
 
 } // namespace rollcall

@@ -51,15 +51,25 @@ void SampleCompactor::setRetention(const Retention &retention)
         target.forgets = true;
 }
 
+void SampleCompactor::setAgeLimit(qint64 limit)
+{
+    // Catches up on what the former limit held back.
+    for (auto &[name, target] : m_tables.targets())
+        target.forgets = target.forgets || m_ageLimit < std::min(limit, target.forgottenAt);
+    m_ageLimit = limit;
+}
+
 std::optional<SampleCompactor::Job> SampleCompactor::nextJob(qint64 now) const
 {
     for (const auto &[name, target] : m_tables.targets()) {
         const bool isDue = target.oldest != 0 && now >= beginOf(target.oldest, HourMs) + HourMs + staggerOf(name);
-        // A node that was removed has nothing to fold, but its old data must still expire.
-        const bool isLeft = target.oldest == 0 && !target.series.empty() && now - target.forgottenAt >= DayMs;
+        // A node that was removed has nothing to fold, but its old data must still expire. Nor does a new day
+        // come to a target that was rolled up while the clock was ahead.
+        const bool isLeft = (target.oldest == 0 || target.rolledUntil > now) && !target.series.empty() &&
+                            std::abs(now - target.forgottenAt) >= DayMs;
         if (!isDue && !target.forgets && !isLeft)
             continue;
-        Job job{.target = name, .now = now, .series = target.series};
+        Job job{.target = name, .now = now, .agedUntil = std::min(now, m_ageLimit), .series = target.series};
         if (!isDue) {
             job.step = Job::Step::Forget;
             return job;
@@ -126,7 +136,7 @@ void SampleCompactor::takeHold(Job &job)
         target.rolledUntil = std::max(target.rolledUntil, job.end);
     if (job.step != Job::Step::Over)
         return;
-    target.forgets = false;
+    target.forgets = job.agedUntil < std::min(job.now, m_ageLimit);
     if (job.hasNewDay || !isMarked)
         target.forgottenAt = job.now;
     if (!isMarked)
@@ -160,7 +170,7 @@ bool SampleCompactor::advance(Job &job)
         return forgetNext(job);
     case Job::Step::ForgetEvents: {
         bool isAll = false;
-        const bool isGood = forgetSome(ForgetEvents, {job.now - qint64(m_retention.hour.count())}, &isAll);
+        const bool isGood = forgetSome(ForgetEvents, {job.agedUntil - qint64(m_retention.hour.count())}, &isAll);
         if (isAll)
             job.step = Job::Step::Over;
         return isGood;
@@ -264,7 +274,8 @@ bool SampleCompactor::forgetNext(Job &job)
                             .count();
     bool isAll = false;
     const bool isGood = forgetSome(
-        ForgetChunks, {job.series[job.next / Tiers], static_cast<int>(tier), job.now - kept - periodOf(tier)}, &isAll);
+        ForgetChunks, {job.series[job.next / Tiers], static_cast<int>(tier), job.agedUntil - kept - periodOf(tier)},
+        &isAll);
     if (isAll)
         ++job.next;
     return isGood;

@@ -27,6 +27,7 @@ public:
 
     Tidied tidy(qint64 now, std::chrono::microseconds slice);
     void setRetention(const Retention &retention);
+    void setAgeLimit(qint64 limit);
     /// After a failed write: frees what can be freed for the next attempt. Keeps error().
     void makeRoom();
 
@@ -37,8 +38,9 @@ private:
         enum class Step { Fold, Roll, Mark, Forget, ForgetEvents, Over };
         QString target = {};
         qint64 now = 0;
-        qint64 until = 0;   ///< everything older is folded
-        qint64 lastRow = 0; ///< last row of the tail when the job began
+        qint64 agedUntil = 0; ///< `now`, or the age limit if that is earlier
+        qint64 until = 0;     ///< everything older is folded
+        qint64 lastRow = 0;   ///< last row of the tail when the job began
         std::vector<qint64> series = {};
         Step step = Step::Fold;
         std::size_t next = 0; ///< index into `series`
@@ -69,6 +71,7 @@ private:
     SampleTables &m_tables;
     SampleReader &m_reader;
     Retention m_retention;
+    qint64 m_ageLimit = std::numeric_limits<qint64>::max();
     std::optional<Job> m_job;
     std::set<qint64> m_foldedRows; ///< rows of the tail that only remain to be deleted
 };

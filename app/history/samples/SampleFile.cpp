@@ -50,6 +50,11 @@ SampleFile::SampleFile(std::unique_ptr<Database> database, const Retention &rete
     : m_tables(std::move(database), std::move(hook)), m_reader(m_tables), m_compactor(m_tables, m_reader, retention)
 {}
 
+QString SampleFile::damage() const
+{
+    return m_tables.isDamaged() ? u"%1 is damaged, so some figures may be missing"_s.arg(database().path()) : QString();
+}
+
 bool SampleFile::append(std::span<const Sample> samples, std::span<const HistoryEvent> events)
 {
     if (m_tables.append(samples, events))

@@ -21,6 +21,8 @@ public:
 
     const Database &database() const { return m_tables.database(); }
     const QSqlError &error() const { return m_tables.error(); }
+    /// Says in English that a read has run into damage; empty if none has.
+    QString damage() const;
 
     bool append(std::span<const Sample> samples, std::span<const HistoryEvent> events);
 
@@ -34,6 +36,7 @@ public:
     Tidied tidy(qint64 now, std::chrono::microseconds slice = SliceTime) { return m_compactor.tidy(now, slice); }
     /// Takes effect with the next slice.
     void setRetention(const Retention &retention) { m_compactor.setRetention(retention); }
+    void setAgeLimit(qint64 limit) { m_compactor.setAgeLimit(limit); }
 
     /// `waiting`, `events`: data that has not been written yet.
     SeriesAnswer read(const SeriesQuery &query, std::span<const Sample> waiting, std::span<const HistoryEvent> events)

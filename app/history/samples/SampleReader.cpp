@@ -25,11 +25,13 @@ std::vector<RawSample> SampleReader::rawOf(qint64 series, qint64 from, qint64 to
     std::unique_ptr<QSqlQuery> rows;
     if (!m_tables.run(SelectChunks, {series, static_cast<int>(Tier::Raw), from - periodOf(Tier::Raw), to}, &rows))
         return all;
-    while (rows->next()) {
+    while (m_tables.next(*rows)) {
         // A damaged chunk becomes a gap; the rest of the file is still shown.
         const auto samples = samplecodec::decodeRaw(rows->value(0).toByteArray());
-        if (!samples)
+        if (!samples) {
+            m_tables.noteDamage();
             continue;
+        }
         for (const RawSample &sample : samples.value()) {
             if (sample.at >= from && sample.at <= to)
                 all.push_back(sample);
@@ -44,9 +46,11 @@ void SampleReader::eachChunk(Tier tier, qint64 series, qint64 from, qint64 to, T
     std::unique_ptr<QSqlQuery> rows;
     if (!m_tables.run(SelectChunks, {series, static_cast<int>(tier), from - periodOf(tier), to}, &rows))
         return;
-    while (rows->next()) {
+    while (m_tables.next(*rows)) {
         if (m_spans.read(rows->value(0).toByteArray()).ok())
             take(m_spans);
+        else
+            m_tables.noteDamage();
     }
 }
 
@@ -75,7 +79,7 @@ std::vector<HistoryEvent> SampleReader::eventsOf(qint64 from, qint64 to)
     if (!m_tables.run("SELECT at, kind, target, facts FROM event WHERE at >= ? AND at <= ? ORDER BY at, id", {from, to},
                       &rows))
         return events;
-    while (rows->next()) {
+    while (m_tables.next(*rows)) {
         const int kind = rows->value(1).toInt();
         if (kind < 0 || kind > static_cast<int>(HistoryEvent::Kind::PluginChange))
             continue;

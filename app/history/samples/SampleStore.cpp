@@ -33,13 +33,11 @@ public:
         m_file.reset();
         auto file = SampleFile::open(m_options.path, m_options.retention, m_options.beforeWrite, m_mode);
         if (!file) {
-            report(file.error().code == u"history.damaged"_s   ? StoreTrouble::Damaged
-                   : file.error().code == u"history.too_new"_s ? StoreTrouble::TooNew
-                                                               : StoreTrouble::Unavailable,
-                   file.error().message);
+            report(storeTroubleOf(file.error()), file.error().message);
             return;
         }
         m_file = std::move(file).value();
+        m_file->setAgeLimit(m_ageLimit);
         report(m_file->database().trouble(), m_file->database().detail());
     }
 
@@ -48,8 +46,6 @@ public:
         if (std::exchange(m_mode, mode) == mode && m_status.trouble != StoreTrouble::Locked)
             return;
         finish();
-        m_waiting.clear();
-        m_events.clear();
         open();
     }
 
@@ -115,17 +111,33 @@ public:
             m_file->setRetention(retention);
     }
 
+    void setAgeLimit(qint64 limit)
+    {
+        m_ageLimit = limit;
+        if (m_file)
+            m_file->setAgeLimit(limit);
+    }
+
     /// Writes pending data one last time. Tidying is left to the next start.
     void finish()
     {
-        if (m_file && m_file->database().canWrite() && !(m_waiting.empty() && m_events.empty()))
-            m_file->append(m_waiting, m_events);
+        if (m_waiting.empty() && m_events.empty())
+            return;
+        if (!m_file && m_status.trouble == StoreTrouble::Full)
+            open();
+        if (m_file && m_file->database().canWrite() && m_file->append(m_waiting, m_events)) {
+            m_waiting.clear();
+            m_events.clear();
+        }
     }
 
     SeriesAnswer read(const SeriesQuery &query)
     {
-        if (m_file)
-            return m_file->read(query, m_waiting, m_events);
+        if (m_file) {
+            SeriesAnswer answer = m_file->read(query, m_waiting, m_events);
+            report(m_status.trouble, m_status.detail); // it may have run into damage
+            return answer;
+        }
         SeriesAnswer answer;
         for (const SeriesKey &key : query.keys)
             answer.lines.push_back({.key = key, .tier = Tier::Raw, .points = {}});
@@ -170,16 +182,18 @@ private:
         StoreTrouble trouble = storeTroubleOf(m_file->error());
         if (trouble == StoreTrouble::None)
             trouble = StoreTrouble::Unavailable;
-        const QString what =
-            trouble == StoreTrouble::Full      ? u"there is no room for %1: make room on its disk; it is tried again"_s
-            : trouble == StoreTrouble::Damaged ? u"%1 is damaged: move it away and start the program again"_s
-                                               : u"%1 cannot be written"_s;
-        report(trouble, what.arg(m_options.path) + u" ("_s + m_file->error().text() + u")"_s);
+        const QString what = trouble == StoreTrouble::Full ? noRoomFor(m_options.path)
+                             : trouble == StoreTrouble::Damaged
+                                 ? u"%1 is damaged: move it away and start the program again"_s.arg(m_options.path)
+                                 : u"%1 cannot be written"_s.arg(m_options.path);
+        report(trouble, what + u" ("_s + m_file->error().text() + u")"_s);
     }
 
     void report(StoreTrouble trouble, const QString &detail)
     {
-        const StoreFile::Status status{trouble, detail, m_file ? m_file->database().note() : m_status.note};
+        StoreFile::Status status{trouble, detail, m_file ? m_file->database().note() : m_status.note};
+        if (m_file && status.note.isEmpty() && trouble != StoreTrouble::Damaged)
+            status.note = m_file->damage();
         if (status == m_status)
             return;
         m_status = status;
@@ -195,6 +209,7 @@ private:
     std::vector<Sample> m_waiting;
     std::vector<HistoryEvent> m_events;
     StoreFile::Status m_status;
+    qint64 m_ageLimit = std::numeric_limits<qint64>::max();
     qint64 m_retryAt = 0;
     qint64 m_tidyNow = 0;
     bool m_isTidying = false; ///< a slice is queued
@@ -247,6 +262,11 @@ void SampleStore::flush(qint64 nowMs)
 void SampleStore::setRetention(const Retention &retention)
 {
     post([retention](Worker &worker) { worker.setRetention(retention); });
+}
+
+void SampleStore::setAgeLimit(qint64 limit)
+{
+    post([limit](Worker &worker) { worker.setAgeLimit(limit); });
 }
 
 void SampleStore::reopen(Database::Mode mode)

@@ -47,6 +47,8 @@ public:
     void flush(qint64 nowMs);
     /// Data beyond the new limits is deleted with the next flush.
     void setRetention(const Retention &retention);
+    /// Data does not age beyond this time; see ageLimitOf().
+    void setAgeLimit(qint64 limit);
     /// Leaves the file to another copy of the program, or tries at once to take it over.
     void reopen(Database::Mode mode);
     /// See fillSamples().

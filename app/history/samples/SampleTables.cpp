@@ -70,6 +70,15 @@ std::optional<qint64> SampleTables::number(const char *statement, const QVariant
     return value.isNull() ? std::nullopt : std::optional(value.toLongLong());
 }
 
+bool SampleTables::next(QSqlQuery &rows)
+{
+    if (rows.next())
+        return true;
+    if (storeTroubleOf(rows.lastError()) == StoreTrouble::Damaged)
+        noteDamage();
+    return false;
+}
+
 bool SampleTables::begin()
 {
     m_newKeys.clear();
@@ -106,7 +115,7 @@ bool SampleTables::load()
     std::unique_ptr<QSqlQuery> rows;
     if (!run("SELECT id, target, metric FROM series", {}, &rows))
         return false;
-    while (rows->next()) {
+    while (next(*rows)) {
         const qint64 id = rows->value(0).toLongLong();
         const SeriesKey key{rows->value(1).toString(), rows->value(2).toString()};
         m_ids[key] = id;
@@ -115,15 +124,17 @@ bool SampleTables::load()
     }
     if (!run("SELECT target, until FROM rolled", {}, &rows))
         return false;
-    while (rows->next())
+    while (next(*rows))
         m_targets[rows->value(0).toString()].rolledUntil = rows->value(1).toLongLong();
     if (!run("SELECT id, target, body FROM tail ORDER BY id", {}, &rows))
         return false;
-    while (rows->next()) {
+    while (next(*rows)) {
         const auto samples = samplecodec::decodeTail(rows->value(2).toByteArray());
         // Skip a damaged batch; the others are intact.
-        if (!samples)
+        if (!samples) {
+            noteDamage();
             continue;
+        }
         for (const TailSample &sample : samples.value())
             remember(sample.series, sample.sample);
         m_targets[rows->value(1).toString()].rows.push_back({rows->value(0).toLongLong(), newestOf(samples.value())});

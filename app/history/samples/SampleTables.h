@@ -50,6 +50,10 @@ public:
     const Database &database() const { return *m_database; }
     const QSqlError &error() const { return m_error; }
     void setError(const QSqlError &error) { m_error = error; }
+    bool isDamaged() const { return m_isDamaged || storeTroubleOf(m_error) == StoreTrouble::Damaged; }
+    void noteDamage() { m_isDamaged = true; }
+    /// Steps through the result of run(), and notes if damage ends it.
+    bool next(QSqlQuery &rows);
     bool append(std::span<const Sample> samples, std::span<const HistoryEvent> events);
     bool load();
     bool run(const char *statement, const QVariantList &values = {}, std::unique_ptr<QSqlQuery> *result = nullptr);
@@ -80,6 +84,7 @@ private:
     std::unique_ptr<Database> m_database;
     Hook m_hook;
     QSqlError m_error;
+    bool m_isDamaged = false;
     std::unordered_map<const char *, std::unique_ptr<QSqlQuery>> m_prepared;
     std::map<SeriesKey, qint64> m_ids;
     std::unordered_map<qint64, Series> m_series;

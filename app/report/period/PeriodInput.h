@@ -17,6 +17,7 @@ struct PeriodInput
     std::vector<UptimeSpan> uptime = {}; ///< may overlap, and reach beyond the period
     std::vector<AccountRow> rows = {};   ///< those that overlap it, newest first
     SeriesAnswer load = {};              ///< the series that isLoad() names, at least hour by hour, and the events
+    QString damage = {};                 ///< why a part could not be read, in English
 
     static bool isLoad(const QString &metric)
     {

@@ -67,6 +67,9 @@ PeriodSummary::PeriodSummary(const PeriodInput &period, const PeriodStyle &style
       caveats(periodCaveats(period, availability.total(), style))
 {
     const Phrases phrases(style.wording.language(), nullptr);
+    if (!period.damage.isEmpty())
+        caveats.prepend(phrases.text({QT_TRANSLATE_NOOP(
+            "Wording", "Some of the stored data cannot be read, so this summary may be incomplete.")}));
     const auto end = [&](qint64 at) {
         if (availability.barLength > DayMs)
             return QDateTime::fromMSecsSinceEpoch(at, style.zone).date().toString(Qt::ISODate);

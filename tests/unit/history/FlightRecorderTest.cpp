@@ -157,6 +157,16 @@ TEST_F(FlightRecorderTest, AJumpOfTheClockTakesNothingAwayAndStopsNothing)
     EXPECT_GT(span(*one).from, first->utc);
 }
 
+TEST_F(FlightRecorderTest, AStartWithTheClockAheadTakesNothingAway)
+{
+    const ClusterStatePtr first = state();
+    recorder()->published(first);
+    clock.sleep(std::chrono::years(3));
+    const auto one = recorder();
+    one->published(state());
+    EXPECT_EQ(span(*one).from, first->utc);
+}
+
 TEST_F(FlightRecorderTest, AnExportCanBeStopped)
 {
     const auto one = recorder();

@@ -224,6 +224,21 @@ TEST_F(SampleStoreTest, ForgetsWhatANodeLeftThatIsWatchedNoMore)
     EXPECT_TRUE(points(*store, Begin, Begin + DayMs).empty());
 }
 
+TEST_F(SampleStoreTest, StillForgetsAfterTheClockWasAhead)
+{
+    auto store = open();
+    store->setAgeLimit(Begin);
+    fill(*store, Begin, Begin + HourMs, [](qint64) { return 1.0; });
+    settle(*store, Begin + 1000 * DayMs);
+    EXPECT_EQ(points(*store, Begin, Begin + DayMs).size(), 240U);
+    for (const int day : {1, 20}) {
+        store->setAgeLimit(Begin + 20 * DayMs);
+        sample(*store, Begin + day * DayMs, 1);
+        settle(*store, Begin + day * DayMs);
+    }
+    EXPECT_EQ(points(*store, Begin, Begin + HourMs).size(), 60U);
+}
+
 TEST_F(SampleStoreTest, ALateSampleTakesNothingFromADayWhoseRawSamplesAreGone)
 {
     auto store = open();
