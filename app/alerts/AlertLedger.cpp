@@ -167,8 +167,9 @@ std::vector<AlertLedger::Current> AlertLedger::currentProblems(const Diagnosis &
 {
     const ClusterFile &file = *m_state->file;
     std::vector<Incident> open = m_tracker.open();
+    // An outage must not wait behind a cause that is no longer there.
     for (const Incident &cause : open) {
-        if (!isLongGone(cause, *m_state))
+        if (!isLongGone(cause, *m_state) || userImpactOf(stableOf(*m_state)).level != UserImpact::Level::Outage)
             continue;
         for (Incident &effect : open)
             effect.cause = effect.cause == cause.id ? 0 : effect.cause;
