@@ -18147,6 +18147,14 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>Rollcall crashed. The report below contains no secrets and nothing about your clusters, and it was not sent anywhere. It is saved in %1.</source>
         <translation>Rollcall ist abgestürzt. Der Bericht unten enthält keine Secrets und nichts über Ihre Cluster, und er wurde nirgendwohin gesendet. Er liegt in %1.</translation>
     </message>
+    <message>
+        <source>Settings not saved</source>
+        <translation>Einstellungen nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written. Is the disk full or read-only? Rollcall keeps trying while it runs.</source>
+        <translation>%1 kann nicht geschrieben werden. Ist der Datenträger voll oder schreibgeschützt? Rollcall versucht es weiter, solange es läuft.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::EmptyBoard</name>
@@ -19418,6 +19426,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Other programs on this computer do not know of the procedure, and may report it as a fault: %1</source>
         <translation>Andere Programme auf diesem Rechner wissen nichts von dem Verfahren und melden es vielleicht als Störung: %1</translation>
+    </message>
+    <message>
+        <source>A node&apos;s goroutines cannot be saved, and a restart will lose them: %1</source>
+        <translation>Die Goroutinen eines Knotens können nicht gespeichert werden und gehen bei einem Neustart verloren: %1</translation>
     </message>
 </context>
 <context>

@@ -18147,6 +18147,14 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>Rollcall crashed. The report below contains no secrets and nothing about your clusters, and it was not sent anywhere. It is saved in %1.</source>
         <translation>Rollcall se cerró por un fallo. El informe siguiente no contiene secretos ni datos de sus clústeres, y no se envió a ningún sitio. Está guardado en %1.</translation>
     </message>
+    <message>
+        <source>Settings not saved</source>
+        <translation>No se guardaron los ajustes</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written. Is the disk full or read-only? Rollcall keeps trying while it runs.</source>
+        <translation>No se puede escribir %1. ¿El disco está lleno o es de solo lectura? Rollcall seguirá intentándolo mientras esté abierto.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::EmptyBoard</name>
@@ -19418,6 +19426,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Other programs on this computer do not know of the procedure, and may report it as a fault: %1</source>
         <translation>Otros programas de este equipo desconocen el procedimiento y pueden notificarlo como un fallo: %1</translation>
+    </message>
+    <message>
+        <source>A node&apos;s goroutines cannot be saved, and a restart will lose them: %1</source>
+        <translation>No se pueden guardar las goroutines de un nodo, y se perderán al reiniciarlo: %1</translation>
     </message>
 </context>
 <context>

@@ -18147,6 +18147,14 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>Rollcall crashed. The report below contains no secrets and nothing about your clusters, and it was not sent anywhere. It is saved in %1.</source>
         <translation>Rollcall a planté. Le rapport ci-dessous ne contient aucun secret ni rien sur vos clusters, et n’a été envoyé nulle part. Il est enregistré dans %1.</translation>
     </message>
+    <message>
+        <source>Settings not saved</source>
+        <translation>Paramètres non enregistrés</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written. Is the disk full or read-only? Rollcall keeps trying while it runs.</source>
+        <translation>Impossible d’écrire %1. Le disque est-il plein ou en lecture seule ? Rollcall réessaie tant qu’il reste ouvert.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::EmptyBoard</name>
@@ -19418,6 +19426,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Other programs on this computer do not know of the procedure, and may report it as a fault: %1</source>
         <translation>Les autres programmes de cet ordinateur ne sont pas informés de la procédure et risquent d’y voir une panne&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>A node&apos;s goroutines cannot be saved, and a restart will lose them: %1</source>
+        <translation>Impossible d’enregistrer les goroutines d’un nœud, qui seront perdues au redémarrage : %1</translation>
     </message>
 </context>
 <context>

@@ -17924,6 +17924,14 @@ No output: nothing since the last boot points to memory.</source>
         <source>Rollcall crashed. The report below contains no secrets and nothing about your clusters, and it was not sent anywhere. It is saved in %1.</source>
         <translation>Rollcall がクラッシュしました。以下のレポートにシークレットやクラスターの情報は含まれず、どこにも送信されていません。保存先は %1 です。</translation>
     </message>
+    <message>
+        <source>Settings not saved</source>
+        <translation>設定を保存できません</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written. Is the disk full or read-only? Rollcall keeps trying while it runs.</source>
+        <translation>%1 に書き込めません。ディスクがいっぱいか、読み取り専用の可能性があります。Rollcall は起動している間、再試行を続けます。</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::EmptyBoard</name>
@@ -19188,6 +19196,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Other programs on this computer do not know of the procedure, and may report it as a fault: %1</source>
         <translation>この端末の他のプログラムは手順の実施を把握できず、障害として報告する可能性があります: %1</translation>
+    </message>
+    <message>
+        <source>A node&apos;s goroutines cannot be saved, and a restart will lose them: %1</source>
+        <translation>ノードの goroutine を保存できません。再起動すると失われます: %1</translation>
     </message>
 </context>
 <context>
