@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/CloseQuestions.h"
 
+#include "cluster/ExtraSettings.h"
 #include "health/wording/Wording.h"
 #include "ui/Notifications.h"
 #include "ui/models/BundleSessions.h"
@@ -55,7 +56,7 @@ QStringList CloseQuestions::alertingClusters() const
     QStringList names;
     for (const ClusterKey key : clusters.keys()) {
         const auto file = clusters.state(key)->file;
-        if (!clusters.isRecorded() && (!file->notify.empty() || file->heartbeat))
+        if (!clusters.isRecorded() && (!file->extras->notify.empty() || file->extras->heartbeat))
             names << Wording::plain(file->name, 60);
     }
     return names;

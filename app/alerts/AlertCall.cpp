@@ -5,6 +5,7 @@
 #include "alerts/Receivers.h"
 #include "base/ChildEnvironment.h"
 #include "base/PlainText.h"
+#include "cluster/ExtraSettings.h"
 #include "net/SystemProxy.h"
 #include "platform/BackgroundTask.h"
 #include "platform/Process.h"

@@ -2,13 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/AlertSurvey.h"
 #include "alerts/WaitingStep.h"
+#include "cluster/ExtraSettings.h"
 #include <QFileInfo>
 
 namespace rollcall {
 
 bool hasSameChannels(const ClusterFile &one, const ClusterFile &other)
 {
-    return one.notify == other.notify && one.heartbeat == other.heartbeat && one.httpProxy == other.httpProxy;
+    return one.extras->notify == other.extras->notify && one.extras->heartbeat == other.extras->heartbeat &&
+           one.httpProxy == other.httpProxy;
 }
 
 void AlertSurvey::refreshFolder(const ClusterFile &file, const QString &folder, const std::optional<QJsonObject> &own,

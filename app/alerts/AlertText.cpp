@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/AlertText.h"
 #include "base/PlainText.h"
+#include "cluster/ExtraSettings.h"
 #include "diagnosis/ActivityRows.h"
 #include "diagnosis/Report.h"
 #include <QRegularExpression>

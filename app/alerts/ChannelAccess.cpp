@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/ChannelAccess.h"
 #include "base/PlainText.h"
+#include "cluster/ExtraSettings.h"
 #include "trust/ChannelAgreements.h"
 
 using namespace Qt::StringLiterals;

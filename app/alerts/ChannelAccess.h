@@ -3,6 +3,7 @@
 #pragma once
 
 #include "alerts/AlertMeans.h"
+#include "cluster/ExtraSettings.h"
 #include "trust/SecretReader.h"
 
 namespace rollcall {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/ChannelTest.h"
 #include "alerts/AlertText.h"
+#include "cluster/ExtraSettings.h"
 
 namespace rollcall {
 

@@ -3,6 +3,7 @@
 #include "alerts/ClusterAlerts.h"
 #include "alerts/Outbox.h"
 #include "alerts/Receivers.h"
+#include "cluster/ExtraSettings.h"
 #include "history/ClusterHistory.h"
 #include "platform/BackgroundTask.h"
 #include "trust/ChannelAgreements.h"
@@ -30,7 +31,7 @@ QStringList slotOfChannel(const AlertChannel &channel, const ClusterFile &file)
 {
     const auto isTwin = [&channel](const AlertChannel &other) { return channelLabel(other) == channelLabel(channel); };
     QStringList slot{channel.kind, channelPlace(channel)};
-    if (std::ranges::count_if(file.notify, isTwin) > 1)
+    if (std::ranges::count_if(file.extras->notify, isTwin) > 1)
         slot << channel.minSeverity << channel.server.toString();
     return slot;
 }
@@ -207,7 +208,7 @@ void ClusterAlerts::beat(Line &line)
     if (now < line.dueAt || (line.beat && line.beat->isRunning()) || m_state->isPaused || m_state->isFirstSweep ||
         m_state->isOffline || std::ranges::none_of(m_state->targets, isFresh))
         return;
-    line.dueAt = now + m_state->file->heartbeat->interval - 500ms; // the nearest turn
+    line.dueAt = now + m_state->file->extras->heartbeat->interval - 500ms; // the nearest turn
     line.beat = std::make_unique<AlertCall>(m_means, *line.access, QJsonObject(), [&line](const AlertReceipt &receipt) {
         line.failure = receipt.isAccepted ? QString() : receipt.answer;
     });

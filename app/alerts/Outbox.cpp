@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/Outbox.h"
 #include "alerts/Receivers.h"
+#include "cluster/ExtraSettings.h"
 #include <QFileInfo>
 
 using namespace Qt::StringLiterals;

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/ClusterReading.h"
+#include "cluster/ExtraSettings.h"
 #include "cluster/FileText.h"
 #include "cluster/MailForms.h"
 
@@ -75,11 +76,11 @@ AlertChannel readAlertChannel(FaultList &faults, const JsonAt &at)
 void readAlerts(const ObjectReading &owner, ClusterFile &file)
 {
     for (const JsonAt &each : readShortList(owner, "notify"_L1))
-        file.notify.push_back(readAlertChannel(owner.faults(), each));
+        file.extras->notify.push_back(readAlertChannel(owner.faults(), each));
     if (const JsonAt *at = owner.find("heartbeat"_L1)) {
         const ObjectReading object(owner.faults(), *at, FileSection::Heartbeat,
                                    FileText::tr("an object with url and interval"));
-        object.readInto(&file.heartbeat.emplace());
+        object.readInto(&file.extras->heartbeat.emplace());
     }
 }
 

@@ -4,6 +4,7 @@
 
 #include "base/TypedText.h"
 #include "cluster/ClusterReading.h"
+#include "cluster/ExtraSettings.h"
 #include "cluster/FieldForms.h"
 #include "cluster/FileText.h"
 #include "cluster/Pods.h"
@@ -55,18 +56,18 @@ void visitPaths(ClusterFile &file, const PathVisitor &visit)
     visitTls(file.tls, visit);
     if (file.gossip)
         visitSecret(file.gossip->key, visit);
-    for (AlertChannel &channel : file.notify) {
+    for (AlertChannel &channel : file.extras->notify) {
         visitSecret(channel.url, visit);
         visitSecret(channel.key, visit);
         visitLogin(channel.login, visit);
         visitTls(channel.tls, visit);
     }
-    if (file.heartbeat)
-        visitSecret(file.heartbeat->url, visit);
-    if (file.prometheus) {
-        visitSecret(file.prometheus->token, visit);
-        visitLogin(file.prometheus->login, visit);
-        visitTls(file.prometheus->tls, visit);
+    if (file.extras->heartbeat)
+        visitSecret(file.extras->heartbeat->url, visit);
+    if (file.extras->prometheus) {
+        visitSecret(file.extras->prometheus->token, visit);
+        visitLogin(file.extras->prometheus->login, visit);
+        visitTls(file.extras->prometheus->tls, visit);
     }
     for (std::vector<Node> *nodes : {&file.nodes, &file.repeatedNodes}) {
         for (Node &node : *nodes) {

@@ -4,6 +4,7 @@
 
 #include "base/Ids.h"
 #include "base/Result.h"
+#include "cluster/Indirect.h"
 
 #include <QByteArray>
 #include <QJsonObject>
@@ -17,6 +18,12 @@
 #include <vector>
 
 namespace rollcall {
+
+// Nearly every source sees this header, so the settings that change most have their own.
+struct Rules;        // RuleSettings.h
+struct AlertChannel; // ExtraSettings.h, like the next two
+struct ExtraSettings;
+struct RecorderSettings;
 
 /// Where a secret is stored. The cluster file holds only this reference, never the secret.
 struct SecretReference
@@ -129,54 +136,6 @@ struct KubernetesSettings
     bool operator==(const KubernetesSettings &) const = default;
 };
 
-/// `prometheus`: a server that has the past of these nodes. It shares no credentials or certificates with them.
-struct PrometheusSettings
-{
-    QUrl url;
-    std::optional<SecretReference> token = {}; ///< for a proxy in front of it
-    std::optional<Login> login = {};           ///< for its own basic authentication
-    TlsSettings tls = {};
-
-    bool operator==(const PrometheusSettings &) const = default;
-};
-
-/// `recorder`: the machine that keeps the history while this computer is off.
-struct RecorderSettings
-{
-    QString ssh;
-    QString cluster; ///< its name there
-
-    bool operator==(const RecorderSettings &) const = default;
-};
-
-/// An entry of `notify`: where messages about problems go.
-struct AlertChannel
-{
-    QString kind = {};                       ///< one of channelKindWords()
-    std::optional<SecretReference> url = {}; ///< absent for e-mail
-    QString minSeverity = QStringLiteral("warning");
-    TlsSettings tls = {};
-    std::optional<SecretReference> key = {}; ///< PagerDuty's integration key
-    QUrl server = {};                        ///< a `url` that is no secret: for e-mail, and optional for PagerDuty
-    // Only for e-mail.
-    QString from = {};
-    QStringList to = {};
-    std::optional<Login> login = {};
-
-    bool isMail() const { return kind == u"email"; }
-    bool isPager() const { return kind == u"pagerduty"; }
-    bool operator==(const AlertChannel &) const = default;
-};
-
-/// `heartbeat`: a URL that is requested for as long as the cluster is being watched.
-struct HeartbeatSettings
-{
-    std::optional<SecretReference> url = {};
-    std::chrono::milliseconds interval{60000};
-
-    bool operator==(const HeartbeatSettings &) const = default;
-};
-
 /// `ssh`: logins for the machines that procedures work on besides the nodes. Each is `user@host`, or empty.
 struct OtherMachines
 {
@@ -192,24 +151,6 @@ struct Retention
     std::chrono::milliseconds minute{std::chrono::hours(24 * 90)};
     std::chrono::milliseconds hour{std::chrono::hours(24 * 365 * 2)};
     bool operator==(const Retention &) const = default;
-};
-
-struct Rules
-{
-    std::chrono::milliseconds clockSkew{2000};
-    std::chrono::milliseconds slow{2000};
-    std::optional<int> goroutineThreshold;
-    double peerFactor = 3;
-    double errorFactor = 3;
-    std::chrono::milliseconds tlsWarning{std::chrono::hours(24 * 30)};
-    std::chrono::milliseconds tlsCritical{std::chrono::hours(24 * 7)};
-    std::chrono::milliseconds deliverySlow{2000};
-    std::chrono::milliseconds upgradeLimit{std::chrono::hours(2)};
-    std::chrono::milliseconds replicaLag{30000};
-    std::chrono::milliseconds logInterval{120000}; ///< between readings of the logs while nothing is wrong; 0: none
-    bool investigate = true;                       ///< whether a problem may cause extra requests
-    QMap<QString, QString> severity;               ///< finding code to `info`, `warning` or `critical`
-    bool operator==(const Rules &) const = default;
 };
 
 /// An additional search by the canary, with the minimum number of hits.
@@ -366,7 +307,6 @@ public:
     enum class Environment { Production, Staging, Test };
     static constexpr int Schema = 1;
 
-    QString schemaUrl; ///< `$schema`, by which editors find the JSON schema; only kept for saving
     QString name;
     QString group; ///< shared by clusters that belong together; may be empty
     Environment environment = Environment::Production;
@@ -384,17 +324,14 @@ public:
     std::optional<GossipSettings> gossip;
     std::optional<std::chrono::milliseconds> startupGrace;
     Retention retention;
-    Rules rules;
+    Indirect<Rules> rules;
     std::optional<Canary> canary;
     std::optional<InstallSettings> install;
     ProxySettings proxy;
     DatabaseSettings database;
     std::optional<KubernetesSettings> kubernetes;
     OtherMachines ssh;
-    std::optional<PrometheusSettings> prometheus;
-    std::optional<RecorderSettings> recorder;
-    std::vector<AlertChannel> notify;
-    std::optional<HeartbeatSettings> heartbeat;
+    Indirect<ExtraSettings> extras;
     std::vector<Node> nodes;
     /// Nodes with the address of an earlier one. They are not watched, only kept for saving.
     std::vector<Node> repeatedNodes;

@@ -1,11 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/ClusterReading.h"
+#include "cluster/ExtraSettings.h"
 #include "cluster/FieldForms.h"
 #include "cluster/FileText.h"
 #include "cluster/NodeAddress.h"
 #include "cluster/Operations.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/RuleSettings.h"
 #include "cluster/TypedJson.h"
 
 #include <QJsonDocument>
@@ -330,15 +332,15 @@ void readCluster(FaultList &faults, const JsonAt &root, ClusterFile &file)
     assign(file.metrics, readMetrics(object, {}));
     assign(file.gossip, readGossip(object, {}));
     readRetention(object, file.retention);
-    readRules(object, file.rules);
+    readRules(object, *file.rules);
     readCanary(object, file);
     assign(file.install, readInstall(object));
     readProxy(object, file.proxy);
     readOtherMachines(object, file.ssh);
-    assign(file.prometheus, readPrometheus(object));
+    assign(file.extras->prometheus, readPrometheus(object));
     if (const JsonAt *recorder = object.find("recorder"_L1))
         ObjectReading(object.faults(), *recorder, FileSection::Recorder, FileText::tr("an object with ssh and cluster"))
-            .readInto(&file.recorder.emplace());
+            .readInto(&file.extras->recorder.emplace());
     readAlerts(object, file);
     readKubernetes(object, file);
     readNodes(object, file);

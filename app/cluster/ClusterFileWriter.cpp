@@ -3,6 +3,8 @@
 #include "cluster/ClusterFile.h"
 #include "cluster/ClusterKeys.h"
 #include "cluster/ClusterReading.h"
+#include "cluster/ExtraSettings.h"
+#include "cluster/RuleSettings.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -107,7 +109,7 @@ public:
         addSwitch(json, u"metrics"_s, FileSection::Metrics, m_file.metrics);
         addSwitch(json, u"gossip"_s, FileSection::Gossip, m_file.gossip);
         json.addIfSet(u"retention"_s, object(Shape::InlineObject, FileSection::Retention, m_file.retention));
-        json.addIfSet(u"rules"_s, rulesJson(m_file.rules));
+        json.addIfSet(u"rules"_s, rulesJson(*m_file.rules));
         if (m_file.canary)
             json.add(u"canary"_s, canaryJson(*m_file.canary));
         if (m_file.install)
@@ -121,13 +123,13 @@ public:
         json.addIfSet(u"proxy"_s, proxy);
         json.addIfSet(u"database"_s, databaseJson(m_file.database));
         json.addIfSet(u"ssh"_s, object(Shape::InlineObject, FileSection::Ssh, m_file.ssh));
-        if (m_file.prometheus)
-            json.add(u"prometheus"_s, prometheusJson(*m_file.prometheus));
-        if (m_file.recorder)
-            json.add(u"recorder"_s, object(Shape::InlineObject, FileSection::Recorder, *m_file.recorder));
+        if (m_file.extras->prometheus)
+            json.add(u"prometheus"_s, prometheusJson(*m_file.extras->prometheus));
+        if (m_file.extras->recorder)
+            json.add(u"recorder"_s, object(Shape::InlineObject, FileSection::Recorder, *m_file.extras->recorder));
         json.addIfSet(u"notify"_s, channelsJson());
-        if (m_file.heartbeat)
-            json.add(u"heartbeat"_s, object(Shape::InlineObject, FileSection::Heartbeat, *m_file.heartbeat));
+        if (m_file.extras->heartbeat)
+            json.add(u"heartbeat"_s, object(Shape::InlineObject, FileSection::Heartbeat, *m_file.extras->heartbeat));
         if (m_file.kubernetes)
             json.add(u"kubernetes"_s, object(Shape::Object, FileSection::Kubernetes, *m_file.kubernetes));
         OrderedJson nodes(Shape::Array);
@@ -235,7 +237,7 @@ private:
     OrderedJson channelsJson() const
     {
         OrderedJson channels(Shape::Array);
-        for (const AlertChannel &channel : m_file.notify) {
+        for (const AlertChannel &channel : m_file.extras->notify) {
             OrderedJson json = object(Shape::Object, FileSection::Channel, channel);
             if (channel.url)
                 json.add(u"url"_s, secretJson(*channel.url));

@@ -7,6 +7,7 @@
 #include "cluster/FieldReading.h"
 #include "cluster/FileText.h"
 #include "cluster/NodeAddress.h"
+#include "cluster/RuleSettings.h"
 
 #include <QHash>
 #include <algorithm>
@@ -32,7 +33,7 @@ QHash<QString, QString> namesByAddress(const ClusterFile &file)
 
 QStringList unknownCodes(const ClusterFile &file)
 {
-    QStringList codes = file.rules.severity.keys();
+    QStringList codes = file.rules->severity.keys();
     codes.removeIf([](const QString &code) { return codeWords().contains(code); });
     return codes;
 }
@@ -106,7 +107,7 @@ std::vector<FileFault> newMistakes(const ClusterFile &file, const ClusterFile &b
                               FileText::tr("expected another address than that of %1").arg(watched.value(address))});
     }
     for (const QString &code : unknownCodes(file)) {
-        if (before.rules.severity.contains(code) || isFull())
+        if (before.rules->severity.contains(code) || isFull())
             continue;
         const QString nearest = nearestWord(code, codeWords());
         faults.push_back({0, 0, memberPath(u"rules.severity"_s, code),

@@ -1,10 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every key of the cluster file. A test compares them with the JSON schema in resources/.
+#include "cluster/ExtraSettings.h"
 #include "cluster/FieldForms.h"
 #include "cluster/FieldReading.h"
 #include "cluster/FileKey.h"
 #include "cluster/Pods.h"
+#include "cluster/RuleSettings.h"
 
 #include <QCoreApplication>
 #include <climits>
@@ -29,6 +31,12 @@ class KeyTable
     {
         static Section defaults;
         return &((section.has_value() ? std::any_cast<Section *>(section) : &defaults)->*member);
+    }
+    template <class Value>
+    static FileKey::Member memberIn(const std::any &section, Value ExtraSettings::*member)
+    {
+        static ExtraSettings defaults;
+        return &((section.has_value() ? *std::any_cast<ClusterFile *>(section)->extras : defaults).*member);
     }
     template <auto Pointer>
     static FileKey::Member of(const std::any &section)
@@ -69,7 +77,7 @@ class KeyTable
 public:
     const std::map<FileSection, std::vector<FileKey>> sections = {
         {FileSection::Cluster,
-         {{"$schema", of<&ClusterFile::schemaUrl>, text(nullptr, QT_TR_NOOP("a URL"))},
+         {{"$schema", of<&ExtraSettings::schemaUrl>, text(nullptr, QT_TR_NOOP("a URL"))},
           required({"schema"}),
           required({"name", of<&ClusterFile::name>, aName, QT_TR_NOOP("Name")}),
           {"group", of<&ClusterFile::group>, aName, QT_TR_NOOP("Group"),

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/NotifyCommand.h"
 #include "alerts/ClusterAlerts.h"
+#include "cluster/ExtraSettings.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -30,7 +31,7 @@ Result<void> NotifyCommand::start()
     if (!engine)
         return engine.error();
     m_engine = std::move(engine).value();
-    m_channels = m_engine->watch().file().notify;
+    m_channels = m_engine->watch().file().extras->notify;
     if (m_channels.empty())
         return Error{u"notify.none"_s, u"%1 has no channel; add one under \"notify\""_s.arg(m_invocation.file)};
     m_question = TrustQuestion::ask(m_engine->awaited(), m_engine->agreements(), m_invocation, m_terminal,

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "alerts/ChannelTest.h"
+#include "cluster/ExtraSettings.h"
 #include "commands/Command.h"
 #include "commands/CommandWatch.h"
 #include "commands/TrustQuestion.h"

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/TrustCommand.h"
 
+#include "cluster/ExtraSettings.h"
 #include "commands/CommandWatch.h"
 #include "health/wording/Wording.h"
 #include "kube/Contexts.h"
@@ -97,7 +98,7 @@ Result<void> TrustCommand::start()
     m_wanted = agreementsFor(file.value());
     const std::vector<Agreement> commands = hostAgreementsFor(file.value());
     m_wanted.insert(m_wanted.end(), commands.begin(), commands.end());
-    if (const auto &recorder = file.value().recorder)
+    if (const auto &recorder = file.value().extras->recorder)
         m_wanted.push_back(agreementOn(*recorder));
     std::vector<Agreement> awaited = m_wanted;
     std::erase_if(awaited, [this](const Agreement &agreement) { return m_agreements.covers(agreement); });

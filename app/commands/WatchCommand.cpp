@@ -4,6 +4,7 @@
 
 #include "alerts/ClusterAlerts.h"
 #include "base/TypedText.h"
+#include "cluster/ExtraSettings.h"
 #include "commands/WindowHistory.h"
 #include "diagnosis/Report.h"
 #include "history/ClusterHistory.h"
@@ -82,7 +83,7 @@ Result<void> WatchCommand::start()
     if (!engine.ok())
         return engine.error();
     m_engine = std::move(engine).value();
-    if (!prepared && m_engine->watch().file().notify.empty())
+    if (!prepared && m_engine->watch().file().extras->notify.empty())
         return prepared.error();
     if (!prepared)
         complain(m_terminal.errors, u"cannot record for now, but alerts are sent: "_s + prepared.error().message);
@@ -130,7 +131,7 @@ Result<void> WatchCommand::keepPage(const QString &path)
 {
     const Watch *watch = &m_engine->watch();
     // A full disk must not stop the alerts. The keeper says so, and tries again.
-    if (Result<void> prepared = PageKeeper::prepare(path); !prepared && watch->file().notify.empty())
+    if (Result<void> prepared = PageKeeper::prepare(path); !prepared && watch->file().extras->notify.empty())
         return prepared;
     m_page = std::make_unique<PageKeeper>(path,
                                           m_history ? m_history->folder() : historyOf(m_invocation.file, watch->file()),
@@ -181,7 +182,7 @@ void WatchCommand::look()
 void WatchCommand::loseOutput()
 {
     const int failure = m_terminal.out.failure();
-    if (failure == 0 || failure == EPIPE || m_engine->watch().file().notify.empty())
+    if (failure == 0 || failure == EPIPE || m_engine->watch().file().extras->notify.empty())
         finish();
     else if (!std::exchange(m_isOutputLost, true))
         complain(m_terminal.errors, u"nothing more is printed, but alerts are sent: "_s + qt_error_string(failure));

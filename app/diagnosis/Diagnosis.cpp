@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/Diagnosis.h"
+#include "cluster/ExtraSettings.h"
 #include "diagnosis/Blame.h"
 #include "diagnosis/Causes.h"
 #include "diagnosis/UserImpact.h"
@@ -127,7 +128,7 @@ void complete(const ClusterFile &file, Problem &problem)
     // Without the time, so that repeated checks agree.
     QString identity = faultOf(cause) + (problem.blamed.empty() ? QString() : file.targetName(problem.blamed.front()));
     // A pager closes by this id, and may serve two clusters whose nodes have the same names.
-    if (std::ranges::any_of(file.notify, &AlertChannel::isPager))
+    if (std::ranges::any_of(file.extras->notify, &AlertChannel::isPager))
         identity += u'|' + file.name;
     problem.id =
         QString::fromLatin1(QCryptographicHash::hash(identity.toUtf8(), QCryptographicHash::Sha1).toHex().left(10));

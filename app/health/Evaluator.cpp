@@ -87,7 +87,7 @@ void Evaluator::observe(const Observation &observation)
     const std::optional<int> condition =
         target.facts.database ? std::optional(databaseCondition(target.facts)) : std::nullopt;
     const FoldResult result =
-        target.fold(observation, m->settings[id.index()], FoldSettings{m->file.rules, m->options.attempts});
+        target.fold(observation, m->settings[id.index()], FoldSettings{*m->file.rules, m->options.attempts});
     if (condition && condition != databaseCondition(target.facts))
         std::ranges::move(rechecksAfterChange(m->input, id, observation.outcome.at), std::back_inserter(m->rechecks));
     if (result.isNewAddress) {
@@ -141,7 +141,7 @@ void Evaluator::runRules(TimePoint now, const QDateTime &utc)
     m->resolveLists();
     m->describeRows();
     m->proxyDistribution.setHostnames(m->rows);
-    m->proxyDistribution.review(now, m->file.rules);
+    m->proxyDistribution.review(now, *m->file.rules);
     m->noteReturns(now, utc);
     m->fillInput(now, utc);
     m->readAgain(now);

@@ -296,7 +296,7 @@ void Evaluator::Private::compareGoroutines(const std::vector<TargetId> &peers)
 
 std::vector<ProposedFinding> Evaluator::Private::runRules(bool &offline)
 {
-    Findings findings(file.rules);
+    Findings findings(*file.rules);
     QString kind;
     offline = isOffline(input, &kind);
     if (offline) {

@@ -3,6 +3,7 @@
 #include "setup/LoginTest.h"
 
 #include "base/PlainText.h"
+#include "cluster/ExtraSettings.h"
 #include "net/Ssh.h"
 #include "watch/RecorderQuestion.h"
 
@@ -28,7 +29,7 @@ LoginTest::LoginTest(const SetupMeans &means, const ClusterFile &file) : m_progr
         return answer.status == 0 ? question.faultOfOutput(answer.output, clock.utc().toMSecsSinceEpoch())
                                   : RecorderQuestion::faultOfExit(answer.status, answer.output, answer.errors);
     };
-    m_attempts.push_back({{.node = file.recorder->ssh, .login = file.recorder->ssh}});
+    m_attempts.push_back({{.node = file.extras->recorder->ssh, .login = file.extras->recorder->ssh}});
     startNext();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trust/ChannelAgreements.h"
+#include "cluster/ExtraSettings.h"
 #include "trust/TrustPlan.h"
 
 using namespace Qt::StringLiterals;
@@ -9,9 +10,9 @@ namespace rollcall {
 
 std::vector<AlertChannel> channelsOf(const ClusterFile &file)
 {
-    std::vector<AlertChannel> channels = file.notify;
-    if (file.heartbeat)
-        channels.push_back({.kind = u"heartbeat"_s, .url = file.heartbeat->url});
+    std::vector<AlertChannel> channels = file.extras->notify;
+    if (file.extras->heartbeat)
+        channels.push_back({.kind = u"heartbeat"_s, .url = file.extras->heartbeat->url});
     return channels;
 }
 

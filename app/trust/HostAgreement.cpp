@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trust/HostAgreement.h"
 
+#include "cluster/ExtraSettings.h"
 #include "cluster/FieldForms.h"
 #include "net/Ssh.h"
 

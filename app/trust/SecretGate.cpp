@@ -3,6 +3,7 @@
 #include "trust/SecretGate.h"
 
 #include "base/ChildEnvironment.h"
+#include "cluster/ExtraSettings.h"
 #include "gossip/Requests.h"
 #include "trust/Agreements.h"
 
@@ -194,7 +195,7 @@ SecretGate::SecretGate(std::shared_ptr<const ClusterFile> file, Agreements *agre
         }
     }
     for (const TrustPlan::Need &need : m_plan.prometheus()) {
-        const TlsSettings &tls = m_file->prometheus->tls;
+        const TlsSettings &tls = m_file->extras->prometheus->tls;
         if (isAgreed(need) && (tls.clientKey || need.secret != clientIdentityOf(tls)))
             names.emplace(*need.secret, m_plan.thingOf(*need.secret).name);
     }
@@ -319,7 +320,7 @@ Result<HttpRequest> SecretGate::prometheusAccess(const QString &proxy) const
                 m_reader->error(reference).value_or(Error{u"secret.pending"_s, u"waiting for "_s + placeOf(reference)});
         return secret.value_or(Secret());
     };
-    const PrometheusSettings &settings = *m_file->prometheus;
+    const PrometheusSettings &settings = *m_file->extras->prometheus;
     HttpRequest request;
     request.url = settings.url;
     request.proxy = proxy;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trust/SecretReader.h"
 
+#include "cluster/ExtraSettings.h"
 #include "secrets/SecretText.h"
 #include "secrets/TypedSecret.h"
 #include "trust/ChannelAgreements.h"
@@ -49,8 +50,8 @@ std::map<SecretReference, SecretUse> usesIn(const ClusterFile &file)
         if (channel.login)
             add(channel.login->password, SecretUse::Password);
     }
-    if (file.prometheus)
-        addCredentials(*file.prometheus);
+    if (file.extras->prometheus)
+        addCredentials(*file.extras->prometheus);
     for (const Node &node : file.nodes) {
         addCredentials(node);
         add(node.healthToken, SecretUse::Token);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trust/TrustPlan.h"
 
+#include "cluster/ExtraSettings.h"
 #include "cluster/NodeAddress.h"
 #include "cluster/Pods.h"
 #include "gossip/MembershipQuery.h"
@@ -169,8 +170,8 @@ public:
     void planPrometheus()
     {
         m_settings = {};
-        m_settings.tls = m_file.prometheus->tls;
-        add(m_plan.m_prometheus, secretsOfPrometheus(m_file), destination(m_file.prometheus->url, {}));
+        m_settings.tls = m_file.extras->prometheus->tls;
+        add(m_plan.m_prometheus, secretsOfPrometheus(m_file), destination(m_file.extras->prometheus->url, {}));
     }
 
 private:
@@ -357,7 +358,7 @@ TrustPlan::TrustPlan(std::shared_ptr<const ClusterFile> file) : m_file(std::move
     }
     if (m_file->canary)
         reader.planCanary();
-    if (m_file->prometheus)
+    if (m_file->extras->prometheus)
         reader.planPrometheus();
     for (const AlertChannel &channel : channelsOf(*m_file)) {
         for (const Agreement &agreement : agreementsOfChannel(channel, m_file->httpProxy))
@@ -409,7 +410,7 @@ std::set<SecretReference> credentialsOfCanary(const TargetSettings &settings)
 
 std::set<SecretReference> secretsOfPrometheus(const ClusterFile &file)
 {
-    const PrometheusSettings settings = file.prometheus.value_or(PrometheusSettings{});
+    const PrometheusSettings settings = file.extras->prometheus.value_or(PrometheusSettings{});
     const auto password = settings.login ? std::optional(settings.login->password) : std::nullopt;
     std::set<SecretReference> secrets;
     for (const auto &secret : {settings.token, password, clientIdentityOf(settings.tls)}) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/GoroutineBaseline.h"
 
+#include "cluster/RuleSettings.h"
 #include "history/ClusterHistory.h"
 #include "history/prometheus/PrometheusSource.h"
 #include "history/samples/ObservationSamples.h"
@@ -92,7 +93,7 @@ void rememberBatch(const std::shared_ptr<const Reading> &reading, std::size_t fr
             const QString &node = line.key.target;
             values.clear();
             for (const SeriesPoint &point : line.points) {
-                const bool isLeak = point.isForeign && looksLikeLeak(answer, line, point, reading->watch.file().rules);
+                const bool isLeak = point.isForeign && looksLikeLeak(answer, line, point, *reading->watch.file().rules);
                 values.push_back({point.at, point.mean, !isLeak && isUsual(reading->told, node, point.at)});
             }
             reading->watch.rememberGoroutines(node, values);

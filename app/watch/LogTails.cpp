@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/LogTails.h"
 
+#include "cluster/RuleSettings.h"
 #include "health/parts/PartSubject.h"
 #include "platform/BackgroundTask.h"
 #include "platform/NamedFile.h"
@@ -82,7 +83,7 @@ void LogTails::readAll()
 
 bool LogTails::lookOnce()
 {
-    if (m_watch.file().rules.investigate)
+    if (m_watch.file().rules->investigate)
         want(witnessesLast(logFocusOf(*m_watch.state()).sick, *m_watch.state()).mid(0, MostHostsAtOnce));
     return !m_wanted.isEmpty();
 }
@@ -113,7 +114,7 @@ void LogTails::noticeTrouble()
     const bool isIdle = !m_fetch && m_wanted.isEmpty() && m_repeatAt == TimePoint::max();
     if (m_isFollowing && (isDue || isIdle))
         readAll();
-    if (!m_options.readsLogs || !state->file->rules.investigate || state->isFirstSweep)
+    if (!m_options.readsLogs || !state->file->rules->investigate || state->isFirstSweep)
         return;
     const LogFocus trouble = logFocusOf(*state);
     // Pods that come and go by themselves are no reason to read logs.

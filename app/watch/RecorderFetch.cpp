@@ -3,6 +3,7 @@
 #include "watch/RecorderFetch.h"
 
 #include "base/Utc.h"
+#include "cluster/ExtraSettings.h"
 #include "health/wording/Wording.h"
 #include "history/ClusterHistory.h"
 #include "history/transfer/HistoryExcerpt.h"
@@ -22,7 +23,7 @@ using namespace std::chrono_literals;
 RecorderFetch::RecorderFetch(ClusterHistory &history, const ClusterFile &file, Clock &clock, const QString &ssh)
     : m_history(history),
       m_clock(clock),
-      m_recorder(*file.recorder),
+      m_recorder(*file.extras->recorder),
       m_question(file, clock.utc().toMSecsSinceEpoch()),
       m_timer(clock.makeTimer([this] { m_round.isAnswerDue ? fail(tr("It did not answer in time.")) : next(); }))
 {

@@ -5,6 +5,7 @@
 #include "base/Clock.h"
 #include "base/Result.h"
 #include "cluster/ClusterFile.h"
+#include "cluster/ExtraSettings.h"
 #include "platform/Job.h"
 #include "watch/RecorderQuestion.h"
 

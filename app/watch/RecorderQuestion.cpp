@@ -4,6 +4,7 @@
 
 #include "base/Clock.h"
 #include "base/Utc.h"
+#include "cluster/ExtraSettings.h"
 #include "health/wording/Wording.h"
 #include "history/transfer/HistoryExcerpt.h"
 #include "net/Ssh.h"
@@ -16,7 +17,10 @@ using namespace Qt::StringLiterals;
 namespace rollcall {
 
 RecorderQuestion::RecorderQuestion(const ClusterFile &file, qint64 now)
-    : m_recorder(*file.recorder), m_marks(HistoryExcerpt::marksOf(file)), m_span(now - 1000, now), m_askedAt(now)
+    : m_recorder(*file.extras->recorder),
+      m_marks(HistoryExcerpt::marksOf(file)),
+      m_span(now - 1000, now),
+      m_askedAt(now)
 {}
 
 void RecorderQuestion::renew(std::pair<qint64, qint64> span, qint64 now)

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "cluster/ClusterFile.h"
+#include "cluster/ExtraSettings.h"
 
 #include <QCoreApplication>
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/StandingLogs.h"
 
+#include "cluster/RuleSettings.h"
 #include "platform/BackgroundTask.h"
 #include "trust/HostAgreement.h"
 
@@ -52,7 +53,7 @@ StandingLogs::StandingLogs(Watch &watch, Clock &clock, const Watch::Options &opt
 void StandingLogs::follow()
 {
     const ClusterStatePtr state = m_watch.state();
-    const Rules &rules = state->file->rules;
+    const Rules &rules = *state->file->rules;
     m_timer->stop();
     if (!rules.investigate || rules.logInterval == 0s || state->file->nodes.size() > MostStandingNodes) {
         m_faults = {};
@@ -111,7 +112,8 @@ void StandingLogs::pace(Backoff &backoff, LogFact::Status status) const
 {
     backoff.failures = status == LogFact::Status::Read ? 0 : std::min(backoff.failures + 1, 4);
     // Frequent failed logins may get this computer banned.
-    const Milliseconds pause = std::max<Milliseconds>(m_watch.file().rules.logInterval, &backoff == &m_api ? 0s : 5min);
+    const Milliseconds pause =
+        std::max<Milliseconds>(m_watch.file().rules->logInterval, &backoff == &m_api ? 0s : 5min);
     backoff.until = m_clock.now() + pause * ((1 << backoff.failures) - 1);
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/TailFacts.h"
 
+#include "cluster/RuleSettings.h"
 #include "diagnosis/Causes.h"
 #include "health/rules/Rules.h"
 #include "logs/LogJudge.h"
@@ -19,7 +20,7 @@ void addNewPatterns(const LogIndex &index, const LogJudgement &judgement, const 
     const auto &upgrade = state.plannedWork.upgrade;
     const QDateTime since =
         upgrade ? upgrade->since
-                : state.plannedWork.reconfiguringUntil.addMSecs(-state.file->rules.upgradeLimit.count());
+                : state.plannedWork.reconfiguringUntil.addMSecs(-state.file->rules->upgradeLimit.count());
     std::map<qsizetype, qint64> upgradedAt; // by node of the index
     for (const TargetStatePtr &target : state.targets) {
         const qsizetype node = index.nodes.indexOf(target->settings.name);

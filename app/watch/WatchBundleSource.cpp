@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/WatchBundleSource.h"
 
+#include "cluster/ExtraSettings.h"
 #include "net/BodyStream.h"
 #include "probe/HttpSequence.h"
 #include "probe/Session.h"
@@ -196,7 +197,7 @@ std::unique_ptr<BundleSource::Exchange> WatchBundleSource::ask(Wish wish)
 
 SeriesSource *WatchBundleSource::prometheus() const
 {
-    return m_watch && m_watch->file().prometheus ? &m_watch->prometheus() : nullptr;
+    return m_watch && m_watch->file().extras->prometheus ? &m_watch->prometheus() : nullptr;
 }
 
 BundleSource::LastKnown WatchBundleSource::lastKnown() const

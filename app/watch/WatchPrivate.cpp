@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/WatchPrivate.h"
 
+#include "cluster/ExtraSettings.h"
 #include "cluster/Pods.h"
 #include "net/SystemProxy.h"
 #include "watch/FormerProbes.h"
@@ -586,10 +587,10 @@ void Watch::Private::startCanary()
 
 void Watch::Private::connectPrometheus()
 {
-    if (!m_file->prometheus)
+    if (!m_file->extras->prometheus)
         return m_prometheus.configure(m_file, Error{});
     WatchedTarget server; // reached like a node
-    server.settings.url = m_file->prometheus->url;
+    server.settings.url = m_file->extras->prometheus->url;
     const Result<HttpRequest> access = m_secrets->prometheusAccess(proxyOf(server));
     if (access)
         m_redaction.learnAccess(access.value());

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/Watches.h"
 
+#include "cluster/ExtraSettings.h"
+#include "cluster/RuleSettings.h"
 #include "history/HistoryFolders.h"
 #include "history/prometheus/BackfilledSeries.h"
 #include "history/prometheus/PrometheusSource.h"
@@ -156,7 +158,7 @@ void Watches::startFetch(Entry &entry, const ClusterFile &file)
         return;
     entry.fetch.reset();
     entry.history->setFetchNote({});
-    if (file.recorder && d->agreements && d->agreements->covers(agreementOn(*file.recorder)))
+    if (file.extras->recorder && d->agreements && d->agreements->covers(agreementOn(*file.extras->recorder)))
         entry.fetch = std::make_unique<RecorderFetch>(*entry.history, file, d->clock);
 }
 
@@ -183,7 +185,7 @@ AgreementRequest Watches::awaited(int index) const
 {
     AgreementRequest request;
     request.agreements = at(index).watch->awaitedAgreements();
-    if (const auto &recorder = at(index).watch->file().recorder;
+    if (const auto &recorder = at(index).watch->file().extras->recorder;
         recorder && d->agreements && at(index).history && !at(index).fetch)
         request.agreements.push_back(agreementOn(*recorder));
     if (d->agreements && !request.agreements.empty()) {
@@ -242,7 +244,7 @@ Result<void> Watches::reload(int index)
 
 Result<void> Watches::setGoroutineThreshold(int index, int threshold)
 {
-    return edit(index, [threshold](ClusterFile &file) { file.rules.goroutineThreshold = threshold; });
+    return edit(index, [threshold](ClusterFile &file) { file.rules->goroutineThreshold = threshold; });
 }
 
 Result<void> Watches::setInstall(int index, const InstallSettings &install)

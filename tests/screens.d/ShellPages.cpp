@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/RuleSettings.h"
 #include "screens.d/Stage.h"
 #include "support/ScriptedBundle.h"
 #include "support/WholeWindow.h"
@@ -35,7 +36,7 @@ void shellPages(const MakeStage &make)
         ClusterFixture fixture(u"production"_s, look.nodes, whole.maker.clock(), look.nodes > 1);
         fixture.agreed().breakDown(0);
         if (look.nodes > 1)
-            fixture.goroutineLeak(2).file.rules.goroutineThreshold = 2000;
+            fixture.goroutineLeak(2).file.rules->goroutineThreshold = 2000;
         whole.clusters.publish(whole.key, fixture.state());
         MainWindow &window = whole.open(look.size);
         window.shell().setWall(look.isWall);

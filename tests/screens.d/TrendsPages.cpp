@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "screens.d/Stage.h"
 
+#include "cluster/RuleSettings.h"
 #include "support/LeakInspection.h"
 #include "support/SyntheticSeries.h"
 #include "ui/charts/TimeChart.h"
@@ -87,7 +88,7 @@ void trendsPages(const MakeStage &make)
         fill(source, now);
         stage->clusters.seriesOfAll = &source;
         ClusterFixture fixture(u"production"_s, 5, stage->clock);
-        fixture.file.rules.goroutineThreshold = 1000;
+        fixture.file.rules->goroutineThreshold = 1000;
         fixture.target(3).facts.inspected = leakInspection(stage->clock.utc());
         stage->clusters.add(fixture);
         stage->window(size).showPage(u"trends"_s);

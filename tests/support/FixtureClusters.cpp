@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/FixtureClusters.h"
+#include "cluster/RuleSettings.h"
 
 #include <QFileInfo>
 
@@ -76,7 +77,7 @@ Result<void> FixtureClusters::setGoroutineThreshold(ClusterKey key, int threshol
     if (!thresholdError.isEmpty())
         return Error{QStringLiteral("refused"), thresholdError};
     thresholds.push_back(threshold);
-    fixture(key).file.rules.goroutineThreshold = threshold;
+    fixture(key).file.rules->goroutineThreshold = threshold;
     publish(key);
     return {};
 }

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/ExtraSettings.h"
 #include "platform/SavedFile.h"
 #include "secrets/SecretVault.h"
 #include "support/FakeClock.h"
@@ -81,7 +82,7 @@ TEST_F(AlertChannelsTest, APastedUrlIsTestedSavedAndUsed)
     status = 404;
     click(u"test"_s);
     EXPECT_TRUE(says(u"status"_s, u"failed: HTTP 404"_s));
-    EXPECT_TRUE(ClusterFile::load(path).value().notify.empty());
+    EXPECT_TRUE(ClusterFile::load(path).value().extras->notify.empty());
     status = 200;
     click(u"test"_s);
     EXPECT_TRUE(says(u"channelResult"_s, u"accepted: HTTP 200: ok"_s));
@@ -114,8 +115,8 @@ TEST_F(AlertChannelsTest, AHandWrittenFileKeepsItsLayout)
             return !page.findChild<QLineEdit *>();
         }));
     }
-    EXPECT_EQ(clusters.state(key)->file->notify.size(), 2U);
-    EXPECT_TRUE(clusters.state(key)->file->heartbeat);
+    EXPECT_EQ(clusters.state(key)->file->extras->notify.size(), 2U);
+    EXPECT_TRUE(clusters.state(key)->file->extras->heartbeat);
     for (int i = 0; i < 3; ++i) {
         click(u"removeChannel"_s);
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
@@ -144,10 +145,10 @@ TEST_F(AlertChannelsTest, AChannelFromAnotherEditorIsTakenUp)
     clock.advance(std::chrono::seconds(20));
     test::settle();
     ClusterFile file = ClusterFile::load(path).value();
-    file.notify.push_back({u"chat"_s, SecretReference{SecretReference::Kind::Environment, u"HOOK"_s}});
+    file.extras->notify.push_back({u"chat"_s, SecretReference{SecretReference::Kind::Environment, u"HOOK"_s}});
     ASSERT_TRUE(file.save(path).ok());
     EXPECT_TRUE(says(u"channelTroubles"_s, u"nobody has agreed"_s));
-    EXPECT_EQ(clusters.state(key)->file->notify, file.notify);
+    EXPECT_EQ(clusters.state(key)->file->extras->notify, file.extras->notify);
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "WindowFixture.h"
+#include "cluster/RuleSettings.h"
 #include "support/ClippedText.h"
 #include "ui/parts/CodeBlock.h"
 #include "ui/parts/SegmentedSwitch.h"
@@ -145,7 +146,7 @@ TEST_F(BoardCardsTest, TheHeaderHasTheForecastOfALeakOnce)
     EXPECT_EQ(forecasts(), 1);
     ClusterFixture young = nodes(3).add(Code::GoroutinesAbovePeers, {1},
                                         {{u"goroutines"_s, 700}, {u"median"_s, 300}, {u"perMinute"_s, 100}});
-    young.file.rules.goroutineThreshold = 1500;
+    young.file.rules->goroutineThreshold = 1500;
     clusters.publish(key, young.state());
     EXPECT_EQ(forecasts(), 1);
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "WindowFixture.h"
 
+#include "cluster/ExtraSettings.h"
 #include "ui/CloseQuestions.h"
 #include "ui/CommandPalette.h"
 #include "ui/FileOpener.h"
@@ -219,7 +220,7 @@ TEST_F(MainWindowTest, QuittingAsksOnlyIfAlertsWouldStop)
     window().findChild<CloseQuestions *>()->confirmQuit([&hasQuit] { hasQuit = true; });
     EXPECT_TRUE(hasQuit);
 
-    clusters.fixture(key).file.notify.emplace_back();
+    clusters.fixture(key).file.extras->notify.emplace_back();
     clusters.publish(key);
     press(Qt::Key_Q, Qt::ControlModifier);
     EXPECT_TRUE(prompts.questions.value(0).startsWith(u"Alerts for chat stop"));

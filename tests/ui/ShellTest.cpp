@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The whole window over a real watch and history: rail, header, panels, the time strip and the ways between pages.
+#include "cluster/RuleSettings.h"
 #include "support/Places.h"
 #include "support/PrintTo.h"
 #include "support/ScriptedBundle.h"
@@ -249,7 +250,7 @@ TEST_F(ShellTest, TheBoardSaysWhatWasNotWatchedAndLeadsToTheUpgrade)
 
 TEST_F(ShellTest, TheBoardsChartHasThresholdAndForecast)
 {
-    whole.clusters.fixture(whole.key).goroutineLeak(2).file.rules.goroutineThreshold = 2000;
+    whole.clusters.fixture(whole.key).goroutineLeak(2).file.rules->goroutineThreshold = 2000;
     whole.clusters.publish(whole.key);
     const ChartContent &content = child("boardTrend").findChild<TimeChart *>()->content();
     EXPECT_EQ(content.threshold, 2000);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "WindowFixture.h"
 
+#include "cluster/RuleSettings.h"
 #include "support/LeakInspection.h"
 #include "support/StrictMessages.h"
 #include "support/SyntheticSeries.h"
@@ -61,7 +62,7 @@ protected:
     {
         ClusterFixture fixture = nodes(3);
         fixture.file.environment = environment;
-        fixture.file.rules.goroutineThreshold = 600;
+        fixture.file.rules->goroutineThreshold = 600;
         clusters.seriesOfAll = &source;
         key = clusters.add(fixture);
         window();

@@ -4,6 +4,7 @@
 #include "alerts/AlertText.h"
 #include "alerts/ClusterAlerts.h"
 #include "base/PlainText.h"
+#include "cluster/ExtraSettings.h"
 #include "cluster/MailForms.h"
 #include "secrets/SecretVault.h"
 #include "ui/dialogs/DialogLayout.h"
@@ -118,7 +119,7 @@ void ChannelForm::makeForm(const Theme &theme)
     m_kind->setObjectName(u"kind"_s);
     m_kind->setAccessibleName(tr("Kind"));
     for (const ChannelKindRow &row : ChannelKindRows) {
-        if (row.kind != "heartbeat"_L1 || !m_file.heartbeat)
+        if (row.kind != "heartbeat"_L1 || !m_file.extras->heartbeat)
             m_kind->addItem(tr(row.title));
     }
     m_url = add(tr("URL"), u"url"_s, {});

@@ -3,6 +3,7 @@
 #include "ui/alerts/ChannelSettings.h"
 #include "alerts/ClusterAlerts.h"
 #include "base/PlainText.h"
+#include "cluster/ExtraSettings.h"
 #include "secrets/SecretVault.h"
 #include "trust/ChannelAgreements.h"
 #include "ui/Prompts.h"
@@ -156,7 +157,7 @@ void ChannelSettings::remove(const AlertChannel &channel)
     m_prompts.confirm(this, question, [this, cluster = m_cluster, channel] {
         m_add->setFocus();
         const Result<void> done = edit(cluster, [&channel](ClusterChange &change) {
-            const std::vector<AlertChannel> &listed = change.before().value().notify;
+            const std::vector<AlertChannel> &listed = change.before().value().extras->notify;
             for (std::size_t i = listed.size(); i-- > 0;) {
                 if (listed[i] == channel)
                     change.draft().removeEntry(u"notify[%1]"_s.arg(i));

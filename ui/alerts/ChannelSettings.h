@@ -3,6 +3,7 @@
 #pragma once
 
 #include "alerts/ChannelTest.h"
+#include "cluster/ExtraSettings.h"
 #include "ui/models/ClusterHandle.h"
 #include "ui/widgets/SettingRows.h"
 #include <QPushButton>

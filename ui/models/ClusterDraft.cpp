@@ -3,6 +3,7 @@
 #include "ui/models/ClusterDraft.h"
 
 #include "base/TypedText.h"
+#include "cluster/ExtraSettings.h"
 #include "cluster/FieldForms.h"
 #include "cluster/FileWarnings.h"
 #include "cluster/JsonPositions.h"
@@ -214,7 +215,7 @@ QString ClusterDraft::addProbe()
 void ClusterDraft::addChannel(const AlertChannel &channel)
 {
     ClusterFile alone;
-    alone.notify = {channel};
+    alone.extras->notify = {channel};
     const QJsonValue entry = ClusterDraft(alone.toJson()).value(u"notify[0]"_s);
     const qsizetype count = value(u"notify"_s).toArray().size();
     if (channel.kind == "heartbeat"_L1)

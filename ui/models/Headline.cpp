@@ -67,7 +67,7 @@ double secondsToThreshold(const ClusterState &state, const Finding &finding)
         return finding.evidence[u"timeToThreshold"].toDouble();
     // Too young for a fitted forecast, so its recent pace is carried on.
     const double threshold =
-        goroutineThresholdOf(state.target(finding.targets.front()).facts, state.file->rules).value_or(0);
+        goroutineThresholdOf(state.target(finding.targets.front()).facts, *state.file->rules).value_or(0);
     return 60 * std::ceil((threshold - finding.evidence[u"goroutines"].toDouble()) / pace);
 }
 

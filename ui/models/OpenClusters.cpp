@@ -3,6 +3,7 @@
 #include "ui/models/OpenClusters.h"
 
 #include "bundle/collect/BundleSource.h"
+#include "cluster/ExtraSettings.h"
 
 #include <QCoreApplication>
 #include <algorithm>
@@ -23,8 +24,8 @@ bool OpenClusters::awaitsAgreement(ClusterKey key) const
 {
     const ClusterStatePtr now = state(key);
     // These are no targets, so no finding tells of what they wait for.
-    const bool hasOthers =
-        now->file->recorder || now->file->prometheus || now->file->heartbeat || !now->file->notify.empty();
+    const bool hasOthers = now->file->extras->recorder || now->file->extras->prometheus ||
+                           now->file->extras->heartbeat || !now->file->extras->notify.empty();
     return !isRecorded() && (std::ranges::count(now->findings, Code::SecretUntrusted, &Finding::code) > 0 ||
                              (hasOthers && !awaited(key).agreements.empty()));
 }

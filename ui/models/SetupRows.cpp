@@ -3,6 +3,7 @@
 #include "ui/models/SetupRows.h"
 
 #include "base/PlainText.h"
+#include "cluster/ExtraSettings.h"
 #include "cluster/ProductProfile.h"
 #include "health/state/Coverage.h"
 #include "health/wording/CoverageWording.h"
@@ -193,10 +194,10 @@ std::vector<SetupRow> SetupRow::of(const ClusterState &state)
     }
     if (!file.kubernetes)
         rows.push_back(hostsRow(file));
-    rows.push_back(file.notify.empty() ? SetupRow{Kind::Alerts, Status::Open, tr("No channel yet")}
-                                       : SetupRow{Kind::Alerts, Status::Done});
-    rows.push_back(file.recorder ? SetupRow{Kind::Recorder, Status::Unproven, file.recorder->ssh}
-                                 : SetupRow{Kind::Recorder, Status::Open, tr("Needs a machine that stays on")});
+    rows.push_back(file.extras->notify.empty() ? SetupRow{Kind::Alerts, Status::Open, tr("No channel yet")}
+                                               : SetupRow{Kind::Alerts, Status::Done});
+    rows.push_back(file.extras->recorder ? SetupRow{Kind::Recorder, Status::Unproven, file.extras->recorder->ssh}
+                                         : SetupRow{Kind::Recorder, Status::Open, tr("Needs a machine that stays on")});
     return rows;
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/TrendsModel.h"
 
+#include "cluster/RuleSettings.h"
 #include "health/tracking/TargetTracker.h"
 #include "ui/models/Words.h"
 
@@ -563,11 +564,11 @@ std::optional<int> TrendsModel::threshold() const
     if (!m_cluster.isOpen())
         return std::nullopt;
     const ClusterStatePtr state = m_clusters.state(m_cluster);
-    std::optional<int> lowest = state->file->rules.goroutineThreshold;
+    std::optional<int> lowest = state->file->rules->goroutineThreshold;
     if (lowest)
         return lowest;
     for (const TargetStatePtr &target : state->targets) {
-        if (const auto own = goroutineThresholdOf(target->facts, state->file->rules);
+        if (const auto own = goroutineThresholdOf(target->facts, *state->file->rules);
             own && (!lowest || *own < *lowest))
             lowest = static_cast<int>(*own);
     }

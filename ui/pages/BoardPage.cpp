@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/BoardPage.h"
 
+#include "cluster/ExtraSettings.h"
 #include "history/ClusterHistory.h"
 #include "trust/HostAgreement.h"
 #include "ui/models/Words.h"
@@ -196,8 +197,8 @@ void BoardPage::refresh()
             say(key, prefix + error);
         if (m_clusters.awaitsAgreement(key))
             say(key,
-                prefix + (state->file->recorder &&
-                                  m_clusters.awaited(key).agreements == std::vector{agreementOn(*state->file->recorder)}
+                prefix + (state->file->extras->recorder && m_clusters.awaited(key).agreements ==
+                                                               std::vector{agreementOn(*state->file->extras->recorder)}
                               ? tr("Fetching the history from the recorder needs your consent.")
                               : tr("Some secrets of this cluster's file need your consent before they are sent.")),
                 tr("&Review…"));

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "bundle/collect/ClusterNames.h"
+#include "cluster/ExtraSettings.h"
 
 #include <algorithm>
 
@@ -123,19 +124,19 @@ void teachNames(Pseudonyms &pseudonyms, const ClusterState &state)
         if (node.login)
             names.addUser(node.login->user);
     }
-    for (const AlertChannel &channel : state.file->notify) {
+    for (const AlertChannel &channel : state.file->extras->notify) {
         names.addHost(channel.server.host());
         for (const QString &address : channel.to + QStringList{channel.from})
             names.addPlace(address);
         if (channel.login)
             names.addUser(channel.login->user);
     }
-    if (const auto &recorder = state.file->recorder) {
+    if (const auto &recorder = state.file->extras->recorder) {
         names.addPlace(recorder->ssh);
         if (recorder->cluster.startsWith(u"/home/"))
             names.addUser(recorder->cluster.section(u'/', 2, 2));
     }
-    if (const auto &prometheus = state.file->prometheus) {
+    if (const auto &prometheus = state.file->extras->prometheus) {
         names.addHost(prometheus->url.host());
         if (prometheus->login)
             names.users.append(prometheus->login->user);

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/RuleSettings.h"
 #include "diagnosis/checks/Examination.h"
 #include "health/catalogue/HostRows.h"
 #include "health/catalogue/KnownCauses.h"
@@ -42,7 +43,7 @@ void applyHostRow(Examination &exam, const TargetState &node, const QJsonObject 
 QString whyNotInspected(const Examination &exam, const TargetSettings &node, const QJsonObject &seen)
 {
     const char *text = QT_TRANSLATE_NOOP("Wording", "no result");
-    if (!exam.state.file->rules.investigate)
+    if (!exam.state.file->rules->investigate)
         text = QT_TRANSLATE_NOOP("Wording", "rules.investigate is off");
     else if (seen[u"late"].toBool())
         text = QT_TRANSLATE_NOOP("Wording", "no answer in time");

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/gates/Stickiness.h"
 
+#include "cluster/RuleSettings.h"
 #include "guide/gates/Judging.h"
 
 #include <algorithm>
@@ -52,7 +53,7 @@ bool isProxySpreading(const ClusterState &state)
 
 bool isStickyOnPurpose(const ClusterFile &file)
 {
-    return severityFromName(file.rules.severity.value(codeName(Code::ProxyNodeNotReached))) == Severity::Info;
+    return severityFromName(file.rules->severity.value(codeName(Code::ProxyNodeNotReached))) == Severity::Info;
 }
 
 } // namespace rollcall::gates

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/Expectations.h"
 
+#include "cluster/RuleSettings.h"
 #include "guide/rollout/RolloutReport.h"
 
 #include <algorithm>
@@ -73,7 +74,7 @@ PlannedWork expectationsOf(const RolloutState &state, const ClusterFile *file)
     if (!state.current())
         return expected;
     const ProcedurePlan &plan = *state.plan;
-    const qint64 limit = (file ? file->rules.upgradeLimit : Rules().upgradeLimit).count();
+    const qint64 limit = (file ? file->rules->upgradeLimit : Rules().upgradeLimit).count();
     for (const QString &node : plan.nodes) {
         const QDateTime worked =
             since(state, [&node](const ProcedureStep &step) { return step.worked.contains(node); });

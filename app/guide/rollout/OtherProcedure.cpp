@@ -3,6 +3,7 @@
 #include "guide/rollout/OtherProcedure.h"
 
 #include "base/ShellQuoting.h"
+#include "cluster/RuleSettings.h"
 #include "guide/rollout/Journal.h"
 #include "guide/rollout/OngoingWork.h"
 #include "guide/rollout/RolloutState.h"
@@ -21,7 +22,7 @@ bool isInForce(const PlannedWork &work, const ClusterFile &file, const QDateTime
 {
     const auto lasts = [&utc](const PlannedWork::Work &each) { return utc < each.until; };
     return std::ranges::any_of(work.works, lasts) || std::ranges::any_of(work.drains, lasts) ||
-           (work.upgrade && utc < work.upgrade->since.addMSecs(file.rules.upgradeLimit.count()));
+           (work.upgrade && utc < work.upgrade->since.addMSecs(file.rules->upgradeLimit.count()));
 }
 
 } // namespace

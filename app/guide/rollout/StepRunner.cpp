@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/rollout/StepRunner.h"
 
+#include "cluster/RuleSettings.h"
 #include "guide/rollout/RolloutReport.h"
 #include "guide/rollout/StepAdvice.h"
 #include "host/RemoteRun.h"
@@ -122,7 +123,7 @@ StepOffer StepRunner::offer(bool isWhole) const
         !m_rollout.unsafeGates().empty())
         return {};
     const ProcedureStep &step = *state.current();
-    StepOffer offer{.step = step.id, .limit = m_file->rules.upgradeLimit, .earlierRuns = state.runs.size()};
+    StepOffer offer{.step = step.id, .limit = m_file->rules->upgradeLimit, .earlierRuns = state.runs.size()};
     for (std::size_t i = 0; i < step.commands.size(); ++i) {
         const ProcedureCommand &command = step.commands[i];
         if (const QString login = loginOf(command.host); login.isEmpty())

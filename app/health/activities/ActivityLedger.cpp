@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/activities/ActivityLedger.h"
+#include "cluster/RuleSettings.h"
 
 using namespace std::chrono_literals;
 
@@ -33,7 +34,7 @@ bool ActivityLedger::add(TargetId id, const MetricsFact &metrics, TimePoint at, 
     const std::optional<TimePoint> before = m_endedAt;
     if (m_round.nodes.contains(id))
         endRound();
-    m_round.noticed = double(file.rules.slow / 1.0s);
+    m_round.noticed = double(file.rules->slow / 1.0s);
     m_round.isLast = isLast;
     if (isFirst) {
         for (const auto &[index, totals] : metrics.attempts.asKeyValueRange())

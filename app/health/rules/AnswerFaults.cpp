@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/rules/Rules.h"
 
+#include "cluster/RuleSettings.h"
 #include "health/rules/ValueTable.h"
 #include "health/wording/Wording.h"
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What nodes report of their connection pools, replicas, jobs and search engine.
+#include "cluster/RuleSettings.h"
 #include "health/rules/JobRule.h"
 #include "health/rules/Rules.h"
 #include "health/state/Databases.h"

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the database servers report.
+#include "cluster/RuleSettings.h"
 #include "health/rules/Rules.h"
 #include "health/state/Blockages.h"
 #include "health/state/ConnectionLimits.h"

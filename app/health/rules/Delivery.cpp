@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/RuleSettings.h"
 #include "health/rules/Rules.h"
 
 #include <algorithm>

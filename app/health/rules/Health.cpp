@@ -3,6 +3,7 @@
 #include "health/rules/Rules.h"
 
 #include "cluster/ProductProfile.h"
+#include "cluster/RuleSettings.h"
 #include "health/parts/PartKind.h"
 
 #include <algorithm>

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/rules/HostCauses.h"
 
+#include "cluster/RuleSettings.h"
 #include "health/catalogue/HostRows.h"
 
 namespace rollcall {

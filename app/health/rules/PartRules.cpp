@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/rules/PartRules.h"
 
+#include "cluster/RuleSettings.h"
 #include "health/parts/PartSubject.h"
 #include "health/parts/PartUses.h"
 #include "health/tracking/UserTraffic.h"

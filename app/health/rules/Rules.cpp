@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/rules/Rules.h"
 
+#include "cluster/RuleSettings.h"
 #include "health/rules/DumpRules.h"
 #include "health/rules/Overload.h"
 #include "health/rules/PartRules.h"

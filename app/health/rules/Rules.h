@@ -53,7 +53,7 @@ struct RuleInput
     int attempts = 2; ///< failed attempts before a target counts as down
 
     const TargetInput &target(TargetId id) const { return targets[id.index()]; }
-    const Rules &rules() const { return file->rules; }
+    const Rules &rules() const { return *file->rules; }
 };
 
 /// The output of a rule, before it is confirmed over time.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/state/PlannedWork.h"
 
+#include "cluster/RuleSettings.h"
 #include "health/rules/Rules.h"
 #include "health/tracking/WorkInProgress.h"
 
@@ -53,7 +54,7 @@ std::vector<TargetId> overdueNodes(std::vector<PlannedWork::Work> works, const C
 bool wasOverdueBefore(const PlannedWork &planned, const ClusterFile &file, TargetId node)
 {
     const auto work = std::ranges::find(planned.works, file.targetName(node), &PlannedWork::Work::node);
-    return planned.isRollback && work->dueAt.msecsTo(work->until) >= file.rules.upgradeLimit.count();
+    return planned.isRollback && work->dueAt.msecsTo(work->until) >= file.rules->upgradeLimit.count();
 }
 
 /// Whether it is normal while pods join and leave.
@@ -107,7 +108,7 @@ void applyPlannedWork(const PlannedWork &expectations, const ClusterFile &file, 
         drained.push_back(file.proxyId()); // the finding names the proxy, too
     const std::vector<TargetId> overdue = overdueNodes(expectations.works, file, utc);
     const auto &upgrade = expectations.upgrade;
-    const bool isUpgrading = upgrade && utc < upgrade->since.addMSecs(file.rules.upgradeLimit.count());
+    const bool isUpgrading = upgrade && utc < upgrade->since.addMSecs(file.rules->upgradeLimit.count());
     const bool isReconfiguring = expectations.reconfiguringUntil.isValid() && utc < expectations.reconfiguringUntil;
     for (ProposedFinding &each : findings) {
         Finding &finding = each.finding;

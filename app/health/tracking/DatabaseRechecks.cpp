@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/tracking/DatabaseRechecks.h"
 
+#include "cluster/RuleSettings.h"
 #include "health/state/Databases.h"
 
 namespace rollcall {

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/tracking/ProxyDistribution.h"
+#include "cluster/RuleSettings.h"
 
 #include <QHostAddress>
 #include <algorithm>

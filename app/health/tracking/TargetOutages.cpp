@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The part of TargetTracker that tells an outage from a single failure, and ends what an outage or a removed probe
 // left.
+#include "cluster/RuleSettings.h"
 #include "health/tracking/TargetTracker.h"
 
 #include <algorithm>

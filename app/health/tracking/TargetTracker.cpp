@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/tracking/TargetTracker.h"
 
+#include "cluster/RuleSettings.h"
 #include "health/parts/PartUses.h"
 #include "health/state/Databases.h"
 #include "health/state/Replication.h"

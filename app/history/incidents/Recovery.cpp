@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/incidents/Recovery.h"
+#include "cluster/RuleSettings.h"
 #include "health/catalogue/Entry.h"
 #include "health/state/Databases.h"
 #include "history/incidents/RecoveryEvidence.h"
@@ -218,9 +219,9 @@ Milliseconds Recovery::warmUpOf(Code code, const ClusterFile &file)
         return 20 * file.interval;
     case Code::DatabaseReplicaLag:
     case Code::DatabaseBlocked:
-        return file.rules.replicaLag + 2 * file.interval;
+        return file.rules->replicaLag + 2 * file.interval;
     default:
-        return familyOf(code) == Family::Logs ? file.rules.logInterval + std::chrono::minutes(15) : Milliseconds();
+        return familyOf(code) == Family::Logs ? file.rules->logInterval + std::chrono::minutes(15) : Milliseconds();
     }
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/uptime/UptimeTracker.h"
 
+#include "cluster/ExtraSettings.h"
 #include "diagnosis/UserImpact.h"
 #include "health/activities/ActivityStates.h"
 
@@ -69,7 +70,7 @@ std::optional<UptimeSpan> uptimeOf(const ClusterState &state, const std::vector<
     const auto isSilent = [](const TargetStatePtr &each) {
         return !each->facts.reachability.isLive() && each->facts.reachability.failure == NetFailure::Timeout;
     };
-    if (state.file->recorder && std::ranges::all_of(stable.targets, isSilent))
+    if (state.file->extras->recorder && std::ranges::all_of(stable.targets, isSilent))
         return std::nullopt;
     UptimeSpan span{.from = state.utc.toMSecsSinceEpoch(), .to = state.utc.toMSecsSinceEpoch()};
     if (impact.isFelt())

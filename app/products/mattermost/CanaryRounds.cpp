@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "products/mattermost/CanaryRounds.h"
 
+#include "cluster/RuleSettings.h"
 #include "products/mattermost/CanaryProxy.h"
 
 #include <algorithm>
@@ -277,7 +278,7 @@ void Rounds::judge(const Turn &turn)
         if (!latency && (!receiver->isListening() || !m_context.takesPart(to) || !m_context.takesPart(from)))
             continue;
         m_ledger.record(from, to, latency);
-        doubt.isLoss = doubt.isLoss || !latency || *latency > m_context.file->rules.deliverySlow;
+        doubt.isLoss = doubt.isLoss || !latency || *latency > m_context.file->rules->deliverySlow;
         isLost = isLost || !latency;
     }
     if (m_context.isOneRound) {

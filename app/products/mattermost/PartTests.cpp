@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/JsonReading.h"
+#include "cluster/RuleSettings.h"
 #include "health/parts/PartKind.h"
 #include "products/Common.h"
 #include "products/mattermost/Mattermost.h"
@@ -13,7 +14,7 @@ std::vector<ProbeSpecPtr> makePartTests(const ClusterFile &file, const probes::T
 {
     std::vector<ProbeSpecPtr> specs;
     for (const PartKind &part : partKinds()) {
-        if (part.test.isEmpty() || !target.credentials.token || !file.rules.investigate)
+        if (part.test.isEmpty() || !target.credentials.token || !file.rules->investigate)
             continue;
         const QByteArray id = part.testProbe().toUtf8();
         const QByteArray path = part.test.toUtf8();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/inspection/GoroutineInspector.h"
 #include "cluster/ProductProfile.h"
+#include "cluster/RuleSettings.h"
 #include "stacks/Places.h"
 
 using namespace Qt::StringLiterals;
@@ -48,7 +49,7 @@ QStringList suspectsOf(const ClusterState &state)
             add(finding);
     }
     names.removeDuplicates();
-    return state.file->rules.investigate ? names : QStringList();
+    return state.file->rules->investigate ? names : QStringList();
 }
 
 const TargetState *inspectedNode(const ClusterState &state, const QString &name)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/inspection/HostInspector.h"
 #include "base/PlainText.h"
+#include "cluster/RuleSettings.h"
 #include "diagnosis/checks/Leads.h"
 #include "health/parts/PartStates.h"
 #include "trust/HostAgreement.h"
@@ -73,7 +74,7 @@ HostInspector::HostInspector(Watch &watch, Clock &clock, Watch::Options options,
 void HostInspector::lookAhead()
 {
     const ClusterFile &file = m_watch.file();
-    for (int i = 0; m_hosts && file.rules.investigate && i < std::ssize(file.nodes) && m_visits.size() < MostVisits;
+    for (int i = 0; m_hosts && file.rules->investigate && i < std::ssize(file.nodes) && m_visits.size() < MostVisits;
          ++i) {
         if (m_factsOf(TargetId{i}).reachability.failure != NetFailure::Timeout)
             continue;
@@ -93,7 +94,7 @@ bool HostInspector::lookOnce()
     const ClusterStatePtr state = m_watch.state();
     if (!m_hosts || state->isPaused || state->isOffline || (state->isFirstSweep && !m_isOneRound))
         return false;
-    const WantedCommands wanted = state->file->rules.investigate ? wantedCommands(*state) : WantedCommands();
+    const WantedCommands wanted = state->file->rules->investigate ? wantedCommands(*state) : WantedCommands();
     QStringList outdated;
     for (const auto &[name, visit] : m_visits) {
         if (!wanted.contains(name))

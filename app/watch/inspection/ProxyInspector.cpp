@@ -3,6 +3,7 @@
 #include "watch/inspection/ProxyInspector.h"
 
 #include "base/PlainText.h"
+#include "cluster/RuleSettings.h"
 #include "health/state/Balancer.h"
 #include "trust/HostAgreement.h"
 #include "watch/inspection/ProxyReader.h"
@@ -37,7 +38,7 @@ bool ProxyInspector::lookOnce()
         (state->isFirstSweep && !m_isOneRound))
         return false;
     const HostMachine machine = proxyMachineOf(file);
-    if (!file.rules.investigate || machine.login.isEmpty() || proxyKindOf(*state) != machine.install.service ||
+    if (!file.rules->investigate || machine.login.isEmpty() || proxyKindOf(*state) != machine.install.service ||
         std::ranges::none_of(inspectionCommands(machine), std::bind_front(m_isAgreed, machine))) {
         if (std::exchange(m_at, std::nullopt))
             m_tell(file.targetName(file.proxyId()), {u"proxy"_s});
@@ -49,8 +50,8 @@ bool ProxyInspector::lookOnce()
             symptoms.insert(finding.code);
     }
     Milliseconds pause = file.interval * (symptoms != m_symptoms ? 1 : symptoms.isEmpty() ? 20 : 4);
-    if (file.rules.logInterval > Milliseconds::zero())
-        pause = std::min(pause, file.rules.logInterval);
+    if (file.rules->logInterval > Milliseconds::zero())
+        pause = std::min(pause, file.rules->logInterval);
     // Frequent failed logins may get this computer banned.
     if (m_at && m_clock.now() < *m_at + (m_outputs.isEmpty() ? std::chrono::minutes(5) : pause))
         return false;

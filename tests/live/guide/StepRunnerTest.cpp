@@ -3,6 +3,7 @@
 // Commands of a step through a real sshd.
 #include "guide/rollout/StepRunner.h"
 
+#include "cluster/RuleSettings.h"
 #include "platform/SystemClock.h"
 #include "support/SshServer.h"
 #include "support/WaitFor.h"
@@ -175,7 +176,7 @@ TEST_F(StepRunnerTest, CancelTimeoutAndNoLoginAreToldApart)
     awaitOutput();
     runner->cancel();
     EXPECT_EQ(result().status, RunStatus::Cancelled);
-    file.rules.upgradeLimit = 1s;
+    file.rules->upgradeLimit = 1s;
     showFile();
     consent();
     EXPECT_EQ(result().status, RunStatus::TimedOut);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/AlertCall.h"
 #include "alerts/AlertText.h"
+#include "cluster/ExtraSettings.h"
 #include "support/FakeClock.h"
 #include "support/FakeHttp.h"
 #include "support/Settle.h"

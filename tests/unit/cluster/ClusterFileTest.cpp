@@ -3,6 +3,8 @@
 #include "cluster/ClusterFile.h"
 
 #include "cluster/ClusterKeys.h"
+#include "cluster/ExtraSettings.h"
+#include "cluster/RuleSettings.h"
 #include "support/PrintTo.h"
 #include "support/StrictMessages.h"
 
@@ -56,7 +58,7 @@ TEST(ClusterFile, ReadsTheSmallestFile)
     EXPECT_EQ(file.httpProxy, u"system"_s);
     EXPECT_FALSE(file.token || file.login || file.metrics || file.gossip || file.startupGrace || file.canary);
     EXPECT_EQ(file.tls, TlsSettings{});
-    EXPECT_EQ(file.rules, Rules{});
+    EXPECT_EQ(*file.rules, Rules{});
     EXPECT_EQ(file.retention, Retention{});
     ASSERT_EQ(file.nodes.size(), 2U);
     EXPECT_EQ(file.nodes[0].name, u"app1"_s);
@@ -92,18 +94,18 @@ TEST(ClusterFile, ReadsEveryKeyOfTheCluster)
     EXPECT_EQ(file.retention.raw, 24h * 7);
     EXPECT_EQ(file.retention.minute, 24h * 30);
     EXPECT_EQ(file.retention.hour, 24h * 365);
-    EXPECT_EQ(file.rules.clockSkew, 1500ms);
-    EXPECT_EQ(file.rules.slow, 3s);
-    EXPECT_EQ(file.rules.goroutineThreshold, 20000);
-    EXPECT_EQ(file.rules.peerFactor, 2.5);
-    EXPECT_EQ(file.rules.errorFactor, 4);
-    EXPECT_EQ(file.rules.tlsWarning, 24h * 21);
-    EXPECT_EQ(file.rules.tlsCritical, 24h * 5);
-    EXPECT_EQ(file.rules.deliverySlow, 4s);
-    EXPECT_EQ(file.rules.upgradeLimit, 90min);
-    EXPECT_EQ(file.rules.severity, (QMap<QString, QString>{{u"clock.skew"_s, u"critical"_s},
-                                                           {u"gossip.unreachable"_s, u"info"_s},
-                                                           {u"schema.mismatch"_s, u"warning"_s}}));
+    EXPECT_EQ(file.rules->clockSkew, 1500ms);
+    EXPECT_EQ(file.rules->slow, 3s);
+    EXPECT_EQ(file.rules->goroutineThreshold, 20000);
+    EXPECT_EQ(file.rules->peerFactor, 2.5);
+    EXPECT_EQ(file.rules->errorFactor, 4);
+    EXPECT_EQ(file.rules->tlsWarning, 24h * 21);
+    EXPECT_EQ(file.rules->tlsCritical, 24h * 5);
+    EXPECT_EQ(file.rules->deliverySlow, 4s);
+    EXPECT_EQ(file.rules->upgradeLimit, 90min);
+    EXPECT_EQ(file.rules->severity, (QMap<QString, QString>{{u"clock.skew"_s, u"critical"_s},
+                                                            {u"gossip.unreachable"_s, u"info"_s},
+                                                            {u"schema.mismatch"_s, u"warning"_s}}));
     EXPECT_EQ(file.canary, (Canary{u"operations"_s, u"canary"_s, 5min, {u"anna"_s, 2}, {{}, 3}}));
 }
 
@@ -214,11 +216,11 @@ TEST(ClusterFile, ToJsonIsTheFileAsAPersonWroteIt)
 TEST(ClusterFile, ToJsonKeepsTheOrderOfTheContract)
 {
     ClusterFile file = parsed(readData(u"cluster/full.json"_s));
-    file.schemaUrl = u"cluster-file.schema.json"_s;
+    file.extras->schemaUrl = u"cluster-file.schema.json"_s;
     file.kubernetes = {u"context"_s, u"space"_s, u"a=b"_s};
-    file.notify.push_back({.kind = u"chat"_s, .url = file.token});
-    file.heartbeat = HeartbeatSettings{file.token};
-    file.recorder = RecorderSettings{u"ops@monitor"_s, u"production"_s};
+    file.extras->notify.push_back({.kind = u"chat"_s, .url = file.token});
+    file.extras->heartbeat = HeartbeatSettings{file.token};
+    file.extras->recorder = RecorderSettings{u"ops@monitor"_s, u"production"_s};
     const QByteArray written = file.toJson();
     qsizetype last = 0;
     for (const QString &key : knownKeys(FileSection::Cluster)) {

@@ -4,6 +4,8 @@
 #include "cluster/FilePaths.h"
 #include "cluster/NodeAddress.h"
 
+#include "cluster/ExtraSettings.h"
+#include "cluster/RuleSettings.h"
 #include "support/PrintTo.h"
 
 #include <QDir>
@@ -93,7 +95,7 @@ TEST(TypedClusterFile, TheSchemaAndTheHomeFolderSurviveSavingElsewhere)
     ASSERT_TRUE(file.save(saved.fileName()).ok());
     ASSERT_TRUE(saved.open(QFile::ReadOnly));
     const ClusterFile again = parsed(saved.readAll());
-    EXPECT_EQ(again.schemaUrl, u"s.json"_s);
+    EXPECT_EQ(again.extras->schemaUrl, u"s.json"_s);
     EXPECT_EQ(again.token->name, u"~/t"_s);
 }
 
@@ -140,9 +142,9 @@ TEST(ClusterFileWarnings, AnUnknownCodeIsKept)
         file.warnings(),
         QStringList{
             u"The unknown code node.unreachabel in rules.severity is ignored. The nearest known one is node.unreachable."_s});
-    EXPECT_EQ(parsed(file.toJson()).rules.severity.size(), 2);
+    EXPECT_EQ(parsed(file.toJson()).rules->severity.size(), 2);
     for (int i = 0; i < 9; ++i)
-        file.rules.severity.insert(QString::number(i), u"info"_s);
+        file.rules->severity.insert(QString::number(i), u"info"_s);
     ASSERT_EQ(file.warnings().size(), 6);
     EXPECT_EQ(file.warnings().first(), u"The unknown code 0 in rules.severity is ignored."_s);
     EXPECT_EQ(file.warnings().last(), u"Further warnings about the cluster file: 5."_s);

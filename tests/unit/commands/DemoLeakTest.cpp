@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The built-in cluster's leak, watched over its real ports while the time is made: announced before the threshold, with
 // a time that proves right.
+#include "cluster/RuleSettings.h"
 #include "demo/DemoCluster.h"
 #include "diagnosis/checks/GoroutineChecks.h"
 #include "guide/rollout/SavedGoroutines.h"
@@ -46,7 +47,7 @@ protected:
         m_demo = std::make_unique<DemoCluster>(DemoCluster::Options{.nodes = 3, .clock = &m_clock});
         ASSERT_TRUE(m_demo->start().ok());
         ClusterFile file = ClusterFile::parse(m_demo->clusterFile(), u"demonstration"_s).value();
-        file.rules.investigate = investigates;
+        file.rules->investigate = investigates;
         file.token.reset();
         file.database = {};
         file.canary.reset();

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "AuditScenario.h"
+#include "cluster/RuleSettings.h"
 
 #include <functional>
 #include <set>
@@ -60,7 +61,7 @@ const Fixture fixtures[] = {
     {"nodes.machines", Warn, [](AuditScenario &s) { s.hostSays(2, "00000002-fb", "00000001-fb"); }, withoutHosts},
     {"nodes.goroutines", Warn, [](AuditScenario &s) { s.fact<MetricsFact>(2, "metrics").goroutines = 40000; },
      [](AuditScenario &s) { s.forget("metrics"); }},
-    {"nodes.speed", Warn, [](AuditScenario &s) { s.bench.file.rules.slow = Milliseconds(1); }, oneUnasked},
+    {"nodes.speed", Warn, [](AuditScenario &s) { s.bench.file.rules->slow = Milliseconds(1); }, oneUnasked},
     {"nodes.capacity", Fail, [](AuditScenario &s) { s.hostSays(1, "LoadAverage=0.80", "LoadAverage=9.50"); },
      withoutHosts},
     {"nodes.findings", Fail, [](AuditScenario &s) { s.fact<HealthFact>(2, "ping").healthy = false; },

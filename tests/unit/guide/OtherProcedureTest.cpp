@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One procedure at a time on a cluster.
 #include "RolloutBench.h"
+#include "cluster/RuleSettings.h"
 #include "guide/rollout/RolloutSession.h"
 
 #include <QFile>
@@ -82,7 +83,7 @@ TEST_F(OtherProcedureTest, AnInterruptedOneCountsOnlyWhileItsWorkDoes)
     const Opened second = start(u"second"_s);
     ASSERT_FALSE(second);
     EXPECT_THAT(second.error().message.toStdString(), HasSubstr("was interrupted"));
-    bench.cluster.sweep(bench.cluster.bench.file.rules.upgradeLimit);
+    bench.cluster.sweep(bench.cluster.bench.file.rules->upgradeLimit);
     EXPECT_TRUE(start(u"second"_s));
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // No step drains or stops a node unless another one is healthy and gets users.
 #include "RolloutBench.h"
+#include "cluster/RuleSettings.h"
 #include "diagnosis/VerdictWording.h"
 #include "guide/rollout/Rollback.h"
 #include "guide/rollout/RolloutReport.h"
@@ -230,7 +231,7 @@ TEST(UsersServed, ASilentStickySiteIsAskedOnceAndTheAnswerOutlastsTheProcess)
 TEST(UsersServed, AProxyThatIsStickyOnPurposeRaisesNoDoubt)
 {
     RolloutBench bench;
-    bench.cluster.bench.file.rules.severity.insert(u"proxy.node_not_reached"_s, u"info"_s);
+    bench.cluster.bench.file.rules->severity.insert(u"proxy.node_not_reached"_s, u"info"_s);
     bench.cluster.hasWebSockets = true;
     see(bench, {"", true, 1, 0});
     bench.start(bench.plan(u"restart"_s), 0s);
@@ -253,7 +254,7 @@ TEST(UsersServed, OwnWebSocketsThatAreRefusedAreNotTakenForUsers)
 TEST(UsersServed, StickinessDoesNotExplainThatANodeHasNoUsers)
 {
     RolloutBench bench;
-    bench.cluster.bench.file.rules.severity.insert(u"proxy.node_not_reached"_s, u"info"_s);
+    bench.cluster.bench.file.rules->severity.insert(u"proxy.node_not_reached"_s, u"info"_s);
     bench.cluster.node(u"app2"_s).isInProxy = false;
     bench.cluster.hasWebSockets = true;
     see(bench, {"", true, 1, 300});

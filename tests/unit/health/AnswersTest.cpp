@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Bench.h"
+#include "cluster/RuleSettings.h"
 
 namespace rollcall {
 namespace {
@@ -137,7 +138,7 @@ TEST(Answers, OfADeadNodeNothingIsSaid)
 TEST(Severity, TheFileOverridesTheTable)
 {
     Bench bench(2);
-    bench.file.rules.severity = {{u"version.mismatch"_s, u"info"_s}, {u"answer.rate_limited"_s, u"critical"_s}};
+    bench.file.rules->severity = {{u"version.mismatch"_s, u"info"_s}, {u"answer.rate_limited"_s, u"critical"_s}};
     bench.ping(1, u"1"_s);
     bench.ping(2, u"2"_s);
     EXPECT_EQ(bench.findings(), lines("info version.mismatch app1,app2"));
@@ -167,7 +168,7 @@ TEST(Severity, WhatTheFileMakesHarmlessIsNeitherUnknownNorCalledHealthy)
     for (const auto &[code, happen] : faults) {
         SCOPED_TRACE(codeName(code).toStdString());
         Bench bench(3);
-        bench.file.rules.severity = {{codeName(code), u"info"_s}};
+        bench.file.rules->severity = {{codeName(code), u"info"_s}};
         bench.pingAll();
         happen(bench);
         EXPECT_EQ(bench.findings(), QStringList{u"info "_s + codeName(code) + u" app2"_s});
@@ -181,7 +182,7 @@ TEST(Severity, WhatTheFileMakesHarmlessIsNeitherUnknownNorCalledHealthy)
 TEST(Severity, UntilAHarmlessFaultIsCertainTheNodeIsUnknown)
 {
     Bench bench(2);
-    bench.file.rules.severity = {{u"node.unreachable"_s, u"info"_s}, {u"node.restarting"_s, u"info"_s}};
+    bench.file.rules->severity = {{u"node.unreachable"_s, u"info"_s}, {u"node.restarting"_s, u"info"_s}};
     bench.pingAll();
     bench.fail(2, NetFailure::Refused);
     bench.evaluate();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Bench.h"
 #include "cluster/ClusterKeys.h"
+#include "cluster/RuleSettings.h"
 #include "diagnosis/Causes.h"
 #include "diagnosis/Diagnosis.h"
 #include "health/catalogue/Entry.h"
@@ -171,7 +172,7 @@ TEST(Catalogue, AClockThatLostItsTimeIsToldByItsDate)
 TEST(Catalogue, OnlyAThresholdThatIsExceededIsNamed)
 {
     test::Bench bench(2);
-    bench.file.rules.goroutineThreshold = 2000;
+    bench.file.rules->goroutineThreshold = 2000;
     bench.pingAll();
     bench.goroutines(1, 714);
     HealthFact ill;

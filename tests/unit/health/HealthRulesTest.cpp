@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Bench.h"
+#include "cluster/RuleSettings.h"
 
 namespace rollcall {
 namespace {
@@ -99,7 +100,7 @@ TEST(Illness, OfAnotherProductItIsJustUnhealthy)
 TEST(Illness, GoroutinesOverTheFilesThreshold)
 {
     Bench bench(1);
-    bench.file.rules.goroutineThreshold = 1000;
+    bench.file.rules->goroutineThreshold = 1000;
     bench.pingAll();
     bench.goroutines(1, 1000);
     EXPECT_EQ(bench.findings(), lines());

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // "Healthy" is earned by a fresh, good answer, and no critical node goes unmentioned.
 #include "Bench.h"
+#include "cluster/RuleSettings.h"
 #include "diagnosis/VerdictWording.h"
 
 #include <QRegularExpression>
@@ -39,7 +40,7 @@ public:
     {
         for (const Code code : allCodes()) {
             if (seed % 3 != 0 && pick(3) != 0)
-                bench.file.rules.severity.insert(codeName(code), u"info"_s);
+                bench.file.rules->severity.insert(codeName(code), u"info"_s);
         }
     }
 
@@ -144,7 +145,7 @@ TEST(Healthy, IsSaidOnlyOfNodesWithAFreshGoodAnswer)
 TEST(Healthy, AMissingTokenIsMentionedEvenIfItsFindingIsSilenced)
 {
     Bench bench(2);
-    bench.file.rules.severity.insert(u"secret.unreadable"_s, u"info"_s);
+    bench.file.rules->severity.insert(u"secret.unreadable"_s, u"info"_s);
     bench.pingAll();
     const MissingSecret secret{.kind = u"env"_s, .name = u"TOKEN"_s, .detail = u"missing"_s};
     bench.answer(1, u"secrets"_s, {SecretsFact{{secret}}});
@@ -186,7 +187,7 @@ TEST(Healthy, ACriticalNodeIsNamedThoughItsFindingMayFollowFromAnother)
 TEST(Healthy, TheGoroutinesOfANodeAreNamedOnce)
 {
     Bench bench(3);
-    bench.file.rules.goroutineThreshold = 5000;
+    bench.file.rules->goroutineThreshold = 5000;
     bench.pingAll();
     bench.ping(3, u"10.10.1"_s);
     bench.goroutines(1, 400);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Bench.h"
 
+#include "cluster/RuleSettings.h"
 #include "health/tracking/TargetTracker.h"
 
 #include <cmath>
@@ -379,7 +380,7 @@ TEST(Goroutines, FewerPerWebSocketBlameNobody)
 TEST(Goroutines, RisingWithTheTimeToTheThreshold)
 {
     Bench bench(1);
-    bench.file.rules.goroutineThreshold = 2000;
+    bench.file.rules->goroutineThreshold = 2000;
     for (int i = 0; i < 40; ++i) {
         bench.at(15 * i);
         bench.ping(1);

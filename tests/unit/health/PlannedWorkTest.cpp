@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is done to a cluster on purpose alarms nobody, and hides nothing else.
 #include "Bench.h"
+#include "cluster/RuleSettings.h"
 #include "health/tracking/WorkInProgress.h"
 
 using namespace rollcall;
@@ -48,7 +49,7 @@ TEST_F(PlannedWorkTest, TheTwoVersionsOfAnUpgradeAreNoMismatch)
 
 TEST_F(PlannedWorkTest, AnUpgradeEndsAtItsLimit)
 {
-    bench.file.rules.upgradeLimit = std::chrono::minutes(30);
+    bench.file.rules->upgradeLimit = std::chrono::minutes(30);
     bench.ping(1, u"10.11.2"_s);
     bench.ping(2, u"10.12.4"_s);
     bench.ping(3, u"10.12.4"_s);

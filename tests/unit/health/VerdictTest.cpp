@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Bench.h"
+#include "cluster/RuleSettings.h"
 #include "diagnosis/VerdictWording.h"
 #include "health/wording/Phrases.h"
 
@@ -208,7 +209,7 @@ TEST(Verdict, SharedDatabase)
 TEST(Verdict, UnhealthyAndThreshold)
 {
     Bench bench(3);
-    bench.file.rules.goroutineThreshold = 500;
+    bench.file.rules->goroutineThreshold = 500;
     bench.pingAll();
     bench.goroutines(1, 900);
     HealthFact health;

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/ExtraSettings.h"
 #include "history/prometheus/BackfilledSeries.h"
 #include "history/prometheus/PrometheusSource.h"
 #include "support/FakeClock.h"
@@ -80,7 +81,7 @@ TEST(PrometheusSource, AsksOnlyWhenReadAndRecoversByItself)
     FakeHttp http(clock, [&reply](const HttpRequest &) { return reply; });
     PrometheusSource source(clock, http);
     HttpRequest access;
-    access.url = twoNodes().prometheus->url;
+    access.url = twoNodes().extras->prometheus->url;
     source.configure(std::make_shared<const ClusterFile>(twoNodes()), access);
     clock.advance(1h);
     EXPECT_TRUE(http.requests.empty());
@@ -105,7 +106,7 @@ TEST(PrometheusSource, PassesOnTheReasonOfAFailedQuery)
     });
     PrometheusSource source(clock, http);
     HttpRequest access;
-    access.url = twoNodes().prometheus->url;
+    access.url = twoNodes().extras->prometheus->url;
     source.configure(std::make_shared<const ClusterFile>(twoNodes()), access);
     QString trouble;
     source.read({}, [&trouble](SeriesAnswer &&answer) { trouble = answer.trouble; }).keepIn(&source);

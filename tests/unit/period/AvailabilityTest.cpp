@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/ExtraSettings.h"
 #include "history/StoredHistory.h"
 #include "history/incidents/IncidentStore.h"
 #include "history/incidents/IncidentTracker.h"
@@ -186,7 +187,7 @@ TEST_F(Uptime, LeavesTotalSilenceToTheRecorder)
         target.facts.reachability.failure = NetFailure::Timeout;
     }
     EXPECT_EQ(uptimeOf(*silent.state()).value().level, UptimeSpan::Level::Outage);
-    silent.file.recorder.emplace();
+    silent.file.extras->recorder.emplace();
     EXPECT_FALSE(uptimeOf(*silent.state()));
 }
 

@@ -4,6 +4,7 @@
 
 #include "Cluster.h"
 #include "base/Utc.h"
+#include "cluster/ExtraSettings.h"
 #include "history/prometheus/PrometheusSource.h"
 #include "history/samples/ObservationSamples.h"
 #include "support/SyntheticSeries.h"
@@ -63,7 +64,7 @@ TEST_F(GoroutineBaselineTest, PrometheusTellsWhatIsUsual)
         FakeHttp::answer(200, R"({"status":"success","data":{"result":[{"metric":)" + labels + R"(,"values":[)" +
                                   values.join(',') + "]}]}}");
     ClusterFile file = makeFile(1);
-    file.prometheus = PrometheusSettings{QUrl(u"http://127.0.0.99:9090"_s)};
+    file.extras->prometheus = PrometheusSettings{QUrl(u"http://127.0.0.99:9090"_s)};
     learnFromPrometheus(make(file), nullptr);
     m_watch->start();
     for (int turn = 0; turn < 2; ++turn) { // the series, then their values

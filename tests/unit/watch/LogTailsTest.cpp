@@ -3,6 +3,7 @@
 
 #include "watch/LogTails.h"
 #include "Cluster.h"
+#include "cluster/RuleSettings.h"
 #include "diagnosis/Diagnosis.h"
 #include "health/wording/Wording.h"
 #include "logs/LogIndexer.h"
@@ -69,7 +70,7 @@ TEST_F(WatchTest, AnUpgradedNodeShowsTheErrorsThatOnlyItsNewVersionLogs)
 
     node->facts.reachability.kind = Reachability::Kind::Answers;
     const QDateTime changedAt = QDateTime::fromString(u"2026-11-20T19:00:30Z"_s, Qt::ISODate);
-    state.plannedWork = {.reconfiguringUntil = changedAt.addMSecs(state.file->rules.upgradeLimit.count())};
+    state.plannedWork = {.reconfiguringUntil = changedAt.addMSecs(state.file->rules->upgradeLimit.count())};
     EXPECT_EQ(patterns(), QStringList());
     node->facts.restarts = {{{}, {}, changedAt.addSecs(40)}};
     EXPECT_EQ(patterns(), QStringList{u"Fresh #"_s});

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a watch leaves in its recording, and what becomes of it in a replay.
 #include "Cluster.h"
+#include "cluster/RuleSettings.h"
 #include "diagnosis/VerdictWording.h"
 #include "health/StateBuilder.h"
 #include "health/wording/Wording.h"
@@ -143,7 +144,7 @@ TEST_F(RecordingTest, AReplayFollowsAChangedFile)
     fewer.nodes.erase(fewer.nodes.begin()); // the others move up by one
     change(fewer);
     m_clock.advance(60s);
-    fewer.rules.goroutineThreshold = 1;
+    fewer.rules->goroutineThreshold = 1;
     change(fewer);
     m_clock.advance(60s);
     fewer.nodes.erase(fewer.nodes.begin()); // the one that is down

@@ -4,6 +4,7 @@
 // a watch shows or keeps holds one.
 #include "Cluster.h"
 #include "base/ChildEnvironment.h"
+#include "cluster/ExtraSettings.h"
 #include "diagnosis/Report.h"
 #include "diagnosis/VerdictWording.h"
 #include "health/wording/Wording.h"
@@ -109,7 +110,7 @@ TEST_F(RepeatedSecretsTest, AVariableThatNoProbeUsesIsKeptFromPrograms)
     qputenv("CHAT_HOOK", "set");
     ASSERT_TRUE(userEnvironment().contains(u"CHAT_HOOK"_s));
     ClusterFile file = makeFile();
-    file.notify = {{u"chat"_s, SecretReference{SecretReference::Kind::Environment, u"CHAT_HOOK"_s}}};
+    file.extras->notify = {{u"chat"_s, SecretReference{SecretReference::Kind::Environment, u"CHAT_HOOK"_s}}};
     runRound(file);
     EXPECT_FALSE(userEnvironment().contains(u"CHAT_HOOK"_s));
     qunsetenv("CHAT_HOOK");

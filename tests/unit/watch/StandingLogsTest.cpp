@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "Cluster.h"
+#include "cluster/RuleSettings.h"
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/ProblemWording.h"
 #include "diagnosis/UserImpact.h"
@@ -34,7 +35,7 @@ protected:
     {
         ClusterFile file = makeFile(1);
         file.token = SecretReference{SecretReference::Kind::Environment, u"TOKEN"_s};
-        file.rules.logInterval = logInterval;
+        file.rules->logInterval = logInterval;
         m_environment.secrets[u"TOKEN"_s] = "abcdefghijklmnopqrstuvwxyz";
         m_recorded.remove(Status);
         m_recorded.remove(u"/api/v4/config"_s);
@@ -225,8 +226,8 @@ TEST(LogInterval, IsOffOrAtLeastTenSeconds)
     };
     EXPECT_FALSE(parse("9s").ok());
     EXPECT_FALSE(parse("0").ok());
-    EXPECT_EQ(parse("10s").value().rules.logInterval, 10s);
-    EXPECT_EQ(parse("off").value().rules.logInterval, 0s);
+    EXPECT_EQ(parse("10s").value().rules->logInterval, 10s);
+    EXPECT_EQ(parse("off").value().rules->logInterval, 0s);
     EXPECT_TRUE(parse("off").value().toJson().contains(R"("logInterval": "off")"));
 }
 

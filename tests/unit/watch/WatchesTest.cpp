@@ -4,6 +4,7 @@
 
 #include "watch/Watches.h"
 
+#include "cluster/RuleSettings.h"
 #include "support/WaitFor.h"
 
 #include <QCoreApplication>
@@ -114,12 +115,12 @@ TEST_F(WatchesTest, WritesAThresholdIntoTheFileAsItIsNow)
     ASSERT_TRUE(m_watches.setGoroutineThreshold(0, 900).ok());
     const Result<ClusterFile> stored = ClusterFile::load(path);
     ASSERT_TRUE(stored.ok());
-    EXPECT_EQ(stored.value().rules.goroutineThreshold, 900);
+    EXPECT_EQ(stored.value().rules->goroutineThreshold, 900);
     EXPECT_EQ(stored.value().nodes.size(), 2U);
-    EXPECT_EQ(m_watches.at(0).watch->file().rules.goroutineThreshold, 900);
+    EXPECT_EQ(m_watches.at(0).watch->file().rules->goroutineThreshold, 900);
     write(u"a.json"_s, "broken");
     EXPECT_FALSE(m_watches.setGoroutineThreshold(0, 1).ok());
-    EXPECT_EQ(m_watches.at(0).watch->file().rules.goroutineThreshold, 900);
+    EXPECT_EQ(m_watches.at(0).watch->file().rules->goroutineThreshold, 900);
 }
 
 TEST_F(WatchesTest, OpensAFileOnceAndWatchesIt)

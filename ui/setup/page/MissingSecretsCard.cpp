@@ -3,6 +3,7 @@
 #include "ui/setup/page/MissingSecretsCard.h"
 
 #include "base/PlainText.h"
+#include "cluster/ExtraSettings.h"
 #include "trust/ChannelAgreements.h"
 #include "trust/TrustPlan.h"
 #include "ui/alerts/ChannelForm.h"

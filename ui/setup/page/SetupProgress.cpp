@@ -4,6 +4,7 @@
 
 #include "alerts/ClusterAlerts.h"
 #include "base/PlainText.h"
+#include "cluster/ExtraSettings.h"
 #include "trust/Agreements.h"
 #include "trust/ChannelAgreements.h"
 #include "trust/HostAgreement.h"
@@ -55,7 +56,8 @@ SetupProgress::Entry &SetupProgress::entryOf(ClusterKey cluster)
             logins.test.reset();
     };
     follow(entry.hosts, hostAgreementsFor(*file));
-    follow(entry.recorder, file->recorder ? std::vector{agreementOn(*file->recorder)} : std::vector<Agreement>());
+    follow(entry.recorder,
+           file->extras->recorder ? std::vector{agreementOn(*file->extras->recorder)} : std::vector<Agreement>());
     entry.hosts.isAgreed = m_clusters.awaitedForHosts(cluster).agreements.empty();
     entry.hasOwnService = hasEnabledService(m_clusters.path(cluster));
     entry.declined = m_settings.value(settingOf(cluster)).toStringList();
@@ -115,7 +117,7 @@ void SetupProgress::judgeAlerts(SetupRow &row, ClusterKey cluster) const
     const ClusterAlerts *alerts = m_clusters.alerts(cluster);
     const auto file = m_clusters.state(cluster)->file;
     QStringList channels;
-    for (const AlertChannel &channel : file->notify) {
+    for (const AlertChannel &channel : file->extras->notify) {
         channels << ChannelSettings::summaryOf(channel, channel.to.join(u", "));
         for (const Agreement &each : agreementsOfChannel(channel, file->httpProxy))
             row.awaitsConsent = row.awaitsConsent || (alerts && !alerts->means().agreements.covers(each));

@@ -3,6 +3,7 @@
 #include "ui/setup/page/SshForms.h"
 
 #include "base/TypedText.h"
+#include "cluster/ExtraSettings.h"
 #include "cluster/FieldForms.h"
 #include "setup/HostPurposes.h"
 #include "trust/HostAgreement.h"
@@ -141,7 +142,7 @@ class RecorderForm final : public SetupForm
 public:
     RecorderForm(const Parts &parts, const QString &name) : SetupForm(parts, tr("Agree and Test"))
     {
-        const RecorderSettings known = before().recorder.value_or(RecorderSettings{{}, asUnitName(name)});
+        const RecorderSettings known = before().extras->recorder.value_or(RecorderSettings{{}, asUnitName(name)});
         addText(tr("Install Rollcall on a machine that stays on. Copy the cluster file there, with its secrets in "
                    "files, because a service cannot open a keychain. Then run this there:"));
         m_body->addWidget(m_start = newCode({}));
@@ -183,7 +184,10 @@ private:
     }
 
     void test(const ClusterFile &file) override { testLogins(std::make_unique<LoginTest>(m_means, file)); }
-    std::vector<Agreement> agreements(const ClusterFile &file) const override { return {agreementOn(*file.recorder)}; }
+    std::vector<Agreement> agreements(const ClusterFile &file) const override
+    {
+        return {agreementOn(*file.extras->recorder)};
+    }
 
     QLineEdit *m_login = nullptr;
     QLineEdit *m_name = nullptr;
