@@ -31,23 +31,40 @@ QString shortHash(const QString &text)
     return QString::fromLatin1(QCryptographicHash::hash(text.toUtf8(), QCryptographicHash::Sha256).toHex().left(8));
 }
 
-/// The path of the cluster file that the folder belongs to; empty if it has no owner yet.
-QString ownerOf(const QString &folder)
+QJsonObject noteOfFolder(const QString &folder)
 {
     QFile file(QDir(folder).filePath(noteName()));
     if (!file.open(QIODevice::ReadOnly))
         return {};
-    return QJsonDocument::fromJson(file.read(qint64(64) * 1024)).object().value(u"path"_s).toString();
+    return QJsonDocument::fromJson(file.read(qint64(64) * 1024)).object();
+}
+
+/// The path of the cluster file that the folder belongs to; empty if it has no owner yet.
+QString ownerOf(const QString &folder)
+{
+    return noteOfFolder(folder).value(u"path"_s).toString();
 }
 
 /// Notes the owner in the folder. If that fails, the folder is found again like that of a moved file.
-void claim(const QString &folder, const QString &path)
+void claim(const QString &folder, const QString &path, const QString &name)
 {
+    QJsonObject note = noteOfFolder(folder);
+    QString known = note.value(u"name").toString();
+    if (note.value(u"path") == path && known == name)
+        return;
+    if (known.isEmpty()) // earlier releases noted none
+        known = recording::lastClusterFile(storedhistory::recordingIn(folder)).value_or(ClusterFile()).name;
+    if (!known.isEmpty() && known != name) {
+        QJsonObject former = note.value(u"formerNames").toObject();
+        former.insert(known, QDateTime::currentMSecsSinceEpoch());
+        note.insert(u"formerNames", former);
+    }
+    note.insert(u"path", path);
+    note.insert(u"name", name);
     constexpr auto OwnerOnly = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
     if (!QFileInfo::exists(folder) && QDir().mkpath(folder))
         QFile::setPermissions(folder, OwnerOnly | QFileDevice::ExeOwner);
-    std::ignore =
-        savePrivateFile(QDir(folder).filePath(noteName()), QJsonDocument(QJsonObject{{u"path"_s, path}}).toJson());
+    std::ignore = savePrivateFile(QDir(folder).filePath(noteName()), QJsonDocument(note).toJson());
 }
 
 QSet<QString> serverAddressesOf(const ClusterFile &file)
@@ -121,9 +138,20 @@ QString ofFile(const QString &root, const ClusterFile &file, const QString &path
         while (QFileInfo::exists(folder) && !QDir(folder).isEmpty() && ownerOf(folder) != path)
             folder += u'-' + shortHash(path);
     }
-    if (ownerOf(folder) != path)
-        claim(folder, path);
+    claim(folder, path, file.name);
     return folder;
+}
+
+QMap<QString, qint64> clusterNames(const QString &folder)
+{
+    const QJsonObject note = noteOfFolder(folder);
+    const QJsonObject former = note[u"formerNames"].toObject();
+    QMap<QString, qint64> names;
+    for (const QString &name : former.keys())
+        names.insert(name, former[name].toInteger());
+    if (note.contains(u"name"))
+        names.insert(note[u"name"].toString(), std::numeric_limits<qint64>::max());
+    return names;
 }
 
 } // namespace rollcall::historyfolders

@@ -17,4 +17,7 @@ QString ofFile(const QString &root, const ClusterFile &file, const QString &path
 /// The same folder if there is one; empty if not. Changes nothing.
 QString existingOfFile(const QString &root, const ClusterFile &file, const QString &path);
 
+/// The names under which its cluster was watched, and until when: UTC in milliseconds since 1970.
+QMap<QString, qint64> clusterNames(const QString &folder);
+
 } // namespace rollcall::historyfolders

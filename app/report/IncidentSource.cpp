@@ -4,6 +4,7 @@
 #include "base/Utc.h"
 #include "guide/rollout/JournalFolder.h"
 #include "history/CborMap.h"
+#include "history/HistoryFolders.h"
 #include "history/StoredHistory.h"
 #include "history/samples/SampleFile.h"
 #include "report/IncidentCharts.h"
@@ -171,7 +172,13 @@ std::vector<ProcedureCase> IncidentSource::procedures(qint64 from, qint64 to) co
         from = std::max(from, begin().toMSecsSinceEpoch());
         to = std::min(to, m_end.toMSecsSinceEpoch());
     }
-    return proceduresIn(journals::usualFolder(), m_cluster, from, to);
+    QMap<QString, qint64> names = m_path.isEmpty() ? QMap<QString, qint64>() : historyfolders::clusterNames(m_path);
+    names.insert(m_cluster, to);
+    std::vector<ProcedureCase> found;
+    for (auto name = names.cbegin(); name != names.cend(); ++name)
+        std::ranges::move(proceduresIn(journals::usualFolder(), name.key(), from, std::min(to, name.value())),
+                          std::back_inserter(found));
+    return found;
 }
 
 PeriodInput IncidentSource::period(qint64 from, qint64 to, const Wording &wording) const

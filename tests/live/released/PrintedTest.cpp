@@ -5,6 +5,7 @@
 
 #include "commands/CommandLine.h"
 #include "health/state/Finding.h"
+#include "history/HistoryFolders.h"
 #include "history/transfer/HistoryExcerpt.h"
 #include "live/commands/Program.h"
 #include "support/HostileServer.h"
@@ -219,6 +220,23 @@ TEST_P(PrintedSince040, AKeptHistoryGivesTheSameSummaryAndExcerpt)
     const auto excerpt = HistoryExcerpt::parse(line, 0, sent[u"now"].toInteger());
     ASSERT_TRUE(excerpt.ok()) << excerpt.error().message.toStdString();
     EXPECT_TRUE(holdsAllOf(QJsonDocument::fromJson(excerpt.value().toLine())[u"history"], sent));
+}
+
+TEST_P(PrintedSince040, ARenamedClusterKeepsItsProcedures)
+{
+    stored.copyHistory();
+    const QString root = files.filePath(u"rollcall/rollcall/history"_s);
+    ASSERT_TRUE(QDir(files.path()).mkpath(u"rollcall/rollcall"_s) && QDir(files.path()).mkpath(u"rollcall/guide"_s));
+    ASSERT_TRUE(QDir().rename(stored.filePath(u"history"_s), root));
+    ASSERT_TRUE(QFile::rename(stored.copy(u"held.journal"_s), files.filePath(u"rollcall/guide/held.journal"_s)));
+    ClusterFile file = ClusterFile::parse(stored.read(u"production.json"_s), {}).value();
+    file.name = u"chat"_s;
+    const QString path = stored.filePath(u"chat.json"_s);
+    ASSERT_TRUE(file.save(path).ok());
+    historyfolders::ofFile(root, file, path); // as a watch does
+    const auto report = start({u"report"_s, path, u"--period"_s, u"1d"_s, u"--json"_s});
+    ASSERT_EQ(report->status(), 0) << report->errors.toStdString();
+    EXPECT_EQ(report->json().value(u"procedures").toArray().size(), 1);
 }
 
 TEST_F(Printed, CommandsOnAHealthyCluster)
