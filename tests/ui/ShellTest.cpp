@@ -18,7 +18,6 @@
 #include "ui/widgets/TimeSlider.h"
 
 #include <QTest>
-#include <QTextEdit>
 #include <QtWidgets>
 #include <gmock/gmock.h>
 
