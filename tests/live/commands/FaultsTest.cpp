@@ -2,18 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Details of what `check` says of a fault. live/board judges every fault.
 #include "Program.h"
-#include "live/faults/CheckedFault.h"
+#include "support/VirtualCommand.h"
 
 #include <gmock/gmock.h>
 
 using namespace rollcall::test;
 using namespace Qt::StringLiterals;
-
-TEST(Faults, AHarmlessOneLeavesTheClusterHealthy)
-{
-    for (const QString &fault : {u""_s, u"password-guessing"_s, u"token-of-viewer:node2"_s, u"inner-addresses:node2"_s})
-        expectCheckSays(fault, {0, "", "healthy"});
-}
 
 TEST(Faults, TheHelpListsThemAll)
 {

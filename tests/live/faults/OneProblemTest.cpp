@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every fault of the built-in cluster, alone and in pairs, gives one problem that blames the right part.
+#include "CheckedFault.h"
 #include "WatchedFault.h"
 
 #include <random>
@@ -81,6 +82,12 @@ TEST(OneProblemOfAll, ARejectedTokenIsToBeReplaced)
         2min, [&] { return problemsOf(watched.state()).value(0).startsWith(u"auth.rejected: node1 node2 node3"); }));
     const ProblemStory story = storyOf(watched.state(), diagnosisOf(watched.state())->problems.front());
     EXPECT_TRUE(story.advice.at(0).text.startsWith(u"Create a new token"));
+}
+
+TEST(OneProblemOfAll, ACheckPassesWhatIsHarmless)
+{
+    for (const QString &fault : {u""_s, u"password-guessing"_s, u"token-of-viewer:node2"_s, u"inner-addresses:node2"_s})
+        expectCheckSays(fault, {0, "", "healthy"});
 }
 
 TEST_P(OneProblem, NoneForWhatIsHarmless)
