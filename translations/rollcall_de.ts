@@ -17371,6 +17371,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>Quit</source>
         <translation>Beenden</translation>
     </message>
+    <message>
+        <source>The disk is full, so the newest history is not stored yet and would be lost. Make room first.</source>
+        <translation>Der Datenträger ist voll. Der jüngste Verlauf ist daher noch nicht gespeichert und ginge verloren. Schaffen Sie zuerst Platz.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ClusterAlerts</name>

@@ -17371,6 +17371,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>Quit</source>
         <translation>Salir</translation>
     </message>
+    <message>
+        <source>The disk is full, so the newest history is not stored yet and would be lost. Make room first.</source>
+        <translation>El disco está lleno, así que el historial más reciente aún no se ha guardado y se perdería. Libere espacio primero.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ClusterAlerts</name>

@@ -17371,6 +17371,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>Quit</source>
         <translation>Quitter</translation>
     </message>
+    <message>
+        <source>The disk is full, so the newest history is not stored yet and would be lost. Make room first.</source>
+        <translation>Le disque est plein. L’historique récent n’est donc pas encore enregistré et serait perdu. Libérez d’abord de l’espace.</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ClusterAlerts</name>
@@ -18153,7 +18157,7 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>%1 cannot be written. Is the disk full or read-only? Rollcall keeps trying while it runs.</source>
-        <translation>Impossible d’écrire %1. Le disque est-il plein ou en lecture seule ? Rollcall réessaie tant qu’il reste ouvert.</translation>
+        <translation>Impossible d’écrire %1. Le disque est-il plein ou en lecture seule&#xa0;? Rollcall réessaie tant qu’il reste ouvert.</translation>
     </message>
 </context>
 <context>
@@ -19429,7 +19433,7 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     </message>
     <message>
         <source>A node&apos;s goroutines cannot be saved, and a restart will lose them: %1</source>
-        <translation>Impossible d’enregistrer les goroutines d’un nœud, qui seront perdues au redémarrage : %1</translation>
+        <translation>Impossible d’enregistrer les goroutines d’un nœud, qui seront perdues au redémarrage&#xa0;: %1</translation>
     </message>
 </context>
 <context>

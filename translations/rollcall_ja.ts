@@ -17149,6 +17149,10 @@ No output: nothing since the last boot points to memory.</source>
         <source>Quit</source>
         <translation>終了</translation>
     </message>
+    <message>
+        <source>The disk is full, so the newest history is not stored yet and would be lost. Make room first.</source>
+        <translation>ディスクがいっぱいのため、最新の履歴はまだ保存されておらず、失われます。先に空き容量を確保してください。</translation>
+    </message>
 </context>
 <context>
     <name>rollcall::ClusterAlerts</name>

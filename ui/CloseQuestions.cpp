@@ -4,6 +4,7 @@
 
 #include "cluster/ExtraSettings.h"
 #include "health/wording/Wording.h"
+#include "history/ClusterHistory.h"
 #include "ui/Notifications.h"
 #include "ui/models/BundleSessions.h"
 #include "ui/shell/Shell.h"
@@ -25,6 +26,15 @@ CloseQuestions::CloseQuestions(MainWindow &window) : QObject(&window), m_window(
                 [this] { confirmQuit(&QCoreApplication::quit); });
 }
 
+QString CloseQuestions::lossOnClosing(const OpenClusters &clusters, const std::vector<ClusterKey> &keys)
+{
+    for (const ClusterKey key : keys) {
+        if (const ClusterHistory *history = clusters.history(key); history && history->waitsForRoom())
+            return tr("The disk is full, so the newest history is not stored yet and would be lost. Make room first.");
+    }
+    return {};
+}
+
 void CloseQuestions::closeCluster()
 {
     if (m_window.shell().showsFile())
@@ -37,20 +47,23 @@ void CloseQuestions::closeCluster()
             m_parts.clusters.close(key);
     };
     const auto file = m_parts.clusters.state(key)->file;
-    if (file->environment != ClusterFile::Environment::Production || m_parts.clusters.isRecorded())
+    const QString loss = lossOnClosing(m_parts.clusters, {key});
+    if (loss.isEmpty() && (file->environment != ClusterFile::Environment::Production || m_parts.clusters.isRecorded()))
         return close();
-    m_parts.prompts.confirm(&m_window,
-                            {.title = tr("Close the cluster"),
-                             .text = tr("%1 is a production cluster. Once it is closed, Rollcall no longer watches it, "
-                                        "records it or notifies you.")
-                                         .arg(Wording::plain(file->name, 60)),
-                             .confirm = tr("Close Cluster"),
-                             .typed = {},
-                             .refuse = tr("Keep Watching")},
-                            close);
+    m_parts.prompts.confirm(
+        &m_window,
+        {.title = tr("Close the cluster"),
+         .text = !loss.isEmpty() ? loss
+                                 : tr("%1 is a production cluster. Once it is closed, Rollcall no longer watches it, "
+                                      "records it or notifies you.")
+                                       .arg(Wording::plain(file->name, 60)),
+         .confirm = tr("Close Cluster"),
+         .typed = {},
+         .refuse = tr("Keep Watching")},
+        close);
 }
 
-QStringList CloseQuestions::alertingClusters() const
+QString CloseQuestions::lossOnQuitting() const
 {
     const OpenClusters &clusters = m_window.home().parts().clusters;
     QStringList names;
@@ -59,26 +72,29 @@ QStringList CloseQuestions::alertingClusters() const
         if (!clusters.isRecorded() && (!file->extras->notify.empty() || file->extras->heartbeat))
             names << Wording::plain(file->name, 60);
     }
-    return names;
+    QString loss = lossOnClosing(clusters, clusters.keys());
+    if (!names.isEmpty())
+        loss +=
+            u"\n\n"_s + tr("Alerts for %1 stop when you quit, unless a recorder or “rollcall watch” also sends them.")
+                            .arg(Wording::plain(QLocale().createSeparatedList(names), 300));
+    return loss.trimmed();
 }
 
 void CloseQuestions::confirmQuit(const std::function<void()> &quit)
 {
-    const QStringList names = alertingClusters();
-    if (names.isEmpty())
+    const QString loss = lossOnQuitting();
+    if (loss.isEmpty())
         return quit();
     m_window.setWindowState(m_window.windowState() & ~Qt::WindowMinimized);
     m_window.show(); // it may be in the tray
-    m_parts.prompts.confirm(
-        &m_window,
-        {.title = tr("Quit Rollcall"),
-         .text = tr("Alerts for %1 stop when you quit, unless a recorder or “rollcall watch” also sends them.")
-                     .arg(Wording::plain(QLocale().createSeparatedList(names), 300)),
-         .confirm = tr("Quit"),
-         .typed = {},
-         .refuse = tr("Keep Watching"),
-         .help = u"record-overnight"_s},
-        quit);
+    m_parts.prompts.confirm(&m_window,
+                            {.title = tr("Quit Rollcall"),
+                             .text = loss,
+                             .confirm = tr("Quit"),
+                             .typed = {},
+                             .refuse = tr("Keep Watching"),
+                             .help = u"record-overnight"_s},
+                            quit);
 }
 
 /// Only the window's close button asks: a signal or a logout must not wait for an answer.
@@ -90,7 +106,7 @@ bool CloseQuestions::eventFilter(QObject *watched, QEvent *event)
         return each != watched && each->isVisible() && qobject_cast<const MainWindow *>(each);
     };
     if (!QApplication::quitOnLastWindowClosed() || std::ranges::any_of(QApplication::topLevelWidgets(), staysOpen) ||
-        alertingClusters().isEmpty())
+        lossOnQuitting().isEmpty())
         return false;
     event->ignore();
     confirmQuit([this] { QTimer::singleShot(0, &m_window, &QWidget::close); });

@@ -15,16 +15,18 @@ public:
     /// The window becomes the parent.
     explicit CloseQuestions(MainWindow &window);
 
-    /// Closes the cluster or file that is shown. Asks first if it is production.
+    /// Closes the cluster or file that is shown. Asks first if it is production, or history would be lost.
     void closeCluster();
-    /// Calls `quit`, but asks first if that would stop alerts.
+    /// Calls `quit`, but asks first if that would stop alerts or lose history.
     void confirmQuit(const std::function<void()> &quit);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    QStringList alertingClusters() const;
+    // For the question; empty if nothing would be lost.
+    static QString lossOnClosing(const OpenClusters &clusters, const std::vector<ClusterKey> &keys);
+    QString lossOnQuitting() const;
 
     MainWindow &m_window;
     const MainWindow::Parts &m_parts;

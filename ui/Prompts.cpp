@@ -213,6 +213,7 @@ void DialogPrompts::showError(QWidget *parent, const QString &title, const QStri
 {
     QDialog *dialog = makeDialog(parent, title);
     dialog->setObjectName(QStringLiteral("error"));
+    dialog->setMinimumWidth(420); // or a short text cuts off the title
     dialog->layout()->addWidget(plainLabel(text, dialog));
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
     if (!details.isEmpty()) {

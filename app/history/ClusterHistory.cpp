@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/ClusterHistory.h"
 
+#include "history/HistoryFolders.h"
 #include "history/StoredHistory.h"
 #include "history/recording/FlightRecorder.h"
 #include "history/samples/ObservationSamples.h"
@@ -44,6 +45,7 @@ ClusterHistory::ClusterHistory(const QString &folder, const ClusterFile &file, c
     connect(&m_incidents, &IncidentStore::troubleChanged, this, &ClusterHistory::troublesChanged);
     connect(m_samples.get(), &SampleStore::troubleChanged, this, &ClusterHistory::troublesChanged);
     connect(m_recorder.get(), &FlightRecorder::troubleChanged, this, &ClusterHistory::troublesChanged);
+    m_leftBehind = historyfolders::leftBehind(folder, file);
     m_samples->setAgeLimit(0); // until forgetOld() has checked the clock
     m_recorder->setAgeLimit(0);
     m_samples->add(HistoryEvent{m_clock.utc().toMSecsSinceEpoch(), HistoryEvent::Kind::WatchStarted, {}, {}});
@@ -52,6 +54,8 @@ ClusterHistory::ClusterHistory(const QString &folder, const ClusterFile &file, c
         m_book.setMaintenance(std::move(content.maintenance));
         Q_EMIT incidentsChanged({});
         Q_EMIT maintenanceChanged();
+        if (!m_leftBehind.isEmpty())
+            Q_EMIT troublesChanged();
     });
 }
 
@@ -398,9 +402,15 @@ void ClusterHistory::setMaintenance(std::vector<MaintenanceWindow> windows)
     Q_EMIT maintenanceChanged();
 }
 
+bool ClusterHistory::waitsForRoom() const
+{
+    return m_incidents.trouble() == StoreTrouble::Full || m_samples->trouble() == StoreTrouble::Full ||
+           m_recorder->trouble() == StoreTrouble::Full;
+}
+
 QStringList ClusterHistory::troubles() const
 {
-    QStringList lines{m_fetchNote};
+    QStringList lines{m_fetchNote, m_leftBehind};
     const auto add = [&](const auto &store) {
         if (m_turn == Turn::Own || (m_turn == Turn::Awaited && store.trouble() != StoreTrouble::Locked))
             lines << store.detail() << store.note();

@@ -54,6 +54,8 @@ public:
     QDateTime utc() const { return m_clock.utc(); }
     /// Why data cannot be stored, and which damaged files were set aside; one English line each. Empty if all is well.
     QStringList troubles() const;
+    /// The disk is full, so the newest data is only in memory.
+    bool waitsForRoom() const;
 
     // For HistoryHandover.
     enum class Turn {
@@ -125,6 +127,7 @@ private:
     Turn m_turn = Turn::Own;
     qint64 m_resumedAt = 0;
     QString m_fetchNote;
+    QString m_leftBehind;
     QDateTime m_coursesSavedAt;
     // Monotonic times of the snapshots, because the wall clock may be changed.
     TimePoint m_triedAt = TimePoint::min(); ///< last attempt to take over

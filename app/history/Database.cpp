@@ -41,13 +41,13 @@ Error fault(const QString &path, const QString &what)
 Error openingFault(const QString &path, Database::Mode mode, const QString &what)
 {
     constexpr qint64 Needed = qint64(128) * 1024;
-    if (mode != Database::Mode::Write)
-        return fault(path, what);
     QFileInfo place(QFileInfo(path).absolutePath());
     while (!place.exists() && !place.isRoot())
         place.setFile(place.absolutePath());
     const QStorageInfo disk(place.filePath());
     const bool isFull = disk.bytesTotal() > 0 && !disk.isReadOnly() && disk.bytesAvailable() < Needed;
+    if (isFull && mode != Database::Mode::Write)
+        return fault(path, u"its disk is full, and even reading it takes some room (%1)"_s.arg(what));
     return isFull ? Error{u"history.full"_s, noRoomFor(path)} : fault(path, what);
 }
 

@@ -80,7 +80,7 @@ QSet<QString> serverAddressesOf(const ClusterFile &file)
     return addresses;
 }
 
-enum class FolderMatch { None, Name, Servers, NameAndServers };
+enum class FolderMatch { None, Doubtful, Name, Servers, NameAndServers };
 
 /// The recording says what was last watched, also in the folders of earlier releases. Without it, the name decides.
 FolderMatch matchOfFolder(const QString &folder, const ClusterFile &file, bool isNamedAfterIt)
@@ -92,7 +92,11 @@ FolderMatch matchOfFolder(const QString &folder, const ClusterFile &file, bool i
     const qsizetype shared = serverAddressesOf(file).intersect(former).size();
     if (shared > 0 && watched->name == file.name)
         return FolderMatch::NameAndServers;
-    return 2 * shared > former.size() ? FolderMatch::Servers : FolderMatch::None;
+    // Tunnels give different clusters the same addresses, and a missing folder may only be unmounted.
+    const bool mayBeAnother = watched->publicUrl != file.publicUrl || !QFileInfo(ownerOf(folder)).dir().exists();
+    if (2 * shared > former.size() && !mayBeAnother)
+        return FolderMatch::Servers;
+    return shared > 0 || watched->name == file.name ? FolderMatch::Doubtful : FolderMatch::None;
 }
 
 } // namespace
@@ -121,7 +125,7 @@ QString existingOfFile(const QString &root, const ClusterFile &file, const QStri
             continue;
         const std::pair rank(matchOfFolder(folder, file, folder.startsWith(ofName(root, file.name))),
                              QFileInfo(storedhistory::incidentsIn(folder)).lastModified());
-        if (rank.first != FolderMatch::None && rank > best) {
+        if (rank.first > FolderMatch::Doubtful && rank > best) {
             best = rank;
             found = folder;
         }
@@ -140,6 +144,20 @@ QString ofFile(const QString &root, const ClusterFile &file, const QString &path
     }
     claim(folder, path, file.name);
     return folder;
+}
+
+QString leftBehind(const QString &folder, const ClusterFile &file)
+{
+    if (ownerOf(folder).isEmpty())
+        return {};
+    for (const QFileInfo &other : QFileInfo(folder).dir().entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        const QString owner = ownerOf(other.filePath());
+        if (other != QFileInfo(folder) && !owner.isEmpty() && !QFileInfo::exists(owner) &&
+            matchOfFolder(other.filePath(), file, false) != FolderMatch::None)
+            return u"%1 may be an earlier history of this cluster: to continue it, move the cluster file back to %2; otherwise move that folder away"_s
+                .arg(other.filePath(), owner);
+    }
+    return {};
 }
 
 QMap<QString, qint64> clusterNames(const QString &folder)

@@ -17,6 +17,9 @@ QString ofFile(const QString &root, const ClusterFile &file, const QString &path
 /// The same folder if there is one; empty if not. Changes nothing.
 QString existingOfFile(const QString &root, const ClusterFile &file, const QString &path);
 
+/// A line about a history beside `folder` that resembles this cluster, and whose file is gone; empty if there is none.
+QString leftBehind(const QString &folder, const ClusterFile &file);
+
 /// The names under which its cluster was watched, and until when: UTC in milliseconds since 1970.
 QMap<QString, qint64> clusterNames(const QString &folder);
 

@@ -70,6 +70,18 @@ qsizetype lastQuoteOfValue(QByteArrayView text, qsizetype at, qsizetype escapes)
     return at;
 }
 
+/// Not after a search's modifier or the prefix of a mail's subject, where users type the colon.
+bool endsErrorLink(QByteArrayView text, qsizetype at)
+{
+    if (!beginsWith(text.sliced(at), ": "))
+        return false;
+    qsizetype word = at;
+    while (is(charIn(text, word - 1), Letter))
+        --word;
+    return !isAnyOf(text.sliced(word, at - word),
+                    {"from", "in", "channel", "on", "before", "after", "ext", "re", "fw", "fwd"});
+}
+
 /// Words without quotes end with their link of an error chain, or at the next field.
 qsizetype endOfWords(QByteArrayView text, qsizetype at)
 {
@@ -78,7 +90,7 @@ qsizetype endOfWords(QByteArrayView text, qsizetype at)
             if (!isInQuotes && !is(charIn(text, at + 1), Letter) && uchar(charIn(text, at + 1)) < 0x80)
                 return beforeQuote(text, at);
             isInQuotes = !isInQuotes;
-        } else if (beginsWith(text.sliced(at), ": ") || beginsPair(text, at) || beginsLineBreak(text, at)) {
+        } else if (endsErrorLink(text, at) || beginsPair(text, at) || beginsLineBreak(text, at)) {
             break;
         }
     }

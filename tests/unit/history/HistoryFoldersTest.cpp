@@ -96,6 +96,17 @@ TEST_F(MovedCluster, KeepsItsHistoryUnderAnyName)
     EXPECT_NE(watch(clusterOn(u"chat"_s), u"old"_s), own) << "now that is a copy";
 }
 
+TEST_F(MovedCluster, IsToldOfAHistoryThatMayBeItsOwn)
+{
+    ASSERT_TRUE(QFile::remove(scratch.filePath(u"old"_s)));
+    ClusterFile behindSameTunnels = clusterOn(u"other"_s);
+    behindSameTunnels.publicUrl = QUrl(u"https://other.example"_s);
+    for (const ClusterFile &file : {behindSameTunnels, clusterOn(u"chat"_s, u"x y z"_s)})
+        EXPECT_TRUE(historyfolders::leftBehind(watch(file, file.name), file).startsWith(own + u' '));
+    const ClusterFile stranger = clusterOn(u"git"_s, u"g"_s);
+    EXPECT_EQ(historyfolders::leftBehind(watch(stranger, u"git"_s), stranger), QString());
+}
+
 TEST_F(MovedCluster, MayLeaveALinkBehind)
 {
     ASSERT_TRUE(QFile::rename(scratch.filePath(u"old"_s), scratch.filePath(u"new"_s)));

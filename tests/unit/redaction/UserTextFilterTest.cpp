@@ -50,6 +50,7 @@ const QByteArrayList MarkedLines{
     R"(warn [2027-01-01 02:10:10.000 Z] Failed caller="app/a.go:1" message="|my "pay" is|" list=|[Joe Doe]| n=1)",
     R"(time="2027-01-01T02:10:10Z" level=error msg="bad [" title="|a \"Joe\" b|" who='|O'Neil Joe|' took=1.5s)",
     "failed to find Users with term=|Joe Doe and| searchType=|[Nickname Email]|: dial tcp ip-1:5432: i/o timeout",
+    "no Posts with terms=|from: joe salary|: EOF",
     R"(caller="a.go:1" error="no Posts with terms="|Joe Doe|": EOF")",
     R"(ip-1 - - "GET /api/v4/users?name=|joe|&page=2&in_team=ID&path=|J%C3%B6+Doe|&u[a]=|joe| HTTP/1.1" 502 1)",
     R"({"url":"/search?per_page=20\u0026search=|joe|\u0026a%5B%5D=|doe|","status":500})",
