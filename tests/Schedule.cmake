@@ -20,8 +20,6 @@ set(live_commands_shards 4)
 set(live_faults_shards 3)
 set(live_guide_shards 2)
 set(live_board_shards 2)
-# These compute in virtual time, or have no time limits, so they leave the cores to the scenes that run in real time.
-set(yielding "^(live_faults|live_board|unit_longwatch|corpus|packages)")
 
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 set(isolated ${here}/support/isolated)
@@ -31,9 +29,6 @@ function(rollcall_schedule name part)
   set(slots 1) # tests/run has three for each core, because most tests with real parts wait
   if(part STREQUAL "quick")
     set(slots 2)
-  endif()
-  if(name MATCHES "${yielding}")
-    list(PREPEND ARGN nice)
   endif()
   add_test(NAME ${name} COMMAND ${ARGN})
   set_tests_properties(${name} PROPERTIES LABELS ${part} PROCESSORS ${slots}

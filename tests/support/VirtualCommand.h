@@ -24,6 +24,7 @@ public:
     {
         EXPECT_TRUE(fault.isEmpty() || cluster.injectAll({fault}).ok());
         EXPECT_TRUE(cluster.start().ok());
+        clock.advance(std::chrono::seconds(1)); // so that the counters show the fault
         EXPECT_TRUE(m_file.open() && m_file.write(cluster.clusterFile()) > 0 && m_file.flush());
     }
     QString file() const { return m_file.fileName(); }
@@ -53,12 +54,14 @@ public:
 
     bool runUntil(const std::function<bool()> &holds, Milliseconds longest = std::chrono::minutes(1))
     {
-        return m_time.runUntil(longest, [&] {
+        const auto isDone = [&] {
             settle();
             out = m_out.text();
             errors = m_errors.text();
             return holds();
-        });
+        };
+        // Each turn of the event loop takes a step, and a check has less than a second to spare.
+        return m_time.runUntil(longest, isDone, Milliseconds(20));
     }
     /// The exit status; -1 if it does not end.
     int status()

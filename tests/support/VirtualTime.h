@@ -56,9 +56,9 @@ private:
 struct VirtualTime
 {
     /// Whether the condition came true within so much virtual time.
-    bool runUntil(Milliseconds longest, const std::function<bool()> &isDone)
+    bool runUntil(Milliseconds longest, const std::function<bool()> &isDone, Milliseconds step = Milliseconds(100))
     {
-        for (const TimePoint end = clock.now() + longest; !isDone(); clock.advance(Milliseconds(100))) {
+        for (const TimePoint end = clock.now() + longest; !isDone(); clock.advance(step)) {
             if (clock.now() >= end)
                 return false;
             for (int idle = 0; idle < 3;)

@@ -140,8 +140,12 @@ TEST(NoRoom, TheGuideSaysWhatItCannotStoreAndCatchesUp)
         // Room for a new journal, and for nothing else.
         const qint64 size = QFileInfo(options.journal).size();
         ASSERT_TRUE(QFile::remove(options.journal));
-        disk.fill((size + 4095) / 4096 * 4096);
-        const auto session = RolloutSession::open(cluster, watched.clock, options);
+        Result<std::unique_ptr<RolloutSession>> session = Error{};
+        for (qint64 left = size; !session && left < 2 * size; left += 4096) {
+            disk.fill(left);
+            session = RolloutSession::open(cluster, watched.clock, options);
+        }
+        disk.fill();
         ASSERT_TRUE(session.ok()) << session.error().message.toStdString();
         session.value()->observe();
         EXPECT_TRUE(session.value()->workTrouble().contains(u"No space left"));
