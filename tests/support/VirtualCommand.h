@@ -24,7 +24,6 @@ public:
     {
         EXPECT_TRUE(fault.isEmpty() || cluster.injectAll({fault}).ok());
         EXPECT_TRUE(cluster.start().ok());
-        clock.advance(std::chrono::seconds(1)); // so that the counters show the fault
         EXPECT_TRUE(m_file.open() && m_file.write(cluster.clusterFile()) > 0 && m_file.flush());
     }
     QString file() const { return m_file.fileName(); }
@@ -34,6 +33,8 @@ public:
 private:
     DemoCluster::Options withClock(DemoCluster::Options options)
     {
+        // The fake date loses fractions of milliseconds. At a whole second, that would move the nodes' start time.
+        clock.advance(Milliseconds(900));
         options.clock = &clock;
         return options;
     }
@@ -55,12 +56,16 @@ public:
     bool runUntil(const std::function<bool()> &holds, Milliseconds longest = std::chrono::minutes(1))
     {
         const auto isDone = [&] {
+            for (int idle = 0; idle < 3;) { // a chain of requests takes no time
+                m_time.clock.advance(Milliseconds(0));
+                idle = QAbstractEventDispatcher::instance()->processEvents(QEventLoop::AllEvents) ? 0 : idle + 1;
+            }
             settle();
             out = m_out.text();
             errors = m_errors.text();
             return holds();
         };
-        // Each turn of the event loop takes a step, and a check has less than a second to spare.
+        // Small steps, because a check has less than a second to spare.
         return m_time.runUntil(longest, isDone, Milliseconds(20));
     }
     /// The exit status; -1 if it does not end.

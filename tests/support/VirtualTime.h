@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "net/Hanging.h"
 #include "net/HttpClient.h"
 #include "support/FakeClock.h"
 
@@ -26,10 +27,12 @@ public:
         const auto patient = std::make_shared<HttpRequest>(*request);
         patient->timeout = std::chrono::hours(1);
         call->real = m_real->start(patient, [this, each = call.get(), sent = m_clock.now(), limit = request->timeout,
-                                             finished](HttpResult &&result) {
+                                             isTls = request->url.scheme() == u"https", finished](HttpResult &&result) {
             result.timings.total = std::chrono::duration_cast<std::chrono::microseconds>(m_clock.now() - sent);
             if (result.failure == NetFailure::Cancelled && result.timings.total >= limit)
                 result.failure = NetFailure::Timeout;
+            if (result.failure == NetFailure::Timeout && isTls && !result.certificate)
+                result.detail = StalledHandshake;
             each->open.reset();
             finished(std::move(result));
         });
