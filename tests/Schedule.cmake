@@ -91,6 +91,8 @@ set(program ${CMAKE_SOURCE_DIR}/build/release/rollcall)
 rollcall_schedule(installer program ${isolated} ${CMAKE_SOURCE_DIR}/installer/run check --demo --quiet)
 rollcall_schedule(packages program env -u ROLLCALL_LONG ${here}/packages)
 rollcall_schedule(help program ${here}/help ${program})
+# Its examples with --demo keep the built-in limits, and one of them asks ten targets at once.
+set_tests_properties(help PROPERTIES RUN_SERIAL ON)
 rollcall_schedule(goroutines program ${isolated} ${here}/goroutines ${program})
 rollcall_schedule(large-files large ${here}/large-files ${program})
 rollcall_schedule(monitoring monitoring ${isolated} ${here}/monitoring ${program})
@@ -121,7 +123,7 @@ rollcall_schedule(containers.upgrade safety ${hosts} Kubernetes.test_an_upgrade_
 # turns with those that compute, so that no core is idle at the end.
 set(cost 1000)
 foreach(name window unit_guide unit_watch unit_health unit_bundle unit_history unit_commands unit_redaction models style
-             live_faults.0 live_faults.1 live_board.0 live_board.1 live_faults.2 help live_commands.1 live_guide.0 hosts.others-die hosts.upgrade hosts.rollback
+             live_faults.0 live_faults.1 live_board.0 live_board.1 live_faults.2 live_commands.1 live_guide.0 hosts.others-die hosts.upgrade hosts.rollback
              containers.upgrade live_released packages live_commands.3 live_alerts live_bundle hosts.failover
              hosts.silent-primary live_commands.0 live_gossip live_commands.2 live_guide.1 unit_longwatch
              hosts.wrong-yes hosts.last-node live_report)

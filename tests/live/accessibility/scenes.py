@@ -187,7 +187,8 @@ class Scenes(unittest.TestCase):
         self.say('space', 'Der Befehl ist kopiert')
         desk.go_to('^In der Übung|^Ja, das ist')
         rehearsed = set()
-        confirms = '^(Ja, das ist|Der Dump ist|Die (Konfiguration|Signatur|Version) ist|Die Prüfsumme stimmt|„.+“ bestätigen)'
+        confirms = ('^(Ja, das ist|Der Dump ist|Die (Konfiguration|Signatur|Version) ist|Die Prüfsumme stimmt|'
+                    '„.+“ bestätigen)')
 
         def step():
             return int(re.findall(r'Schritt (\d+) von', ' '.join(desk.speech))[-1])
