@@ -19,7 +19,8 @@ struct ComparedBy : Run
     ComparedBy(const QStringList &arguments, int expected) : Run(QStringList{u"compare"_s, u"--json"_s} + arguments)
     {
         EXPECT_EQ(status(), expected) << out.toStdString() << errors.toStdString();
-        for (const QJsonValue &each : json().value(u"differences").toArray()) {
+        const QJsonArray differences = json().value(u"differences").toArray();
+        for (const QJsonValue each : differences) {
             const QString name =
                 each[u"kind"].toString() + u' ' + each[u"key"].toString() + u' ' + each[u"node"].toString();
             values.insert(name.trimmed(), each[u"values"]);

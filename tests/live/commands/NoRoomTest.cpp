@@ -119,7 +119,7 @@ TEST(NoRoom, TheGuideSaysWhatItCannotStoreAndCatchesUp)
         WatchedDemo watched(2, false);
         ASSERT_TRUE(watched.runUntil(2min, [&] { return watched.state().state == State::Ok; }));
         const auto state = std::make_shared<ClusterState>(*watched.snapshot());
-        const RolloutSession::Cluster cluster{.state = [state] { return state; },
+        const RolloutSession::Cluster cluster{.state = [state] { return ClusterStatePtr(state); },
                                               .expect = [](const PlannedWork &) {},
                                               .probeNow = [](TargetId) {},
                                               .withoutSecrets = [](const QString &text) { return text; }};

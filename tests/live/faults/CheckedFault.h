@@ -12,7 +12,7 @@ namespace rollcall::test {
 
 inline QJsonObject nodeNamed(const QJsonObject &report, const QString &name)
 {
-    for (const QJsonValue &node : report["nodes"_L1].toArray()) {
+    for (const QJsonValue node : report["nodes"_L1].toArray()) {
         if (node["name"_L1] == name)
             return node.toObject();
     }
@@ -21,7 +21,7 @@ inline QJsonObject nodeNamed(const QJsonObject &report, const QString &name)
 
 inline QJsonObject findingOf(const QJsonObject &report, const QString &code)
 {
-    for (const QJsonValue &finding : report["findings"_L1].toArray()) {
+    for (const QJsonValue finding : report["findings"_L1].toArray()) {
         if (finding["code"_L1] == code)
             return finding.toObject();
     }
