@@ -46,14 +46,14 @@ TEST(FullDisk, SaysSoGoesOnAndWritesWhenThereIsRoom)
         disk.fill();
         constexpr int More = 20'000;
         for (int i = 1; i <= More; ++i)
-            store->add(std::vector<Sample>{{Filled, Begin + i * 1000, i / 3.0}});
-        store->flush(Begin + More * 1000);
+            store->add(std::vector<Sample>{{Filled, Begin + i * 1000LL, i / 3.0}});
+        store->flush(Begin + More * 1000LL);
         EXPECT_TRUE(waitFor([&store] { return store->trouble() == StoreTrouble::Full; }, std::chrono::seconds(60)))
             << store->detail().toStdString();
         EXPECT_TRUE(store->detail().contains(u"make room"_s)) << store->detail().toStdString();
         EXPECT_EQ(countOf(*store), std::size_t{More} + 1) << "what waits is shown";
         disk.makeRoom();
-        store->flush(Begin + More * 1000 + 60'000);
+        store->flush(Begin + More * 1000LL + 60'000);
         EXPECT_TRUE(waitFor([&store] { return store->trouble() == StoreTrouble::None; }, std::chrono::seconds(60)))
             << store->detail().toStdString();
         store = std::make_unique<SampleStore>(SampleStore::Options{.path = path});
