@@ -142,6 +142,7 @@ endif()
 rollcall_test(live_faults live/faults PRECOMPILED rollcall_test_health
               LIBRARIES rollcall_commands rollcall_test_health)
 # Every other fault of the built-in cluster: in a check, in a watch and on the board.
+rollcall_test(live_users live/users LIBRARIES rollcall_commands rollcall_test_net)
 rollcall_test(live_board live/board GUI LIBRARIES rollcall_ui rollcall_commands rollcall_test_state)
 # The guide of the command beside that of the window.
 target_link_libraries(live_guide PRIVATE rollcall_commands rollcall_models)

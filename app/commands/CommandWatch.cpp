@@ -71,6 +71,7 @@ Result<std::unique_ptr<CommandWatch>> CommandWatch::make(const Invocation &invoc
         engine->m_agreements.agreeToOwnVariables();
     options.agreements = &engine->m_agreements;
     options.retries = invocation.retries;
+    options.seed = invocation.clock ? 1 : options.seed; // virtual time is meant to repeat
     options.isBuiltIn = options.isBuiltIn || invocation.isDemo;
     engine->m_keychain = makeKeychainStore();
     engine->m_environment = makeEnvironmentStore();

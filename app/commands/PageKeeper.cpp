@@ -14,11 +14,13 @@ using namespace Qt::StringLiterals;
 
 namespace rollcall {
 
-PageKeeper::PageKeeper(QString path, QString history, std::function<void(const QString &)> complain)
-    : m_path(std::move(path)), m_history(std::move(history)), m_complain(std::move(complain))
-{
-    m_timer.callOnTimeout([this] { write(); });
-}
+PageKeeper::PageKeeper(Clock &clock, QString path, QString history, std::function<void(const QString &)> complain)
+    : m_clock(clock),
+      m_path(std::move(path)),
+      m_history(std::move(history)),
+      m_complain(std::move(complain)),
+      m_timer(clock.makeTimer([this] { write(); }))
+{}
 
 Result<void> PageKeeper::prepare(const QString &path)
 {
@@ -39,17 +41,16 @@ void PageKeeper::take(const ClusterStatePtr &state, const std::vector<Maintenanc
         });
         m_spans.push_back(*ended);
     }
-    if (ended || !m_timer.isActive()) {
-        m_timer.start(std::clamp(state->file->interval, Milliseconds(1000), Milliseconds(15'000)));
+    if (ended || !m_timer->isActive())
         write();
-    }
 }
 
 void PageKeeper::write()
 {
+    m_timer->startAt(m_clock.now() + std::clamp(m_state->file->interval, Milliseconds(1000), Milliseconds(15'000)));
     if (m_writing.isRunning())
         return;
-    StatusPage page{m_state, m_tracker.current(), m_spans, QDateTime::currentMSecsSinceEpoch(),
+    StatusPage page{m_state, m_tracker.current(), m_spans, m_clock.utc().toMSecsSinceEpoch(),
                     QTimeZone::systemTimeZone()};
     if (page.present)
         page.uptime.push_back(*page.present);

@@ -6,7 +6,6 @@
 #include "history/uptime/UptimeTracker.h"
 #include "platform/Job.h"
 
-#include <QTimer>
 #include <functional>
 
 namespace rollcall {
@@ -17,7 +16,7 @@ class PageKeeper
 public:
     /// `history`: the folder with the cluster's past; empty: the page knows only what this watch saw. `complain` gets
     /// each new trouble once.
-    PageKeeper(QString path, QString history, std::function<void(const QString &)> complain);
+    PageKeeper(Clock &clock, QString path, QString history, std::function<void(const QString &)> complain);
 
     /// Whether a page can be written there.
     static Result<void> prepare(const QString &path);
@@ -26,6 +25,7 @@ public:
 private:
     void write();
 
+    Clock &m_clock;
     QString m_path;
     QString m_history;
     std::function<void(const QString &)> m_complain;
@@ -33,7 +33,7 @@ private:
     ClusterStatePtr m_state;
     UptimeTracker m_tracker;
     std::vector<UptimeSpan> m_spans;
-    QTimer m_timer;
+    std::unique_ptr<Timer> m_timer;
     Job m_writing;
 };
 

@@ -133,7 +133,7 @@ Result<void> WatchCommand::keepPage(const QString &path)
     // A full disk must not stop the alerts. The keeper says so, and tries again.
     if (Result<void> prepared = PageKeeper::prepare(path); !prepared && watch->file().extras->notify.empty())
         return prepared;
-    m_page = std::make_unique<PageKeeper>(path,
+    m_page = std::make_unique<PageKeeper>(m_clock, path,
                                           m_history ? m_history->folder() : historyOf(m_invocation.file, watch->file()),
                                           [this](const QString &trouble) { complain(m_terminal.errors, trouble); });
     connect(watch, &Watch::stateChanged, this, [this, watch] {

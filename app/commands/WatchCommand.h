@@ -56,7 +56,8 @@ private:
     Wish m_wish;
     Terminal m_terminal;
     std::unique_ptr<FlightRecorder> m_recorder; ///< must outlive the watch, which uses it; null: no recording
-    SystemClock m_clock;
+    SystemClock m_systemClock;
+    Clock &m_clock = m_invocation.clock ? *m_invocation.clock : m_systemClock;
     std::unique_ptr<ClusterHistory> m_history; ///< the same; null without --keep
     std::unique_ptr<HistoryHandover> m_handover;
     WatchObservers m_observers;

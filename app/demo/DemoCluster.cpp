@@ -86,6 +86,7 @@ struct DemoCluster::Private
         if (!product)
             return;
         stage.logBytes = wanted.logBytes;
+        stage.hasUsers = wanted.hasUsers;
         rows = product->faults();
         scenery = product->make(stage, std::clamp(wanted.nodes.value_or(product->usualNodes), 1, MaxNodes));
     }

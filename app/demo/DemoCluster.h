@@ -41,6 +41,7 @@ public:
         QString gossip = QStringLiteral("compressed");  ///< one of gossipModes(): of Mattermost's gossip ports
         bool canary = false;                            ///< whether its cluster file has one (Mattermost only)
         qint64 logBytes = 0;                            ///< at least so long is the log of each Mattermost node
+        bool hasUsers = true;                           ///< false: Mattermost counts only the requests that really come
         unsigned seed = 1;                              ///< of everything that moves
         Clock *clock = nullptr;                         ///< what its moves, delays and dates go by; null: the real one
     };

@@ -110,8 +110,14 @@ void DemoNode::ask(const HttpQuestion &question, const Done &done)
     if (has(Trouble::Hang))
         return;
     m_traffic.countRequest(question);
-    if (isStuckOn(question))
+    if (isStuckOn(question)) {
+        constexpr std::chrono::seconds QueryTimeout{30};
+        if (!has(Trouble::FilestoreHangs))
+            m_later.after(QueryTimeout, [this, question, QueryTimeout] {
+                m_traffic.countAnswer(question, apiError("500 Internal Server Error", "", ""), QueryTimeout);
+            });
         return;
+    }
     HttpAnswer reply;
     if (has(Trouble::RateLimited)) {
         reply = notFound(question);

@@ -160,6 +160,7 @@ public:
         for (int i = 0; i < nodes; ++i) {
             stage.takeAddress(); // the one that the node makes of its index: in a mixed cluster these come first
             m_world.nodes.push_back(std::make_unique<DemoNode>(m_world, i));
+            m_world.nodes.back()->traffic().setSimulatesUsers(stage.hasUsers);
             backends.push_back(m_world.nodes.back().get());
         }
         m_proxy.setBackends(std::move(backends));

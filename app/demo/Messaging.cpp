@@ -9,6 +9,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QTcpSocket>
+#include <span>
 
 namespace rollcall::demo {
 
@@ -95,7 +96,7 @@ std::optional<HttpAnswer> Messaging::answer(const HttpQuestion &question)
     else if (isPost && path == channelPath + "/members")
         reply = [&] { return join(); };
     else if (isGet && path == channelPath + "/posts")
-        reply = [&] { return listPosts(); };
+        reply = [&] { return listPosts(question.query("per_page").toUInt()); };
     else if (isPost && path == "/api/v4/posts")
         reply = [&] { return createPost(question); };
     else if (question.method == "DELETE" && path.startsWith("/api/v4/posts/"))
@@ -178,11 +179,13 @@ HttpAnswer Messaging::deletePost(const QByteArray &id)
     return jsonAnswer("200 OK", R"({"status":"OK"})");
 }
 
-HttpAnswer Messaging::listPosts() const
+HttpAnswer Messaging::listPosts(std::size_t most) const
 {
     QByteArray order;
     QByteArray posts;
-    for (const Post &post : m_world.posts) { // the newest first
+    for (const Post &post :
+         std::span(m_world.posts)
+             .last(std::min(m_world.posts.size(), most > 0 ? most : MostPosts))) { // the newest first
         const QByteArray before = order.isEmpty() ? QByteArray() : QByteArray("," + order);
         order = "\"" + post.id + "\"" + before;
         posts += (posts.isEmpty() ? "\"" : ",\"") + post.id + "\":" + post.json;

@@ -46,7 +46,7 @@ private:
     HttpAnswer join() const;
     HttpAnswer createPost(const HttpQuestion &question);
     HttpAnswer deletePost(const QByteArray &id);
-    HttpAnswer listPosts() const;
+    HttpAnswer listPosts(std::size_t most) const;
     HttpAnswer storeFile(const HttpQuestion &question);
     HttpAnswer readFile(const QByteArray &id) const;
     HttpAnswer search(const char *recording, const HttpQuestion &question) const;

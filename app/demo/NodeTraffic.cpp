@@ -30,12 +30,18 @@ void NodeTraffic::setProxyForwarding(bool isForwarding)
     m_isProxyForwarding = isForwarding;
 }
 
+void NodeTraffic::setSimulatesUsers(bool simulates)
+{
+    if (std::exchange(m_simulatesUsers, simulates) != simulates)
+        restart();
+}
+
 double NodeTraffic::takeArrivals()
 {
     // Requests come in waves of five minutes around a steady rate; the integral of that only grows.
     constexpr double Turn = 2 * std::numbers::pi / 300;
     // So many that the one second between the two readings of a check gives a clear share.
-    const double rate = 246 + 8 * (m_node.index() % 4);
+    const double rate = m_simulatesUsers ? 246 + 8 * (m_node.index() % 4) : 0;
     const double served = m_node.life().timeInRotation();
     const double before = m_arrived;
     m_arrived = std::max(before, rate * (served + 0.3 / Turn * (1 - std::cos(Turn * served))));

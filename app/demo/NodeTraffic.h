@@ -19,6 +19,7 @@ public:
     /// Counts users' requests up to now. Call it before a fault begins or ends, so that the past stays as it was.
     void catchUp();
     void setProxyForwarding(bool isForwarding);
+    void setSimulatesUsers(bool simulates);
     void countRequest(const HttpQuestion &question);
     /// Requests that users make too count when they end, with their status.
     void countAnswer(const HttpQuestion &question, const HttpAnswer &answer, Milliseconds time);
@@ -51,6 +52,7 @@ private:
     std::map<QByteArray, double> m_counters;                           ///< by name, with labels
     double m_unnamed = 0;                                              ///< real requests whose handler is not known
     double m_arrived = 0;
+    bool m_simulatesUsers = true;
     bool m_isProxyForwarding = true;
 };
 

@@ -47,7 +47,7 @@ std::unique_ptr<Timer> FakeClock::makeTimer(std::function<void()> fired)
 
 void FakeClock::setNow(TimePoint when)
 {
-    m_utc = m_utc.addMSecs(std::chrono::duration_cast<Milliseconds>(when - m_now).count());
+    m_utc = m_utc.addMSecs((std::chrono::floor<Milliseconds>(when) - std::chrono::floor<Milliseconds>(m_now)).count());
     m_now = when;
 }
 

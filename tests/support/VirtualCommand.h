@@ -33,8 +33,6 @@ public:
 private:
     DemoCluster::Options withClock(DemoCluster::Options options)
     {
-        // The fake date loses fractions of milliseconds. At a whole second, that would move the nodes' start time.
-        clock.advance(Milliseconds(900));
         options.clock = &clock;
         return options;
     }
@@ -51,6 +49,11 @@ public:
     VirtualCommand(VirtualDemo &demo, const QStringList &arguments) : m_time(demo)
     {
         start(arguments + QStringList{demo.file(), QStringLiteral("--trust")});
+    }
+
+    VirtualCommand(VirtualTime &time, HttpClient &http, const QStringList &arguments) : m_time(time)
+    {
+        start(arguments, &http);
     }
 
     bool runUntil(const std::function<bool()> &holds, Milliseconds longest = std::chrono::minutes(1))
@@ -94,12 +97,12 @@ private:
         }
     };
 
-    void start(const QStringList &arguments)
+    void start(const QStringList &arguments, HttpClient *http = nullptr)
     {
         Result<Invocation> read = readCommandLine(arguments);
         ASSERT_TRUE(read.ok()) << read.error().message.toStdString();
         read.value().clock = &m_time.clock;
-        read.value().http = &m_time.http;
+        read.value().http = http ? http : &m_time.http;
         m_command = read.value().make(read.value(), {m_out.output, m_errors.output});
         QObject::connect(m_command.get(), &Command::finished, m_command.get(), [this](int given) { m_status = given; });
         const Result<void> started = m_command->start();

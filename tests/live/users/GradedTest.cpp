@@ -1,0 +1,270 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Grades every output of a watch against the users' own log. tests/README.md has the method.
+#include "UsedSite.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace rollcall::test {
+namespace {
+
+using Stretch = SimulatedUsers::Stretch;
+constexpr qint64 Interval = UsedSite::Interval;
+
+/// For each promise, how often it was kept and how often it applied.
+using Score = std::map<std::string, std::pair<int, int>>;
+
+qint64 overlapOf(const std::vector<Stretch> &all, Stretch one)
+{
+    qint64 sum = 0;
+    for (const Stretch &each : all)
+        sum += std::max<qint64>(0, std::min(each.to, one.to) - std::max(each.from, one.from));
+    return sum;
+}
+
+class GradedRun
+{
+public:
+    GradedRun(UsedSite::Kind kind, unsigned seed, Score &score)
+        : m_kind(kind), m_site(kind, seed), m_random(seed), m_score(score)
+    {
+        plan();
+        for (const qint64 start = m_site.now(); const auto &[second, step] : m_steps) {
+            m_site.run(Milliseconds(start + second * 1000LL - m_site.now()));
+            step();
+        }
+        m_site.runUntilCalm();
+        // With one node of three at fault, a few failures in a row are chance.
+        m_outages = m_site.users->failing({u"read"_s, u"post"_s}, kind == UsedSite::Busy ? 10 : 1);
+        kind == UsedSite::Busy ? gradeOutages() : gradeSilence();
+        gradeAgreement();
+        EXPECT_TRUE(m_broken.empty()) << "seed " << seed << m_broken << '\n' << m_site.transcript();
+    }
+
+private:
+    int pick(int least, int most) { return least + int(m_random() % unsigned(most - least + 1)); }
+
+    void plan()
+    {
+        // The faults of one row would undo each other.
+        QList<QStringList> rows{{u"node-crash:all"_s, u"node-hang:all"_s, u"node-crash:node1"_s},
+                                {u"database-primary-down"_s, u"database-unhealthy:node1"_s, u"database-posts-locked"_s},
+                                {u"proxy-502"_s, u"proxy-stops"_s},
+                                {u"redis-down"_s, u"requests-fail"_s},
+                                {u"s3-down"_s, u"ldap-down"_s, u"plugin-fails:node1"_s}};
+        const int faults = pick(1, 3);
+        for (int i = 0; i < faults; ++i) {
+            const QStringList row = rows.takeAt(pick(0, int(rows.size()) - 1));
+            const QString &fault = row.at(pick(0, int(row.size()) - 1));
+            const int from = pick(0, i == 0 ? 60 : 240);
+            m_steps.emplace(from, [this, fault] { m_site.set(fault, true); });
+            m_steps.emplace(from + pick(20, m_kind == UsedSite::Busy ? 240 : 600), [this, fault] {
+                readMetrics();
+                m_site.set(fault, false);
+            });
+        }
+        const int last = m_steps.rbegin()->first;
+        if (pick(0, 1) == 0)
+            m_steps.emplace(pick(0, last), [this] {
+                m_site.restartWatch();
+                m_blind.push_back({m_site.now() - Interval, m_site.now() + Interval}); // a rate takes two readings
+            });
+        const bool losesMetrics = pick(0, 2) == 0;
+        m_isSteady = faults == 1 && !losesMetrics;
+        if (!losesMetrics)
+            return;
+        const int from = pick(0, last);
+        const int length = pick(30, 120);
+        m_steps.emplace(from, [this, length] {
+            m_blind.push_back({m_site.now() - Interval, m_site.now() + length * 1000LL + Interval});
+            m_site.intercept = [](const HttpRequest &request) {
+                return request.url.path() == u"/metrics" ? FakeHttp::failure(NetFailure::Refused) : UsedSite::Answer();
+            };
+        });
+        m_steps.emplace(from + length, [this] { m_site.intercept = {}; });
+    }
+
+    void grade(const std::string &promise, bool isKept, const QString &detail = {})
+    {
+        m_score[promise].first += isKept ? 1 : 0;
+        ++m_score[promise].second;
+        if (!isKept)
+            m_broken += "\nbroken: " + promise + ' ' + detail.toStdString();
+    }
+
+    /// A message takes a few seconds, so the count is compared with those before and after.
+    void readMetrics()
+    {
+        static const QRegularExpression line(uR"(\nrollcall_open_incidents\S* (\d+))"_s);
+        m_counts.emplace_back(m_site.now(), line.match(m_site.metrics()).captured(1).toInt());
+    }
+
+    QMap<QString, QJsonObject> openAt(qint64 at) const
+    {
+        QMap<QString, QJsonObject> open;
+        for (const QJsonObject &alert : m_site.alerts) {
+            const QString id = alert[u"problem"][u"id"].toString();
+            if (timeIn(alert[u"at"]) > at)
+                break;
+            if (alert[u"event"] != "resolved"_L1)
+                open[id] = alert;
+            else if (!alert[u"unverified"].toBool() || alert[u"removed"].toBool())
+                open.remove(id);
+        }
+        return open;
+    }
+
+    bool isAlerted(Stretch outage) const
+    {
+        for (qint64 at = outage.from; at < outage.to + 4 * Interval; at += 1000) {
+            if (std::ranges::any_of(
+                    openAt(at), [](const QJsonObject &each) { return each[u"problem"][u"severity"] == "critical"_L1; }))
+                return true;
+        }
+        return false;
+    }
+
+    void gradeOutages()
+    {
+        for (const Stretch &outage : m_outages) {
+            const Stretch around{outage.from - 3 * Interval, outage.to + 3 * Interval};
+            const qint64 truth = overlapOf(m_outages, around);
+            const qint64 blind = overlapOf(m_blind, outage);
+            const UptimeTally said = m_site.tally(around.from, around.to);
+            const QString detail =
+                u"true %1 s, said %2 s, blind %3 s"_s.arg(truth / 1000).arg(said.outage / 1000).arg(blind / 1000);
+            bool wasVisible = false;
+            for (qint64 at = outage.from; at + 3 * Interval <= outage.to; at += 1000)
+                wasVisible |= overlapOf(m_blind, {at, at + 3 * Interval}) == 0;
+            if (wasVisible)
+                grade("an outage of three intervals is alerted", isAlerted(outage), detail);
+            // Where evidence was lost, unknown is the true answer.
+            const qint64 unknown = blind > 0 ? said.unclear + around.to - around.from - said.watched : 0;
+            grade("an outage's length is right within two intervals",
+                  said.outage <= truth + 2 * Interval && said.outage + unknown >= truth - 2 * Interval, detail);
+        }
+        for (const QJsonObject &alert : std::as_const(m_site.alerts)) {
+            if (alert[u"event"] != "resolved"_L1 || alert[u"unverified"].toBool())
+                continue;
+            const qint64 at = timeIn(alert[u"at"]);
+            const QStringList activities = alert[u"problem"][u"activities"].toVariant().toStringList();
+            const bool stillFails = std::ranges::any_of(m_site.users->failing(activities, 10), [at](Stretch each) {
+                return each.from < at - 2 * Interval && at < each.to;
+            });
+            // Another fault may have taken over, which then has its own alert.
+            grade("nothing is resolved while it fails", !stillFails || !openAt(at + 5000).isEmpty(),
+                  alert[u"at"].toString());
+        }
+    }
+
+    /// Without metrics, an outage that only the log shows has a witness once the log has been read.
+    void gradeSilence()
+    {
+        for (const SimulatedUsers::Attempt &each : m_site.users->log) {
+            const Stretch around{each.at - Interval, each.at + Interval};
+            if (each.hasWorked || (each.activity != u"post" && each.activity != u"read") ||
+                overlapOf(m_blind, around) > 0)
+                continue;
+            const auto outage =
+                std::ranges::find_if(m_outages, [&](Stretch one) { return one.from <= each.at && each.at < one.to; });
+            const bool wasShown =
+                outage != m_outages.end() && std::ranges::any_of(m_site.alerts, [&](const QJsonObject &alert) {
+                    const qint64 at = timeIn(alert[u"at"]);
+                    return alert[u"event"] == "opened"_L1 && alert[u"problem"][u"severity"] == "critical"_L1 &&
+                           at > outage->from && at < outage->to + 4 * Interval;
+                });
+            if (m_kind == UsedSite::Small && !wasShown)
+                continue;
+            const UptimeTally said = m_site.tally(around.from, around.to);
+            if (said.watched == 2 * Interval && said.outage + said.unclear + said.degraded == 0)
+                return grade("no witnessed outage is called available", false,
+                             QDateTime::fromMSecsSinceEpoch(each.at).toUTC().toString());
+        }
+        grade("no witnessed outage is called available", true);
+    }
+
+    void gradeAgreement()
+    {
+        QSet<QString> alerted;
+        for (const QJsonObject &alert : std::as_const(m_site.alerts)) {
+            if (alert[u"event"] == "resolved"_L1 && (!alert[u"unverified"].toBool() || alert[u"removed"].toBool()))
+                alerted << u"%1 %2 %3 s"_s
+                               .arg(alert[u"problem"][u"code"].toString(),
+                                    alert[u"problem"][u"since"].toString().mid(11, 8))
+                               .arg(alert[u"durationSeconds"].toInt());
+        }
+        QSet<QString> reported;
+        const QString page = m_site.page().section(u"Recent incidents"_s, 1);
+        bool isOnPage = true;
+        for (const QJsonObject &each : m_site.incidents()) {
+            const qint64 begin = timeIn(each[u"openedAt"]);
+            if (each[u"closedAt"].isNull())
+                continue;
+            reported << u"%1 %2 %3 s"_s.arg(each[u"code"].toString(), each[u"openedAt"].toString().mid(11, 8))
+                            .arg(timeIn(each[u"lastSeenAt"]) / 1000 - begin / 1000);
+            const qint64 felt = each[u"affectedSeconds"].toInteger(each[u"watchedSeconds"].toInteger());
+            isOnPage &= each[u"impact"].isNull() || page.contains(QString(u'|' + PeriodStyle().length(1000 * felt)));
+        }
+        grade("alerts and reports agree", alerted == reported,
+              (alerted - reported).values().join(u", ") + u" / "_s + (reported - alerted).values().join(u", "));
+        grade("the status page agrees", isOnPage, page);
+        for (const auto &[at, count] : m_counts) {
+            const auto [least, most] = std::minmax({incidentsAt(at), incidentsAt(at + 3000), incidentsAt(at + 8000)});
+            grade("the metrics agree", least <= count && count <= most, QString::number(count));
+        }
+        if (m_isSteady)
+            grade("a steady fault sends at most three messages", m_site.alerts.size() <= 3);
+    }
+
+    qsizetype incidentsAt(qint64 at) const
+    {
+        QSet<QString> numbers;
+        for (const QJsonObject &each : openAt(at))
+            numbers
+                << (each.contains(u"incident") ? each[u"incident"] : each[u"problem"][u"id"]).toVariant().toString();
+        return numbers.size();
+    }
+
+    UsedSite::Kind m_kind;
+    UsedSite m_site;
+    std::mt19937 m_random;
+    Score &m_score;
+    std::multimap<int, std::function<void()>> m_steps; ///< by second
+    std::vector<Stretch> m_blind;
+    std::vector<Stretch> m_outages;
+    std::vector<std::pair<qint64, int>> m_counts;
+    bool m_isSteady = false;
+    std::string m_broken;
+};
+
+/// ROLLCALL_SEEDS, such as 1000-1199, asks for other seeds.
+void gradeSeeds(UsedSite::Kind kind, const QString &usual)
+{
+    const QString seeds = qEnvironmentVariable("ROLLCALL_SEEDS", usual);
+    Score score;
+    for (unsigned seed = seeds.section(u'-', 0, 0).toUInt(); seed <= seeds.section(u'-', -1).toUInt(); ++seed)
+        const GradedRun run(kind, seed, score);
+    for (const auto &[promise, count] : score)
+        std::cout << "score: " << count.first << " of " << count.second << ": " << promise << '\n';
+}
+
+TEST(Graded, ABusyCluster)
+{
+    gradeSeeds(UsedSite::Busy, u"1-3"_s);
+}
+
+TEST(Graded, AQuietCluster)
+{
+    gradeSeeds(UsedSite::Quiet, u"1"_s);
+}
+
+TEST(Graded, OneServerWithoutMetrics)
+{
+    gradeSeeds(UsedSite::Small, u"1-2"_s);
+}
+
+} // namespace
+} // namespace rollcall::test
