@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/MainWindow.h"
 
+#include "diagnosis/Diagnosis.h"
 #include "ui/FileOpener.h"
 #include "ui/PaletteEntries.h"
 #include "ui/SecretQuestions.h"
@@ -269,8 +270,8 @@ void MainWindow::refreshWindow()
 {
     int critical = 0;
     for (const ClusterKey key : m_parts.clusters.keys())
-        critical += static_cast<int>(
-            std::ranges::count(m_parts.clusters.state(key)->targets, State::Critical, &TargetState::state));
+        critical += static_cast<int>(std::ranges::count(diagnosisOf(stableOf(*m_parts.clusters.state(key)))->problems,
+                                                        Severity::Critical, &Problem::severity));
     const QString caption = m_timeline->isRewound() ? tr("Past") : m_parts.clusters.caption();
     const QString page = currentPage()->title();
     const QString title = caption.isEmpty() ? page : QString(caption + u" – " + page);

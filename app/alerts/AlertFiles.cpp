@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/AlertFiles.h"
-#include "history/incidents/IncidentJson.h"
+#include "incidents/IncidentJson.h"
+#include "incidents/IncidentStory.h"
 #include "platform/SavedFile.h"
 #include <QCryptographicHash>
 #include <QDir>
@@ -49,6 +50,8 @@ std::optional<Acknowledgement> AlertSilences::acknowledgementOf(const Incident &
     const auto same = std::ranges::find_if(acknowledged, [&incident](const Incident &other) {
         return other.acknowledgement && other.code == incident.code && other.targets == incident.targets &&
                subjectOf(other.evidence) == subjectOf(incident.evidence) && other.severity >= incident.severity &&
+               (worstLevelOf(incident) < UserImpact::Level::Outage ||
+                worstLevelOf(other) == UserImpact::Level::Outage) &&
                other.acknowledgement->at >= incident.openedAt;
     });
     return same == acknowledged.end() ? std::nullopt : same->acknowledgement;

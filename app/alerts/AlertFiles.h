@@ -3,8 +3,8 @@
 #pragma once
 
 #include "base/Result.h"
-#include "history/incidents/Incident.h"
-#include "history/incidents/Maintenance.h"
+#include "incidents/Incident.h"
+#include "incidents/Maintenance.h"
 #include <QJsonObject>
 
 namespace rollcall {

@@ -1,160 +1,129 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/AlertLedger.h"
+
 #include "alerts/AlertPrivacy.h"
 #include "alerts/AlertText.h"
-#include "diagnosis/Causes.h"
 #include "diagnosis/Report.h"
 #include "health/catalogue/Entry.h"
+#include "incidents/IncidentJson.h"
+#include "incidents/IncidentTracker.h"
 #include "notify/Notifier.h"
 
 using namespace Qt::StringLiterals;
 
 namespace rollcall {
-
 namespace {
-
-QStringList blamedNames(const ClusterFile &file, const Problem &problem)
-{
-    QStringList names;
-    for (const TargetId id : problem.affected())
-        names << file.targetName(id);
-    return names;
-}
-
-QStringList toldActivities(const AlertCase &known)
-{
-    return known.told.incident.problem["activities"_L1].toVariant().toStringList();
-}
 
 /// The kind of fault, without and with its reason. Its stages and its nodes make no difference.
 QStringList causeDigests(const Incident &incident)
 {
-    const QString kind = TargetFault{.code = incident.code, .subject = subjectOf(incident.evidence)}.kin();
-    const QJsonValue log = incident.evidence["log"_L1];
-    const QString reason =
-        incident.code == Code::ComponentFailed ? incident.evidence["reason"_L1].toString() : QString();
-    return {alertFileName({kind}),
-            alertFileName({kind + reason + log["known"_L1].toString() + log["reason"_L1].toString()})};
+    const QString kind = isOfFailedRequests(incident.code)
+                             ? QString()
+                             : TargetFault{.code = incident.code, .subject = subjectOf(incident.evidence)}.kin();
+    const QJsonValue log = incident.evidence[u"log"];
+    return {alertFileName({kind}), alertFileName({kind + incident.evidence[u"reason"].toString() +
+                                                  log[u"known"].toString() + log[u"reason"].toString()})};
 }
 
-/// A flapping incident stays open long after its effects have had time to end.
-bool isLongGone(const Incident &incident, const ClusterState &state)
+QString lengthOf(const Incident &incident, qint64 seconds)
 {
-    return incident.isFlapping && !incident.course.back().severity &&
-           Milliseconds(incident.course.back().at.msecsTo(state.utc)) >=
-               std::max<Milliseconds>(2 * state.file->interval, std::chrono::seconds(30));
-}
-
-/// The targets of `news` are those that the problem blames.
-bool isUpdateDue(const AlertCase &known, const AlertCase::Told &news, const Problem &problem, TimePoint now)
-{
-    const AlertCase::Told &told = known.told;
-    const Incident &before = told.incident;
-    const Incident &incident = news.incident;
-    const bool isWorse = news.impact > told.impact;
-    if (incident.severity > before.severity || (isWorse && news.impact == UserImpact::Level::Outage) ||
-        (incident.isFlapping && !before.isFlapping))
-        return true;
-    const auto hasPassed = [&](Milliseconds pause) { return !known.updatedAt || now >= *known.updatedAt + pause; };
-    // A milder fault in its place is what remains of the known one.
-    const bool isCauseNew = (problem.severity >= before.severity || news.impact == UserImpact::Level::Outage) &&
-                            !(told.causes + causeDigests(before)).contains(causeDigests(incident).constLast());
-    if (isWorse || isCauseNew ||
-        std::ranges::any_of(incident.targets, [&](const QString &name) { return !before.targets.contains(name); }))
-        return hasPassed(AlertLedger::UpdatePause);
-    const bool isLossNew = told.impact < UserImpact::Level::Outage &&
-                           std::ranges::any_of(problem.activities(), [&known](const QString &id) {
-                               return !toldActivities(known).contains(id);
-                           });
-    const bool isNews = isLossNew || before.code != incident.code || before.isFlapping ||
-                        (before.targets != incident.targets && !isShared(incident.code)) ||
-                        (news.hasCause && !told.hasCause) ||
-                        (incident.evidence.contains("log"_L1) && !before.evidence.contains("log"_L1));
-    return isNews && !incident.isFlapping &&
-           hasPassed(AlertLedger::UpdatePause * (1 << std::clamp(known.updates - 3, 0, 4)));
+    const auto text = [](qint64 length) { return Wording().duration(std::chrono::seconds(length)); };
+    const qint64 most = incident.closedAt.toSecsSinceEpoch() - incident.openedAt.toSecsSinceEpoch();
+    const qint64 felt = incident.feltSeconds();
+    return (!incident.lastSeenAt.isValid() ? u"It lasted %1."_s.arg(text(seconds))
+            : most <= seconds              ? u"It lasted at least %1."_s.arg(text(seconds))
+            : seconds > 0                  ? u"It lasted at least %1, and at most %2."_s.arg(text(seconds), text(most))
+                                           : u"It lasted at most %1."_s.arg(text(most))) +
+           (felt > 0 && text(felt) != text(seconds) ? u" Users were affected for %1."_s.arg(text(felt)) : QString());
 }
 
 } // namespace
 
-AlertLedger::AlertLedger(Severity least, const QJsonObject &stored)
-    : m_least(least), m_step(stored["step"_L1].toObject())
+AlertLedger::AlertLedger(Severity least, const QJsonObject &stored) : m_least(least), m_step(stored[u"step"].toObject())
 {
-    std::vector<Incident> open;
-    for (const QLatin1StringView list : {"told"_L1, "ended"_L1}) {
+    for (const QStringView list : {u"told", u"ended"}) {
         for (const QJsonValue each : stored[list].toArray()) {
-            if (std::optional<AlertCase> known = AlertCase::from(each.toObject()))
-                m_cases.push_back(*std::move(known));
+            const std::optional<Incident> current = incidentFrom(each[u"current"].toObject());
+            const std::optional<Incident> said = incidentFrom(each[u"incident"].toObject());
+            if (!current || !said || each[u"status"].toInt() > 1) // 0.4.0 also kept what was resolved
+                continue;
+            Told &told = m_told.emplace_back(Told{*current,
+                                                  *said,
+                                                  userImpactFrom(each[u"impact"].toObject()).level,
+                                                  each[u"causes"].toVariant().toStringList(),
+                                                  each[u"status"] == 1,
+                                                  false,
+                                                  0,
+                                                  {}});
+            if (told.current.faults.empty())
+                told.current.faults =
+                    each[u"faults"].isArray()
+                        ? faultsFrom(each[u"faults"].toArray())
+                        : faultsOf(said->code, said->targets + said->problem[u"nodes"].toVariant().toStringList(),
+                                   said->evidence);
         }
     }
-    for (const AlertCase &known : m_cases) {
-        if (known.status != AlertCase::Status::Open)
-            continue;
-        open.push_back(known.told.current);
-        open.back().id = std::ssize(open);
-        open.back().isFlapping = false; // the tracker starts counting anew
-    }
-    m_tracker.restore(std::move(open), 1);
 }
 
 QJsonObject AlertLedger::stored() const
 {
     QJsonArray open;
-    QJsonArray ended;
-    for (const AlertCase &known : m_cases)
-        (known.status == AlertCase::Status::Open ? open : ended).append(known.stored());
-    const QJsonObject json{{u"told"_s, open}, {u"ended"_s, ended}, {u"step"_s, m_step}};
+    QJsonArray unverified;
+    for (const Told &told : m_told)
+        (told.isUnverified ? unverified : open)
+            .append(QJsonObject{{u"current"_s, toJson(told.current)},
+                                {u"incident"_s, toJson(told.said)},
+                                {u"impact"_s, toJson(UserImpact{told.impact, {}, {}})},
+                                {u"causes"_s, QJsonArray::fromStringList(told.causes)},
+                                {u"status"_s, int(told.isUnverified)}});
+    const QJsonObject json{{u"told"_s, open}, {u"ended"_s, unverified}, {u"step"_s, m_step}};
     return m_state ? withoutPeople(json, *m_state) : json;
-}
-
-bool AlertLedger::hasOpenAlerts() const
-{
-    return !m_step.isEmpty() ||
-           std::ranges::count(m_cases, AlertCase::Status::Resolved, &AlertCase::status) < std::ssize(m_cases);
-}
-
-bool AlertLedger::takeChange()
-{
-    return std::ranges::count_if(m_cases, [](AlertCase &known) { return known.takeChange(); }) > 0;
 }
 
 void AlertLedger::introduce(const QJsonArray &waiting)
 {
-    for (AlertCase &known : m_cases) {
-        known.isNewToReceiver = std::none_of(waiting.begin(), waiting.end(), [&known](const QJsonValue &alert) {
-            return alert["problem"_L1]["id"_L1] == known.told.incident.problem.value("id"_L1);
+    for (Told &told : m_told)
+        told.isNewToReceiver = std::none_of(waiting.begin(), waiting.end(), [&told](const QJsonValue &alert) {
+            return alert[u"problem"][u"id"] == told.said.problem.value(u"id");
         });
-    }
 }
 
-QJsonArray AlertLedger::take(const ClusterStatePtr &state, const AlertSilences &silences, const QJsonObject &step,
-                             const Clock &clock)
+QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
+                             const QJsonObject &step, TimePoint now)
 {
-    constexpr qint64 LongestTurnSeconds = 10;
-    if (state->isPaused || state->isFirstSweep)
+    if (state->isPaused || state->isFirstSweep || (!incidents.hasLooked() && !state->isOffline))
         return {};
-    const TimePoint now = clock.now();
-    m_tracker.setMaintenance(silences.maintenance);
-    if (std::exchange(m_state, state) != state) {
-        for (const IncidentChange &change : m_tracker.take(*state)) {
-            if (change.kind == IncidentChange::Kind::Closed)
-                m_settledAt.erase(change.incident.id);
-        }
-    }
-    if (!state->isOffline) {
-        if (std::exchange(m_watchedAt, clock.utc()).secsTo(clock.utc()) > LongestTurnSeconds) {
-            for (AlertCase &known : m_cases)
-                known.interrupt(now, now + timeToNotice(*state->file, Code::NodeUnreachable));
-        }
-        followCases(now);
-    }
+    m_state = state;
+    m_told.remove_if([&](Told &told) {
+        const Incident &incident = incidents.continuationOf(told.current).incident;
+        m_hasChanged |= incident.key != told.current.key || incident.faults != told.current.faults ||
+                        incident.usual.isEmpty() != told.current.usual.isEmpty();
+        told.current = incident;
+        if (!incident.isOpen() || (!incident.obstacle.isEmpty() && !std::exchange(told.isUnverified, true)))
+            tellEnd(told, incident);
+        return !incident.isOpen();
+    });
     const DiagnosisPtr diagnosis = diagnosisOf(stableOf(*state));
-    std::vector<Current> problems = currentProblems(*diagnosis);
-    match(problems);
-    for (Current &current : problems) {
-        current.lead.acknowledgement = silences.acknowledgementOf(current.lead);
-        if (!state->isOffline || current.lead.code == Code::SelfOffline)
-            consider(current, now);
+    auto settledAt = std::exchange(m_settledAt, {});
+    for (const IncidentTrack &track : incidents.tracks()) {
+        const auto problem = std::ranges::find(diagnosis->problems, track.problemId, &Problem::id);
+        if (problem == diagnosis->problems.end() || track.incident.id == 0)
+            continue;
+        Incident incident = track.incident;
+        incident.acknowledgement = silences.acknowledgementOf(incident);
+        incident.isInMaintenance = isMaintained(silences.maintenance, incident.targets, state->utc);
+        const Milliseconds age(incident.first ? std::abs(incident.first->at.msecsTo(state->utc)) : 0);
+        const TimePoint settled = m_settledAt[incident.key] =
+            settledAt.try_emplace(incident.key, now + Settling - age).first->second;
+        if (!Notifier::isWorthTelling(incident, state->utc) ||
+            std::max(problem->severity, Severity::Warning) < m_least || now < settled)
+            continue;
+        const auto told = std::ranges::find(m_told, incident.key, [](const Told &each) { return each.current.key; });
+        if (told == m_told.end())
+            tell(m_told.emplace_back(), incident, *problem, now);
+        else if (told->isUnverified || told->isNewToReceiver || isUpdateDue(*told, incident, *problem, now))
+            tell(*told, incident, *problem, now);
     }
     if (m_least <= Severity::Warning)
         takeStep(step);
@@ -163,203 +132,92 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, const AlertSilences &
     return std::exchange(m_due, {});
 }
 
-std::vector<AlertLedger::Current> AlertLedger::currentProblems(const Diagnosis &diagnosis) const
+/// Worse impact or another cause is always news, also while it comes and goes.
+bool AlertLedger::isUpdateDue(const Told &told, const Incident &incident, const Problem &problem, TimePoint now) const
 {
-    const ClusterFile &file = *m_state->file;
-    std::vector<Incident> open = m_tracker.open();
-    // An outage must not wait behind a cause that is no longer there.
-    for (const Incident &cause : open) {
-        if (!isLongGone(cause, *m_state) || userImpactOf(stableOf(*m_state)).level != UserImpact::Level::Outage)
-            continue;
-        for (Incident &effect : open)
-            effect.cause = effect.cause == cause.id ? 0 : effect.cause;
-    }
-    QHash<QString, qint64> leads;
-    QHash<qint64, QSet<QString>> filed;
-    for (const Incident &incident : open) {
-        const qint64 lead = incident.isRoot() ? incident.id : incident.cause;
-        for (const TargetFault &fault : faultsOf(incident.code, incident.targets, incident.evidence)) {
-            leads.insert(fault.key(), lead);
-            filed[lead].insert(fault.kin());
-        }
-    }
-    std::vector<Current> problems;
-    for (const Problem &problem : diagnosis.problems) {
-        Current current{&problem, {}};
-        for (const Finding &root : problem.roots)
-            std::ranges::copy(faultsOf(file, root), std::back_inserter(current.causes));
-        for (const Finding &effect : problem.effects) {
-            if (effect.severity >= m_least)
-                std::ranges::copy(faultsOf(file, effect), std::back_inserter(current.effects));
-        }
-        qint64 id = 0;
-        for (const TargetFault &cause : current.causes) {
-            current.kin.insert(cause.kin());
-            id = id != 0 ? id : leads.value(cause.key());
-        }
-        // A lead with another code is a cause that has just gone, and its effects take a while to end.
-        const auto lead = std::ranges::find(open, id, &Incident::id);
-        if (lead == open.end() || std::ranges::count(problem.roots, lead->code, &Finding::code) == 0)
-            continue;
-        current.lead = *lead;
-        current.explained = filed.value(id);
-        problems.push_back(std::move(current));
-    }
-    return problems;
-}
-
-/// Gives each problem the case that it continues, by the surest likeness first.
-void AlertLedger::match(std::vector<Current> &problems)
-{
-    using Status = AlertCase::Status;
-    QSet<const AlertCase *> taken;
-    const auto pair = [&](Status status, const auto &fits) {
-        for (Current &current : problems) {
-            for (AlertCase &known : m_cases) {
-                if (!current.known && known.status == status && !taken.contains(&known) && fits(known, current))
-                    taken.insert(current.known = &known);
-            }
-        }
+    const Incident &said = told.said;
+    const UserImpact impact = userImpactOf(*m_state, problem);
+    const bool isWorse = impact.isFelt() && impact.level > told.impact;
+    if (problem.severity > said.severity || (isWorse && impact.level == UserImpact::Level::Outage) ||
+        (incident.isFlapping && !said.isFlapping))
+        return true;
+    if (now < told.toldAt + UpdatePause)
+        return false;
+    const auto hasNew = [](const QStringList &some, const QStringList &known) {
+        return std::ranges::any_of(some, [&known](const QString &each) { return !known.contains(each); });
     };
-    const auto isKin = [](const AlertCase &known, const Current &current) { return known.hasKin(current.kin, false); };
-    pair(Status::Open, [](const AlertCase &known, const Current &current) {
-        const Incident &told = known.told.incident;
-        return told.code == current.lead.code &&
-               std::ranges::any_of(faultsOf(told.code, told.targets, told.evidence),
-                                   [&current](const TargetFault &fault) { return current.kin.contains(fault.kin()); });
-    });
-    pair(Status::Open, isKin);
-    pair(Status::Open, [](const AlertCase &known, const Current &current) {
-        return known.hasKin(current.kin, true) || known.hasKin(current.explained, false);
-    });
-    pair(Status::Unverified, isKin);
-    pair(Status::Resolved, isKin);
+    if (isWorse || hasNew(causeDigests(incident), told.causes + causeDigests(said)) ||
+        (hasNew(incident.targets, said.targets) && told.impact < UserImpact::Level::Outage))
+        return true;
+    const Finding &cause = problem.cause();
+    const bool isOtherStage = said.problem[u"code"] != codeName(cause.code) && !isOfFailedRequests(cause.code) &&
+                              entryOf(cause.code).warmUp != WarmUp::Restarts &&
+                              Milliseconds(cause.since.msecsTo(m_state->utc)) > UpdatePause;
+    const bool isNews = isOtherStage || said.isFlapping ||
+                        (said.targets != incident.targets && cause.code == incident.code && !isShared(incident.code)) ||
+                        (told.impact < UserImpact::Level::Outage &&
+                         hasNew(problem.activities(), said.problem[u"activities"].toVariant().toStringList()));
+    return isNews && !incident.isFlapping &&
+           now >= told.toldAt + UpdatePause * (1 << std::clamp(told.updates - 3, 0, 4));
 }
 
-/// Whether it is a part of a problem that was told as one, and has been regrouped since.
-bool AlertLedger::isCovered(const Current &current) const
-{
-    const QStringList names = blamedNames(*m_state->file, *current.problem);
-    return std::ranges::any_of(m_cases, [&](const AlertCase &known) {
-        const Incident &told = known.told.incident;
-        return known.status == AlertCase::Status::Open && told.code == current.lead.code &&
-               std::ranges::all_of(names, [&told](const QString &name) { return told.targets.contains(name); }) &&
-               known.hasCauses(current.causes);
-    });
-}
-
-void AlertLedger::consider(Current &current, TimePoint now)
-{
-    const ClusterState &state = stableOf(*m_state);
-    const Problem &problem = *current.problem;
-    const bool isOpen = current.known && current.known->status == AlertCase::Status::Open;
-    if (!Notifier::isWorthTelling(current.lead, m_state->utc) ||
-        std::max(problem.severity, Severity::Warning) < m_least ||
-        now < m_settledAt.try_emplace(current.lead.id, now + Settling).first->second || (!isOpen && isCovered(current)))
-        return;
-    AlertCase &known = current.known ? *current.known : m_cases.emplace_back();
-    known.reopen(current.kin);
-    known.add(current.causes, true);
-    known.add(current.effects, false);
-
-    AlertCase::Told news{current.lead, current.lead};
-    // The present impact, which the message states. With several problems, it is put down to the worst.
-    if (const UserImpact impact =
-            diagnosisOf(state)->problems.front().id == problem.id ? userImpactOf(state) : UserImpact();
-        impact.isFelt())
-        news.impact = impact.level;
-    news.incident.targets = blamedNames(*state.file, problem);
-    news.incident.isFlapping = known.isFlapping();
-    news.hasCause =
-        known.told.hasCause || current.lead.evidence.contains("log"_L1) ||
-        std::ranges::count(checksOf(state, problem, Wording()), ProblemCheck::Result::Found, &ProblemCheck::result) > 0;
-    // Nodes that it named, and that are still as faulty, stay with it.
-    for (const QString &name : known.faultyTargets(current.lead.code)) {
-        if (known.told.incident.targets.contains(name) && !news.incident.targets.contains(name))
-            news.incident.targets << name;
-    }
-    news.incident.targets.sort();
-    if (!isOpen)
-        return tell(u"opened"_s, known, std::move(news), problem);
-    if (!known.isNewToReceiver && !isUpdateDue(known, news, problem, now))
-        return;
-    known.updatedAt = now;
-    ++known.updates;
-    tell(u"changed"_s, known, std::move(news), problem);
-}
-
-void AlertLedger::tell(const QString &event, AlertCase &known, AlertCase::Told news, const Problem &problem)
+void AlertLedger::tell(Told &told, const Incident &incident, const Problem &problem, TimePoint now)
 {
     const ClusterState &state = stableOf(*m_state);
     const ProblemStory story = storyOf(state, problem);
+    const UserImpact impact = userImpactOf(state, problem);
+    const Incident before = told.said;
+    QString id = before.problem[u"id"].toString(problem.id);
+    while (before.problem.isEmpty() &&
+           std::ranges::any_of(m_told, [&id](const Told &other) { return other.said.problem[u"id"] == id; }))
+        id += u'b';
     QJsonObject json = toJson(*state.file, problem, story);
-    Incident &incident = news.incident;
-    QStringList others = incident.targets;
-    for (const QString &name : blamedNames(*state.file, problem))
-        others.removeOne(name);
-    if (const Incident &before = known.told.incident; !before.problem.isEmpty()) {
-        incident.openedAt = before.openedAt;
-        if (incident.isFlapping) { // or each of its turns would be news
-            incident.severity = std::max(incident.severity, before.severity);
-            incident.targets += before.targets;
-            incident.targets.removeDuplicates();
-        }
-        for (const QLatin1StringView key : {"id"_L1, "since"_L1})
-            json.insert(key, before.problem[key]);
-    } else {
-        const auto hasIt = [&json](const AlertCase &other) {
-            return other.status != AlertCase::Status::Resolved &&
-                   other.told.incident.problem["id"_L1] == json.value("id"_L1);
-        };
-        while (std::ranges::any_of(m_cases, hasIt))
-            json.insert("id"_L1, QString(json.value("id"_L1).toString() + u'b'));
-    }
-    QJsonObject alert = alertOn(event, json);
-    alert.insert(u"cause"_s, story.sentence);
-    if (!others.isEmpty())
-        alert.insert(u"stillOpen"_s, u"the same on %1"_s.arg(others.join(u", "_s)));
-    if (incident.isFlapping && !known.told.incident.isFlapping) // later news may be of a fault that stays
-        alert.insert(u"detail"_s,
-                     u"It comes and goes. The next message follows when it gets worse, stays or is over."_s);
+    json[u"id"] = id;
+    json[u"since"] = incident.openedAt.toUTC().toString(Qt::ISODateWithMs);
+    json[u"impact"] = toJson(impact);
+    const bool isUpdate = !before.problem.isEmpty() && !told.isUnverified;
+    QJsonObject alert = alertOn(isUpdate ? u"changed"_s : u"opened"_s, json);
+    alert[u"cause"] = story.sentence;
+    if (incident.isFlapping && !before.isFlapping)
+        alert[u"detail"] = u"It comes and goes. The next message follows when it gets worse, stays or is over."_s;
     m_due.append(alert);
-    json.insert("impact"_L1, incident.problem.value("impact"_L1));
-    QStringList activities = toldActivities(known) + problem.activities(); // one that comes and goes is news once
-    activities.removeDuplicates();
-    json.insert("activities"_L1, QJsonArray::fromStringList(activities));
-    incident.problem = json;
-    news.causes = known.told.causes + causeDigests(incident);
-    news.causes.removeDuplicates();
-    known.told = std::move(news);
-    known.isNewToReceiver = false;
-    known.locate(Recovery(*m_state));
+
+    // What comes and goes is news once.
+    const auto joined = [](QStringList all) {
+        all.removeDuplicates();
+        return all;
+    };
+    json[u"activities"] = QJsonArray::fromStringList(
+        joined(before.problem[u"activities"].toVariant().toStringList() + problem.activities()));
+    told = {incident, incident, std::max(told.impact, impact.level), joined(told.causes + causeDigests(incident)),
+            false,    false,    told.updates + int(isUpdate),        now};
+    told.said.problem = json;
+    told.said.effects.clear();
+    if (incident.isFlapping)
+        told.said.targets = joined(incident.targets + before.targets);
 }
 
-void AlertLedger::followCases(TimePoint now)
+void AlertLedger::tellEnd(const Told &told, const Incident &incident)
 {
-    m_cases.remove_if([this](const AlertCase &known) { return known.isForgotten(m_state->utc); });
-    if (m_cases.empty())
-        return;
-    const Recovery recovery(*m_state);
-    for (AlertCase &known : m_cases) {
-        const std::optional<AlertCase::Ending> ending = known.follow(*m_state, recovery, now);
-        if (!ending)
-            continue;
-        const std::chrono::seconds length(std::max<qint64>(0, known.told.incident.openedAt.secsTo(ending->at)));
-        QJsonObject alert = alertOn(u"resolved"_s, known.told.incident.problem);
-        alert.insert(u"durationSeconds"_s, qint64(length.count()));
-        alert.insert(
-            u"detail"_s,
-            (ending->isExact ? u"It lasted %1."_s : u"It lasted at most %1."_s).arg(Wording().duration(length)));
-        if (ending->proof != Recovery::Proof::Well) {
-            alert.insert(u"unverified"_s, true);
-            alert.insert(u"detail"_s, u"%1, so this may not be over."_s.arg(ending->obstacle));
-        }
-        if (ending->proof == Recovery::Proof::Removed)
-            alert.insert(u"removed"_s, true);
-        if (!diagnosisOf(stableOf(*m_state))->problems.empty())
-            alert.insert(u"stillOpen"_s, headlineOf(stableOf(*m_state)));
-        m_due.append(alert);
-    }
+    QJsonObject problem = told.said.problem;
+    if (incident.problem.contains(u"code") &&
+        (problem.value(u"code") != incident.problem[u"code"] || problem.value(u"parts") != incident.problem[u"parts"]))
+        (problem = incident.problem)[u"id"] = told.said.problem[u"id"];
+    problem[u"since"] = incident.openedAt.toUTC().toString(Qt::ISODateWithMs);
+    problem[u"impact"] = incident.problem[u"impact"].toObject(told.said.problem[u"impact"].toObject());
+    const QDateTime end = incident.lastSeenAt.isValid() ? incident.lastSeenAt : incident.course.back().at;
+    const qint64 seconds = std::max<qint64>(0, end.toSecsSinceEpoch() - incident.openedAt.toSecsSinceEpoch());
+    QJsonObject alert = alertOn(u"resolved"_s, problem);
+    alert[u"durationSeconds"] = seconds;
+    alert[u"detail"] = incident.obstacle.isEmpty() ? lengthOf(incident, seconds)
+                                                   : u"%1, so this may not be over."_s.arg(incident.obstacle);
+    if (!incident.obstacle.isEmpty())
+        alert[u"unverified"] = true;
+    if (!incident.obstacle.isEmpty() && !incident.isOpen())
+        alert[u"removed"] = true;
+    if (!diagnosisOf(stableOf(*m_state))->problems.empty())
+        alert[u"stillOpen"] = headlineOf(stableOf(*m_state));
+    m_due.append(alert);
 }
 
 void AlertLedger::takeStep(const QJsonObject &step)

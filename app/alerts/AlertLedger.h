@@ -2,18 +2,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "alerts/AlertCase.h"
 #include "alerts/AlertFiles.h"
-#include "diagnosis/Diagnosis.h"
-#include "history/incidents/IncidentTracker.h"
+#include "diagnosis/UserImpact.h"
+
 #include <QJsonArray>
 #include <list>
 
 namespace rollcall {
 
-/// What one channel was told, and so what it has yet to be told. IncidentTracker and Notifier decide what is worth
-/// telling. Unlike a desktop notice, a message cannot be replaced or withdrawn, so each opening gets a closing, also
-/// after a restart. AlertCase decides when.
+class IncidentTracker;
+
+/// What one channel was last told of each incident, and so what it has yet to be told. Unlike a desktop notice, a
+/// message cannot be replaced or withdrawn, so each opening gets a closing, also after a restart.
 class AlertLedger
 {
 public:
@@ -26,45 +26,41 @@ public:
     AlertLedger(Severity least, const QJsonObject &stored);
     QJsonObject stored() const;
     /// Whether stored() has changed without a message since the last call.
-    bool takeChange();
-    bool hasOpenAlerts() const;
+    bool takeChange() { return std::exchange(m_hasChanged, false); }
+    bool hasOpenAlerts() const { return !m_step.isEmpty() || !m_told.empty(); }
     /// The receiver is another one. It gets an update on each open problem that none of `waiting` is about.
     void introduce(const QJsonArray &waiting);
 
     /// Returns the alerts that are due. Call it every second or so. `step`: see waitingStepOf().
-    QJsonArray take(const ClusterStatePtr &state, const AlertSilences &silences, const QJsonObject &step,
-                    const Clock &clock);
+    QJsonArray take(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
+                    const QJsonObject &step, TimePoint now);
 
 private:
-    /// A problem of the newest state that has lasted.
-    struct Current
+    struct Told
     {
-        const Problem *problem = nullptr;
-        Incident lead; ///< the incident that the others are filed under
-        std::vector<TargetFault> causes = {};
-        std::vector<TargetFault> effects = {};
-        QSet<QString> kin = {};       ///< of the causes
-        QSet<QString> explained = {}; ///< the kin of all that is filed with it, also of what has just gone
-        AlertCase *known = nullptr;
+        Incident current;                                      ///< a watch without a history goes on from this
+        Incident said;                                         ///< its problem is that of the last message
+        UserImpact::Level impact = UserImpact::Level::Unknown; ///< the worst that any has stated
+        QStringList causes;                                    ///< digests of those that any has named
+        bool isUnverified = false;
+        bool isNewToReceiver = false;
+        int updates = 0;
+        TimePoint toldAt;
     };
 
-    std::vector<Current> currentProblems(const Diagnosis &diagnosis) const;
-    void match(std::vector<Current> &problems);
-    bool isCovered(const Current &current) const;
-    void consider(Current &current, TimePoint now);
-    void tell(const QString &event, AlertCase &known, AlertCase::Told news, const Problem &problem);
-    void followCases(TimePoint now);
+    bool isUpdateDue(const Told &told, const Incident &incident, const Problem &problem, TimePoint now) const;
+    void tell(Told &told, const Incident &incident, const Problem &problem, TimePoint now);
+    void tellEnd(const Told &told, const Incident &incident);
     void takeStep(const QJsonObject &step);
     QJsonObject alertOn(const QString &event, const QJsonObject &problem) const;
 
     Severity m_least;
-    IncidentTracker m_tracker;
     ClusterStatePtr m_state;
-    std::list<AlertCase> m_cases;
-    std::map<qint64, TimePoint> m_settledAt; ///< by incident
-    QDateTime m_watchedAt;
-    QJsonObject m_step; ///< the waiting step that was told
+    std::list<Told> m_told;
+    std::map<QString, TimePoint> m_settledAt; ///< by the incident's key
+    QJsonObject m_step;                       ///< the waiting step that was told
     QJsonArray m_due;
+    bool m_hasChanged = false;
 };
 
 } // namespace rollcall

@@ -97,7 +97,10 @@ AlertText textOfAlert(const QJsonObject &alert)
         add({}, u"This message is late: the problem is over."_s);
     add({}, alert["detail"_L1].toString());
     add(u"Still open: "_s, alert["stillOpen"_L1].toString());
-    add(isLate ? u"At the time: "_s : isOpen ? u"Impact: "_s : u"Now: "_s, alert["impact"_L1]["text"_L1].toString());
+    add(isLate   ? u"At the time: "_s
+        : isOpen ? u"Impact: "_s
+                 : u"Now: "_s,
+        (isOpen && problem.contains("impact"_L1) ? problem : alert)["impact"_L1]["text"_L1].toString());
     if (const int dropped = alert["dropped"_L1].toInt(); dropped > 0)
         add(u"Earlier messages that may not have arrived: "_s, QString::number(dropped));
     if (!isOpen)

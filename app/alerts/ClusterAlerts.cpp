@@ -53,8 +53,9 @@ struct ClusterAlerts::Line
     QString failure;
 };
 
-ClusterAlerts::ClusterAlerts(AlertMeans means, QString path, const ClusterHistory *history)
+ClusterAlerts::ClusterAlerts(AlertMeans means, IncidentTracker &incidents, QString path, const ClusterHistory *history)
     : m_means(std::move(means)),
+      m_incidents(incidents),
       m_path(std::move(path)),
       m_history(history),
       m_timer(m_means.clock.makeTimer([this] { turn(); }))
@@ -150,7 +151,7 @@ void ClusterAlerts::turn()
     for (const std::unique_ptr<Line> &line : m_lines) {
         open(*line);
         if (line->outbox)
-            line->outbox->turn(m_state, silences, m_survey.step);
+            line->outbox->turn(m_state, m_incidents, silences, m_survey.step);
         else if (line->access && m_beats)
             beat(*line);
     }

@@ -11,6 +11,7 @@
 namespace rollcall {
 
 class ClusterHistory;
+class IncidentTracker;
 
 /// Serves the channels and the heartbeat of one watched cluster. Without any, it stores nothing.
 class ClusterAlerts final : public QObject
@@ -20,7 +21,8 @@ class ClusterAlerts final : public QObject
 public:
     /// `history` has the acknowledgements and maintenance windows; without it, those that a window has stored hold.
     /// `path` is that of the cluster file, if it has one.
-    explicit ClusterAlerts(AlertMeans means, QString path = {}, const ClusterHistory *history = nullptr);
+    ClusterAlerts(AlertMeans means, IncidentTracker &incidents, QString path = {},
+                  const ClusterHistory *history = nullptr);
     ~ClusterAlerts() override;
 
     /// Call with each snapshot.
@@ -52,6 +54,7 @@ private:
     void collectTroubles();
 
     AlertMeans m_means;
+    IncidentTracker &m_incidents;
     QString m_path;
     QString m_owner; ///< the same for every spelling of m_path; empty before the first survey
     const ClusterHistory *m_history;

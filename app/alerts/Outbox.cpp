@@ -61,7 +61,8 @@ void Outbox::load(const QJsonObject &content)
         m_ledger->introduce(content["queue"_L1].toArray());
 }
 
-void Outbox::turn(const ClusterStatePtr &state, const AlertSilences &silences, const QJsonObject &step)
+void Outbox::turn(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
+                  const QJsonObject &step)
 {
     constexpr std::chrono::seconds LongestWait(10);
     const TimePoint now = m_means.clock.now();
@@ -80,7 +81,7 @@ void Outbox::turn(const ClusterStatePtr &state, const AlertSilences &silences, c
             load({});
     }
     if (m_ledger && (!m_mustVisit || isDiskStuck)) {
-        const QJsonArray alerts = m_ledger->take(state, silences, step, m_means.clock);
+        const QJsonArray alerts = m_ledger->take(state, incidents, silences, step, now);
         for (const QJsonValue alert : alerts) {
             if (isMeantFor(m_access, alert.toObject()))
                 m_queue.add(alert.toObject());

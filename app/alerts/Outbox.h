@@ -21,7 +21,8 @@ public:
     /// Open alerts and waiting messages follow.
     void moveTo(const ChannelAccess &access, const QString &folder);
     /// Sends at most one message. Call it once a second, which is the pace that chat services allow.
-    void turn(const ClusterStatePtr &state, const AlertSilences &silences, const QJsonObject &step);
+    void turn(const ClusterStatePtr &state, IncidentTracker &incidents, const AlertSilences &silences,
+              const QJsonObject &step);
     /// Why messages do not arrive or are not safe, whichever process sends them; empty if all is well.
     QString trouble() const { return m_queue.trouble().isEmpty() ? m_storeTrouble : m_queue.trouble(); }
     bool hasFailed() const { return m_queue.hasFailed(); }

@@ -96,7 +96,7 @@ std::vector<Agreement> CommandWatch::awaited(bool isForLogs) const
 
 std::unique_ptr<ClusterAlerts> CommandWatch::sendAlerts(Output &errors)
 {
-    auto made = std::make_unique<ClusterAlerts>(alertMeans(), m_path);
+    auto made = std::make_unique<ClusterAlerts>(alertMeans(), m_watch->incidents(), m_path);
     ClusterAlerts *alerts = made.get();
     QObject::connect(m_watch.get(), &Watch::stateChanged, alerts, [this, alerts] { alerts->take(m_watch->state()); });
     QObject::connect(alerts, &ClusterAlerts::troublesChanged, alerts,

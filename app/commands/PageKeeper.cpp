@@ -3,6 +3,7 @@
 #include "commands/PageKeeper.h"
 
 #include "history/StoredHistory.h"
+#include "incidents/IncidentTracker.h"
 #include "platform/BackgroundTask.h"
 #include "platform/SavedFile.h"
 #include "report/period/StatusPage.h"
@@ -29,19 +30,24 @@ Result<void> PageKeeper::prepare(const QString &path)
     return {};
 }
 
-void PageKeeper::take(const ClusterStatePtr &state, const std::vector<MaintenanceWindow> &maintenance)
+void PageKeeper::take(const ClusterStatePtr &state, const IncidentTracker &tracker)
 {
     if (state->isFirstSweep && !m_state)
         return;
     m_state = state;
-    const std::optional<UptimeSpan> ended = m_tracker.take(*state, maintenance);
-    if (ended) {
-        std::erase_if(m_spans, [oldest = ended->to - StatusPage::Past.count()](const UptimeSpan &each) {
-            return each.to < oldest;
-        });
-        m_spans.push_back(*ended);
+    for (const UptimeSpan &span : tracker.uptime().changed())
+        m_spans[span.from] = span;
+    const QDateTime oldest = state->utc.addMSecs(-StatusPage::Past.count());
+    m_spans.erase(m_spans.begin(), m_spans.lower_bound(oldest.addDays(-1).toMSecsSinceEpoch()));
+    std::erase_if(m_incidents,
+                  [&oldest](const auto &each) { return each.second.isOpen() || each.second.closedAt < oldest; });
+    for (const IncidentTrack &track : tracker.tracks()) {
+        if (!track.incident.harms.empty())
+            m_incidents.try_emplace(track.incident.key, track.incident);
     }
-    if (ended || !m_timer->isActive())
+    const std::optional<UptimeSpan> before = std::exchange(m_present, tracker.present());
+    if (!m_timer->isActive() || before.has_value() != m_present.has_value() ||
+        (before && m_present && before->level != m_present->level))
         write();
 }
 
@@ -50,19 +56,17 @@ void PageKeeper::write()
     m_timer->startAt(m_clock.now() + std::clamp(m_state->file->interval, Milliseconds(1000), Milliseconds(15'000)));
     if (m_writing.isRunning())
         return;
-    StatusPage page{m_state, m_tracker.current(), m_spans, m_clock.utc().toMSecsSinceEpoch(),
-                    QTimeZone::systemTimeZone()};
-    if (page.present)
-        page.uptime.push_back(*page.present);
+    StatusPage page{m_state, m_present, {}, m_clock.utc().toMSecsSinceEpoch(), QTimeZone::systemTimeZone()};
+    for (const auto &[start, span] : m_spans)
+        page.uptime.push_back(span);
+    for (const auto &[key, incident] : m_incidents)
+        page.incidents.push_back(incident);
     m_writing = runInBackground<QString>(
         [page, path = m_path, history = m_history]() mutable {
             QString trouble;
             if (!history.isEmpty() && QFileInfo::exists(storedhistory::incidentsIn(history))) {
-                const auto stored = storedhistory::uptime(history, page.now - StatusPage::Past.count(), page.now);
-                if (stored)
-                    page.uptime.insert(page.uptime.end(), stored.value().begin(), stored.value().end());
-                else
-                    trouble = u"the status page lacks the stored history: "_s + stored.error().message;
+                if (const Result<void> read = page.addHistory(history); !read)
+                    trouble = u"the status page lacks the stored history: "_s + read.error().message;
             }
             const Result<void> saved = saveFile(path, page.html());
             return saved ? trouble : u"cannot write %1: %2"_s.arg(path, saved.error().message);

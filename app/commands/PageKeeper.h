@@ -3,12 +3,15 @@
 #pragma once
 
 #include "base/Result.h"
-#include "history/uptime/UptimeTracker.h"
+#include "health/state/ClusterState.h"
+#include "incidents/Incident.h"
 #include "platform/Job.h"
 
 #include <functional>
 
 namespace rollcall {
+
+class IncidentTracker;
 
 /// Keeps the file of `watch --page` current. Reads and writes in the background, so that a slow disk delays no alert.
 class PageKeeper
@@ -20,7 +23,7 @@ public:
 
     /// Whether a page can be written there.
     static Result<void> prepare(const QString &path);
-    void take(const ClusterStatePtr &state, const std::vector<MaintenanceWindow> &maintenance);
+    void take(const ClusterStatePtr &state, const IncidentTracker &tracker);
 
 private:
     void write();
@@ -31,8 +34,10 @@ private:
     std::function<void(const QString &)> m_complain;
     QString m_trouble;
     ClusterStatePtr m_state;
-    UptimeTracker m_tracker;
-    std::vector<UptimeSpan> m_spans;
+    std::optional<UptimeSpan> m_present;
+    // What this watch saw, in case that no history has it.
+    std::map<qint64, UptimeSpan> m_spans;    ///< by start
+    std::map<QString, Incident> m_incidents; ///< by key
     std::unique_ptr<Timer> m_timer;
     Job m_writing;
 };

@@ -77,8 +77,12 @@ Result<QString> reportPeriod(const Invocation &invocation, const ReportCommand::
 {
     if (!source.end().isValid())
         return Error{u"report.no_history"_s, invocation.file + u" has no watched time yet"_s};
-    const qint64 end = source.end().toMSecsSinceEpoch();
-    const PeriodInput period = source.period(end - wish.period.count(), end);
+    const qint64 from = wish.month.isValid() ? wish.month.startOfDay(QTimeZone::utc()).toMSecsSinceEpoch()
+                                             : source.end().toMSecsSinceEpoch() - wish.period.count();
+    const qint64 latest = std::max(source.end(), QDateTime::currentDateTimeUtc()).toMSecsSinceEpoch();
+    if (from >= latest)
+        return usageError(u"that month has not begun"_s);
+    const PeriodInput period = source.period(from, std::min(latest, from + wish.period.count()));
     damage = period.damage;
     const std::optional<ReportFormat> format = reportFormatOf(wish.output);
     if (const auto saved = format ? saveReport(invocation, wish.output, periodReport(period, *format)) : Result<void>();
@@ -137,7 +141,7 @@ OptionRows ReportCommand::options()
 {
     return {{"o"_L1, "FILE"_L1, "the report to write, ending in .html or .md"_L1},
             {"incident"_L1, "ID"_L1, "write up this incident instead of the latest"_L1},
-            {"period"_L1, "DURATION"_L1, "sum up availability and incidents of this span, such as 30d or 12h"_L1},
+            {"period"_L1, "DURATION"_L1, "sum up availability and incidents: 12h, 30d, 2026-12, last-month"_L1},
             {"list"_L1, {}, "list the incidents with their IDs, and write nothing"_L1}};
 }
 
@@ -150,9 +154,17 @@ Result<CommandMaker> ReportCommand::readArguments(CommandArguments &arguments)
     if (isList && (arguments.isSet(u"o"_s) || arguments.isSet(u"incident"_s)))
         return usageError(u"--list cannot be combined with -o or --incident"_s);
     if (arguments.isSet(u"period"_s)) {
-        const auto period = parseDuration(arguments.value(u"period"_s));
+        const QString text = arguments.value(u"period"_s).trimmed().toLower().replace(u' ', u'-');
+        const QDate today = QDateTime::currentDateTimeUtc().date();
+        wish.month = text == u"last-month" || text == u"this-month"
+                         ? today.addDays(1 - today.day()).addMonths(text == u"last-month" ? -1 : 0)
+                         : QDate::fromString(text, u"yyyy-M");
+        const auto period = parseDuration(wish.month.year() >= 1970 ? u"%1d"_s.arg(wish.month.daysInMonth())
+                                          : text == u"1-month"      ? u"30d"_s
+                                                                    : arguments.value(u"period"_s));
         if (!period || period.value() < std::chrono::seconds(1) || period.value() > std::chrono::years(10))
-            return usageError(u"--period takes a duration of up to 10 years, such as 30d or 12h"_s);
+            return usageError(
+                u"--period takes a duration of up to 10 years, such as 30d or 12h, or a month: 2026-12, last-month"_s);
         if (isList || arguments.isSet(u"incident"_s))
             return usageError(u"--period cannot be combined with --list or --incident"_s);
         wish.period = period.value();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "commands/Command.h"
+#include <QDate>
 
 namespace rollcall {
 
@@ -15,6 +16,7 @@ public:
         QString output;                     ///< empty: list the incidents
         QString incident;                   ///< empty: the latest
         std::chrono::milliseconds period{}; ///< not zero: sum up that much time instead
+        QDate month = {};                   ///< its first day, if the period is a calendar month
     };
 
     static OptionRows options();

@@ -136,18 +136,16 @@ Result<void> WatchCommand::keepPage(const QString &path)
     m_page = std::make_unique<PageKeeper>(m_clock, path,
                                           m_history ? m_history->folder() : historyOf(m_invocation.file, watch->file()),
                                           [this](const QString &trouble) { complain(m_terminal.errors, trouble); });
-    connect(watch, &Watch::stateChanged, this, [this, watch] {
-        m_page->take(watch->state(), m_history ? m_history->maintenance() : std::vector<MaintenanceWindow>());
-    });
+    connect(watch, &Watch::stateChanged, this,
+            [this, watch] { m_page->take(watch->state(), m_engine->watch().incidents()); });
     return {};
 }
 
 Result<void> WatchCommand::serveMetrics()
 {
     const Watch *watch = &m_engine->watch();
-    connect(watch, &Watch::stateChanged, this, [this, watch] { m_incidents.take(stableOf(*watch->state())); });
-    m_metrics =
-        std::make_unique<MetricsServer>([this, watch] { return openMetricsOf(*watch->state(), m_incidents.open()); });
+    m_metrics = std::make_unique<MetricsServer>(
+        [watch] { return openMetricsOf(*watch->state(), incidentsOf(*watch->state())); });
     const Result<QString> url = m_metrics->listen(*m_wish.metrics);
     if (!url)
         return url.error();

@@ -9,7 +9,6 @@
 #include "commands/PageKeeper.h"
 #include "commands/TrustQuestion.h"
 #include "history/WatchObservers.h"
-#include "history/incidents/IncidentTracker.h"
 #include "platform/SystemClock.h"
 
 namespace rollcall {
@@ -65,7 +64,6 @@ private:
     std::unique_ptr<TrustQuestion> m_question; ///< null: nothing to ask
     QStringList m_problems;                    ///< already printed
     QString m_trouble;                         ///< the recorder's last error message
-    IncidentTracker m_incidents;               ///< only for the metrics
     std::unique_ptr<MetricsServer> m_metrics;
     std::unique_ptr<ClusterAlerts> m_alerts;
     std::unique_ptr<PageKeeper> m_page;

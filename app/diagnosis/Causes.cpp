@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/Causes.h"
 #include "diagnosis/Blame.h"
+#include "health/activities/ActivityCauses.h"
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/Regression.h"
 #include "health/parts/LoggedParts.h"
@@ -185,7 +186,8 @@ bool Causes::isPassedOnByProxy(const Finding &effect, const Finding &cause) cons
                (isSilent && cause.evidence.value("kind"_L1) == "timeout"_L1);
     // Proxies give up on nodes that fail their requests.
     return (cause.code == Code::ErrorsHigh || cause.code == Code::ComponentFailed) &&
-           cause.targets.size() == m_file.nodes.size() && effect.evidence.contains("share"_L1);
+           cause.evidence[u"component"] != "filestore"_L1 && cause.targets.size() == m_file.nodes.size() &&
+           effect.evidence.contains("share"_L1);
 }
 
 bool Causes::followsByCatalogue(const Finding &effect, const Finding &cause) const
@@ -234,6 +236,13 @@ bool Causes::follows(const Finding &effect, const Finding &cause) const
     // What is only unknown explains no alarm.
     if (cause.severity == Severity::Unknown && cause.code != Code::SelfOffline && effect.severity > Severity::Unknown)
         return false;
+    // The sum of all requests must not pass an activity on to a part that it does not need.
+    if (cause.code == Code::ErrorsHigh && isOfActivity(effect.code)) {
+        const Finding *deeper = causeOf(cause);
+        const PartKind *part = PartSubject::of(deeper ? *deeper : cause).failing();
+        if (part && part->kind != u"database" && !part->probes.contains(u"*") && !isSuspectOf(effect, *part))
+            return false;
+    }
     if (isLoggedSideOf(effect, cause))
         return true;
     // Its peers log that they have lost a node that is down.
@@ -248,9 +257,16 @@ bool Causes::follows(const Finding &effect, const Finding &cause) const
 const Finding *Causes::causeOf(const Finding &effect, Severity atLeast) const
 {
     const Finding *deepest = nullptr;
+    // What a part had broken before is not the work of a fault that came later.
+    const auto placeOf = [&](const Finding &cause) {
+        const Rank rank = entryOf(cause.code).rank;
+        return std::pair(isOfActivity(effect.code) && (rank > Rank::Component ||
+                                                       effect.since.msecsTo(cause.since) > 2 * m_file.interval.count()),
+                         rank);
+    };
     const auto consider = [&](const Finding *cause) {
-        if (cause != &effect && cause->severity >= atLeast &&
-            (!deepest || entryOf(cause->code).rank < entryOf(deepest->code).rank) && follows(effect, *cause))
+        if (cause != &effect && cause->severity >= atLeast && (!deepest || placeOf(*cause) < placeOf(*deepest)) &&
+            follows(effect, *cause))
             deepest = cause;
     };
     const auto considerThoseOf = [&](TargetId id) {

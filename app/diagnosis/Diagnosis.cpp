@@ -10,6 +10,7 @@
 #include "health/catalogue/Entry.h"
 #include "health/parts/PartStates.h"
 #include "health/parts/PartSubject.h"
+#include "health/state/Judgement.h"
 #include <QCryptographicHash>
 #include <algorithm>
 #include <numeric>
@@ -266,6 +267,8 @@ std::vector<const Finding *> findingsOf(const ClusterState &state, const TargetS
 
 std::vector<PartState> diagnosedParts(const ClusterState &state)
 {
+    if (const Judgement *made = state.judgement.made.get(); made && made->parts)
+        return *made->parts;
     std::vector<PartState> parts = partsOf(stableOf(state));
     const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
     for (PartState &part : parts) {
@@ -278,6 +281,21 @@ std::vector<PartState> diagnosedParts(const ClusterState &state)
         }
     }
     return parts;
+}
+
+bool judgeNext(const ClusterState &state)
+{
+    std::shared_ptr<Judgement> &made = state.judgement.made;
+    if (!made) {
+        made = std::make_shared<Judgement>(Judgement{{}, activitiesOf(state), {}});
+    } else if (!made->parts) {
+        made->parts = diagnosedParts(state);
+        if (state.stable) // both are those of the stable state
+            state.stable->judgement.made = std::make_shared<Judgement>(*made);
+    } else {
+        made->coverage = coverageOf(state);
+    }
+    return !made->coverage;
 }
 
 void spareWitnesses(const ClusterFile &file, Evaluation &evaluation)

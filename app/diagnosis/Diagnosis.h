@@ -57,6 +57,9 @@ std::vector<const Finding *> findingsOf(const ClusterState &state, const TargetS
 /// Those of the stable state. A part that only passes on the fault of another is unknown.
 std::vector<PartState> diagnosedParts(const ClusterState &state);
 
+/// Makes the next part of the Judgement of a state that nobody else has yet. False once it is complete.
+bool judgeNext(const ClusterState &state);
+
 /// Takes what targets only witness out of their states.
 void spareWitnesses(const ClusterFile &file, Evaluation &evaluation);
 

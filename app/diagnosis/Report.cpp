@@ -282,8 +282,11 @@ void addDiagnosis(QJsonObject &report, const ClusterState &state)
     const ClusterState &stable = stableOf(state);
     const DiagnosisPtr diagnosis = diagnosisOf(stable);
     QJsonArray problems;
-    for (const Problem &problem : diagnosis->problems)
-        problems.append(toJson(*stable.file, problem, storyOf(stable, problem)));
+    for (const Problem &problem : diagnosis->problems) {
+        QJsonObject json = toJson(*stable.file, problem, storyOf(stable, problem));
+        json.insert(u"impact"_s, toJson(userImpactOf(stable, problem)));
+        problems.append(json);
+    }
     report.insert(u"headline"_s, headlineOf(stable));
     report.insert(u"impact"_s, toJson(userImpactOf(stable)));
     report.insert(u"problems"_s, problems);

@@ -1,10 +1,16 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/UserImpact.h"
+#include "diagnosis/Diagnosis.h"
+#include "diagnosis/outcomes/UserOutcome.h"
 #include "health/activities/ActivityCauses.h"
+#include "health/activities/ActivityLedger.h"
 #include "health/activities/ActivityStates.h"
 #include "health/activities/ActivityWording.h"
 #include "health/catalogue/Entry.h"
+#include "health/catalogue/Sources.h"
+#include "health/parts/PartSubject.h"
+#include "health/rules/WayOfUsers.h"
 #include "health/tracking/UserTraffic.h"
 #include <algorithm>
 #include <array>
@@ -22,7 +28,7 @@ constexpr std::array ImpactNames{"unknown"_L1, "none"_L1, "degraded"_L1, "outage
 /// Whether users may suffer from it in a way that the nodes' counters do not show.
 bool escapesCounters(const Finding &finding)
 {
-    return finding.severity >= Severity::Warning &&
+    return finding.severity >= Severity::Warning && !isForecast(finding) &&
            (hasTrait(finding.code, Trait::Uncounted) ||
             (finding.severity == Severity::Critical && familyOf(finding.code) != Family::Consistency &&
              finding.code != Code::NodeUnreachable));
@@ -33,13 +39,32 @@ bool isOutageOfUsers(const Finding &loss)
     return loss.evidence[u"most"].toBool() && activityOf(loss)->isOutage;
 }
 
+/// Whether nothing gets to the nodes through the public address.
+bool closesPublicAddress(const ClusterState &state, const Finding &finding)
+{
+    if (finding.targets.size() != 1 || !state.file->isProxy(finding.targets.front()))
+        return false;
+    return finding.code == Code::ProxyUnreachable || finding.evidence.contains(u"otherSite") ||
+           (finding.code == Code::ProxyStranger && !finding.evidence.contains(u"share")) ||
+           (finding.code == Code::TlsExpires && finding.severity == Severity::Critical && !isForecast(finding));
+}
+
+TimePoint beginningOf(const ClusterState &state, const Finding &finding)
+{
+    return state.at - Milliseconds(finding.since.msecsTo(state.utc));
+}
+
 class ImpactJudge
 {
 public:
     const std::vector<ActivityState> activities;
 
-    ImpactJudge(const ClusterState &state, const Wording &wording)
-        : activities(activitiesOf(state)), m_state(state), m_phrases(wording.language(), state.file.get())
+    /// `findings`: those of the state, or of one of its problems.
+    ImpactJudge(const ClusterState &state, const std::vector<Finding> &findings, const Wording &wording)
+        : activities(activitiesOf(state)),
+          m_state(state),
+          m_findings(findings),
+          m_phrases(wording.language(), state.file.get())
     {
         for (const TargetStatePtr &target : state.targets) {
             if (target->settings.isNode())
@@ -52,23 +77,30 @@ public:
         if (m_state.isOffline || m_state.isPaused)
             return say(ImpactLevel::Unknown,
                        QT_TRANSLATE_NOOP("Wording", "The impact on users is unknown: nothing is being checked."));
-        if (m_refusing > 0 && m_refusing == m_state.file->nodes.size() && !isProxyServing())
-            return say(ImpactLevel::Outage, QT_TRANSLATE_NOOP("Wording", "Nobody is served: no node is running."), 1);
+        if (std::optional<UserImpact> total = ofNodes())
+            return *total;
         const std::optional<UserImpact> atProxy = ofProxy();
         std::optional<UserImpact> atNodes = ofCounters();
-        if (const Finding *loss = leadingLoss({&m_state.findings});
+        if (const Finding *loss = leadingLoss({&m_findings});
             loss && (!atNodes || (isOfActivity(loss->code) && atNodes->level < ImpactLevel::Outage)))
             atNodes = ofActivity(*loss);
+        if (isDatabaseLost()) {
+            if (!atNodes || atNodes->level < ImpactLevel::Outage)
+                atNodes = say(ImpactLevel::Outage,
+                              QT_TRANSLATE_NOOP("Wording", "The service is down: no node can write to the database."),
+                              share());
+            atNodes->lacking = UserOutcome::Database;
+        }
         if (atProxy && (!atNodes || std::pair(atProxy->level, atProxy->failedShare.value_or(1)) >
                                         std::pair(atNodes->level, atNodes->failedShare.value_or(0))))
             return *atProxy;
         if (atNodes)
             return *atNodes;
-        if (std::ranges::any_of(m_state.findings, [](const Finding &each) {
+        if (std::ranges::any_of(m_findings, [](const Finding &each) {
                 return each.evidence.contains(u"fromNodes") && !each.evidence.contains(u"perClient");
             }))
             return say(ImpactLevel::Degraded, QT_TRANSLATE_NOOP("Wording", "Some users are refused with HTTP 429."));
-        for (const Finding &finding : m_state.findings) {
+        for (const Finding &finding : m_findings) {
             if (finding.evidence.contains(u"standing") && finding.evidence.contains(u"status"))
                 return say(ImpactLevel::Degraded,
                            QT_TRANSLATE_NOOP("Wording", "Users get errors: the logs show failed requests."));
@@ -95,8 +127,9 @@ private:
         m_mayLoseRequests |= reachability.isLive() ? !isUrlWell(facts) : reachability.failure == NetFailure::Timeout;
         if (!reachability.isLive()) {
             ++m_away;
-            m_refusing +=
-                reachability.kind == Reachability::Kind::Down && reachability.failure == NetFailure::Refused ? 1 : 0;
+            m_awayAt = std::max(m_awayAt, reachability.silentSince);
+            m_hanging += isAcceptingInSilence(reachability) ? 1 : 0;
+            m_refusing += reachability.failure == NetFailure::Refused ? 1 : 0;
             return;
         }
         if (const DeliveryFact *fact = current(facts.delivery);
@@ -115,8 +148,8 @@ private:
     /// Users also notice what is planned, or what the cluster file calls harmless.
     const Finding *find(Code code) const
     {
-        const auto found = std::ranges::find(m_state.findings, code, &Finding::code);
-        return found == m_state.findings.end() ? nullptr : &*found;
+        const auto found = std::ranges::find(m_findings, code, &Finding::code);
+        return found == m_findings.end() ? nullptr : &*found;
     }
 
     std::optional<double> share() const
@@ -149,21 +182,61 @@ private:
                                        {"count", m_phrases.figure(m_requests.count)}})};
     }
 
+    UserImpact withoutService(const char *text, std::optional<double> failed = {}) const
+    {
+        UserImpact impact = say(ImpactLevel::Outage, text, failed);
+        impact.lacking = UserOutcome::Service;
+        return impact;
+    }
+
+    std::optional<UserImpact> ofNodes() const
+    {
+        const auto isOfAway = [this](const Finding &each) { return isOfNodeThatIsAway(each); };
+        if (m_refusing + m_hanging != m_state.file->nodes.size() ||
+            (isProxyServing() && m_state.target(m_state.file->proxyId()).facts.reachability.lastAnswer >= m_awayAt) ||
+            std::ranges::none_of(m_findings, isOfAway))
+            return std::nullopt;
+        return withoutService(m_hanging == 0 ? QT_TRANSLATE_NOOP("Wording", "Nobody is served: no node is running.")
+                                             : QT_TRANSLATE_NOOP("Wording", "Nobody is served: no node answers."),
+                              1);
+    }
+
+    /// The primary is gone, or all nodes say that they lack it, and no user has been seen to write since.
+    bool isDatabaseLost() const
+    {
+        const auto lost = std::ranges::find_if(m_findings, [this](const Finding &each) {
+            return each.code == Code::ComponentFailed && each.severity == Severity::Critical &&
+                   PartSubject::of(each).failing() == partNamed(UserOutcome::Database) &&
+                   (each.targets.size() + m_away >= m_state.file->nodes.size() || find(Code::DatabaseNoPrimary));
+        });
+        return lost != m_findings.end() && std::ranges::none_of(activities, [&](const ActivityState &each) {
+                   return each.type->isOutage && each.type->row.contains(u"probes") && each.lastSuccess.isValid() &&
+                          each.lastSuccess > std::max(lost->since.addMSecs(2 * m_state.file->interval.count()),
+                                                      m_state.utc.addMSecs(-2 * m_state.file->interval.count()));
+               });
+    }
+
     std::optional<UserImpact> ofProxy() const
     {
         if (const Finding *error = find(Code::ProxyError)) {
             const double failed = error->evidence.value("share"_L1).toDouble(1);
             // These few requests are counted from the first failure, which overstates the share.
             const auto hanging = std::size_t(error->evidence[u"hanging"].toArray().size());
-            return say(failed >= 0.75 && (hanging == 0 || 2 * hanging > m_state.file->nodes.size())
-                           ? ImpactLevel::Outage
-                           : ImpactLevel::Degraded,
-                       QT_TRANSLATE_NOOP("Wording", "{share} of test requests to the users' address fail."), failed);
+            UserImpact impact = withoutService(
+                QT_TRANSLATE_NOOP("Wording", "{share} of test requests to the users' address fail."), failed);
+            if (failed < 0.75 || (hanging > 0 && 2 * hanging <= m_state.file->nodes.size()))
+                impact.level = ImpactLevel::Degraded;
+            return impact;
         }
-        if (find(Code::ProxyUnreachable))
-            return say(ImpactLevel::Outage,
-                       QT_TRANSLATE_NOOP("Wording", "The users' address does not answer from this computer."));
-        return std::nullopt;
+        const auto closed = std::ranges::find_if(m_findings, std::bind_front(closesPublicAddress, std::cref(m_state)));
+        if (closed == m_findings.end() || isOnlyOwnWayBroken(m_state))
+            return std::nullopt;
+        return withoutService(
+            closed->code == Code::ProxyUnreachable
+                ? QT_TRANSLATE_NOOP("Wording", "The users' address does not answer from this computer.")
+            : closed->code == Code::TlsExpires
+                ? QT_TRANSLATE_NOOP("Wording", "Users cannot connect: the certificate of their address has expired.")
+                : QT_TRANSLATE_NOOP("Wording", "The users' address leads to another site."));
     }
 
     std::optional<UserImpact> ofCounters() const
@@ -243,9 +316,8 @@ private:
         if (const std::optional<UserImpact> doubt = doubtOfActivities())
             return *doubt;
         if (m_mayLoseRequests || (m_away > 0 && !isProxyServing()) ||
-            std::ranges::any_of(m_state.findings, [this](const Finding &each) {
-                return escapesCounters(each) && !isOfNodeThatIsAway(each);
-            }))
+            std::ranges::any_of(
+                m_findings, [this](const Finding &each) { return escapesCounters(each) && !isOfNodeThatIsAway(each); }))
             return say(
                 ImpactLevel::Unknown,
                 QT_TRANSLATE_NOOP("Wording", "No rise in failed requests was seen, but users may still be affected."),
@@ -265,13 +337,16 @@ private:
     }
 
     const ClusterState &m_state;
+    const std::vector<Finding> &m_findings;
     const Phrases m_phrases;
     UserRequests m_requests;
+    TimePoint m_awayAt = TimePoint::min(); ///< of the node that went last
     bool m_isAnyHigh = false;
     bool m_mayLoseRequests = false;
     // Numbers of nodes.
     std::size_t m_away = 0;
     std::size_t m_refusing = 0;
+    std::size_t m_hanging = 0;
     std::size_t m_counting = 0;
     std::size_t m_delivering = 0;
 };
@@ -299,10 +374,69 @@ const Finding *leadingLoss(std::initializer_list<const std::vector<Finding> *> l
 
 UserImpact userImpactOf(const ClusterState &state, const Wording &wording)
 {
-    const ImpactJudge judge(stableOf(state), wording);
+    const ImpactJudge judge(stableOf(state), stableOf(state).findings, wording);
     UserImpact impact = judge.judge();
     impact.activities = toJson(judge.activities);
     return impact;
+}
+
+UserImpact userImpactOf(const ClusterState &state, const Problem &problem, const Wording &wording)
+{
+    const ClusterState &stable = stableOf(state);
+    std::vector<Finding> own = problem.roots;
+    own.insert(own.end(), problem.effects.begin(), problem.effects.end());
+    const auto lossesIn = [](const std::vector<Finding> &all) {
+        return std::ranges::count(all, Code::ActivityFailing, &Finding::code);
+    };
+    if (lossesIn(own) < lossesIn(stable.findings)) // the sum of all requests includes those of another problem
+        std::erase_if(own, [](const Finding &each) { return each.code == Code::ErrorsHigh; });
+    const ImpactJudge judge(stable, own, wording);
+    UserImpact impact = judge.judge();
+    if (!impact.isFelt()) {
+        impact = ImpactJudge(stable, stable.findings, wording).judge();
+        if (impact.isFelt())
+            impact = {ImpactLevel::Unknown,
+                      {},
+                      Phrases(wording.language(), nullptr)
+                          .text({QT_TRANSLATE_NOOP(
+                              "Wording", "Users are affected, but nothing shows that this problem is why.")})};
+    }
+    std::vector<ActivityState> activities = judge.activities;
+    std::erase_if(activities,
+                  [ids = problem.activities(), isHeld = problem.find(Code::UpgradeHeld)](const ActivityState &each) {
+                      return each.level > ActivityState::Level::Ok && !ids.contains(each.type->id) && !isHeld;
+                  });
+    impact.activities = toJson(activities);
+    return impact;
+}
+
+bool isOnlyOwnWayBroken(const ClusterState &state)
+{
+    return state.activities && std::ranges::any_of(state.findings, [&state](const Finding &each) {
+               if (!closesPublicAddress(state, each))
+                   return false;
+               const TargetFacts &proxy = state.target(each.targets.front()).facts;
+               const Outcome *last = lastResultOf(proxy);
+               // A success after our last failure may only show that the fault is over.
+               return last &&
+                      (!last->answered() || each.code == Code::ProxyStranger || each.code == Code::TlsExpires) &&
+                      state.activities->flow.wentOn(proxy.reachability.attempts > 0 ? proxy.reachability.silentSince
+                                                                                    : beginningOf(state, each),
+                                                    last->at);
+           });
+}
+
+bool isForecast(const Finding &finding)
+{
+    return finding.code == Code::LicenseExpires ||
+           (finding.code == Code::TlsExpires && finding.evidence[u"daysLeft"].toInt(-1) >= 0 &&
+            !finding.evidence.contains(u"reason"));
+}
+
+bool isOfFailedRequests(Code code)
+{
+    return code == Code::ActivityFailing || code == Code::ErrorsHigh || code == Code::ErrorsAbovePeers ||
+           code == Code::ProxyError;
 }
 
 QJsonObject toJson(const UserImpact &impact)

@@ -8,6 +8,8 @@
 
 namespace rollcall {
 
+struct Problem;
+
 /// What users experience.
 struct UserImpact
 {
@@ -17,6 +19,7 @@ struct UserImpact
     std::optional<double> failedShare; ///< of their requests; absent: there is no rate
     QString text;                      ///< a whole sentence
     QJsonArray activities = {};        ///< as in the report
+    QString lacking = {};              ///< what all users need and do not get; see UserOutcome
 
     bool isFelt() const { return level >= Level::Degraded; }
 };
@@ -26,6 +29,15 @@ const Finding *leadingLoss(std::initializer_list<const std::vector<Finding> *> l
 
 /// From the nodes' counters, the canary and our requests through the proxy. None needs evidence.
 UserImpact userImpactOf(const ClusterState &state, const Wording &wording = {});
+/// The same for one problem of its stable state alone.
+UserImpact userImpactOf(const ClusterState &state, const Problem &problem, const Wording &wording = {});
+/// Whether our requests to the public address fail while users' go on, so that the fault is on our own way there.
+bool isOnlyOwnWayBroken(const ClusterState &state);
+/// Whether it only warns of a date that has not come.
+bool isForecast(const Finding &finding);
+/// Whether it is made from failed requests, and so stays for a while after the last of them.
+bool isOfFailedRequests(Code code);
+
 QJsonObject toJson(const UserImpact &impact);
 UserImpact userImpactFrom(const QJsonObject &json);
 

@@ -72,6 +72,7 @@ Evaluator::Evaluator(const Evaluator &other) : Evaluator(other.m->file, other.m-
     m->reviewAt = other.m->reviewAt;
     m->last = other.m->last;
     m->hasLast = other.m->hasLast;
+    m->wasOffline = other.m->wasOffline;
 }
 
 Evaluator::~Evaluator() = default;
@@ -83,6 +84,17 @@ void Evaluator::observe(const Observation &observation)
         return;
     if (const QString &probe = observation.spec->id; probe.startsWith(OwnRequestPrefix))
         return m->activities.subtract(id, probe.mid(OwnRequestPrefix.size()), observation.outcome);
+    if (const auto *known = observation.facts.empty() ? nullptr : std::get_if<InspectionFact>(observation.facts.data());
+        known && known->topic == RecalledTopic)
+        return m->activities.recall(known->result);
+    // The network is back, and what failed without it says nothing of the others.
+    const auto isOfWay = [](const Finding &each) {
+        return each.code == Code::SelfPath && each.evidence.contains(u"throughProxy");
+    };
+    if (observation.spec->isPrimary && observation.outcome.isContact() &&
+        (std::exchange(m->wasOffline, false) ||
+         (facts(id).reachability.attempts > 0 && m->file.isNode(id) && std::ranges::any_of(m->last.findings, isOfWay))))
+        forgetFailures();
     TargetTracker &target = m->targets[id.index()];
     const std::optional<int> condition =
         target.facts.database ? std::optional(databaseCondition(target.facts)) : std::nullopt;

@@ -10,6 +10,7 @@
 #include "health/catalogue/Regression.h"
 #include "health/rules/ActivityRules.h"
 #include "health/rules/PartRules.h"
+#include "health/rules/WayOfUsers.h"
 
 #include <algorithm>
 
@@ -306,6 +307,7 @@ std::vector<ProposedFinding> Evaluator::Private::runRules(bool &offline)
     for (const Rule rule : allRules())
         rule(input, findings);
     judgeWorkload(input, findings);
+    judgeWays(input, drained, findings);
     addActivityFindings(input, activities, findings);
     addLogFindings(input, findings);
     addHostCauses(input, findings);

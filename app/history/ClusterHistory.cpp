@@ -10,6 +10,7 @@
 #include "history/samples/SimulatedPast.h"
 #include "history/transfer/HistoryExcerpt.h"
 #include "history/transfer/IncidentMerge.h"
+#include "incidents/IncidentTracker.h"
 
 namespace rollcall {
 
@@ -17,8 +18,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// How often ongoing findings are processed. Hold and calm times are tens of seconds, so this is precise enough.
-constexpr std::chrono::seconds LookEvery{1};
 constexpr std::chrono::seconds SaveUptimeEvery{5};
 constexpr Milliseconds ForgetEvery = std::chrono::hours(1);
 constexpr std::chrono::seconds TakeOverEvery{10};
@@ -36,6 +35,7 @@ ClusterHistory::ClusterHistory(const QString &folder, const ClusterFile &file, c
     : m_clock(clock),
       m_folder(folder),
       m_retention(file.retention),
+      m_book(std::make_unique<IncidentTracker>()),
       m_incidents(storedhistory::incidentsIn(folder)),
       m_samples(std::make_unique<SampleStore>(
           SampleStore::Options{.path = storedhistory::samplesIn(folder), .retention = file.retention})),
@@ -50,8 +50,9 @@ ClusterHistory::ClusterHistory(const QString &folder, const ClusterFile &file, c
     m_recorder->setAgeLimit(0);
     m_samples->add(HistoryEvent{m_clock.utc().toMSecsSinceEpoch(), HistoryEvent::Kind::WatchStarted, {}, {}});
     m_loading = m_incidents.load([this](IncidentStore::Content &&content) {
-        m_book.restore(std::move(content.open), content.nextId);
-        m_book.setMaintenance(std::move(content.maintenance));
+        m_saved = content.open;
+        m_book->restore(std::move(content.open), content.nextId, content.last);
+        m_book->setMaintenance(std::move(content.maintenance));
         Q_EMIT incidentsChanged({});
         Q_EMIT maintenanceChanged();
         if (!m_leftBehind.isEmpty())
@@ -61,7 +62,7 @@ ClusterHistory::ClusterHistory(const QString &folder, const ClusterFile &file, c
 
 ClusterHistory::~ClusterHistory()
 {
-    m_incidents.writeUptime(m_uptime.current());
+    saveProgress();
     m_samples->flush(m_clock.utc().toMSecsSinceEpoch());
 }
 
@@ -129,26 +130,32 @@ void ClusterHistory::published(const ClusterStatePtr &state)
         m_samples->flush(state->utc.toMSecsSinceEpoch());
         Q_EMIT m_samples->backfilled();
     }
-    // Detecting a possible change is cheap; everything else need not run ten times a second.
-    const bool isNews = state->state != m_takenState || state->findings.size() != m_takenFindings;
-    if (!isNews && isWithin(m_takenAt, state->at, LookEvery))
+    m_isWatching = !state->isPaused;
+    if (!m_book->isDue(*state))
         return;
     for (const HistoryEvent &event : m_events.take(*state))
         m_samples->add(event);
     m_samples->flush(state->utc.toMSecsSinceEpoch());
-    if (!isLoaded())
+    // The next ids are not known while the file is read. But a disk that hangs must not stop the alerts.
+    m_takenAt = m_takenAt == TimePoint::min() ? state->at : m_takenAt;
+    if ((!isLoaded() || (m_takingOver.isRunning() && !isFollowing())) && isWithin(m_takenAt, state->at, TakeOverEvery))
         return;
-    addUptime(*state); // also while following, so that a handover leaves no gap
-    if (isFollowing())
-        return;
-    if (m_takingOver.isRunning())
-        return; // the next incident ids are not known yet
     m_takenAt = state->at;
-    m_takenState = state->state;
-    m_takenFindings = state->findings.size();
-    apply(m_book.take(*state));
-    if (isNews || m_uptimeSavedAt == state->at)
-        saveCourses();
+    const std::vector<IncidentChange> changes = m_book->take(*state);
+    const UptimeTracker &uptime = m_book->uptime();
+    for (const UptimeSpan &span : uptime.changed())
+        m_unsavedUptime[span.from] = span;
+    if (isLoaded() && !isFollowing())
+        apply(changes);
+    const bool isResumed = std::exchange(m_resumedAt, uptime.resumedAt()) != uptime.resumedAt();
+    if (isResumed || !changes.empty() || !uptime.present() || !isWithin(m_uptimeSavedAt, state->at, SaveUptimeEvery)) {
+        m_uptimeSavedAt = state->at;
+        saveProgress();
+    }
+    if (isResumed)
+        Q_EMIT resumed();
+    if (!isLoaded() || isFollowing())
+        return;
     if (m_incidents.trouble() != StoreTrouble::None && !isWithin(m_triedAt, state->at, TakeOverEvery)) {
         m_triedAt = state->at;
         takeOver();
@@ -169,31 +176,28 @@ void ClusterHistory::forgetOld(qint64 now)
     });
 }
 
-/// A finding that went away is no change until the calm is over, but readers of the file must not take it for present.
-/// Nor is a growing count of failures, which a kill must not lose.
-void ClusterHistory::saveCourses()
+/// What grows without being news, and which a kill must not lose.
+void ClusterHistory::saveProgress()
 {
-    std::vector<Incident> turned = m_book.open();
-    std::erase_if(turned, [this](const Incident &each) {
-        return each.failedRequests == 0 && (each.course.empty() || each.course.back().at <= m_coursesSavedAt);
+    for (const auto &[start, span] : std::exchange(m_unsavedUptime, {}))
+        m_incidents.writeUptime(span);
+    if (!isLoaded() || isFollowing() || m_takingOver.isRunning())
+        return;
+    std::vector<Incident> open = m_book->open();
+    std::erase_if(open, [saved = std::exchange(m_saved, open)](const Incident &each) {
+        return std::ranges::count(saved, each) > 0;
     });
-    m_coursesSavedAt = m_utc;
-    m_incidents.write(std::move(turned));
+    m_incidents.write(std::move(open));
 }
 
-void ClusterHistory::addUptime(const ClusterState &state)
+std::vector<Incident> ClusterHistory::openIncidents() const
 {
-    const bool wasSeen = m_uptime.current().has_value();
-    const std::optional<UptimeSpan> ended = m_uptime.take(state, m_book.maintenance());
-    m_incidents.writeUptime(ended);
-    if (const auto &current = m_uptime.current(); current && (!wasSeen || (ended && ended->to != current->from))) {
-        m_resumedAt = current->from;
-        Q_EMIT resumed();
-    }
-    if (!isWithin(m_uptimeSavedAt, state.at, SaveUptimeEvery)) {
-        m_uptimeSavedAt = state.at;
-        m_incidents.writeUptime(m_uptime.current());
-    }
+    return m_book->open();
+}
+
+const std::vector<MaintenanceWindow> &ClusterHistory::maintenance() const
+{
+    return m_book->maintenance();
 }
 
 /// After the clock was set back, the repeated period has two sets of values. The event explains this on the chart.
@@ -228,9 +232,9 @@ void ClusterHistory::setTurn(Turn turn)
     const Turn before = std::exchange(m_turn, turn);
     if (turn == Turn::Other ? before != turn : before == Turn::Other || !isWriter()) {
         const auto mode = turn == Turn::Other ? Database::Mode::StandBy : Database::Mode::Write;
-        m_incidents.writeUptime(m_uptime.current());
+        saveProgress();
         if (turn == Turn::Other && !m_takingOver.isRunning())
-            m_incidents.write(m_book.open());
+            m_incidents.write(m_book->open());
         m_incidents.setMode(mode);
         m_samples->reopen(mode);
         m_recorder->reopen(mode);
@@ -255,9 +259,9 @@ void ClusterHistory::takeOver()
             else if (wasFollowing || m_incidents.trouble() == StoreTrouble::Locked)
                 return;
             m_unsavedAcknowledgements.clear();
-            m_incidents.write(m_book.open());
+            m_incidents.write(m_book->open());
             if (std::exchange(m_hasUnsavedMaintenance, false))
-                m_incidents.writeMaintenance(m_book.maintenance());
+                m_incidents.writeMaintenance(m_book->maintenance());
         });
 }
 
@@ -267,14 +271,17 @@ void ClusterHistory::adopt(IncidentStore::Content content, bool wasFollowing)
         if (const auto own = m_unsavedAcknowledgements.find(incident.id); own != m_unsavedAcknowledgements.end())
             incident.acknowledgement = own->second;
     }
-    if (!wasFollowing) {
-        m_book.restore(std::move(content.open), content.nextId);
+    // A running watch keeps tracking while another one writes, which may be suspended.
+    if (m_isWatching && m_turn == Turn::Other) {
+        m_book->align(content.open, content.nextId);
+    } else if (!wasFollowing || m_isWatching) {
+        m_book->restore(std::move(content.open), content.nextId, content.last);
         Q_EMIT incidentsChanged({});
-    } else if (content.open != m_book.open() || content.nextId > m_book.nextId()) {
+    } else if (content.open != m_book->open() || content.nextId > m_book->nextId()) {
         replaceOpen(std::move(content.open), content.nextId, {});
     }
-    if (!m_hasUnsavedMaintenance && content.maintenance != m_book.maintenance()) {
-        m_book.setMaintenance(std::move(content.maintenance));
+    if (!m_hasUnsavedMaintenance && content.maintenance != m_book->maintenance()) {
+        m_book->setMaintenance(std::move(content.maintenance));
         Q_EMIT maintenanceChanged();
     }
 }
@@ -283,7 +290,7 @@ void ClusterHistory::adopt(IncidentStore::Content content, bool wasFollowing)
 void ClusterHistory::replaceOpen(std::vector<Incident> open, qint64 nextId, const std::vector<Incident> &fetched)
 {
     std::vector<IncidentChange> changes;
-    const std::vector<Incident> before = m_book.open();
+    const std::vector<Incident> before = m_book->open();
     for (Incident incident : before) {
         if (std::ranges::count(open, incident.id, &Incident::id) > 0)
             continue;
@@ -295,7 +302,7 @@ void ClusterHistory::replaceOpen(std::vector<Incident> open, qint64 nextId, cons
         if (incident.isOpen() && std::ranges::count(before, incident.id, &Incident::id) == 0)
             changes.push_back({IncidentChange::Kind::Opened, incident});
     }
-    m_book.replace(std::move(open), nextId);
+    m_book->replace(std::move(open), nextId);
     Q_EMIT incidentsChanged(changes);
 }
 
@@ -330,15 +337,15 @@ Job ClusterHistory::fill(const QString &recorder, HistoryExcerpt excerpt, std::f
 void ClusterHistory::fillIncidents(const std::shared_ptr<const HistoryExcerpt> &excerpt, const Job::Link &job,
                                    const std::function<void(bool &&)> &done)
 {
-    const auto merge = [=, this, wereOpen = m_book.open()](std::vector<Incident> &&own) {
-        const std::vector<Incident> open = m_book.open();
+    const auto merge = [=, this, wereOpen = m_book->open()](std::vector<Incident> &&own) {
+        const std::vector<Incident> open = m_book->open();
         if (!isWriter())
             return done(false);
         if (!std::ranges::equal(open, wereOpen, {}, &Incident::id, &Incident::id))
             return fillIncidents(excerpt, job, done); // what was read is out of date
         std::erase_if(own, std::mem_fn(&Incident::isOpen));
         own.insert(own.end(), open.begin(), open.end());
-        MergedIncidents merged = mergeIncidents(own, m_book.nextId(), *excerpt);
+        MergedIncidents merged = mergeIncidents(own, m_book->nextId(), *excerpt);
         job.await(m_incidents.replace(merged.changed, merged.removed, done));
         replaceOpen(std::move(merged.open), merged.nextId, merged.changed);
     };
@@ -383,14 +390,14 @@ void ClusterHistory::acknowledge(qint64 id, const Acknowledgement &acknowledgeme
 {
     if (!canSave() && !acknowledgement.reason.trimmed().isEmpty())
         m_unsavedAcknowledgements[id] = acknowledgement;
-    apply(m_book.acknowledge(id, acknowledgement));
+    apply(m_book->acknowledge(id, acknowledgement));
 }
 
 void ClusterHistory::withdrawAcknowledgement(qint64 id)
 {
     if (!canSave())
         m_unsavedAcknowledgements[id].reset();
-    apply(m_book.withdrawAcknowledgement(id));
+    apply(m_book->acknowledge(id, std::nullopt));
 }
 
 void ClusterHistory::setMaintenance(std::vector<MaintenanceWindow> windows)
@@ -398,7 +405,7 @@ void ClusterHistory::setMaintenance(std::vector<MaintenanceWindow> windows)
     if (!canSave())
         m_hasUnsavedMaintenance = true;
     m_incidents.writeMaintenance(windows);
-    m_book.setMaintenance(std::move(windows));
+    m_book->setMaintenance(std::move(windows));
     Q_EMIT maintenanceChanged();
 }
 

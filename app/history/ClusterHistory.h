@@ -6,9 +6,7 @@
 #include "diagnosis/EventDetector.h"
 #include "history/WatchObserver.h"
 #include "history/incidents/IncidentStore.h"
-#include "history/incidents/IncidentTracker.h"
 #include "history/samples/Series.h"
-#include "history/uptime/UptimeTracker.h"
 
 #include <QObject>
 #include <map>
@@ -42,12 +40,12 @@ public:
     /// The raw answers of the last 24 hours, and the state changes of the last 90 days.
     FlightRecorder &recorder() const;
     /// Oldest first.
-    std::vector<Incident> openIncidents() const { return m_book.open(); }
+    std::vector<Incident> openIncidents() const;
     /// See IncidentStore::read().
     Job readIncidents(qint64 from, qint64 to, int most, std::function<void(std::vector<Incident> &&)> done);
     void acknowledge(qint64 id, const Acknowledgement &acknowledgement);
     void withdrawAcknowledgement(qint64 id);
-    const std::vector<MaintenanceWindow> &maintenance() const { return m_book.maintenance(); }
+    const std::vector<MaintenanceWindow> &maintenance() const;
     /// False until the open incidents and the maintenance windows have been read.
     bool isLoaded() const { return !m_loading.isRunning(); }
     void setMaintenance(std::vector<MaintenanceWindow> windows);
@@ -78,6 +76,7 @@ public:
     const QString &fetchNote() const { return m_fetchNote; }
     void setFetchNote(const QString &note);
 
+    IncidentTracker *tracker() override { return m_book.get(); }
     void answered(const Answer &answer, const Observation &observation, const QString &target) override;
     void observed(const Observation &observation, const QDateTime &utc, const QString &target) override;
     void published(const ClusterStatePtr &state) override;
@@ -93,10 +92,9 @@ Q_SIGNALS:
 
 private:
     void addFigures(const Observation &observation, const QDateTime &utc, const QString &target);
-    void addUptime(const ClusterState &state);
     bool isFollowing() const;
     bool canSave() const;
-    void saveCourses();
+    void saveProgress();
     void forgetOld(qint64 now);
     void takeOver();
     void adopt(IncidentStore::Content content, bool wasFollowing);
@@ -109,10 +107,12 @@ private:
     const Clock &m_clock;
     QString m_folder;
     Retention m_retention;
-    IncidentTracker m_book;
+    std::unique_ptr<IncidentTracker> m_book;
     std::shared_ptr<const ClusterFile> m_watched; ///< of the newest state
     EventDetector m_events;
-    UptimeTracker m_uptime;
+    std::map<qint64, UptimeSpan> m_unsavedUptime; ///< by start
+    std::vector<Incident> m_saved;                ///< the open ones, as last written
+    bool m_isWatching = false;
     TimePoint m_uptimeSavedAt = TimePoint::min();
     IncidentStore m_incidents;
     std::unique_ptr<SampleStore> m_samples;
@@ -128,14 +128,11 @@ private:
     qint64 m_resumedAt = 0;
     QString m_fetchNote;
     QString m_leftBehind;
-    QDateTime m_coursesSavedAt;
     // Monotonic times of the snapshots, because the wall clock may be changed.
     TimePoint m_triedAt = TimePoint::min(); ///< last attempt to take over
     TimePoint m_takenAt = TimePoint::min(); ///< last snapshot passed to the book
-    State m_takenState = State::Ok;
-    std::size_t m_takenFindings = 0;
-    qint64 m_forgottenAt = 0; ///< when old data was last deleted; UTC, so that a jump is noticed
-    QDateTime m_utc;          ///< time of the last snapshot
+    qint64 m_forgottenAt = 0;               ///< when old data was last deleted; UTC, so that a jump is noticed
+    QDateTime m_utc;                        ///< time of the last snapshot
 };
 
 } // namespace rollcall

@@ -5,7 +5,7 @@
 #include "base/Spreadsheet.h"
 #include "diagnosis/Report.h"
 #include "health/state/PlannedWorkJson.h"
-#include "history/incidents/IncidentJson.h"
+#include "incidents/IncidentJson.h"
 #include "redaction/Redaction.h"
 
 #include <QJsonArray>

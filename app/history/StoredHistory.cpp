@@ -3,9 +3,9 @@
 #include "history/StoredHistory.h"
 
 #include "history/RowSalvage.h"
-#include "history/incidents/IncidentJson.h"
 #include "history/incidents/IncidentTables.h"
 #include "history/samples/SampleFile.h"
+#include "incidents/IncidentJson.h"
 
 namespace rollcall::storedhistory {
 
@@ -91,9 +91,19 @@ Result<std::vector<UptimeSpan>> uptime(const QString &folder, qint64 from, qint6
         readRows(folder, u"uptime"_s,
                  u"SELECT content FROM uptime WHERE began <= %1 AND ended >= %2 ORDER BY began"_s.arg(to).arg(from),
                  uptimeSpanFrom, damage);
-    if (read)
-        std::erase_if(read.value(), [from, to](const UptimeSpan &span) { return span.from > to || span.to < from; });
-    return read;
+    if (!read)
+        return read;
+    const auto felt = readRows(
+        folder, u"incident"_s,
+        u"SELECT content FROM incident WHERE opened <= %1 AND (closed IS NULL OR closed >= %2 - 86400000) AND instr(content, '\"harms\"')"_s
+            .arg(to)
+            .arg(from),
+        incidentFrom, damage);
+    if (!felt)
+        return felt.error();
+    std::vector<UptimeSpan> spans = withHarms(std::move(read).value(), felt.value());
+    std::erase_if(spans, [from, to](const UptimeSpan &span) { return span.from > to || span.to < from; });
+    return spans;
 }
 
 } // namespace rollcall::storedhistory

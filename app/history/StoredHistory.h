@@ -3,9 +3,9 @@
 #pragma once
 
 #include "base/Result.h"
-#include "history/incidents/Incident.h"
 #include "history/samples/Series.h"
-#include "history/uptime/UptimeSpan.h"
+#include "incidents/Incident.h"
+#include "incidents/UptimeSpan.h"
 
 #include <QString>
 
@@ -26,7 +26,7 @@ Result<SeriesAnswer> trends(const QString &folder, qint64 from, qint64 to, int c
 /// See IncidentStore::read().
 Result<std::vector<Incident>> incidents(const QString &folder, qint64 from, qint64 to, int most,
                                         QString *damage = nullptr);
-/// The spans that overlap the range, oldest first. Format 1 has none.
+/// The spans that overlap the range, with the harm of the incidents, oldest first. Format 1 has none.
 Result<std::vector<UptimeSpan>> uptime(const QString &folder, qint64 from, qint64 to, QString *damage = nullptr);
 
 } // namespace rollcall::storedhistory

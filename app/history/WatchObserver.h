@@ -9,6 +9,8 @@
 
 namespace rollcall {
 
+class IncidentTracker;
+
 /// Receives everything that goes through a watch. Implemented by the history. Called on the watch's thread, so
 /// implementations must not block.
 class WatchObserver
@@ -23,6 +25,8 @@ public:
     virtual void published(const ClusterStatePtr &state) = 0;
     /// The current goroutine history of a target; sent occasionally, after a snapshot.
     virtual void remembered(const GoroutineTracker &, const QDateTime &, const QString &) {}
+    /// The tracker that it feeds with the snapshots. Null: the watch keeps one itself.
+    virtual IncidentTracker *tracker() { return nullptr; }
 };
 
 } // namespace rollcall

@@ -13,6 +13,11 @@ struct WatchObservers final : WatchObserver
 {
     std::vector<WatchObserver *> all;
 
+    IncidentTracker *tracker() override
+    {
+        const auto found = std::ranges::find_if(all, &WatchObserver::tracker);
+        return found == all.end() ? nullptr : (*found)->tracker();
+    }
     void answered(const Answer &answer, const Observation &observation, const QString &target) override
     {
         for (WatchObserver *each : all)

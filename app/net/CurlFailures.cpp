@@ -4,6 +4,7 @@
 // quoted if they come from a library or a proxy, and so cannot contain parts of the request.
 #include "net/CurlExchange.h"
 
+#include "net/Hang.h"
 #include "net/Hanging.h"
 #include "net/ProxySocket.h"
 #include "platform/Process.h"
@@ -55,6 +56,9 @@ void CurlExchange::explain(CURLcode code)
         fail(NetFailure::Timeout, m_peer && !m_peer->verdict.certificate
                                       ? QString(StalledHandshake)
                                       : u"no complete answer within %1 ms"_s.arg(m_request->timeout.count()));
+        if (m_result.timings.connect.count() > 0 && m_request->proxy.isEmpty() && !m_mail &&
+            m_result.detail != StalledHandshake)
+            m_result.detail += AcceptedButSilent;
         return;
     case CURLE_COULDNT_RESOLVE_HOST:
         fail(NetFailure::NameNotFound, u"the name of %1 does not resolve"_s.arg(m_where));

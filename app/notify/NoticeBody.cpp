@@ -4,7 +4,7 @@
 
 #include "diagnosis/ProblemWording.h"
 #include "diagnosis/UserImpact.h"
-#include "history/incidents/IncidentFinding.h"
+#include "incidents/IncidentFinding.h"
 
 #include <algorithm>
 
@@ -25,7 +25,7 @@ QString NoticeBody::ofProblem(const Wording &wording, const Problem &problem, In
 {
     const ProblemStory story = storyOf(*state, problem, wording);
     QStringList lines;
-    if (const UserImpact impact = userImpactOf(*state, wording); impact.level != UserImpact::Level::Unknown)
+    if (const UserImpact impact = userImpactOf(*state, problem, wording); impact.level != UserImpact::Level::Unknown)
         lines << impact.text;
     if (!story.evidence.empty() && story.evidence.front().result == ProblemCheck::Result::Found)
         lines << Wording::plain(story.evidence.front().text, 200);

@@ -5,7 +5,7 @@
 #include "diagnosis/Diagnosis.h"
 #include "health/state/ClusterState.h"
 #include "health/wording/Wording.h"
-#include "history/incidents/Incident.h"
+#include "incidents/Incident.h"
 
 #include <QCoreApplication>
 

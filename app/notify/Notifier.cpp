@@ -3,8 +3,8 @@
 #include "notify/Notifier.h"
 
 #include "diagnosis/ProblemWording.h"
-#include "history/incidents/IncidentFinding.h"
-#include "history/incidents/IncidentStory.h"
+#include "incidents/IncidentFinding.h"
+#include "incidents/IncidentStory.h"
 #include "notify/NoticeBody.h"
 
 #include <algorithm>
@@ -108,7 +108,8 @@ bool Notifier::wouldBeTold(const Incident &incident) const
 
 bool Notifier::hasWorsened(const Incident &before, const Incident &now)
 {
-    return urgencyOf(now) > urgencyOf(before) || hasSpread(before.problem, now.problem);
+    return urgencyOf(now) > urgencyOf(before) || hasSpread(before.problem, now.problem) ||
+           (worstLevelOf(now) == UserImpact::Level::Outage && worstLevelOf(before) < worstLevelOf(now));
 }
 
 bool Notifier::isWorthTelling(const Incident &incident, const QDateTime &now)
@@ -120,7 +121,7 @@ bool Notifier::isWorthTelling(const Incident &incident, const QDateTime &now)
 void Notifier::takeChange(ClusterKey key, Cluster &cluster, const IncidentChange &change)
 {
     const Incident &incident = change.incident;
-    if (!incident.isOpen() || change.kind == IncidentChange::Kind::Closed)
+    if (!incident.isOpen() || change.isUnverified || change.kind == IncidentChange::Kind::Closed)
         takeClosed(key, cluster, change);
     else
         takeOpen(key, cluster, incident);

@@ -4,7 +4,7 @@
 
 #include "base/Clock.h"
 #include "health/wording/Wording.h"
-#include "history/incidents/Incident.h"
+#include "incidents/Incident.h"
 #include "notify/Notice.h"
 #include "notify/QuietHours.h"
 

@@ -5,8 +5,8 @@
 #include "base/Utc.h"
 #include "diagnosis/Report.h"
 #include "health/wording/Phrases.h"
-#include "history/incidents/IncidentFinding.h"
-#include "history/incidents/IncidentStory.h"
+#include "incidents/IncidentFinding.h"
+#include "incidents/IncidentStory.h"
 #include "redaction/Redaction.h"
 #include "report/IncidentWording.h"
 #include "report/period/Availability.h"
@@ -83,7 +83,7 @@ private:
     {
         if (!m_case.unwatched.empty() && watchedSeconds(m_case) == 0)
             return m_wording.stateWord(State::Unknown);
-        return isWhole && m_case.unwatched.empty()
+        return isWhole && m_case.unwatched.empty() && (m_case.isOngoing() || !m_incident.lastSeenAt.isValid())
                    ? length
                    : m_phrases.say({QT_TRANSLATE_NOOP("Wording", "at least {time}")}, {{"time", length}});
     }
@@ -100,6 +100,9 @@ private:
         };
         add(m_case.isOngoing() ? QT_TRANSLATE_NOOP("Wording", "Open for") : QT_TRANSLATE_NOOP("Wording", "Lasted"),
             bounded(exactLength(watchedSeconds(m_case), m_wording)));
+        if (const qint64 felt = m_incident.feltSeconds();
+            felt > 0 && !m_case.isOngoing() && felt != watchedSeconds(m_case))
+            add(QT_TRANSLATE_NOOP("Wording", "Users affected for"), exactLength(felt, m_wording));
         if (const auto failed = m_account.row.failedRequests)
             add(QT_TRANSLATE_NOOP("Wording", "Requests failed"),
                 bounded(m_phrases.figure(double(*failed)), m_incident.interruptions.empty()));
@@ -201,6 +204,10 @@ private:
         for (const auto &[from, to] : std::span(m_case.unwatched).last(std::min(Most, m_case.unwatched.size())))
             addLine(QDateTime::fromMSecsSinceEpoch(from, Utc), QT_TRANSLATE_NOOP("Wording", "Not watched for {time}"),
                     {{"time", m_phrases.duration(std::chrono::seconds((to - from) / 1000))}});
+        for (const auto &[from, to] : std::span(m_incident.unseen).last(std::min(Most, m_incident.unseen.size())))
+            addLine(QDateTime::fromMSecsSinceEpoch(from, Utc),
+                    QT_TRANSLATE_NOOP("Wording", "Could not be checked for {time}"),
+                    {{"time", m_phrases.duration(std::chrono::seconds((to - from) / 1000))}});
         const std::vector<IncidentTurn> &course = m_incident.course;
         for (std::size_t i = std::max(course.size(), Most + 1) - Most; i < course.size(); ++i) {
             const std::optional<Severity> severity = course[i].severity;
@@ -213,7 +220,9 @@ private:
                 addLine(course[i].at, QT_TRANSLATE_NOOP("Wording", "The problem went away"));
         }
         if (!m_case.isOngoing())
-            addLine(m_case.goneAt(), m_case.end() < m_case.goneAt()
+            addLine(m_case.goneAt(), !m_incident.obstacle.isEmpty()
+                                         ? QT_TRANSLATE_NOOP("Wording", "No longer checked, so this may not be over")
+                                     : m_case.end() < m_case.goneAt() && m_incident.unseen.empty()
                                          ? QT_TRANSLATE_NOOP("Wording", "The problem was gone when the watch resumed")
                                      : m_incident.isOpen() ? QT_TRANSLATE_NOOP("Wording", "The problem went away")
                                                            : QT_TRANSLATE_NOOP("Wording", "The incident ended"));
@@ -268,6 +277,8 @@ QJsonObject caseJson(const IncidentCase &of)
     json[u"severity"] = severityName(of.severity());
     json[u"code"] = codeName(of.incident.code);
     json[u"closedAt"] = accountTime(of.incident.closedAt);
+    json[u"affectedSeconds"] = of.incident.key.isEmpty() ? QJsonValue() : of.incident.feltSeconds();
+    json[u"unverified"] = !of.incident.obstacle.isEmpty();
     json[u"watchedSeconds"] = watchedSeconds(of);
     return json;
 }

@@ -3,6 +3,7 @@
 #include "report/IncidentCase.h"
 #include "base/Utc.h"
 #include "diagnosis/ProblemWording.h"
+#include "health/catalogue/Entry.h"
 #include "health/wording/Phrases.h"
 #include <map>
 
@@ -32,8 +33,9 @@ qint64 deepestCause(const Incident &incident, const std::map<qint64, const Incid
 bool continuesLock(const IncidentCase &later, const IncidentCase &earlier)
 {
     const QJsonValue problem = later.incident.problem[u"id"];
-    return later.incident.code == Code::DatabaseBlocked && earlier.incident.code == Code::DatabaseBlocked &&
-           problem.isString() && problem == earlier.incident.problem[u"id"] && !earlier.isOngoing() &&
+    return later.incident.key.isEmpty() && later.incident.code == Code::DatabaseBlocked &&
+           earlier.incident.code == later.incident.code && problem.isString() &&
+           problem == earlier.incident.problem[u"id"] && !earlier.isOngoing() &&
            std::abs(earlier.goneAt().secsTo(later.incident.openedAt)) < 30;
 }
 
@@ -44,7 +46,13 @@ void IncidentCase::findUnwatched(const std::vector<UptimeSpan> &uptime)
     unwatched.clear();
     // A recorder's history may have moved its ends since.
     const qint64 first = incident.openedAt.toMSecsSinceEpoch();
-    const qint64 last = end().toMSecsSinceEpoch();
+    const qint64 last =
+        (isOngoing()
+             ? end()
+             : std::max(goneAt(), incident.interruptions.empty() || !incident.lastSeenAt.isValid()
+                                      ? QDateTime()
+                                      : QDateTime::fromMSecsSinceEpoch(incident.interruptions.back().second, Utc)))
+            .toMSecsSinceEpoch();
     for (const auto &[from, to] : incident.interruptions)
         std::ranges::copy_if(unwatchedWithin(uptime, std::max(from, first), std::min(to, last)),
                              std::back_inserter(unwatched),
@@ -61,8 +69,10 @@ void IncidentCase::findUnwatched(const std::vector<UptimeSpan> &uptime)
 std::vector<const Incident *> IncidentCase::all() const
 {
     std::vector<const Incident *> incidents{&incident};
-    for (const Incident &effect : effects)
-        incidents.push_back(&effect);
+    for (const std::vector<Incident> *others : {&incident.effects, &effects}) {
+        for (const Incident &effect : *others)
+            incidents.push_back(&effect);
+    }
     return incidents;
 }
 
@@ -86,6 +96,9 @@ UserImpact IncidentCase::worstImpact() const
         if (UserImpact impact = userImpactFrom(each->problem[u"impact"].toObject()); impact.level > worst.level)
             worst = std::move(impact);
     }
+    for (const Harm &harm : incident.harms)
+        worst.level = std::max(worst.level, harm.span.level == UptimeSpan::Level::Outage ? UserImpact::Level::Outage
+                                                                                         : UserImpact::Level::Degraded);
     return worst;
 }
 
@@ -97,16 +110,16 @@ QStringList IncidentCase::blamed() const
 
 bool IncidentCase::isOngoing() const
 {
-    return incident.isOpen() && (incident.course.empty() || incident.course.back().severity);
+    return incident.isOngoing();
 }
 
 QDateTime IncidentCase::begin() const
 {
-    // Finding a cause takes minutes at most. An older finding was there without it, unless it was an earlier stage.
+    // Up to 0.4.0, each finding had its own start. One that is much older than the cause was there without it.
     QDateTime first = incident.openedAt;
     for (const Incident &effect : effects) {
-        if (effect.openedAt.secsTo(incident.openedAt) <= 600 || effect.code == Code::GoroutinesRising ||
-            effect.code == Code::GoroutinesAbovePeers)
+        if (incident.key.isEmpty() &&
+            (effect.openedAt.secsTo(incident.openedAt) <= 600 || entryOf(effect.code).stageOf == StageOf::Leak))
             first = std::min(first, effect.openedAt);
     }
     return first;
@@ -121,6 +134,8 @@ QDateTime IncidentCase::end() const
 {
     if (isOngoing())
         return std::max(knownUntil, incident.course.empty() ? incident.openedAt : incident.course.back().at);
+    if (!incident.key.isEmpty())
+        return incident.lastSeenAt.isValid() ? std::max(incident.openedAt, incident.lastSeenAt) : goneAt();
     const bool isUnseen = !unwatched.empty() && unwatched.back().second >= goneAt().toMSecsSinceEpoch() - 2000;
     return isUnseen ? QDateTime::fromMSecsSinceEpoch(unwatched.back().first, Utc) : goneAt();
 }

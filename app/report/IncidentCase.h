@@ -4,9 +4,9 @@
 
 #include "diagnosis/UserImpact.h"
 #include "health/state/ClusterState.h"
-#include "history/incidents/Incident.h"
 #include "history/samples/Series.h"
-#include "history/uptime/UptimeSpan.h"
+#include "incidents/Incident.h"
+#include "incidents/UptimeSpan.h"
 
 namespace rollcall {
 
@@ -15,11 +15,11 @@ struct IncidentCase
 {
     QString cluster;
     Incident incident;
-    std::vector<Incident> effects = {};
-    QDateTime knownUntil = {};   ///< the end of the data
-    bool isReplayed = false;     ///< from a recording, which has no acknowledgements
-    SeriesAnswer series = {};    ///< may cover more than the incident
-    ClusterStatePtr during = {}; ///< the cluster at one moment of it; null if those answers are not kept
+    std::vector<Incident> effects = {}; ///< those that are stored as incidents of their own
+    QDateTime knownUntil = {};          ///< the end of the data
+    bool isReplayed = false;            ///< from a recording, which has no acknowledgements
+    SeriesAnswer series = {};           ///< may cover more than the incident
+    ClusterStatePtr during = {};        ///< the cluster at one moment of it; null if those answers are not kept
 
     std::vector<std::pair<qint64, qint64>> unwatched = {}; ///< see findUnwatched()
 

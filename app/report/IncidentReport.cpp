@@ -9,8 +9,8 @@
 #include "document/MarkdownWriter.h"
 #include "health/wording/CoverageWording.h"
 #include "health/wording/Phrases.h"
-#include "history/incidents/IncidentStory.h"
 #include "history/samples/ObservationSamples.h"
+#include "incidents/IncidentStory.h"
 #include "redaction/Redaction.h"
 #include "report/IncidentCharts.h"
 #include <QFileInfo>
@@ -139,7 +139,7 @@ private:
         if (const UserImpact worst = m_case.worstImpact(); !m_account.row.impact.isEmpty()) {
             m_out.paragraph(
                 {m_account.row.impact, worst.level == UserImpact::Level::Outage ? u"critical"_s : u"warning"_s});
-            if (worst.isFelt() && !m_account.row.failedRequests)
+            if (!worst.text.isEmpty() && !m_account.row.failedRequests)
                 m_out.paragraph({u"Reported at its worst: “%1”"_s.arg(worst.text)});
             std::vector<ReportWriter::Row> rows;
             // While requests reach no node, the figures are those from before.

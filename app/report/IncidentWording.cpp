@@ -4,10 +4,13 @@
 
 #include "diagnosis/ProblemWording.h"
 #include "diagnosis/UserImpact.h"
+#include "diagnosis/outcomes/UserOutcome.h"
 #include "health/activities/Activity.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/activities/ActivityWording.h"
+#include "health/catalogue/Entry.h"
 #include "health/parts/PartKind.h"
+#include "health/parts/PartWording.h"
 #include "health/wording/CauseWording.h"
 #include "health/wording/Phrases.h"
 
@@ -43,49 +46,6 @@ struct StoredFinding
     Finding finding;
 };
 
-/// Without a text if the code has none of its own.
-Text pastCauseOf(Code code)
-{
-    using enum Code;
-    static const std::vector<std::pair<std::vector<Code>, Text>> causes{
-        {{NodeUnreachable}, {QT_TRANSLATE_N_NOOP("Wording", "{nodes} was down"), "{nodes} were down"}},
-        {{DatabaseUnreachable, ProxyUnreachable}, {QT_TRANSLATE_NOOP("Wording", "no answer from {nodes}")}},
-        {{NodeUnhealthy, ProbeFailed}, {QT_TRANSLATE_NOOP("Wording", "a failed health check on {nodes}")}},
-        {{NodeRestarting, LogRestartLoop}, {QT_TRANSLATE_NOOP("Wording", "repeated restarts of {nodes}")}},
-        {{LogCrashed}, {QT_TRANSLATE_NOOP("Wording", "a crash of {nodes}")}},
-        {{LogStartFailed, LogPortTaken, LogMigrationFailed},
-         {QT_TRANSLATE_NOOP("Wording", "a failed start of {nodes}")}},
-        {{LogOutOfMemory}, {QT_TRANSLATE_NOOP("Wording", "lack of memory on {nodes}")}},
-        {{LogDiskFull}, {QT_TRANSLATE_NOOP("Wording", "a full disk on {nodes}")}},
-        {{ClusterSplit}, {QT_TRANSLATE_NOOP("Wording", "the cluster was split")}},
-        {{NodeMissingFromCluster, ClusterAlone, GossipDead},
-         {QT_TRANSLATE_NOOP("Wording", "the cluster lost contact with {nodes}")}},
-        {{VersionMismatch, UpgradeMixedVersions}, {QT_TRANSLATE_NOOP("Wording", "the nodes ran different versions")}},
-        {{ConfigMismatch, ConfigClientMismatch, SettingMismatch},
-         {QT_TRANSLATE_NOOP("Wording", "the nodes had different settings")}},
-        {{UpgradeHeld}, {QT_TRANSLATE_NOOP("Wording", "the guide held a change that made things worse")}},
-        {{ClockSkew}, {QT_TRANSLATE_NOOP("Wording", "a wrong clock on {nodes}")}},
-        {{ProxyError}, {QT_TRANSLATE_NOOP("Wording", "errors at the proxy")}},
-        {{NodeWebsocketRefused, ProxyWebsocketRefused, ProxyOriginRefused},
-         {QT_TRANSLATE_NOOP("Wording", "WebSockets were refused by {nodes}")}},
-        {{AnswerSlow}, {QT_TRANSLATE_NOOP("Wording", "slow answers from {nodes}")}},
-        {{ErrorsHigh, ErrorsAbovePeers}, {QT_TRANSLATE_NOOP("Wording", "errors on {nodes}")}},
-        {{GoroutinesRising, GoroutinesAbovePeers, NodeGoroutinesOverThreshold, GoroutinesWaiting},
-         {QT_TRANSLATE_NOOP("Wording", "goroutines piled up on {nodes}")}},
-        {{ClusterOverloaded}, {QT_TRANSLATE_NOOP("Wording", "the cluster was overloaded")}},
-        {{DatabaseBlocked}, {QT_TRANSLATE_NOOP("Wording", "a lock on {nodes}")}},
-        {{DatabaseNoPrimary, DatabaseReadOnly, LogDatabaseReadOnly},
-         {QT_TRANSLATE_NOOP("Wording", "the database took no writes")}},
-        {{DatabaseReplicaLag, DatabaseReplicaDisconnected},
-         {QT_TRANSLATE_NOOP("Wording", "replication to {nodes} fell behind")}},
-        {{DatabaseConnections, LogDatabasePoolExhausted},
-         {QT_TRANSLATE_NOOP("Wording", "a shortage of database connections")}},
-    };
-    const auto found =
-        std::ranges::find_if(causes, [code](const auto &each) { return std::ranges::count(each.first, code) > 0; });
-    return found == causes.end() ? Text() : found->second;
-}
-
 /// Empty if only the symptom is known.
 QString pastCause(const Incident &incident, const StoredFinding &stored, const Wording &wording)
 {
@@ -93,15 +53,24 @@ QString pastCause(const Incident &incident, const StoredFinding &stored, const W
     const std::vector<TargetId> &targets = stored.finding.targets;
     const Argument nodes{"nodes", phrases.names(targets, 3)};
     const std::optional<Finding> logged = loggedCause(stored.file, incident.evidence);
-    const bool isLogged = logged && logged->targets == targets && !isOver(*logged) && pastCauseOf(logged->code).one;
-    const Text text = pastCauseOf(isLogged ? logged->code : incident.code);
+    const bool isLogged = logged && logged->targets == targets && !isOver(*logged) && entryOf(logged->code).past.one;
+    const Text text = entryOf(isLogged ? logged->code : incident.code).past;
     const PartKind *part = partNamed(incident.problem[u"parts"][0].toString(u"?"_s));
-    if (part &&
-        (incident.code == Code::ComponentFailed || incident.code == Code::ErrorsHigh || isOfActivity(incident.code)))
-        return phrases.say({part->id == u"database"      ? QT_TRANSLATE_NOOP("Wording", "a fault of the database")
-                            : part->kind == u"filestore" ? QT_TRANSLATE_NOOP("Wording", "a fault of the file store")
-                                                         : QT_TRANSLATE_NOOP("Wording", "a fault in “{part}”")},
-                           {{"part", phrases.text({part->title.constData()})}});
+    if (part && (incident.code == Code::ComponentFailed || incident.code == Code::ErrorsHigh ||
+                 isOfActivity(incident.code) || (familyOf(incident.code) == Family::Logs && !text.one))) {
+        QString fault =
+            phrases.say({part->id == u"database"      ? QT_TRANSLATE_NOOP("Wording", "a fault of the database")
+                         : part->kind == u"filestore" ? QT_TRANSLATE_NOOP("Wording", "a fault of the file store")
+                                                      : QT_TRANSLATE_NOOP("Wording", "a fault in “{part}”")},
+                        {{"part", phrases.text({part->title.constData()})}});
+        // The reason is only known in the present tense, so it is quoted.
+        const QString why = partCause(phrases, stored.finding);
+        return incident.key.isEmpty() || why.isEmpty()
+                   ? fault
+                   : phrases.say({QT_TRANSLATE_NOOP("Wording", "“{finding}”")}, {{"finding", why}});
+    }
+    if (incident.evidence[u"reason"] == "expired"_L1 && familyOf(incident.code) == Family::Certificates)
+        return phrases.say({QT_TRANSLATE_NOOP("Wording", "an expired certificate on {nodes}")}, {nodes});
     if (text.one && (!targets.empty() || !QByteArray(text.one).contains("{nodes}")))
         return phrases.say(text, text.many ? int(targets.size()) : -1, {nodes});
     if (isOfActivity(incident.code))
@@ -151,10 +120,25 @@ QStringList incidentLosses(const IncidentCase &of, const Wording &wording)
     // While several problems end, an effect may be filed under another one. The stored problem knows its own.
     const QJsonValue own = of.incident.problem[u"activities"];
     std::vector<Finding> findings;
+    const auto isHarmed = [&of](const Activity &activity) {
+        return std::ranges::any_of(of.incident.harms, [&activity](const Harm &each) {
+            return each.subject != UserOutcome::Service && (each.span.failing + each.span.slow).contains(activity.id);
+        });
+    };
+    for (const Harm &harm : of.incident.harms) {
+        if (activityNamed(harm.subject) && (harm.isOpen || !of.isOngoing()))
+            findings.push_back(
+                {Code::ActivityFailing,
+                 Severity::Warning,
+                 {},
+                 {{u"activity"_s, harm.subject}, {u"most"_s, harm.span.level == UptimeSpan::Level::Outage}},
+                 of.end().addDays(1)});
+    }
     for (const Incident *each : of.all()) {
         Finding finding{each->code, each->severity, {}, each->evidence, each->openedAt};
         const Activity *activity = activityOf(finding);
-        if (!activity || own == QJsonArray() || (of.isOngoing() && !each->isOpen()))
+        if (!activity || (of.incident.key.isEmpty() ? own == QJsonArray() : !isHarmed(*activity)) ||
+            (of.isOngoing() && !each->isOpen()))
             continue;
         // The last evidence is that of the recovery.
         const auto wasMost = [activity](const QJsonValue &row) {

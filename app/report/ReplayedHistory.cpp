@@ -3,9 +3,8 @@
 #include "report/ReplayedHistory.h"
 
 #include "diagnosis/EventDetector.h"
-#include "history/incidents/IncidentTracker.h"
 #include "history/samples/ObservationSamples.h"
-#include "history/uptime/UptimeTracker.h"
+#include "incidents/IncidentTracker.h"
 #include "report/IncidentCharts.h"
 #include "report/period/PeriodInput.h"
 #include "watch/replay/Replay.h"
@@ -62,8 +61,9 @@ public:
     ReplayedHistory finish()
     {
         std::ranges::move(m_tracker.open(), std::back_inserter(m_history.incidents));
-        if (const auto &last = m_uptime.current())
-            m_history.uptime.push_back(*last);
+        for (const auto &[start, span] : m_uptime)
+            m_history.uptime.push_back(span);
+        m_history.uptime = withHarms(std::move(m_history.uptime), m_history.incidents);
         for (auto &[key, points] : m_points)
             m_history.series.lines.push_back({key, Tier::Raw, std::move(points)});
         return std::move(m_history);
@@ -114,17 +114,14 @@ private:
         if (std::exchange(m_startedAt, state.startedAt) != state.startedAt)
             m_detector = {};
         std::ranges::move(m_detector.take(state), std::back_inserter(m_history.series.events));
-        // Like a watch, which looks once a second unless there is news.
-        const std::tuple look(state.utc.toSecsSinceEpoch(), stableOf(state).state, stableOf(state).findings.size(),
-                              state.isFirstSweep);
-        if (std::exchange(m_look, look) == look)
+        if (!m_tracker.isDue(state))
             return;
-        if (auto span = m_uptime.take(state, {}, m_stride > 0))
-            m_history.uptime.push_back(*std::move(span));
         for (IncidentChange &change : m_tracker.take(state, m_stride > 0)) {
             if (change.kind == IncidentChange::Kind::Closed)
                 m_history.incidents.push_back(std::move(change.incident));
         }
+        for (const UptimeSpan &span : m_tracker.uptime().changed())
+            m_uptime[span.from] = span;
     }
 
     Replay &m_replay;
@@ -132,9 +129,8 @@ private:
     std::vector<RecordingGap> m_gaps;
     qint64 m_stride = 0; ///< of the current step, in milliseconds; 0: to the very next moment
     Milliseconds m_interval{0};
-    std::tuple<qint64, State, std::size_t, bool> m_look;
     IncidentTracker m_tracker;
-    UptimeTracker m_uptime;
+    std::map<qint64, UptimeSpan> m_uptime; ///< by start
     EventDetector m_detector;
     QDateTime m_startedAt;
     std::map<SeriesKey, std::vector<SeriesPoint>> m_points;

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "base/Result.h"
-#include "history/incidents/Incident.h"
 #include "history/samples/Series.h"
-#include "history/uptime/UptimeSpan.h"
+#include "incidents/Incident.h"
+#include "incidents/UptimeSpan.h"
 #include <functional>
 
 namespace rollcall {

@@ -37,11 +37,11 @@ std::vector<ToldClimb> toldClimbsOf(const std::vector<Incident> &incidents, qint
 {
     std::vector<ToldClimb> all;
     for (const Incident &incident : incidents) {
-        if (incident.code != Code::GoroutinesRising)
-            continue;
         const qint64 to = incident.isOpen() ? utc : incident.closedAt.toMSecsSinceEpoch();
-        for (const QString &node : incident.targets)
-            all.push_back({node, incident.openedAt.toMSecsSinceEpoch(), to});
+        for (const Incident &row : incident.rows()) {
+            for (const QString &node : row.code == Code::GoroutinesRising ? row.targets : QStringList())
+                all.push_back({node, row.openedAt.toMSecsSinceEpoch(), to});
+        }
     }
     return all;
 }

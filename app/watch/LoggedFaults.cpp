@@ -63,9 +63,12 @@ std::vector<LogSign> signsIn(const LogIndex &index)
         for (const std::size_t row : rows)
             byNode[index[row].node].push_back(row);
         for (const auto &[node, own] : byNode) {
-            for (auto i = std::ssize(own) - 1; i >= 0; i -= 1 + std::ssize(own) / 40) {
+            for (auto i = std::ssize(own) - 1; i >= 0;) {
+                const auto count =
+                    std::clamp<std::ptrdiff_t>(i, 1, 1 + std::ssize(own) / 40); // the first is among them
                 if (std::optional<LogSign> sign = failureAt(index, own[std::size_t(i)], key.code, texts))
-                    signs.push_back(std::move(*sign));
+                    signs.emplace_back(std::move(*sign)).count = count;
+                i -= count;
             }
         }
     }
@@ -128,6 +131,32 @@ void LoggedFaults::add(const LogSign &sign)
     }
 }
 
+void LoggedFaults::count(const LogSign &sign)
+{
+    const auto activity = std::ranges::find_if(allActivities(), [&sign](const Activity &each) {
+        if (sign.evidence.contains(u"activity") || !sign.part)
+            return sign.evidence[u"activity"] == each.id;
+        // A request that a part has failed is of the kind that depends on it.
+        return each.parts.contains(sign.part->id) ||
+               (sign.evidence.contains(u"status") && sign.part->kind != u"database" &&
+                each.row[u"ways"][0][u"needs"].toArray().contains(sign.part->id));
+    });
+    if (activity == allActivities().end())
+        return;
+    const qint64 failed = sign.evidence.isEmpty() ? 0 : sign.count;
+    QJsonObject outcome{{u"activity"_s, activity->id}, {u"from"_s, sign.at}};
+    for (qsizetype i = m_outcomes.size(); i-- > 0;) {
+        if (const QJsonValue last = m_outcomes.at(i); last[u"activity"] == activity->id) {
+            if ((last[u"failed"].toInteger() > 0) == (failed > 0) && sign.at - last[u"to"].toInteger() < LogMinute)
+                outcome = m_outcomes.takeAt(i).toObject();
+            break;
+        }
+    }
+    outcome[u"to"] = sign.at;
+    outcome[u"failed"] = outcome.value(u"failed").toInteger() + failed;
+    m_outcomes.append(outcome);
+}
+
 void LoggedFaults::judge(Fault &fault, const QStringList &whole, qint64 now) const
 {
     const PartKind *part = fault.latest.part;
@@ -166,8 +195,11 @@ void LoggedFaults::take(const std::vector<LogSign> &signs, const QStringList &wh
         const qint64 skew = target->facts.clock ? target->facts.clock->value.offset.count() : 0;
         skews[target->settings.name] = std::abs(skew) > 5000 ? skew : 0;
     }
+    m_outcomes = {};
     for (LogSign sign : signs) {
         sign.at -= skews.value(sign.node);
+        if (sign.at < now + LogMinute && sign.at > state.startedAt.toMSecsSinceEpoch())
+            count(sign);
         if (skews.contains(sign.node) && sign.at < now + LogMinute &&
             sign.at > std::max({state.startedAt.toMSecsSinceEpoch(), m_partExcusedUntil.value(sign.part),
                                 m_nodeExcusedUntil.value(sign.node)}))

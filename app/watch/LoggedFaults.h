@@ -19,6 +19,7 @@ struct LogSign
     qint64 at = 0;
     const PartKind *part = nullptr;
     QJsonObject evidence = {}; ///< with `code` and `severity`
+    qint64 count = 1;          ///< of the entries that it stands for
 };
 
 /// Oldest first; of a flood, only a sample.
@@ -34,6 +35,8 @@ public:
     void take(const std::vector<LogSign> &signs, const QStringList &whole, const ClusterState &state, qint64 now);
     /// The evidence of each open fault.
     QJsonArray of(const QString &node) const;
+    /// What the last lines showed of each activity: `activity`, `from`, `to`, and how many attempts `failed`.
+    const QJsonArray &outcomes() const { return m_outcomes; }
     /// Whether the next lines may begin or end a fault that users feel at once.
     bool isUrgent() const;
 
@@ -48,11 +51,13 @@ private:
     };
 
     void add(const LogSign &sign);
+    void count(const LogSign &sign);
     void judge(Fault &fault, const QStringList &whole, qint64 now) const;
 
     std::map<std::pair<const PartKind *, QString>, Fault> m_faults; ///< by part and code
     QHash<const PartKind *, qint64> m_partExcusedUntil;
     QHash<const PartKind *, qint64> m_workedAt;
+    QJsonArray m_outcomes;
     QHash<QString, qint64> m_nodeExcusedUntil;
 };
 

@@ -7,6 +7,7 @@
 #include "health/wording/Wording.h"
 #include "history/ClusterHistory.h"
 #include "history/transfer/HistoryExcerpt.h"
+#include "incidents/IncidentTracker.h"
 #include "net/Ssh.h"
 #include "platform/BackgroundTask.h"
 #include "trust/HostAgreement.h"
@@ -27,6 +28,7 @@ RecorderFetch::RecorderFetch(ClusterHistory &history, const ClusterFile &file, C
       m_question(file, clock.utc().toMSecsSinceEpoch()),
       m_timer(clock.makeTimer([this] { m_round.isAnswerDue ? fail(tr("It did not answer in time.")) : next(); }))
 {
+    history.tracker()->leaveSilenceToRecorder(true);
     prepareSsh(m_ssh, ssh);
     m_ssh.setArguments(remoteShellArguments(ssh, m_recorder.ssh, {}));
     connect(&m_ssh, &QProcess::readyReadStandardOutput, this, &RecorderFetch::read);
@@ -51,6 +53,7 @@ RecorderFetch::RecorderFetch(ClusterHistory &history, const ClusterFile &file, C
 
 RecorderFetch::~RecorderFetch()
 {
+    m_history.tracker()->leaveSilenceToRecorder(false);
     hangUp();
 }
 

@@ -3,6 +3,8 @@
 #include "watch/SnapshotPublisher.h"
 
 #include "guide/rollout/OngoingWork.h"
+#include "health/state/Judgement.h"
+#include "incidents/IncidentTracker.h"
 #include "watch/TimeSlice.h"
 
 #include <algorithm>
@@ -35,6 +37,15 @@ SnapshotPublisher::SnapshotPublisher(std::shared_ptr<const ClusterFile> file, Cl
       m_snapshotTimer(clock.makeTimer([this] { makeSnapshot(); })),
       m_snapshotGap(options.shortestSnapshot)
 {}
+
+SnapshotPublisher::~SnapshotPublisher() = default;
+
+IncidentTracker &SnapshotPublisher::incidents()
+{
+    if (IncidentTracker *kept = m_options.history ? m_options.history->tracker() : nullptr)
+        return *kept;
+    return *(m_incidents ? m_incidents : m_incidents = std::make_unique<IncidentTracker>());
+}
 
 void SnapshotPublisher::flush()
 {
@@ -116,7 +127,12 @@ void SnapshotPublisher::advanceSnapshot()
             m_draft->next = Step::Finish;
         break;
     case Step::Finish:
-        m_draft->state = m_snapshots->finishState(m_draft->unfinished);
+        m_snapshots->finishState(m_draft->unfinished);
+        m_draft->next = Step::Judge;
+        break;
+    case Step::Judge:
+        if (!m_options.judgesAhead || !judgeNext(*m_draft->unfinished))
+            m_draft->state = m_draft->unfinished;
         break;
     }
     m_draft->cost += m_clock.now() - begun;
@@ -200,9 +216,19 @@ ClusterStatePtr SnapshotPublisher::stateAtOnce()
 void SnapshotPublisher::publish(ClusterStatePtr state)
 {
     m_state = std::move(state);
+    if (!m_state->judgement.made) // before another thread gets the state
+        m_state->judgement.made = std::make_shared<Judgement>();
     if (m_options.history)
         m_options.history->published(m_state);
     tellPasts();
+    if (m_options.isOneRound)
+        return;
+    IncidentTracker &tracker = incidents();
+    if (m_incidents && tracker.isDue(*m_state))
+        tracker.take(*m_state);
+    tracker.attachTo(*m_state);
+    if (const QJsonObject known = tracker.takeRecollection(m_state->utc); !known.isEmpty() && m_targets.size() > 0)
+        tell(TargetId{0}, RecalledTopic, InspectionFact{RecalledTopic, known});
 }
 
 /// Sends the goroutine histories every ten minutes, and with the next snapshot after stored values were added. So a

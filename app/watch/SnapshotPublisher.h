@@ -23,6 +23,9 @@ public:
     SnapshotPublisher(std::shared_ptr<const ClusterFile> file, Clock &clock, const Watch::Options &options,
                       TargetSet &targets, Calls calls);
 
+    ~SnapshotPublisher();
+
+    IncidentTracker &incidents();
     /// Another one after setFile().
     SnapshotBuilder &builder() const { return *m_snapshots; }
     const ClusterStatePtr &state() const { return m_state; }
@@ -57,7 +60,7 @@ private:
     /// A snapshot that is being made, which may take several events.
     struct Draft
     {
-        enum class Step { Rules, Findings, Targets, Begin, Stabilize, Finish };
+        enum class Step { Rules, Findings, Targets, Begin, Stabilize, Finish, Judge };
         ClusterMoment moment;
         TimePoint::duration cost{0};
         Step next = Step::Rules;
@@ -83,6 +86,7 @@ private:
     TimePoint m_snapshotAt = TimePoint::min(); ///< time of the last one
     Milliseconds m_snapshotGap;                ///< minimum time until the next one; longer if snapshots are expensive
     ClusterStatePtr m_state;
+    std::unique_ptr<IncidentTracker> m_incidents; ///< unless the history has one
     qint64 m_pastsTold = -1; ///< number of the last ten-minute slot for which the history got the goroutine histories
     PlannedWork m_work;
     std::vector<PlannedWork::Work> m_podWorks;

@@ -171,9 +171,11 @@ void StandingLogs::tell()
 {
     for (const auto &[name, log] : m_nodes) {
         if (log.status)
-            m_tell(name,
-                   {u"logs"_s,
-                    {{u"status"_s, int(*log.status)}, {u"missed"_s, log.hasMissed}, {u"faults"_s, m_faults.of(name)}}});
+            m_tell(name, {u"logs"_s,
+                          {{u"status"_s, int(*log.status)},
+                           {u"missed"_s, log.hasMissed},
+                           {u"faults"_s, m_faults.of(name)},
+                           {u"outcomes"_s, m_faults.outcomes()}}});
     }
 }
 

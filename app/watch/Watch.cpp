@@ -27,6 +27,11 @@ Watch::Watch(ClusterFile file, Clock &clock, HttpClient &http, SecretStores secr
 
 Watch::~Watch() = default;
 
+IncidentTracker &Watch::incidents()
+{
+    return d->incidents();
+}
+
 void Watch::start()
 {
     d->start();

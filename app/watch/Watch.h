@@ -55,6 +55,7 @@ public:
         QString workFolder = {};
         bool readsLogs = false; ///< by itself, during incidents and procedures
         bool isBuiltIn = false;
+        bool judgesAhead = false; ///< for a window, which shows each snapshot; see Judgement
     };
 
     Watch(ClusterFile file, Clock &clock, HttpClient &http, SecretStores secrets, Options options,
@@ -99,6 +100,8 @@ public:
     std::vector<ShownAnswer> lastAnswers(TargetId target) const;
     /// The past as the cluster's Prometheus has it; empty if the file names none.
     PrometheusSource &prometheus();
+    /// That of its history, if it has one.
+    IncidentTracker &incidents();
     LogTails &logs() { return *m_logs; }
     /// For one troubleshooting bundle. It may outlive the watch; then it cannot ask anything more.
     std::unique_ptr<BundleSource> bundleSource();

@@ -26,6 +26,7 @@ public:
     Private &operator=(const Private &) = delete;
 
     void start();
+    IncidentTracker &incidents() { return m_snapshots.incidents(); }
     void setPaused(bool isPaused);
     QString withoutSecrets(const QString &text) const { return m_redaction.text(text); }
     void expect(PlannedWork work) { m_snapshots.expect(std::move(work)); }

@@ -119,6 +119,7 @@ int Watches::insert(ClusterFile file, const QString &path, const QString &notice
     options.agreements = d->agreements;
     options.batch = batchFor(file);
     options.readsLogs = true;
+    options.judgesAhead = true;
     options.isBuiltIn = path.isEmpty();
     if (!d->historyFolder.isEmpty()) {
         const QString folder = path.isEmpty() ? d->passing.filePath(QString::number(d->passed++))

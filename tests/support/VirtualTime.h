@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "net/Hang.h"
 #include "net/Hanging.h"
 #include "net/HttpClient.h"
 #include "support/FakeClock.h"
@@ -31,8 +32,9 @@ public:
             result.timings.total = std::chrono::duration_cast<std::chrono::microseconds>(m_clock.now() - sent);
             if (result.failure == NetFailure::Cancelled && result.timings.total >= limit)
                 result.failure = NetFailure::Timeout;
-            if (result.failure == NetFailure::Timeout && isTls && !result.certificate)
-                result.detail = StalledHandshake;
+            if (result.failure == NetFailure::Timeout)
+                result.detail = isTls && !result.certificate ? QString(StalledHandshake)
+                                                             : QString(QStringLiteral("no answer") + AcceptedButSilent);
             each->open.reset();
             finished(std::move(result));
         });

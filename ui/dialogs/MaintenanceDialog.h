@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "history/incidents/Maintenance.h"
+#include "incidents/Maintenance.h"
 #include "ui/dialogs/WrappingDialog.h"
 #include "ui/theme/Theme.h"
 

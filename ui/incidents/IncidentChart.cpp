@@ -24,7 +24,7 @@ std::pair<Code, ChartedActivities> IncidentChart::subjectOf(const IncidentCase &
     ChartedActivities activities;
     for (const Incident *each : of.all())
         activities.add({each->code, each->severity, {}, each->evidence, {}});
-    return {std::ranges::count(of.effects, Code::ErrorsHigh, &Incident::code) > 0 ? Code::ErrorsHigh : of.incident.code,
+    return {std::ranges::count(of.all(), Code::ErrorsHigh, &Incident::code) > 0 ? Code::ErrorsHigh : of.incident.code,
             activities};
 }
 

@@ -11,6 +11,7 @@
 #include "health/tracking/UserTraffic.h"
 #include "health/tracking/WorkInProgress.h"
 #include "health/wording/CoverageWording.h"
+#include "incidents/IncidentStory.h"
 #include "ui/models/Silence.h"
 #include "ui/models/Words.h"
 #include <cmath>
@@ -96,9 +97,11 @@ void tellProblem(Headline &line, const ClusterState &state)
         return;
     const Problem &worst = diagnosis->problems.front();
     line.title = headlineOf(*state.file, worst, words::wording());
-    if (worst.since.isValid()) // without the seconds
-        line.facts
-            << Headline::tr("Since %1").arg(words::moment(worst.since, state.utc.toLocalTime().date()).chopped(3));
+    QDateTime since = worst.since;
+    for (const Incident &incident : incidentsOf(state))
+        since = incident.isRoot() && problemOf(incident, *state.file, *diagnosis) == &worst ? incident.openedAt : since;
+    if (since.isValid()) // without the seconds
+        line.facts << Headline::tr("Since %1").arg(words::moment(since, state.utc.toLocalTime().date()).chopped(3));
     if (const int more = static_cast<int>(diagnosis->problems.size()) - 1; more > 0)
         line.facts << Headline::tr("%n more problem(s)", nullptr, more);
     if (line.state < State::Warning || line.isGrey)

@@ -4,7 +4,7 @@
 
 #include "guide/rollout/RolloutState.h"
 #include "health/wording/Phrases.h"
-#include "history/incidents/IncidentJson.h"
+#include "incidents/IncidentJson.h"
 #include "report/IncidentReport.h"
 #include "ui/models/Words.h"
 
@@ -54,6 +54,8 @@ QString IncidentsModel::standing(const IncidentCase &of, const QDateTime &now)
     }
     if (incident.isOpen() && incident.isInMaintenance)
         parts << tr("in maintenance");
+    if (!incident.obstacle.isEmpty())
+        parts << tr("no longer checked");
     if (incident.isFlapping)
         parts << tr("comes and goes");
     if (parts.isEmpty())
@@ -197,7 +199,7 @@ QByteArray IncidentsModel::exported(const QString &path, const QString &cluster)
             continue;
         add(*each.incident);
         for (const Incident *part : each.incident->all())
-            incidents.push_back(*part);
+            incidents.emplace_back(*part).effects.clear();
     }
     if (reportFormatOf(path) == ReportFormat::Markdown)
         return accountTable(cluster, rows);

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "history/incidents/Maintenance.h"
+#include "incidents/Maintenance.h"
 #include "report/ProcedureCase.h"
 #include "ui/models/TextTable.h"
 

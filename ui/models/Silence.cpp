@@ -3,7 +3,7 @@
 #include "ui/models/Silence.h"
 
 #include "history/ClusterHistory.h"
-#include "history/incidents/IncidentStory.h"
+#include "incidents/IncidentStory.h"
 #include "ui/models/Words.h"
 
 namespace rollcall {

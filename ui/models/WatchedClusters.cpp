@@ -45,7 +45,8 @@ void WatchedClusters::startAlerts(ClusterKey key)
 {
     if (!m_alertMeans || entry(key).path.isEmpty())
         return;
-    m_alerts[key] = std::make_unique<ClusterAlerts>(*m_alertMeans, entry(key).path, entry(key).history.get());
+    m_alerts[key] = std::make_unique<ClusterAlerts>(*m_alertMeans, entry(key).watch->incidents(), entry(key).path,
+                                                    entry(key).history.get());
     connect(m_alerts[key].get(), &ClusterAlerts::channelsEdited, this, [this, key] {
         const Result<void> reloaded = reload(key);
         Q_UNUSED(reloaded) // the alerts report a file that cannot be read

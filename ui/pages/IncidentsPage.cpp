@@ -4,8 +4,8 @@
 
 #include "guide/rollout/RolloutReport.h"
 #include "history/ClusterHistory.h"
-#include "history/incidents/IncidentFinding.h"
 #include "history/recording/FlightRecorder.h"
+#include "incidents/IncidentFinding.h"
 #include "platform/BackgroundTask.h"
 #include "platform/SavedFile.h"
 #include "report/IncidentReport.h"

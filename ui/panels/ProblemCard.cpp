@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/ProblemCard.h"
 #include "history/ClusterHistory.h"
-#include "history/incidents/IncidentStory.h"
+#include "incidents/IncidentStory.h"
 #include "ui/dialogs/AcknowledgeDialog.h"
 #include "ui/gossip/BeliefMatrixView.h"
 #include "ui/panels/CardLinesView.h"

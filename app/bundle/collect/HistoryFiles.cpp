@@ -6,9 +6,9 @@
 #include "base/Spreadsheet.h"
 #include "base/Utc.h"
 #include "history/StoredHistory.h"
-#include "history/incidents/IncidentJson.h"
 #include "history/recording/RecordingExport.h"
 #include "history/recording/RecordingRedaction.h"
+#include "incidents/IncidentJson.h"
 #include "platform/PrivateFolder.h"
 
 #include <QDir>
@@ -74,8 +74,10 @@ void addIncidents(const HistoryTask &task)
         return;
     }
     QJsonArray list;
-    for (const Incident &incident : incidents.value())
-        list.append(toJson(incident));
+    for (const Incident &incident : incidents.value()) {
+        for (const Incident &row : incident.rows())
+            list.append(toJson(row));
+    }
     task.staging->add(describe(u"incidents.json"_s),
                       QJsonDocument(QJsonObject{{u"cluster"_s, task.cluster}, {u"incidents"_s, list}}).toJson());
 }
@@ -146,7 +148,8 @@ std::map<QString, QJsonObject> knownBeforeOutage(const HistoryTask &task, const 
         return {};
     qint64 began = 0;
     for (const Incident &incident : incidents.value()) {
-        if (incident.code == Code::NodeUnreachable && incident.targets.contains(node))
+        if (incident.code == Code::NodeUnreachable &&
+            std::ranges::count(incident.causes(), node, &TargetFault::target) > 0)
             began = std::max(began, incident.openedAt.toMSecsSinceEpoch());
     }
     constexpr qint64 Before = qint64{10} * 60 * 1000;

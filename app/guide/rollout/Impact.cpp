@@ -3,8 +3,11 @@
 #include "guide/rollout/Impact.h"
 
 #include "diagnosis/Diagnosis.h"
+#include "diagnosis/ProblemFaults.h"
 #include "guide/gates/Gate.h"
 #include "health/catalogue/Entry.h"
+#include "incidents/Incident.h"
+#include "incidents/IncidentStory.h"
 
 #include <QJsonArray>
 #include <algorithm>
@@ -42,7 +45,7 @@ Impact Impact::fromJson(const QJsonObject &object)
             list(u"incidents"), list(u"causes"),  count(u"failedOfUsers")};
 }
 
-void Impact::noteIncident(const QStringList &findings, const QString &message, bool isNew)
+void Impact::noteIncident(const QStringList &findings, const QString &message)
 {
     causes.resize(incidents.size());
     bool isKnown = false;
@@ -57,7 +60,7 @@ void Impact::noteIncident(const QStringList &findings, const QString &message, b
             incidents[i] = message;
         }
     }
-    if (!isKnown && isNew && incidents.size() < MostIncidents) {
+    if (!isKnown && incidents.size() < MostIncidents) {
         incidents << message;
         causes << findings.front();
     }
@@ -67,40 +70,41 @@ void ImpactMeter::skipWarningsOf(const ClusterState &state, const QString &added
 {
     for (const Finding &finding : state.findings) {
         if (finding.severity != Severity::Critical ||
-            (finding.targets.size() == 1 && state.file->targetName(finding.targets.front()) == addedNode))
-            m_open.emplace_back(finding.code, finding.severity, finding.targets);
+            (finding.targets.size() == 1 && state.file->targetName(finding.targets.front()) == addedNode)) {
+            for (const TargetFault &fault : faultsOf(*state.file, finding))
+                m_older.insert(fault.kin(), finding.severity);
+        }
     }
 }
 
 void ImpactMeter::noteIncidents(const ClusterState &state)
 {
-    const auto earlier = std::exchange(m_open, {});
-    // An old warning that people have not been told of yet is no news when they are.
-    for (const Finding &finding : state.findings) {
-        if (const std::tuple key(finding.code, finding.severity, finding.targets); std::ranges::count(earlier, key) > 0)
-            m_open.push_back(key);
+    if (m_older.isEmpty() && incidentsOf(state).empty())
+        return;
+    QSet<QString> lasting;
+    for (const ClusterState *view : {&state, &stableOf(state)}) {
+        for (const Finding &finding : view->findings)
+            lasting += kinOf(faultsOf(*state.file, finding));
     }
-    const DiagnosisPtr diagnosis = diagnosisOf(stableOf(state));
-    for (const Problem &problem : diagnosis->problems) {
-        Finding cause = problem.cause();
+    m_older.removeIf([&lasting](const auto &each) { return !lasting.contains(each.key()); });
+    for (const Incident &incident : incidentsOf(state)) {
+        const bool isNew = std::ranges::any_of(kinOf(incident.faults) & lasting, [&](const QString &kin) {
+            return m_older.value(kin, Severity::Info) < incident.severity;
+        });
+        // By its findings, which a journal can match after a restart.
         QStringList keys;
-        bool isNew = false;
-        for (const std::vector<Finding> *findings : {&problem.roots, &problem.effects}) {
-            for (const Finding &each : *findings) {
-                isNew |= std::ranges::count(earlier, m_open.emplace_back(each.code, each.severity, each.targets)) == 0;
-                const TargetId owner = isShared(each.code) || each.code == Code::DatabaseBlocked || each.targets.empty()
-                                           ? TargetId()
-                                           : each.targets.front();
-                keys << QStringList{codeName(each.code), owner.isValid() ? state.file->targetName(owner) : QString(),
-                                    subjectOf(each)}
+        for (const Incident &row : incident.rows()) {
+            for (const TargetFault &fault : faultsOf(row.code, row.targets, row.evidence))
+                keys << QStringList{codeName(fault.code),
+                                    isShared(fault.code) || fault.code == Code::DatabaseBlocked ? QString()
+                                                                                                : fault.target,
+                                    fault.subject}
                             .join(u' ')
                             .simplified();
-                if (each.code == cause.code && owner.isValid() && std::ranges::count(cause.targets, owner) == 0)
-                    cause.targets.push_back(owner);
-            }
         }
-        if (isNew || cause.evidence.contains(u"log"))
-            m_impact.noteIncident(keys, Wording().message(*state.file, cause), isNew);
+        const bool isUnplanned = problemOf(incident, *state.file, *diagnosisOf(stableOf(state)));
+        if (isNew && isUnplanned && incident.isRoot())
+            m_impact.noteIncident(keys, incident.message);
     }
 }
 

@@ -23,8 +23,8 @@ struct Impact
     /// `0 of 412 requests through the proxy failed.`
     GuideText requestsText() const;
     /// `findings`: the keys of a problem's findings, its cause first. The message replaces the incidents of these
-    /// findings if it tells more. If there are none, it is appended, provided that it `isNew`.
-    void noteIncident(const QStringList &findings, const QString &message, bool isNew = true);
+    /// findings if it tells more. If there are none, it is appended.
+    void noteIncident(const QStringList &findings, const QString &message);
     QJsonObject toJson() const;
     static Impact fromJson(const QJsonObject &object);
 
@@ -63,7 +63,7 @@ private:
     std::optional<Outage> m_outage;
     std::optional<std::pair<qint64, qint64>> m_counted; ///< the proxy's requests and failures in the last state
     std::optional<TimePoint> m_failingSince;
-    std::vector<std::tuple<Code, Severity, std::vector<TargetId>>> m_open;
+    QHash<QString, Severity> m_older; ///< faults from before the procedure, while they last; by kin
 };
 
 } // namespace rollcall

@@ -3,6 +3,7 @@
 #include "health/activities/ActivityLedger.h"
 #include "cluster/RuleSettings.h"
 
+using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace rollcall {
@@ -13,6 +14,11 @@ static double successesOfUsers(const AttemptsByWay &attempts)
     for (const auto &[index, each] : attempts.asKeyValueRange())
         worked += activityWays()[std::size_t(index)].handlers.isEmpty() ? 0 : each.worked;
     return worked;
+}
+
+static QString storedNameOf(const ActivityWay &way)
+{
+    return way.activity->id + u'/' + way.handlers.value(0, way.counted);
 }
 
 static Attempts withoutOwn(const Attempts &counted, Attempts own)
@@ -56,6 +62,7 @@ void ActivityLedger::addToRound(TargetId id, Counters &node, const MetricsFact &
     read.seconds = double((at - node.at) / 1.0s);
     m_round.seconds = std::max(m_round.seconds, read.seconds);
     m_round.at = at;
+    m_round.earliest = std::min(m_round.earliest, node.at);
     // What a process counted while it started is left out, like what the old one counted last.
     if (node.startTime != metrics.startTime)
         return;
@@ -87,13 +94,34 @@ void ActivityLedger::endRound()
     } else if (!m_round.isLast && m_round.at > *m_endedAt) {
         m_round.seconds = std::min(m_round.seconds, double((m_round.at - *m_endedAt) / 1.0s));
     }
-    for (auto &[index, way] : m_ways)
+    m_last.flow.add(m_round.earliest, m_round.at, m_round.seconds, m_round.worked);
+    m_last.memory = {{u"perSecond"_s, std::round(100 * m_last.flow.perSecond) / 100}};
+    for (auto &[index, way] : m_ways) {
         way.add(m_round, m_timers);
+        m_last.memory[storedNameOf(*way.reading().way)] = way.memory();
+    }
+    m_last.from = m_last.to = m_round.at;
+    for (const auto &[id, read] : m_round.nodes) {
+        const auto earlier = m_round.at - m_nodes.at(id).at;
+        m_last.to -= earlier / std::ssize(m_round.nodes);
+        m_last.from -= (earlier + Milliseconds(qint64(1000 * read.seconds))) / std::ssize(m_round.nodes);
+    }
     m_timers.endRound();
     m_awaited = m_round.isLast ? 0 : m_round.nodes.size();
     for (auto &[id, node] : m_nodes)
         node.isAwaited = !m_round.isLast && m_round.nodes.contains(id);
     m_endedAt = std::exchange(m_round, {}).at;
+}
+
+void ActivityLedger::recall(const QJsonObject &memory)
+{
+    const Milliseconds age(std::clamp<qint64>(memory[u"ageMs"].toInteger(), 0, 1'000'000'000'000));
+    if (!m_endedAt && age < 15min)
+        m_last.flow.perSecond = std::clamp(memory[u"perSecond"].toDouble(), 0.0, 1e9);
+    for (int index = 0; index < std::ssize(activityWays()); ++index) {
+        if (const QJsonValue known = memory[storedNameOf(activityWays()[std::size_t(index)])]; known.isObject())
+            m_ways.try_emplace(index, index).first->second.recall(known.toObject(), age);
+    }
 }
 
 void ActivityLedger::subtract(TargetId id, const QString &handler, const Outcome &outcome)
@@ -128,7 +156,7 @@ std::shared_ptr<const ActivityReadings> ActivityLedger::readings() const
 {
     if (!m_endedAt)
         return nullptr;
-    const auto readings = std::make_shared<ActivityReadings>();
+    const auto readings = std::make_shared<ActivityReadings>(m_last);
     readings->at = *m_endedAt;
     for (const auto &[index, way] : m_ways)
         readings->ways.push_back(way.reading());

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "cluster/ClusterFile.h"
+#include "health/activities/UsersFlow.h"
 #include "health/activities/WayTracker.h"
 
 namespace rollcall {
@@ -12,7 +13,13 @@ struct ActivityReadings
 {
     std::vector<WayReading> ways;
     TimePoint at;
+    TimePoint from = {}, to = {}; ///< of the round, on average over the nodes
+    UsersFlow flow = {};
+    QJsonObject memory = {}; ///< for ActivityLedger::recall()
 };
+
+/// The topic of the InspectionFact by which a watch, and so its recording, gets what an earlier one knew.
+inline constexpr QLatin1StringView RecalledTopic("recalled");
 
 /// Turns the nodes' counters into rounds, without Rollcall's own requests. The nodes are read in turn, and a fault of
 /// all must not seem to spread from one to the next.
@@ -26,6 +33,8 @@ public:
     /// `successors` has the new id of each target.
     void renumber(const std::vector<TargetId> &successors);
 
+    /// `memory` has its age as `ageMs`.
+    void recall(const QJsonObject &memory);
     std::map<int, WayTracker> &ways() { return m_ways; }
     /// Null before the first round has ended.
     std::shared_ptr<const ActivityReadings> readings() const;
@@ -49,6 +58,7 @@ private:
     AttemptsByWay m_totals; ///< of the first readings
     NodeTimers m_timers;
     ActivityRound m_round;
+    ActivityReadings m_last; ///< without the ways
     std::size_t m_awaited = 0;
     std::optional<TimePoint> m_endedAt;
 };

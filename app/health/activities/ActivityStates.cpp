@@ -5,6 +5,7 @@
 #include "health/activities/ActivityCauses.h"
 #include "health/activities/ActivityLedger.h"
 #include "health/parts/PartSubject.h"
+#include "health/state/Judgement.h"
 #include "health/wording/Phrases.h"
 
 #include <QJsonArray>
@@ -23,6 +24,7 @@ struct ProductSight
 {
     bool isCounted = false;
     bool isDelivering = false;
+    bool hasLogs = false;
     std::optional<double> connections;
 
     void add(const TargetFacts &facts)
@@ -31,6 +33,8 @@ struct ProductSight
             isCounted |= !metrics->users.isEmpty() || !metrics->attempts.isEmpty();
             connections = metrics->websockets ? connections.value_or(0) + *metrics->websockets : connections;
         }
+        hasLogs = hasLogs ||
+                  (!facts.inspected.isEmpty() && facts.inspected[u"logs"][u"status"] == int(LogFact::Status::Read));
         if (const DeliveryFact *fact = current(facts.delivery))
             isDelivering |= std::ranges::any_of(
                 fact->deliveries, [](const Delivery &each) { return each.sent > 0 && each.lostInARow == 0; });
@@ -84,6 +88,34 @@ void addCounted(const ClusterState &state, ActivityState &activity)
         activity.level = ActivityLevel::Unknown;
 }
 
+void addWitnesses(const ClusterState &state, const ProductSight &sight, ActivityState &activity)
+{
+    const Activity &type = *activity.type;
+    std::optional<TimePoint> workedAt;
+    for (std::size_t i = 0; state.activities && i < state.activities->ways.size(); ++i) {
+        if (const WayReading &each = state.activities->ways[i]; each.way->activity == &type && !each.way->isUnproven)
+            workedAt = std::max(workedAt, each.workedAt);
+    }
+    bool hasCanary = type.hasConnections && sight.isDelivering;
+    for (std::size_t i = 0; state.file->canary && i < state.targets.size(); ++i) {
+        bool hasWorked = false;
+        const Outcome *attempt = canaryAttemptAt(type, state.targets[i]->facts, hasWorked);
+        hasCanary = hasCanary || attempt;
+        if (attempt && hasWorked)
+            workedAt = std::max(workedAt, std::optional(attempt->at));
+    }
+    if (workedAt)
+        activity.lastSuccess = state.utc.addMSecs((*workedAt - state.at) / 1ms);
+    if (sight.isCounted && !type.row[u"ways"][0][u"unproven"].toBool())
+        activity.witnesses << u"metrics"_s;
+    if (hasCanary)
+        activity.witnesses << u"canary"_s;
+    if (type.isOutage)
+        activity.witnesses << u"probe"_s;
+    if (sight.hasLogs && !type.hasConnections)
+        activity.witnesses << u"log"_s;
+}
+
 ActivityState unjudged(const ClusterState &state, const Activity &type, const ProductSight &sight)
 {
     ActivityState activity;
@@ -100,6 +132,7 @@ ActivityState unjudged(const ClusterState &state, const Activity &type, const Pr
     } else if (sight.isCounted && state.activities) {
         addCounted(state, activity);
     }
+    addWitnesses(state, sight, activity);
     activity.state = activity.level == ActivityLevel::Ok ? State::Ok : State::Unknown;
     return activity;
 }
@@ -108,6 +141,8 @@ ActivityState unjudged(const ClusterState &state, const Activity &type, const Pr
 
 std::vector<ActivityState> activitiesOf(const ClusterState &state)
 {
+    if (const Judgement *made = state.judgement.made.get(); made && made->activities)
+        return *made->activities;
     const ClusterState &stable = stableOf(state);
     std::map<QString, ProductSight> products;
     for (const TargetStatePtr &target : stable.targets) {
@@ -139,6 +174,17 @@ std::vector<ActivityState> activitiesOf(const ClusterState &state)
     return activities;
 }
 
+const Outcome *canaryAttemptAt(const Activity &activity, const TargetFacts &facts, bool &hasWorked)
+{
+    const QString probe = u"canary."_s + activity.row[u"probes"][0].toString();
+    const auto last = facts.outcomes.find(probe);
+    const auto expected = facts.expectations.find(probe);
+    if (last == facts.outcomes.end() || expected == facts.expectations.end() || !facts.reachability.isLive())
+        return nullptr;
+    hasWorked = last->second.answered() && expected->second.value.level != ExpectationFact::Level::Critical;
+    return &last->second;
+}
+
 QString levelName(ActivityState::Level level)
 {
     return std::array{u"unknown"_s, u"ok"_s, u"slow"_s, u"failing"_s}[std::size_t(level)];
@@ -151,11 +197,16 @@ QJsonArray toJson(const std::vector<ActivityState> &activities)
     };
     QJsonArray rows;
     for (const ActivityState &each : activities)
-        rows.append(QJsonObject{{u"id"_s, each.type->id},
-                                {u"state"_s, levelName(each.level)},
-                                {u"perMinute"_s, figure(each.perMinute, 10)},
-                                {u"failedShare"_s, figure(each.failedShare, 1000)},
-                                {u"meanMs"_s, figure(each.meanMs, 10)}});
+        rows.append(
+            QJsonObject{{u"id"_s, each.type->id},
+                        {u"state"_s, levelName(each.level)},
+                        {u"perMinute"_s, figure(each.perMinute, 10)},
+                        {u"failedShare"_s, figure(each.failedShare, 1000)},
+                        {u"meanMs"_s, figure(each.meanMs, 10)},
+                        {u"lastSuccess"_s, each.lastSuccess.isValid()
+                                               ? QJsonValue(each.lastSuccess.toUTC().toString(Qt::ISODateWithMs))
+                                               : QJsonValue()},
+                        {u"witnesses"_s, QJsonArray::fromStringList(each.witnesses)}});
     return rows;
 }
 

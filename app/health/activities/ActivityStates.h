@@ -24,10 +24,15 @@ struct ActivityState
     State state = State::Unknown;
     Lack lack = Lack::Nothing;
     std::optional<double> perMinute, failedShare, meanMs, connections;
+    QDateTime lastSuccess;
+    QStringList witnesses; ///< that would show its failure, as the report names them
 };
 
 /// Those of the cluster's products, in the order of their profiles. Judged by the stable state.
 std::vector<ActivityState> activitiesOf(const ClusterState &state);
+/// The result of the canary's last attempt at it on this node; null if there was none. `hasWorked` is set with it.
+const Outcome *canaryAttemptAt(const Activity &activity, const TargetFacts &facts, bool &hasWorked);
+
 QString levelName(ActivityState::Level level);
 QJsonArray toJson(const std::vector<ActivityState> &activities);
 QString activityTitle(const Activity &activity, const Wording &wording = {});

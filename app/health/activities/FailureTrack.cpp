@@ -45,9 +45,10 @@ void FailureTrack::begin(const Attempts &totals)
         return;
     }
     m_inARow = totals.failed();
-    m_isFailing = totals.broken >= 2 * FewestBroken;
-    if (m_isFailing)
+    if (totals.broken >= 2 * FewestBroken) {
+        m_isFailing = true;
         m_run.attempts = totals;
+    }
 }
 
 void FailureTrack::reset()
@@ -57,6 +58,29 @@ void FailureTrack::reset()
     m_run = {};
     m_inARow = m_silentSeconds = 0;
     m_isFailing = false;
+}
+
+QJsonArray FailureTrack::usual() const
+{
+    const Pace &pace = m_run.rounds > 0 ? m_run.before : m_pace;
+    QJsonArray figures;
+    for (const double each : {pace.rounds, pace.seconds, pace.worked, pace.squares, pace.failed, pace.presence})
+        figures.append(std::round(each * 10) / 10);
+    return figures;
+}
+
+void FailureTrack::recall(const QJsonArray &usual)
+{
+    const auto at = [&usual](int i) { return std::clamp(usual.at(i).toDouble(), 0.0, 1e18); };
+    if (at(0) > m_pace.rounds && !m_isFailing)
+        m_run.before = m_pace = {at(0), at(1), at(2), at(3), at(4), at(5)};
+}
+
+void FailureTrack::resume(const Attempts &failed)
+{
+    m_run.attempts = failed;
+    m_run.rounds = std::max(m_run.rounds, 1);
+    m_isFailing = true;
 }
 
 bool FailureTrack::hasFallenSilent() const

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "health/activities/Attempts.h"
+#include <QJsonArray>
 
 namespace rollcall {
 
@@ -27,6 +28,11 @@ public:
     void add(const Attempts &round, const Context &context);
     /// Forgets the failures, but not what was usual before them.
     void reset();
+    /// The usual pace, for a later watch.
+    QJsonArray usual() const;
+    void recall(const QJsonArray &usual);
+    /// Goes on with failures that an earlier watch has proven, until a success.
+    void resume(const Attempts &failed);
 
     bool isFailing() const { return m_isFailing; }
     /// For how many rounds it has been in doubt or failing.

@@ -27,6 +27,14 @@ void SlownessTrack::begin(const Attempts &totals)
         learn(std::min(totals.worked, FewSlowAttempts), totals.meanSeconds());
 }
 
+void SlownessTrack::recall(double usual)
+{
+    if (usual > 0 && m_weight < 5 * ManySlowAttempts) {
+        m_usual = usual;
+        m_weight = 5 * ManySlowAttempts;
+    }
+}
+
 void SlownessTrack::unlearn(const SlownessTrack &earlier)
 {
     const Run run = m_run;

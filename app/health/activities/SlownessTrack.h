@@ -18,6 +18,8 @@ public:
     bool add(const Activity &activity, const Attempts &round, double limit, bool isLast);
     /// Takes back what it has learnt since `earlier`.
     void unlearn(const SlownessTrack &earlier);
+    /// Takes usualSeconds() of an earlier watch, unless it knows better.
+    void recall(double usual);
     void reset() { m_run = {}; }
 
     bool isSlow() const { return m_run.isSlow; }

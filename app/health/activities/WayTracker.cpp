@@ -4,6 +4,7 @@
 
 #include <cmath>
 
+using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace rollcall {
@@ -32,8 +33,32 @@ void WayTracker::begin(const Attempts &totals, double allWorked)
     m_calm = m_all.slowness;
     m_worked = totals.worked;
     m_allWorked = allWorked;
-    m_reading.recent = totals;
+    m_reading.recent = m_all.failures.isFailing() ? m_all.failures.attempts() : totals;
     m_reading.hasEverWorked = totals.worked > 0;
+}
+
+QJsonObject WayTracker::memory() const
+{
+    QJsonObject json{{u"pace"_s, m_all.failures.usual()}, {u"ms"_s, std::ceil(1000 * m_all.slowness.usualSeconds())}};
+    // With a cause, the end of that decides.
+    if (const Attempts &run = m_all.failures.attempts();
+        m_all.failures.isFailing() && !m_hasCause && m_reading.failing.nodes.empty())
+        json[u"failing"] = QJsonArray{run.worked, run.refused, run.broken};
+    return json;
+}
+
+void WayTracker::recall(const QJsonObject &memory, Milliseconds age)
+{
+    const auto figure = [&memory](int i) { return std::clamp(memory[u"failing"][i].toDouble(), 0.0, 1e12); };
+    const Attempts failed{figure(0), figure(1), figure(2)};
+    const bool isFailing = failed.failed() > 0 && age < 24h && !m_reading.workedAt && !m_all.failures.isFailing();
+    m_all.slowness.recall(std::min(memory[u"ms"].toDouble(), 1e9) / 1000);
+    if (isFailing || age < 15min) // the pace of the afternoon says nothing of the night
+        m_all.failures.recall(memory[u"pace"].toArray());
+    if (isFailing) {
+        m_all.failures.resume(failed);
+        m_reading.recent = failed;
+    }
 }
 
 void WayTracker::forget()
@@ -197,13 +222,14 @@ void WayTracker::findTroubles(double limit, bool isLast)
 void WayTracker::add(const ActivityRound &round, const NodeTimers &timers)
 {
     const ActivityWay &way = *m_reading.way;
-    if (round.at < m_countsFrom)
-        return;
     Attempts sum;
     for (const auto &[id, node] : round.nodes)
         sum += node.added.value(m_index);
     if (m_reading.hasEverWorked)
         sum.refused += std::max(0.0, sum.begun - sum.count());
+    m_reading.total += sum;
+    if (round.at < m_countsFrom)
+        return;
     if (sum.count() > 0 || m_watched == 0)
         m_all.usedAt = round.at;
     else if (round.at - m_all.usedAt > 24h)

@@ -25,6 +25,7 @@ struct WayReading
     const ActivityWay *way = nullptr;
     Attempts recent;    ///< the last minute, or else the last twenty attempts; without any, the totals since the start
     double seconds = 0; ///< that they span; 0: they are the totals
+    Attempts total;     ///< since the watch began
     double perMinute = 0;
     double usualSeconds = 0;
     std::optional<TimePoint> workedAt;
@@ -49,7 +50,8 @@ struct ActivityRound
     double presence = 0; ///< attempts that only users who are logged in make
     double seconds = 0;
     TimePoint at;
-    double noticed = 0; ///< `rules.slow` in seconds
+    TimePoint earliest = TimePoint::max(); ///< the start of the longest of its spans
+    double noticed = 0;                    ///< `rules.slow` in seconds
     bool isLast = false;
 };
 
@@ -67,6 +69,9 @@ public:
     /// `successors` has the new id of each target.
     void renumber(const std::vector<TargetId> &successors);
 
+    /// What is usual and whether it fails, for a later watch.
+    QJsonObject memory() const;
+    void recall(const QJsonObject &memory, Milliseconds age);
     const WayReading &reading() const { return m_reading; }
 
 private:

@@ -181,6 +181,7 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Component,
          .hold = Hold::Retry,
+         .shownIn = ShownIn::Components,
          .breaks = Need::Parts,
          .charts = Shown::Requests,
          .traits = Trait::Uncounted,
@@ -193,11 +194,13 @@ public:
          .scope = Scope::Node,
          .rank = Rank::Effect,
          .hold = Hold::None,
+         .shownIn = ShownIn::Expectation,
          .needs = Need::Requests,
          .charts = Shown::Requests,
          .sentence = probe,
          .brief = probeBrief,
-         .advice = probeAdvice},
+         .advice = probeAdvice,
+         .past = {QT_TR_NOOP("a failed health check on {nodes}")}},
     };
     static_assert(isComplete(entries, Family::Components));
 };

@@ -23,6 +23,8 @@ public:
     {
         if (s.has(u"probes"))
             return withUnknown(s, s.say({QT_TR_NOOP("this computer cannot send some requests to {nodes} ({detail})")}));
+        if (s.has(u"throughProxy"))
+            return s.say({QT_TR_NOOP("this computer cannot reach {nodes}, while the public address answers")});
         const QString reason = ownTlsReason(s);
         return s.say({QT_TR_NOOP("this computer cannot ask {nodes}: {reason}")},
                      {{"reason", reason.isEmpty() ? s.word(u"detail") : reason}});
@@ -86,8 +88,19 @@ public:
         {QT_TR_NOOP("Correct how the cluster file leads to the nodes: url, connectTo, httpProxy, jumpHost or tls. The "
                     "reason stands in the finding.")},
     };
+    static constexpr StepText offline[] = {
+        {QT_TR_NOOP(
+             "Check the route to the nodes.\nAn unusual interface, or unreachable: reconnect the network or the VPN."),
+         {"ip route get {host}", Does::AskNode}},
+        {QT_TR_NOOP("If the route is normal, try the public address.\n0: only the nodes' network is cut off; anything "
+                    "else: this computer has no network."),
+         "timeout 3 bash -c '</dev/tcp/$0/$1' {publicHost} {publicPort}; echo $?"},
+    };
+
     static Steps pathAdvice(const AdviceContext &s)
     {
+        if (s.has(u"throughProxy"))
+            return Steps(offline).first(1);
         const QString reason = s.word(u"reason");
         return reason.isEmpty() || reason == "client_pair_refused"_L1 ? Steps(settings) : tlsFile;
     }
@@ -125,21 +138,13 @@ public:
                     "trust and the cluster file.")},
     };
 
-    static constexpr StepText offline[] = {
-        {QT_TR_NOOP(
-             "Check the route to the nodes.\nAn unusual interface, or unreachable: reconnect the network or the VPN."),
-         {"ip route get {host}", Does::AskNode}},
-        {QT_TR_NOOP("If the route is normal, try the public address.\n0: only the nodes' network is cut off; anything "
-                    "else: this computer has no network."),
-         "timeout 3 bash -c '</dev/tcp/$0/$1' {publicHost} {publicPort}; echo $?"},
-    };
-
     static constexpr Entry entries[] = {
         {.code = Code::SelfOffline,
          .severity = Severity::Unknown,
          .scope = Scope::Computer,
          .rank = Rank::Computer,
          .hold = Hold::None,
+         .shownIn = ShownIn::Itself,
          .sentence = QT_TR_NOOP("this workstation has no network"),
          .brief = QT_TR_NOOP("no network here"),
          .advice = offline,
@@ -149,6 +154,7 @@ public:
          .scope = Scope::Computer,
          .rank = Rank::Certificate,
          .hold = Hold::None,
+         .shownIn = ShownIn::Itself,
          .sentence = path,
          .brief = QT_TR_NOOP("cannot be asked from here"),
          .advice = pathAdvice},
@@ -157,6 +163,7 @@ public:
          .scope = Scope::Computer,
          .rank = Rank::Effect,
          .hold = Hold::Retry,
+         .shownIn = ShownIn::Itself,
          .sentence = unreadable,
          .brief = QT_TR_NOOP("a secret cannot be read"),
          .advice = secretAdvice},
@@ -165,6 +172,7 @@ public:
          .scope = Scope::Computer,
          .rank = Rank::Effect,
          .hold = Hold::Retry,
+         .shownIn = ShownIn::Itself,
          .sentence = untrusted,
          .brief = QT_TR_NOOP("waits for your agreement"),
          .advice = agree},

@@ -104,6 +104,48 @@ enum class Trait {
 };
 Q_DECLARE_FLAGS(Traits, Trait)
 
+/// The facts in which a finding shows. Only while they can be read does its absence prove a recovery.
+enum class ShownIn {
+    Unstated,
+    Itself,
+    Contact,
+    Answer,
+    Probes,
+    Expectation,
+    WebSocket,
+    ProxySettings,
+    Health,
+    HealthAndMetrics,
+    Components,
+    Members,
+    GossipPort,
+    Version,
+    Hashes,
+    Schema,
+    Plugins,
+    Clock,
+    Setting,
+    Settings,
+    Licence,
+    Metrics,
+    Canary,
+    Status,
+    Locks,
+    Connections,
+    Tables,
+    Replication,
+    Jobs,
+    Certificate,
+    Pods,
+    Log
+};
+
+/// One fault passes through the codes that share one of these, without being over.
+enum class StageOf { Nothing, Process, Proxy, Member, Leak, Versions, Replica, Activity, Delivery, Job };
+
+/// How long a new watch takes to find a fault again, because its rule needs a past.
+enum class WarmUp { None, Readings, Lag, Restarts, Trend, Log };
+
 /// A small set of codes, usable at compile time.
 class Codes
 {
@@ -172,6 +214,9 @@ struct Entry // NOLINT(clang-analyzer-optin.performance.Padding): in the order i
     Scope scope;
     Rank rank;
     Hold hold;
+    ShownIn shownIn;
+    StageOf stageOf = StageOf::Nothing;
+    WarmUp warmUp = WarmUp::None;
     ClusterNeeds needs = {}; ///< besides a node that is up
     ClusterNeeds breaks = {};
     ShownFigures charts = {};
@@ -187,6 +232,15 @@ struct Entry // NOLINT(clang-analyzer-optin.performance.Padding): in the order i
     Sentence more = {};
     /// Reported even for a node that is down or under maintenance.
     bool isAlwaysNews = false;
+    /// What it was, as the cause of an incident that is over. Without it, `brief` is quoted.
+    Text past = {};
+
+    constexpr Entry withPast(const char *text) const
+    {
+        Entry entry = *this;
+        entry.past = {text};
+        return entry;
+    }
 };
 
 /// The entry of a code that comes from a node's files (logs, configuration) instead of a watch.
@@ -198,6 +252,8 @@ constexpr Entry fileEntry(Code code, Severity severity, Rank rank, Sentence sent
             .scope = Scope::Node,
             .rank = rank,
             .hold = Hold::None,
+            .shownIn = familyOf(code) == Family::Logs ? ShownIn::Log : ShownIn::Settings,
+            .warmUp = familyOf(code) == Family::Logs ? WarmUp::Log : WarmUp::None,
             .needs = needs,
             .breaks = breaks,
             .charts = charts,
@@ -214,7 +270,8 @@ constexpr bool isComplete(std::span<const Entry> entries, Family family)
         if (codeFamilies[code] != family)
             continue;
         if (next == entries.size() || entries[next].code != static_cast<Code>(code) ||
-            entries[next].sentence.isEmpty() || entries[next].brief.isEmpty() || entries[next].advice.isEmpty())
+            entries[next].sentence.isEmpty() || entries[next].brief.isEmpty() || entries[next].advice.isEmpty() ||
+            entries[next].shownIn == ShownIn::Unstated)
             return false;
         ++next;
     }

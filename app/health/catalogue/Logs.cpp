@@ -314,31 +314,39 @@ public:
                   QT_TR_NOOP("rejected by the database"), forMattermost<databaseLogin>, {}, Need::Start),
         fileEntry(Code::LogDatabaseReadOnly, Severity::Critical, Rank::Component,
                   {QT_TR_NOOP("the database let {nodes} read but not write")}, QT_TR_NOOP("database refused writes"),
-                  readOnlyDatabase),
+                  readOnlyDatabase)
+            .withPast(QT_TR_NOOP("the database took no writes")),
         fileEntry(Code::LogDatabasePoolExhausted, Severity::Critical, Rank::Component, exhausted,
                   QT_TR_NOOP("no database connection left"), forMattermost<connectionsUsed, 1>, {}, {},
-                  Shown::Connections),
+                  Shown::Connections)
+            .withPast(QT_TR_NOOP("a shortage of database connections")),
         fileEntry(Code::LogDatabaseTimeout, Severity::Warning, Rank::Component,
                   {QT_TR_NOOP("database queries of {nodes} took too long or blocked each other")},
                   QT_TR_NOOP("database queries too slow"), slowDatabase),
         fileEntry(Code::LogMigrationFailed, Severity::Critical, Rank::Component,
                   {QT_TR_NOOP("{nodes} could not migrate the database")}, QT_TR_NOOP("migration failed"), migration, {},
-                  Need::Start),
+                  Need::Start)
+            .withPast(QT_TR_NOOP("a failed start of {nodes}")),
         fileEntry(Code::LogPortTaken, Severity::Critical, Rank::Component, portTaken, QT_TR_NOOP("port in use"),
-                  portSteps, {}, Need::Start),
+                  portSteps, {}, Need::Start)
+            .withPast(QT_TR_NOOP("a failed start of {nodes}")),
         fileEntry(Code::LogOutOfMemory, Severity::Critical, Rank::Component, outOfMemory, QT_TR_NOOP("out of memory"),
-                  memory, {}, Need::Process, Shown::Memory),
+                  memory, {}, Need::Process, Shown::Memory)
+            .withPast(QT_TR_NOOP("lack of memory on {nodes}")),
         fileEntry(Code::LogTooManyFiles, Severity::Critical, Rank::Component,
                   {QT_TR_NOOP("{nodes} could open no more files or connections")}, QT_TR_NOOP("too many open files"),
                   forMattermost<files>),
         fileEntry(Code::LogDiskFull, Severity::Critical, Rank::Component,
-                  {QT_TR_NOOP("{nodes} had no space left on a disk")}, QT_TR_NOOP("disk full"), disk, {}, Need::Disk),
+                  {QT_TR_NOOP("{nodes} had no space left on a disk")}, QT_TR_NOOP("disk full"), disk, {}, Need::Disk)
+            .withPast(QT_TR_NOOP("a full disk on {nodes}")),
         fileEntry(Code::LogCrashed, Severity::Critical, Rank::Overload, crashed, QT_TR_NOOP("crashed"), ended,
-                  Need::Process, Need::Process),
+                  Need::Process, Need::Process)
+            .withPast(QT_TR_NOOP("a crash of {nodes}")),
         fileEntry(Code::LogEndedSuddenly, Severity::Warning, Rank::Health, endedSuddenly, QT_TR_NOOP("ended suddenly"),
                   endSteps, Need::Process, Need::Process),
         fileEntry(Code::LogRestartLoop, Severity::Warning, Rank::Clock, restarted,
-                  QT_TR_NOOP("started again and again"), loop, {Need::Process, Need::Start}),
+                  QT_TR_NOOP("started again and again"), loop, {Need::Process, Need::Start})
+            .withPast(QT_TR_NOOP("repeated restarts of {nodes}")),
         fileEntry(Code::LogFilestoreFailed, Severity::Critical, Rank::Overload,
                   {QT_TR_N_NOOP("{nodes} could not use its file store"), "{nodes} could not use their file store"},
                   QT_TR_NOOP("file store failed"), partSteps, Need::Disk),
@@ -377,7 +385,8 @@ public:
         fileEntry(Code::LogSmtpFailed, Severity::Warning, Rank::Effect, {QT_TR_NOOP("{nodes} could not send e-mail")},
                   QT_TR_NOOP("e-mail failed"), partSteps),
         fileEntry(Code::LogStartFailed, Severity::Critical, Rank::Component, startFailed, QT_TR_NOOP("cannot start"),
-                  startSteps, {}, Need::Start),
+                  startSteps, {}, Need::Start)
+            .withPast(QT_TR_NOOP("a failed start of {nodes}")),
         fileEntry(Code::LogRepeatedError, Severity::Warning, Rank::Effect, repeated, QT_TR_NOOP("repeated error"),
                   partSteps),
         fileEntry(Code::LogKnownError, Severity::Warning, Rank::Effect, knownError, QT_TR_NOOP("known problem"),

@@ -74,6 +74,7 @@ public:
          .scope = Scope::Cluster,
          .rank = Rank::Effect,
          .hold = Hold::None,
+         .shownIn = ShownIn::Licence,
          .sentence = licence,
          .brief = QT_TR_NOOP("licence ends"),
          .advice = renew},

@@ -130,15 +130,23 @@ QJsonObject partReasonIn(const QJsonObject &evidence)
 {
     const QString words = saidIn(evidence);
     const QJsonValue log = evidence[u"log"];
+    // The rules ask for the same few texts again and again, and each is searched for hundreds of phrases.
+    thread_local QHash<QStringList, QJsonObject> known;
+    const QStringList key{words, evidence[u"reason"].toString(evidence.contains(u"reason") ? u""_s : u"?"_s),
+                          log[u"reason"].toString(), log[u"logged"].toString()};
+    if (const auto found = known.constFind(key); found != known.cend())
+        return *found;
+    if (known.size() > 200)
+        known.clear();
     for (const QJsonValue row : causeData(u"reasons").toArray()) {
         if (!row[u"text"].isString() && !row[u"advice"].isString())
             continue;
         const bool isSaid = (log[u"reason"] == row[u"id"] && words.endsWith(log[u"logged"].toString())) ||
                             (row[u"of"].isUndefined() && saysAny(words, row[u"any"].toVariant().toStringList()));
         if (evidence.contains(u"reason") ? evidence[u"reason"] == row[u"id"] : isSaid)
-            return row.toObject();
+            return known[key] = row.toObject();
     }
-    return {};
+    return known[key];
 }
 
 QString partAddressIn(const QJsonObject &evidence)

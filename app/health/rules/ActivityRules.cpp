@@ -166,7 +166,13 @@ void addActivityFindings(const RuleInput &input, ActivityLedger &ledger, Finding
         // A replica that lags hides only the newest posts.
         const bool mayBeLag = activity.isOutage && symptom.evidence.value(u"refused").toBool() &&
                               symptom.evidence.value(u"needs").toArray().contains(u"replica"_s);
-        const bool isMost = share > 0.55 && !mayBeLag;
+        // The first reading of an outage also has successes from before it.
+        const bool lacksPrimary = activity.isOutage && activity.row.contains(u"probes") &&
+                                  symptom.code == Code::ActivityFailing &&
+                                  std::ranges::any_of(findings.proposed, [](const ProposedFinding &each) {
+                                      return each.finding.code == Code::DatabaseNoPrimary;
+                                  });
+        const bool isMost = (share > 0.55 && !mayBeLag) || lacksPrimary;
         if (symptom.code == Code::ActivityFailing) {
             symptom.evidence.insert(u"share", rounded(share, 0.01));
             symptom.evidence.insert(u"most", isMost);

@@ -317,6 +317,9 @@ static void ruleTls(const RuleInput &input, Findings &findings)
             const auto spec = target.facts->specs.find(probe);
             if (spec == target.facts->specs.end() || spec->second->isPrimary || spec->second->isOfFile)
                 continue;
+            if (target.settings->isProxy && outcome.failure == NetFailure::TlsExpired &&
+                !spec->second->endpoint.contains(u" :"))
+                continue; // the same certificate, which the url is about to meet
             TlsTrouble &trouble = others[outcome.failure];
             trouble.failure = outcome.failure;
             trouble.fault = outcome.tlsFault;

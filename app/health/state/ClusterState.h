@@ -18,6 +18,23 @@ namespace rollcall {
 
 struct ActivityReadings;
 struct Diagnosis;
+struct Judgement;
+
+/// Holds for one state. A copy of that state is made in order to be changed, and starts without it.
+struct JudgementOfState
+{
+    JudgementOfState() = default;
+    JudgementOfState(const JudgementOfState &) {}
+    JudgementOfState &operator=(const JudgementOfState &other)
+    {
+        if (this != &other)
+            made.reset();
+        return *this;
+    }
+    ~JudgementOfState() = default;
+
+    mutable std::shared_ptr<Judgement> made; ///< only set before the state is published
+};
 
 /// The state of one target at one moment. Immutable and shared: consecutive snapshots hold the same pointer while
 /// a target does not change.
@@ -77,6 +94,7 @@ struct ClusterState
     std::shared_ptr<const ActivityReadings> activities;
     /// See diagnosisOf(). Whoever changes the findings of a copy resets it.
     std::shared_ptr<const Diagnosis> diagnosis;
+    JudgementOfState judgement = {};
     /// What people are told; see stableOf(). Null: this state itself.
     std::shared_ptr<const ClusterState> stable;
     /// When the stable state last changed to people. Invalid for a single round.

@@ -4,6 +4,7 @@
 
 #include "cluster/ProductProfile.h"
 #include "health/state/Databases.h"
+#include "health/state/Judgement.h"
 #include "health/state/LagUnits.h"
 
 #include <algorithm>
@@ -269,6 +270,8 @@ struct Tally
 
 std::vector<Coverage> coverageOf(const ClusterState &state)
 {
+    if (const Judgement *made = state.judgement.made.get(); made && made->coverage)
+        return *made->coverage;
     std::array<Tally, static_cast<std::size_t>(Aspect::Logs) + 1> tallies;
     const auto of = [&tallies](Aspect aspect) -> Tally & { return tallies[static_cast<std::size_t>(aspect)]; };
     if (!state.file->hasProxy())

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/incidents/IncidentBacklog.h"
 
-#include "history/incidents/IncidentTracker.h"
+#include "incidents/IncidentTracker.h"
 
 namespace rollcall {
 

@@ -4,8 +4,8 @@
 
 #include "history/AgeLimit.h"
 #include "history/incidents/IncidentBacklog.h"
-#include "history/incidents/IncidentJson.h"
 #include "history/incidents/IncidentRepair.h"
+#include "incidents/IncidentJson.h"
 
 #include <QSqlError>
 #include <QSqlQuery>
@@ -35,6 +35,12 @@ public:
         content.open = select(u"SELECT content FROM incident WHERE closed IS NULL ORDER BY id"_s, incidentFrom);
         content.nextId = storedNextId();
         content.maintenance = storedMaintenance();
+        for (const UptimeSpan &span :
+             select(u"SELECT content FROM uptime ORDER BY began DESC LIMIT 20"_s, uptimeSpanFrom)) {
+            content.last.to = std::max(content.last.to, span.to);
+            if (content.last.usual.isEmpty() && span.to > content.last.to - 60'000)
+                content.last.usual = span.usual;
+        }
         if (m_backlog.incidents.empty())
             m_firstOwnId = content.nextId;
         if (isLeftToOther())

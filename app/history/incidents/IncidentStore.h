@@ -4,9 +4,9 @@
 
 #include "history/StoreFile.h"
 #include "history/StoreThread.h"
-#include "history/incidents/Incident.h"
-#include "history/incidents/Maintenance.h"
-#include "history/uptime/UptimeSpan.h"
+#include "incidents/Incident.h"
+#include "incidents/Maintenance.h"
+#include "incidents/UptimeSpan.h"
 
 #include <QObject>
 #include <functional>
@@ -25,6 +25,7 @@ public:
         std::vector<Incident> open;
         qint64 nextId = 1;
         std::vector<MaintenanceWindow> maintenance;
+        UptimeSpan last; ///< the newest watched time
     };
 
     explicit IncidentStore(QString path, QObject *parent = nullptr);

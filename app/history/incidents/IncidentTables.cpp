@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "history/incidents/IncidentTables.h"
 
-#include "history/incidents/IncidentJson.h"
+#include "incidents/IncidentJson.h"
 
 #include <QJsonDocument>
 #include <QVariant>

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "history/Database.h"
-#include "history/incidents/Incident.h"
-#include "history/incidents/Maintenance.h"
-#include "history/uptime/UptimeSpan.h"
+#include "incidents/Incident.h"
+#include "incidents/Maintenance.h"
+#include "incidents/UptimeSpan.h"
 
 #include <QSqlQuery>
 

@@ -185,7 +185,10 @@ QByteArray openMetricsOf(const ClusterState &state, const std::vector<Incident> 
         addActivity(out, activity);
     out.add("open_incidents", "Open incidents that no other incident explains.", {},
             double(std::ranges::count_if(incidents, &Incident::isRoot)));
-    for (const Incident &incident : incidents) {
+    std::vector<Incident> rows;
+    for (const Incident &incident : incidents)
+        std::ranges::copy_if(incident.rows(), std::back_inserter(rows), &Incident::isOpen);
+    for (const Incident &incident : rows) {
         for (const QString &node : incident.targets.isEmpty() ? QStringList{QString()} : incident.targets)
             out.add("incident_start_timestamp_seconds", "When an open incident began, for each node that it names.",
                     {{"code", codeName(incident.code)},

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "health/state/ClusterState.h"
-#include "history/incidents/Incident.h"
+#include "incidents/Incident.h"
 
 namespace rollcall {
 

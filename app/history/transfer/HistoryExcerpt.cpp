@@ -4,9 +4,9 @@
 
 #include "history/CborMap.h"
 #include "history/StoredHistory.h"
-#include "history/incidents/IncidentJson.h"
 #include "history/samples/SampleFile.h"
 #include "history/samples/SampleLines.h"
+#include "incidents/IncidentJson.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -4,10 +4,10 @@
 
 #include "base/Result.h"
 #include "cluster/ClusterFile.h"
-#include "history/incidents/Incident.h"
 #include "history/recording/ChangeRows.h"
 #include "history/samples/SampleExcerpt.h"
-#include "history/uptime/UptimeSpan.h"
+#include "incidents/Incident.h"
+#include "incidents/UptimeSpan.h"
 
 namespace rollcall {
 

@@ -3,8 +3,8 @@
 #include "history/transfer/IncidentMerge.h"
 
 #include "base/Utc.h"
-#include "history/incidents/IncidentTracker.h"
 #include "history/transfer/HistoryExcerpt.h"
+#include "incidents/IncidentTracker.h"
 
 #include <algorithm>
 #include <map>
@@ -75,6 +75,25 @@ public:
             each.isChanged = each.hasForeignCause = true;
         }
         std::ranges::sort(given, {}, [](const Stretch &each) { return std::pair(each.begin, each.incident.id); });
+        // What only this computer saw, while all was silent here, happened on its way to the cluster.
+        for (auto &[identity, alike] : m_own) {
+            std::erase_if(alike, [&](const Stretch &own) {
+                const qint64 middle = std::clamp((own.begin + own.end) / 2, excerpt.from, excerpt.to);
+                const bool isRefuted = own.incident.wasAllSilent && own.begin >= excerpt.from - WatchSettles &&
+                                       own.begin < excerpt.to && own.end <= excerpt.to + WatchSettles &&
+                                       std::ranges::any_of(excerpt.uptime,
+                                                           [middle](const UptimeSpan &each) {
+                                                               return each.from <= middle && middle <= each.to;
+                                                           }) &&
+                                       std::ranges::none_of(given, [&own](const Stretch &each) {
+                                           return each.touches(own) && IncidentTracker::identityOf(each.incident) ==
+                                                                           IncidentTracker::identityOf(own.incident);
+                                       });
+                if (isRefuted)
+                    m_absorbed[own.incident.id] = 0;
+                return isRefuted;
+            });
+        }
         for (Stretch &each : given) {
             std::vector<Stretch> &alike = m_own[IncidentTracker::identityOf(each.incident)];
             cutBridge(alike, each);
@@ -134,6 +153,9 @@ private:
             return;
         rest.incident.id = m_nextId++;
         rest.incident.first.reset();
+        bridge->incident.key += u'a';
+        std::erase_if(bridge->incident.harms, [this](const Harm &each) { return each.span.from > m_gap.from; });
+        std::erase_if(rest.incident.harms, [this](const Harm &each) { return each.span.from <= m_gap.from; });
         rest.incident.failedRequests = 0; // they stay with the first part
         rest.begin = m_gap.to;
         rest.isChanged = true;
@@ -177,6 +199,12 @@ private:
             std::swap(own.incident, given.incident);
             own.hasForeignCause = true;
         }
+        std::ranges::copy_if(given.incident.harms, std::back_inserter(own.incident.harms),
+                             [&own](const Harm &each) { return std::ranges::count(own.incident.harms, each) == 0; });
+        for (Harm &each : own.incident.harms) // the recorder knows what happened in the gap
+            each.unknownUntil =
+                each.span.to <= m_gap.from ? std::min(each.unknownUntil, m_gap.from) : each.unknownUntil;
+        own.incident.lastSeenAt = {};
         own.incident.severity = std::max(own.incident.severity, given.incident.severity);
         own.isOpen |= given.isOpen && !isStale;
         own.begin = std::min(own.begin, given.begin);

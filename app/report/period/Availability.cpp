@@ -44,10 +44,14 @@ std::optional<UptimeSpan::Level> levelIn(const UptimeSpan &span, const Activity 
     if (!activity)
         return span.level;
     if (span.failing.contains(activity->id))
-        return UptimeSpan::Level::Outage;
+        return span.level == UptimeSpan::Level::Unclear ? span.level : UptimeSpan::Level::Outage;
     if (span.slow.contains(activity->id))
         return UptimeSpan::Level::Degraded;
-    return span.seen.contains(activity->id) ? std::optional(UptimeSpan::Level::Served) : std::nullopt;
+    return span.seen.contains(activity->id)
+               ? std::optional(span.level == UptimeSpan::Level::Unclear && span.basis != UptimeSpan::Basis::Verdicts
+                                   ? span.level
+                                   : UptimeSpan::Level::Served)
+               : std::nullopt;
 }
 
 BarStrip::Bar barOf(const UptimeTally &tally, qint64 length, const QString &when, const PeriodStyle &style)
@@ -111,8 +115,8 @@ void UptimeTally::add(UptimeSpan::Level level, bool isPlanned, qint64 length)
 
 std::optional<double> UptimeTally::share() const
 {
-    return watched > planned && !showsOnlyHarm ? std::optional(1 - double(outage) / double(watched - planned))
-                                               : std::nullopt;
+    const qint64 known = watched - planned - unknown;
+    return known > 0 && !showsOnlyHarm ? std::optional(1 - double(outage) / double(known)) : std::nullopt;
 }
 
 QString UptimeTally::percent(const PeriodStyle &style) const
@@ -141,14 +145,47 @@ Availability::Availability(const std::vector<UptimeSpan> &uptime, qint64 from, q
             if (!level)
                 continue;
             row.total.add(*level, span.isPlanned, span.to - span.from);
+            if (*level == UptimeSpan::Level::Unclear && !span.isPlanned && span.basis != UptimeSpan::Basis::Verdicts)
+                row.total.unknown += span.to - span.from;
+            if (*level == UptimeSpan::Level::Served && !row.activity)
+                good[span.basis] += span.to - span.from;
             for (auto i = std::size_t(std::ranges::upper_bound(edges, span.from) - edges.begin() - 1);
                  edges[i] < span.to; ++i)
                 row.bars[i].add(*level, span.isPlanned,
                                 std::min(span.to, edges[i + 1]) - std::max(span.from, edges[i]));
         }
-        row.total.showsOnlyHarm =
-            row.total.watched == row.total.outage + row.total.planned && row.total.watched < total().watched;
+        row.total.showsOnlyHarm = row.total.watched == row.total.outage + row.total.planned + row.total.unknown &&
+                                  row.total.watched < total().watched;
     }
+}
+
+bool Availability::isOfUsers() const
+{
+    const auto most = std::ranges::max_element(good, {}, [](const auto &each) { return each.second; });
+    return most == good.end() || most->first == UptimeSpan::Basis::Verdicts ? rows.size() > 1
+                                                                            : most->first == UptimeSpan::Basis::Users;
+}
+
+QStringList Availability::caveats(const PeriodStyle &style) const
+{
+    const Phrases phrases(style.wording.language(), nullptr);
+    QStringList lines;
+    const auto add = [&](qint64 length, qint64 least, const char *text) {
+        if (length >= least)
+            lines += phrases.say({text}, {{"time", style.length(length)}});
+    };
+    const auto timeBy = [this](UptimeSpan::Basis basis) { return good.contains(basis) ? good.at(basis) : 0; };
+    add(total().unknown, 1000,
+        QT_TRANSLATE_NOOP("Wording",
+                          "For {time}, nothing showed whether the service worked. That time counts neither way."));
+    add(timeBy(UptimeSpan::Basis::Reachability), isOfUsers() ? 5 * MinuteMs : 1,
+        QT_TRANSLATE_NOOP("Wording",
+                          "For {time}, the service was only known to be reachable: nothing saw users' requests."));
+    add(timeBy(UptimeSpan::Basis::Verdicts), 1000,
+        QT_TRANSLATE_NOOP(
+            "Wording",
+            "Rollcall 0.4.0 recorded {time} as good. It missed some outages, so the figures may be too high."));
+    return lines;
 }
 
 std::vector<BarStrip> Availability::strips(const PeriodStyle &style) const
@@ -158,9 +195,10 @@ std::vector<BarStrip> Availability::strips(const PeriodStyle &style) const
         names += barLength < DayMs ? style.time(edge) : style.day(edge);
     std::vector<BarStrip> all;
     for (const Row &row : rows) {
-        BarStrip strip{row.activity
-                           ? activityTitle(*row.activity, style.wording)
-                           : Phrases(style.wording.language(), nullptr).text({QT_TRANSLATE_NOOP("Wording", "Overall")}),
+        BarStrip strip{row.activity ? activityTitle(*row.activity, style.wording)
+                                    : Phrases(style.wording.language(), nullptr)
+                                          .text({isOfUsers() ? QT_TRANSLATE_NOOP("Wording", "Overall")
+                                                             : QT_TRANSLATE_NOOP("Wording", "Reachable")}),
                        row.total.percent(style)};
         for (std::size_t i = 0; i < row.bars.size(); ++i)
             strip.bars.push_back(barOf(row.bars[i], edges[i + 1] - edges[i], names[qsizetype(i)], style));

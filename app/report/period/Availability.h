@@ -4,10 +4,11 @@
 
 #include "document/BarStrip.h"
 #include "health/wording/Wording.h"
-#include "history/uptime/UptimeSpan.h"
+#include "incidents/UptimeSpan.h"
 
 #include <QLocale>
 #include <QTimeZone>
+#include <map>
 
 namespace rollcall {
 
@@ -33,10 +34,11 @@ struct UptimeTally
     qint64 degraded = 0;
     qint64 unclear = 0;
     qint64 planned = 0;
+    qint64 unknown = 0;         ///< of `unclear`; 0.4.0 counted that as good, and what it stored keeps its figures
     bool showsOnlyHarm = false; ///< like mail, whose successes are not counted, so there is no share
 
     void add(UptimeSpan::Level level, bool isPlanned, qint64 length);
-    /// Of the watched time without planned downtime; absent if there is none.
+    /// Of the watched time without planned downtime and unknown time; absent if there is none.
     std::optional<double> share() const;
     /// `99.98 %`, and `100 %` only without any outage.
     QString percent(const PeriodStyle &style) const;
@@ -57,12 +59,17 @@ struct Availability
 
     const UptimeTally &total() const { return rows.front().total; }
     qint64 unwatched() const { return edges.back() - edges.front() - total().watched; }
+    /// Whether a witness saw users' requests for most of the good time. If not, the service was only reachable.
+    bool isOfUsers() const;
+    /// What the figures do not prove, as sentences.
+    QStringList caveats(const PeriodStyle &style) const;
     /// One for each row.
     std::vector<BarStrip> strips(const PeriodStyle &style) const;
 
-    qint64 barLength;          ///< the first and the last bar may be shorter
-    std::vector<qint64> edges; ///< of the bars, from the period's start to its end
-    std::vector<Row> rows;     ///< the service, then the activities that were seen
+    qint64 barLength;                         ///< the first and the last bar may be shorter
+    std::vector<qint64> edges;                ///< of the bars, from the period's start to its end
+    std::vector<Row> rows;                    ///< the service, then the activities that somebody tried
+    std::map<UptimeSpan::Basis, qint64> good; ///< time, by what it rests on
 };
 
 } // namespace rollcall

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "history/samples/Series.h"
-#include "history/uptime/UptimeSpan.h"
+#include "incidents/UptimeSpan.h"
 #include "report/AccountRow.h"
 
 namespace rollcall {

@@ -74,7 +74,7 @@ QByteArray writePeriod(const PeriodInput &period, ReportWriter &&out)
     out.paragraph({u"If a node fails: %1. %2"_s.arg(spare.text, spare.note)});
     out.heading(u"How this was counted"_s);
     out.paragraph(
-        {u"Availability is the share of the watched time without an outage; for an activity, the share in which it was not failing. Planned downtime and time that nobody watched count neither way. Times are in UTC."_s});
+        {u"Availability is the share of the watched time without an outage; for an activity, the share in which it was not failing. Planned downtime, unknown time and time that nobody watched count neither way. Times are in UTC."_s});
     out.list(summary.caveats);
     return out.finished().toUtf8();
 }
@@ -85,6 +85,7 @@ QJsonObject tallyJson(const UptimeTally &tally)
     return {{u"watchedSeconds"_s, double(tally.watched) / 1000},
             {u"outageSeconds"_s, double(tally.outage) / 1000},
             {u"degradedSeconds"_s, double(tally.degraded) / 1000},
+            {u"unknownSeconds"_s, double(tally.unknown) / 1000},
             {u"plannedSeconds"_s, double(tally.planned) / 1000},
             {u"availability"_s, share ? QJsonValue(*share) : QJsonValue()}};
 }
@@ -118,6 +119,7 @@ QJsonObject periodJson(const PeriodInput &period)
     json[u"to"] = QDateTime::fromMSecsSinceEpoch(period.to).toUTC().toString(Qt::ISODateWithMs);
     json[u"unwatchedSeconds"] = double(availability.unwatched()) / 1000;
     json[u"unclearSeconds"] = double(availability.total().unclear) / 1000;
+    json[u"basis"] = availability.isOfUsers() ? u"users"_s : u"reachability"_s;
     json[u"activities"] = activities;
     json[u"incidents"] = incidents;
     json[u"procedures"] = procedures;

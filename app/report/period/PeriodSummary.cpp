@@ -32,20 +32,17 @@ std::vector<LineChart::Point> busiestRates(const PeriodInput &period, const Avai
     return points;
 }
 
-QStringList periodCaveats(const PeriodInput &period, const UptimeTally &total, const PeriodStyle &style)
+QStringList periodCaveats(const PeriodInput &period, const Availability &availability, const PeriodStyle &style)
 {
     const Phrases phrases(style.wording.language(), nullptr);
-    if (total.watched == 0)
+    if (availability.total().watched == 0)
         return {phrases.text({QT_TRANSLATE_NOOP("Wording", "No availability was recorded in this period.")})};
     QStringList lines;
     if (const qint64 first = std::ranges::min_element(period.uptime, {}, &UptimeSpan::from)->from;
         first > period.from + MinuteMs)
         lines += phrases.say({QT_TRANSLATE_NOOP("Wording", "The record of availability begins on {time}.")},
                              {{"time", style.time(first)}});
-    if (total.unclear > 0)
-        lines += phrases.say({QT_TRANSLATE_NOOP("Wording", "For {time} there was a critical problem whose impact on "
-                                                           "users is unknown. That time does not count as an outage.")},
-                             {{"time", style.length(total.unclear)}});
+    lines += availability.caveats(style);
     constexpr std::size_t Most = 5;
     auto gaps = notableGaps(period);
     const std::size_t count = gaps.size();
@@ -64,7 +61,7 @@ QStringList periodCaveats(const PeriodInput &period, const UptimeTally &total, c
 
 PeriodSummary::PeriodSummary(const PeriodInput &period, const PeriodStyle &style)
     : availability(period.uptime, period.from, period.to, style.zone),
-      caveats(periodCaveats(period, availability.total(), style))
+      caveats(periodCaveats(period, availability, style))
 {
     const Phrases phrases(style.wording.language(), nullptr);
     if (!period.damage.isEmpty())
@@ -80,12 +77,16 @@ PeriodSummary::PeriodSummary(const PeriodInput &period, const PeriodStyle &style
     const UptimeTally &total = availability.total();
     if (total.watched > 0)
         figures = {
-            {phrases.text({QT_TRANSLATE_NOOP("Wording", "Available, of the time watched")}), {total.percent(style)}},
+            {phrases.text({availability.isOfUsers() ? QT_TRANSLATE_NOOP("Wording", "Available, of the time watched")
+                                                    : QT_TRANSLATE_NOOP("Wording", "Reachable, of the time watched")}),
+             {total.percent(style)}},
             {phrases.text({QT_TRANSLATE_NOOP("Wording", "Outage")}), {style.length(total.outage)}},
             {phrases.text({QT_TRANSLATE_NOOP("Wording", "Degraded")}), {style.length(total.degraded)}},
             {phrases.text({QT_TRANSLATE_NOOP("Wording", "Watched")}), {style.length(total.watched)}}};
     figures.push_back(
         {phrases.text({QT_TRANSLATE_NOOP("Wording", "Not watched")}), {style.length(availability.unwatched())}});
+    if (total.unknown >= 1000)
+        figures.push_back({phrases.text({QT_TRANSLATE_NOOP("Wording", "Unknown")}), {style.length(total.unknown)}});
     if (total.planned > 0)
         figures.push_back(
             {phrases.text({QT_TRANSLATE_NOOP("Wording", "Planned downtime")}), {style.length(total.planned)}});

@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/period/StatusPage.h"
 
+#include "diagnosis/ProblemFaults.h"
 #include "diagnosis/UserImpact.h"
 #include "document/HtmlWriter.h"
 #include "health/activities/Activity.h"
 #include "health/activities/ActivityStates.h"
+#include "history/StoredHistory.h"
 #include "report/period/Availability.h"
 
 #include <QRegularExpression>
@@ -52,10 +54,14 @@ ReportWriter::Cell presentWord(const StatusPage &page)
 {
     if (!page.present)
         return {u"The state is unknown: the service cannot be checked right now"_s, u"unknown"_s};
-    if (page.present->level >= UptimeSpan::Level::Degraded || page.present->isPlanned)
+    if (page.present->level >= UptimeSpan::Level::Degraded ||
+        (page.present->isPlanned && page.present->level > UptimeSpan::Level::Served))
         return harmWord(*page.present);
     if (page.present->level == UptimeSpan::Level::Unclear)
-        return {u"There is a problem that may affect you"_s, u"warning"_s};
+        return stableOf(*page.state).state < State::Warning
+                   ? ReportWriter::Cell{u"The state is unknown: a request failed, and none like it has worked since"_s,
+                                        u"unknown"_s}
+                   : ReportWriter::Cell{u"There is a problem that may affect you"_s, u"warning"_s};
     return {userImpactOf(*page.state).level == UserImpact::Level::None
                 ? u"The service is working"_s
                 : u"The service answers, and no disruption has been seen"_s,
@@ -75,47 +81,97 @@ ReportWriter::Cell activityWord(const StatusPage &page, const std::vector<Activi
     return {u"not known right now"_s, u"unknown"_s};
 }
 
-/// What users felt, newest first. Harm that returns within a minute is the same incident.
-std::vector<UptimeSpan> feltIncidents(const std::vector<UptimeSpan> &spans)
+/// An incident that users felt, or harm without one: planned, too short, or stored by 0.4.0.
+struct FeltIncident
 {
-    std::vector<UptimeSpan> all;
-    for (const UptimeSpan &span : spans) {
-        if (span.level < UptimeSpan::Level::Degraded)
-            continue;
-        if (all.empty() || span.from - all.back().to > 60'000 || span.isPlanned != all.back().isPlanned)
-            all.push_back(span);
-        all.back().to = span.to;
-        all.back().level = std::max(all.back().level, span.level);
-        all.back().failing += span.failing;
-        all.back().slow += span.slow;
+    UptimeSpan span;
+    qint64 length = 0, outage = 0;
+    bool isOver = true;
+
+    void add(const UptimeSpan &piece)
+    {
+        span.add(piece);
+        span.to = piece.to;
+        const qint64 whole = (piece.to / 1000 - piece.from / 1000) * 1000;
+        length += whole;
+        outage += piece.level == UptimeSpan::Level::Outage ? whole : 0;
     }
-    std::ranges::reverse(all);
+};
+
+std::vector<FeltIncident> feltIncidents(const StatusPage &page, const std::vector<UptimeSpan> &spans)
+{
+    std::vector<FeltIncident> all;
+    for (const Incident &incident : page.incidents) {
+        const std::vector<UptimeSpan> felt = incident.felt();
+        if (felt.empty())
+            continue;
+        FeltIncident &each = all.emplace_back(FeltIncident{
+            felt.front(), 0, 0, !incident.isOngoing() || std::ranges::none_of(incident.harms, &Harm::isOpen)});
+        std::ranges::for_each(felt, std::bind_front(&FeltIncident::add, &each));
+        each.span.isPlanned =
+            std::ranges::all_of(spans,
+                                [&each](const UptimeSpan &span) {
+                                    return span.isPlanned || span.to <= each.span.from || span.from >= each.span.to;
+                                }) &&
+            incident.isInMaintenance;
+    }
+    const std::size_t known = all.size();
+    for (const UptimeSpan &span : spans) {
+        const auto covers = [&span](const FeltIncident &each) {
+            return each.span.from <= span.to && span.from <= each.span.to;
+        };
+        if (span.level < UptimeSpan::Level::Degraded || std::ranges::any_of(std::span(all).first(known), covers))
+            continue;
+        if (all.size() == known || span.from - all.back().span.to > 60'000 ||
+            span.isPlanned != all.back().span.isPlanned)
+            all.push_back({span});
+        all.back().add(span);
+        all.back().isOver =
+            !page.present || page.present->level < UptimeSpan::Level::Degraded || span.to < page.present->from;
+    }
+    std::ranges::sort(all, std::greater(), [](const FeltIncident &each) { return each.span.from; });
     all.resize(std::min<std::size_t>(all.size(), 10));
     return all;
 }
 
-void writeFeltIncidents(const StatusPage &page, const PeriodStyle &style, HtmlWriter &out)
+void writeFeltIncidents(const std::vector<FeltIncident> &incidents, const PeriodStyle &style, HtmlWriter &out)
 {
-    const std::vector<UptimeSpan> incidents =
-        feltIncidents(spansWithin(page.uptime, page.now - StatusPage::Past.count(), page.now));
-    const bool isFelt = page.present && page.present->level >= UptimeSpan::Level::Degraded;
-    if (!incidents.empty() || !isFelt)
-        out.heading(u"Recent incidents"_s);
-    if (incidents.empty() && !isFelt)
+    out.heading(u"Recent incidents"_s);
+    if (incidents.empty())
         out.paragraph({u"None was seen in the time watched."_s});
-    for (const UptimeSpan &each : incidents) {
-        const bool isOver = !isFelt || each.to < page.present.value_or(each).from;
-        QString length = style.length(each.to - each.from) + (isOver ? u""_s : u" so far"_s);
-        const qint64 outage = Availability(page.uptime, each.from, each.to).total().outage;
-        if (outage > 0 && outage < each.to - each.from - 60'000)
-            length += u", with an outage of "_s + style.length(outage);
-        out.beginCard(harmWord(each), {{style.time(each.from)}, {length}});
-        out.paragraph({harmedActivities(each, isOver)});
+    for (const FeltIncident &each : incidents) {
+        QString length = style.length(std::max<qint64>(1, each.length)) + (each.isOver ? u""_s : u" so far"_s);
+        if (each.outage > 0 && each.outage < each.length - 60'000)
+            length += u", with an outage of "_s + style.length(each.outage);
+        out.beginCard(harmWord(each.span), {{style.time(each.span.from)}, {length}});
+        out.paragraph({harmedActivities(each.span, each.isOver)});
         out.endCard();
     }
 }
 
 } // namespace
+
+Result<void> StatusPage::addHistory(const QString &folder)
+{
+    const auto spans = storedhistory::uptime(folder, now - Past.count(), now);
+    auto stored = storedhistory::incidents(folder, now - Past.count(), now, 200);
+    if (!spans || !stored)
+        return spans ? stored.error() : spans.error();
+    uptime.insert(uptime.end(), spans.value().begin(), spans.value().end());
+    // A window beside this watch stores the same incident. Once it is over, that record counts everywhere.
+    for (Incident &other : stored.value()) {
+        const auto twin = std::ranges::find_if(incidents, [&other](const Incident &own) {
+            return own.key == other.key || ((own.isOpen() || other.openedAt < own.closedAt) &&
+                                            (other.isOpen() || own.openedAt < other.closedAt) &&
+                                            kinOf(own.causes()).intersects(kinOf(other.causes())));
+        });
+        if (twin == incidents.end())
+            incidents.push_back(std::move(other));
+        else if (!other.isOpen() && !twin->isOpen())
+            *twin = std::move(other);
+    }
+    return {};
+}
 
 QByteArray StatusPage::html() const
 {
@@ -134,7 +190,8 @@ QByteArray StatusPage::html() const
         out.paragraph({harmedActivities(*present, false)});
     out.endCard();
 
-    const Availability availability(uptime, now - Past.count(), now, zone);
+    const std::vector<UptimeSpan> spans = spansWithin(withHarms(uptime, incidents), now - Past.count(), now);
+    const Availability availability(spans, now - Past.count(), now, zone);
     std::vector<BarStrip> strips = availability.strips(style);
     const std::vector<ActivityState> states = activitiesOf(*state);
     for (std::size_t i = 1; i < strips.size(); ++i) {
@@ -147,8 +204,11 @@ QByteArray StatusPage::html() const
         {u"Each bar is a day, with today on the right. The percentages cover the %1 that the service was watched."_s
              .arg(style.length(availability.total().watched)),
          u"label"_s});
+    out.paragraph({availability.caveats(style).join(u' '), u"label"_s});
     out.strips(strips);
-    writeFeltIncidents(*this, style, out);
+    if (const auto felt = feltIncidents(*this, spans);
+        !felt.empty() || !present || present->level < UptimeSpan::Level::Degraded)
+        writeFeltIncidents(felt, style, out);
     out.paragraph(
         {u"This page reloads itself. If the time at the top is more than two minutes ago, do not rely on it."_s,
          u"label"_s});

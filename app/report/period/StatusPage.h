@@ -3,7 +3,7 @@
 #pragma once
 
 #include "health/state/ClusterState.h"
-#include "history/uptime/UptimeSpan.h"
+#include "incidents/Incident.h"
 
 #include <QTimeZone>
 
@@ -21,7 +21,10 @@ struct StatusPage
     std::vector<UptimeSpan> uptime;
     qint64 now = 0;
     QTimeZone zone = QTimeZone::utc();
+    std::vector<Incident> incidents = {};
 
+    /// Adds what is stored in that folder. May block.
+    Result<void> addHistory(const QString &folder);
     QByteArray html() const;
 };
 

@@ -3,6 +3,7 @@
 // What the window promises, measured under the offscreen platform: scrolling, a thousand changes at once, the first
 // frame. A program of its own, because the others link no Gui. `--first-frame bare|board` is one start, for itself.
 #include "WindowFigures.h"
+#include "diagnosis/Diagnosis.h"
 #include "platform/Exit.h"
 #include "support/FixtureClusters.h"
 #include "support/ScriptedPrompts.h"
@@ -168,7 +169,10 @@ bool changes(TimedApplication &application)
             fixture.target(i).latencyMs = 3 + round + i % 7;
         const auto publish = [&](double &longest) {
             // The snapshot is the engine's work; only what the window makes of it is measured.
-            ClusterStatePtr next = fixture.state();
+            auto next = std::make_shared<ClusterState>(*fixture.state());
+            next->diagnosis = diagnosisOf(*next);
+            while (judgeNext(*next)) {
+            }
             const double before = threadTime();
             it.clusters.publish(it.key, std::move(next));
             longest = std::max(longest, threadTime() - before);

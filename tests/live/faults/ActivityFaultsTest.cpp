@@ -11,6 +11,7 @@
 #include "health/activities/ActivityLedger.h"
 #include "history/prometheus/OpenMetrics.h"
 #include "history/recording/FlightRecorder.h"
+#include "incidents/IncidentTracker.h"
 #include "report/IncidentReport.h"
 #include "support/PrintTo.h"
 #include "watch/replay/Replay.h"
@@ -43,7 +44,7 @@ protected:
     {
         for (; longest > 0s && !isDone(); longest -= 2s) {
             watched.runUntil(2s, [] { return false; });
-            for (const QJsonValue alert : ledger.take(watched.snapshot(), silences, {}, watched.clock))
+            for (const QJsonValue alert : ledger.take(watched.snapshot(), incidents, silences, {}, watched.clock.now()))
                 alerts << alert.toObject();
             if (const auto line = printer.lineFor(*watched.snapshot(), Output(-1)))
                 lines << *line;

@@ -6,7 +6,7 @@
 #include "diagnosis/ProblemWording.h"
 #include "health/parts/PartKind.h"
 #include "health/parts/PartStates.h"
-#include "history/incidents/IncidentTracker.h"
+#include "incidents/IncidentTracker.h"
 #include "support/PrintTo.h"
 
 #include <gmock/gmock.h>

@@ -5,7 +5,7 @@
 #include "Faults.h"
 #include "WatchedDemo.h"
 #include "diagnosis/ProblemWording.h"
-#include "history/incidents/Recovery.h"
+#include "incidents/Recovery.h"
 #include "support/PrintTo.h"
 
 namespace rollcall::test {

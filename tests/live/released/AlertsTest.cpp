@@ -7,6 +7,8 @@
 #include "alerts/AlertLedger.h"
 #include "alerts/ClusterAlerts.h"
 #include "alerts/QueueFile.h"
+#include "incidents/IncidentJson.h"
+#include "incidents/IncidentTracker.h"
 #include "secrets/SecretStore.h"
 #include "support/FakeHttp.h"
 #include "support/Settle.h"
@@ -29,12 +31,16 @@ protected:
     void show(ClusterState state)
     {
         state.file = file;
+        incidents.take(state);
+        shown = state;
         alerts.take(std::make_shared<const ClusterState>(std::move(state)));
     }
     void pass(Milliseconds time)
     {
         for (; time > 0s; time -= 1s) {
             clock.advance(std::min<Milliseconds>(time, 1s));
+            if (shown.file)
+                incidents.take(shown);
             settle();
         }
     }
@@ -69,8 +75,10 @@ protected:
                   }};
     const std::unique_ptr<SecretStore> variables = makeEnvironmentStore();
     const Agreements agreements{files.move(u"agreements.json"_s)};
+    ClusterState shown;
+    IncidentTracker incidents;
     ClusterAlerts alerts{
-        AlertMeans{clock, http, {.environment = variables.get()}, agreements, files.filePath(u"alerts"_s)}};
+        AlertMeans{clock, http, {.environment = variables.get()}, agreements, files.filePath(u"alerts"_s)}, incidents};
 };
 INSTANTIATE_TEST_SUITE_P(Release, Alerts, testing::ValuesIn(releasesSince("0.3.0")), releaseName);
 
@@ -84,7 +92,49 @@ TEST_P(Alerts, WaitingMessagesLeaveWholeAndNothingIsToldTwice)
         messages.append(QJsonDocument::fromJson(message).object());
     EXPECT_FALSE(messages.isEmpty());
     EXPECT_TRUE(holdsAllOf(messages, before[u"queue"])) << sent.join('\n').toStdString();
-    EXPECT_TRUE(holdsAllOf(AlertLedger(Severity::Warning, before).stored().value(u"told"), before[u"told"]));
+    const QJsonArray told = AlertLedger(Severity::Warning, before).stored().value(u"told").toArray();
+    ASSERT_EQ(told.size(), before[u"told"].toArray().size());
+    for (qsizetype i = 0; i < told.size(); ++i) {
+        const QJsonValue old = before[u"told"][i];
+        for (const QStringView key : {u"current", u"incident", u"impact"})
+            EXPECT_TRUE(holdsAllOf(told[i][key], old[key]));
+        if (old[u"faults"].isArray()) {
+            EXPECT_EQ(faultsFrom(told[i][u"current"][u"faults"].toArray()), faultsFrom(old[u"faults"].toArray()));
+        }
+    }
+}
+
+TEST_P(Alerts, WhatWasLeftOpenIsResolvedUnderItsId)
+{
+    files.copy(queue);
+    showLastState();
+    sent.clear();
+    ClusterState mended = stableOf(shown);
+    mended.findings.clear();
+    mended.diagnosis.reset();
+    const auto well = std::ranges::find_if(
+        mended.targets, [](const TargetStatePtr &each) { return each->facts.reachability.isLive(); });
+    for (TargetStatePtr &each : mended.targets) {
+        auto back = std::make_shared<TargetState>(*each);
+        back->facts = back->facts.reachability.isLive() ? back->facts : (*well)->facts;
+        each = back;
+    }
+    for (int second = 0; second < 60; ++second) {
+        mended.utc = mended.utc.addSecs(1);
+        show(mended);
+        pass(1s);
+    }
+    std::set<QString> resolved;
+    for (const QByteArray &message : std::as_const(sent)) {
+        if (const auto json = QJsonDocument::fromJson(message);
+            json[u"event"] == "resolved"_L1 && !json[u"unverified"].toBool())
+            resolved.insert(json[u"problem"][u"id"].toString());
+    }
+    std::set<QString> open;
+    for (const QJsonValue each : stored(queue).value(u"told").toArray())
+        open.insert(each[u"incident"][u"problem"][u"id"].toString());
+    EXPECT_FALSE(open.empty());
+    EXPECT_EQ(resolved, open);
 }
 
 using AlertTrails = Alerts;

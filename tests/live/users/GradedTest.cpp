@@ -55,6 +55,8 @@ private:
                                 {u"proxy-502"_s, u"proxy-stops"_s},
                                 {u"redis-down"_s, u"requests-fail"_s},
                                 {u"s3-down"_s, u"ldap-down"_s, u"plugin-fails:node1"_s}};
+        if (m_kind == UsedSite::Small) // no witness shows it there
+            rows[3].removeLast();
         const int faults = pick(1, 3);
         for (int i = 0; i < faults; ++i) {
             const QStringList row = rows.takeAt(pick(0, int(rows.size()) - 1));

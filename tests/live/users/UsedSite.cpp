@@ -81,10 +81,12 @@ std::unique_ptr<HttpCall> UsedSite::start(std::shared_ptr<const HttpRequest> req
 void UsedSite::run(Milliseconds length)
 {
     for (const TimePoint end = clock.now() + length; clock.now() < end;) {
-        clock.advance(250ms);
-        for (int idle = 0; idle < 2;)
+        clock.advance(1s);
+        for (int idle = 0; idle < 2;) {
+            clock.advance(0ms);
             idle = QAbstractEventDispatcher::instance()->processEvents(QEventLoop::AllEvents) ? 0 : idle + 1;
-        if (now() % 2000 < 250)
+        }
+        if (now() % 2000 < 1000)
             settle();
     }
 }

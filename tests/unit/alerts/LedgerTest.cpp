@@ -3,6 +3,7 @@
 // From answers through the real rules to the messages, at the default intervals.
 #include "alerts/AlertLedger.h"
 #include "alerts/AlertText.h"
+#include "incidents/IncidentTracker.h"
 #include "support/FakeClock.h"
 #include "unit/health/Bench.h"
 #include <random>
@@ -28,6 +29,7 @@ public:
     void restart()
     {
         m_ledger = AlertLedger(Severity::Warning, m_ledger.stored());
+        m_incidents = {};
         m_bench = std::make_unique<Bench>(0);
         m_bench->file = file;
     }
@@ -41,8 +43,9 @@ public:
             for (int node = 1; node <= std::ssize(file.nodes); ++node)
                 ask(node);
             m_bench->told();
+            m_incidents.take(*m_bench->lastTold);
             for (int turn = 0; turn < 2; ++turn, m_clock.advance(7500ms)) {
-                for (const QJsonValue alert : m_ledger.take(m_bench->lastTold, {}, {}, m_clock))
+                for (const QJsonValue alert : m_ledger.take(m_bench->lastTold, m_incidents, {}, {}, m_clock.now()))
                     got << alert.toObject();
             }
         }
@@ -84,6 +87,7 @@ private:
     }
 
     FakeClock m_clock;
+    IncidentTracker m_incidents;
     std::unique_ptr<Bench> m_bench;
     AlertLedger m_ledger{Severity::Warning, {}};
 };

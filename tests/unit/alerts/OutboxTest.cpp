@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/Outbox.h"
 #include "alerts/AlertText.h"
+#include "incidents/IncidentTracker.h"
 #include "support/FakeHttp.h"
 #include "support/PrintTo.h"
 #include "support/StateFixtures.h"
@@ -27,6 +28,7 @@ protected:
     {
         outboxes.push_back(
             std::make_unique<Outbox>(means, access, folder.filePath(clusterFolder), folder.filePath(trail)));
+        trackers.erase(outboxes.back().get());
     }
     void restart()
     {
@@ -38,7 +40,9 @@ protected:
     {
         for (; length > 0s; --length) {
             for (const auto &outbox : outboxes) {
-                outbox->turn(cluster.state(), silences, step);
+                const ClusterStatePtr state = cluster.state();
+                trackers[outbox.get()].take(*state);
+                outbox->turn(state, trackers[outbox.get()], silences, step);
                 waitForDisk();
             }
             clock.advance(1s);
@@ -75,6 +79,7 @@ protected:
     ChannelAccess access{{.kind = u"webhook"_s}, u"none"_s, Secret("http://127.0.0.1/hooks/abcdefghij")};
     test::ClusterFixture cluster{u"production"_s, 3, clock};
     AlertSilences silences;
+    std::map<const Outbox *, IncidentTracker> trackers; ///< each stands for a process
     QJsonObject step;
     std::vector<std::unique_ptr<Outbox>> outboxes;
 };

@@ -194,8 +194,9 @@ TEST(Problems, OneKeepsItsIdAndItsChangesWhenItsCauseBecomesClearer)
     const QJsonObject first = followed({Code::ErrorsHigh});
     bench.at(9000);
     const QJsonObject later = followed({Code::ComponentFailed, Code::ErrorsHigh});
-    EXPECT_EQ(first.keys().join(u' '),
-              u"activities advice changes checks code databases findings headline id nodes parts severity since"_s);
+    EXPECT_EQ(
+        first.keys().join(u' '),
+        u"activities advice changes checks code databases findings headline id impact nodes parts severity since"_s);
     EXPECT_EQ(later.value(u"code").toString(), u"component.failed"_s);
     EXPECT_EQ(later.value(u"id"), first.value(u"id"));
     EXPECT_EQ(later.value(u"since"), first.value(u"since"));

@@ -5,6 +5,7 @@
 #include "SimulatedCluster.h"
 #include "guide/gates/Stickiness.h"
 #include "guide/rollout/Rollout.h"
+#include "incidents/IncidentTracker.h"
 
 #include <QTemporaryDir>
 
@@ -70,8 +71,13 @@ public:
     void look()
     {
         cluster.bench.evaluator().expect(rollout->expectations());
-        rollout->observe(cluster.sweep());
+        const ClusterStatePtr state = cluster.sweep();
+        incidents.take(*state);
+        incidents.attachTo(*state);
+        rollout->observe(state);
     }
+
+    IncidentTracker incidents;
     /// The same, then what the person does by then.
     void turn()
     {

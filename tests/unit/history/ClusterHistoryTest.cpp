@@ -81,6 +81,9 @@ protected:
     {
         clock.advance(std::chrono::seconds(20));
         auto target = std::make_shared<TargetState>();
+        target->facts.reachability.kind = Reachability::Kind::Answers;
+        target->facts.specs[u"ping"_s] = std::make_shared<const ProbeInfo>(ProbeInfo{.isPrimary = true});
+        target->facts.outcomes[u"ping"_s].at = clock.now();
         target->id = TargetId{0};
         target->settings.name = u"app1"_s;
         target->version = version;

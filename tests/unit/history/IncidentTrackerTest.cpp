@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "history/incidents/IncidentTracker.h"
+#include "incidents/IncidentTracker.h"
 
 #include "base/Utc.h"
 #include "cluster/ClusterFile.h"
-#include "history/incidents/IncidentJson.h"
+#include "incidents/IncidentJson.h"
 
 #include <QJsonArray>
 #include <gtest/gtest.h>
@@ -127,11 +127,11 @@ TEST_F(IncidentTrackerTest, ADeadNodeExplainsWhatItsPeersSayOfIt)
     ASSERT_EQ(kinds(opened), std::vector{Kind::Opened});
     at(60, more);
     const std::vector<Incident> open = book.open();
-    ASSERT_EQ(open.size(), 3U);
-    EXPECT_TRUE(open[0].isRoot());
+    ASSERT_EQ(open.size(), 1U);
     EXPECT_EQ(open[0].code, Code::NodeUnreachable);
-    EXPECT_EQ(open[1].cause, open[0].id);
-    EXPECT_EQ(open[2].cause, open[0].id);
+    ASSERT_EQ(open[0].rows().size(), 3U);
+    EXPECT_EQ(open[0].rows()[1].cause, open[0].id);
+    EXPECT_EQ(open[0].rows()[2].cause, open[0].id);
     EXPECT_EQ(std::count_if(all.begin(), all.end(),
                             [](const IncidentChange &c) { return c.kind == Kind::Opened && c.incident.isRoot(); }),
               1);
@@ -143,12 +143,12 @@ TEST_F(IncidentTrackerTest, WhatOutlivesItsCauseIsToldOfThen)
     const Finding missing = finding(Code::NodeMissingFromCluster, {2});
     for (int s = 0; s <= 60; s += 15)
         at(s, {dead, missing});
-    for (int s = 75; s < 105; s += 15)
-        EXPECT_TRUE(at(s, {missing}).empty());
-    const auto changes = at(105, {missing});
-    ASSERT_EQ(kinds(changes), (std::vector{Kind::Closed, Kind::Opened}));
-    EXPECT_TRUE(changes[1].incident.isRoot());
-    EXPECT_EQ(changes[1].incident.code, Code::NodeMissingFromCluster);
+    EXPECT_TRUE(at(75, {missing}).empty());
+    const auto changes = at(90, {missing});
+    ASSERT_EQ(kinds(changes), std::vector{Kind::Opened});
+    EXPECT_TRUE(changes[0].incident.isRoot());
+    EXPECT_EQ(changes[0].incident.code, Code::NodeMissingFromCluster);
+    EXPECT_EQ(kinds(at(105, {missing})), std::vector{Kind::Closed});
 }
 
 TEST_F(IncidentTrackerTest, ADeadProxyIsOneIncident)
@@ -156,7 +156,8 @@ TEST_F(IncidentTrackerTest, ADeadProxyIsOneIncident)
     for (int s = 0; s <= 90; s += 15)
         at(s, {finding(Code::ProxyUnreachable, {3}), finding(Code::ProxyWebsocketRefused, {3}),
                finding(Code::ProxyNodeNotReached, {0})});
-    const auto open = book.open();
+    ASSERT_EQ(book.open().size(), 1U);
+    const auto open = book.open()[0].rows();
     ASSERT_EQ(open.size(), 3U);
     EXPECT_EQ(std::count_if(open.begin(), open.end(), [](const Incident &each) { return each.isRoot(); }), 1);
 }
@@ -180,7 +181,7 @@ TEST_F(IncidentTrackerTest, ASplitIsOneIncidentWithItsPartsUnderIt)
     }
     ASSERT_EQ(told.size(), 1U);
     EXPECT_EQ(told.front().incident.code, Code::ClusterSplit);
-    EXPECT_EQ(book.open().size(), findings.size());
+    EXPECT_EQ(book.open().at(0).rows().size(), findings.size());
 }
 
 TEST_F(IncidentTrackerTest, NothingEndsWhileTheWorkstationIsOffline)
@@ -190,7 +191,7 @@ TEST_F(IncidentTrackerTest, NothingEndsWhileTheWorkstationIsOffline)
         at(s, {finding(Code::SelfOffline, {})}, true);
     EXPECT_EQ(book.open().size(), 2U);
     EXPECT_EQ(std::count_if(all.begin(), all.end(), [](const auto &c) { return c.kind == Kind::Closed; }), 0);
-    EXPECT_EQ(book.open()[0].cause, book.open()[1].id) << "folded under what keeps anybody from knowing";
+    EXPECT_TRUE(book.open()[0].isOngoing());
 }
 
 TEST_F(IncidentTrackerTest, WhatComesAndGoesFlapsAndIsToldOnce)
@@ -210,7 +211,7 @@ TEST_F(IncidentTrackerTest, WhatComesAndGoesFlapsAndIsToldOnce)
     EXPECT_TRUE(book.open()[0].isFlapping);
     for (int i = 40; i < 80; ++i)
         at(i * 15, {});
-    EXPECT_EQ(count(Kind::FlappingEnded), 1);
+    EXPECT_EQ(count(Kind::Closed), 1);
     EXPECT_TRUE(book.open().empty());
 }
 
@@ -220,8 +221,9 @@ TEST_F(IncidentTrackerTest, AnAcknowledgementNeedsAReasonHasAnEndAndFallsWhenItG
     certificate.severity = Severity::Warning;
     at(0, {certificate});
     const qint64 id = book.open()[0].id;
-    EXPECT_TRUE(book.acknowledge(id, {u"me"_s, u"  "_s, start, {}}).empty());
-    const auto changes = book.acknowledge(id, {u"me"_s, u"renewal ordered"_s, start, start.addSecs(3600)});
+    EXPECT_TRUE(book.acknowledge(id, Acknowledgement{u"me"_s, u"  "_s, start, {}}).empty());
+    const auto changes =
+        book.acknowledge(id, Acknowledgement{u"me"_s, u"renewal ordered"_s, start, start.addSecs(3600)});
     ASSERT_EQ(kinds(changes), std::vector{Kind::Acknowledged});
     EXPECT_TRUE(changes[0].incident.isAcknowledged(start.addSecs(3599)));
     EXPECT_FALSE(changes[0].incident.isAcknowledged(start.addSecs(3600)));
@@ -271,6 +273,8 @@ TEST_F(IncidentTrackerTest, GoesOnWithWhatAnotherCopyWrote)
     Incident other = same; // and one that is over here
     other.id = 1;
     other.targets = {u"elsewhere"_s};
+    other.faults.clear();
+    other.key.clear();
     other.acknowledgement.reset();
     book.restore({other, same}, 9);
     const std::vector<Incident> open = book.open();
@@ -347,7 +351,7 @@ TEST_F(IncidentTrackerTest, WhatCannotBeReadOfACourseIsLeftOut)
 TEST_F(IncidentTrackerTest, GoesThroughItsTextUnharmed)
 {
     at(0, {finding(Code::NodeUnreachable, {2}, {{u"kind"_s, u"refused"_s}})});
-    book.acknowledge(1, {u"me"_s, u"=cmd|x \"y\""_s, start, start.addSecs(60)});
+    book.acknowledge(1, Acknowledgement{u"me"_s, u"=cmd|x \"y\""_s, start, start.addSecs(60)});
     const Incident incident = book.open()[0];
     const auto again = incidentFrom(toJson(incident));
     ASSERT_TRUE(again.has_value());
@@ -389,27 +393,8 @@ TEST_F(IncidentTrackerTest, AClockThatIsSetBackDelaysNoIncident)
     EXPECT_TRUE(at(60 - 2 * Hour, {}).empty()) << "it has been away for no time";
     const auto closed = at(100 - 2 * Hour, {});
     ASSERT_EQ(kinds(closed), std::vector{Kind::Closed});
-    EXPECT_EQ(closed[0].incident.closedAt, closed[0].incident.openedAt) << "no incident ends before it begins";
-}
-
-TEST(Flapping, FollowsTheWeightedWindow)
-{
-    Flapping steady;
-    for (int i = 0; i < 40; ++i)
-        steady.add(true);
-    EXPECT_EQ(steady.share(), 0);
-    Flapping wild;
-    for (int i = 0; i < 20; ++i)
-        wild.add(i % 2 == 0);
-    EXPECT_NEAR(wild.share(), 0.95, 0.01) << "19 changes of 20 states, with weights around 1";
-    EXPECT_TRUE(wild.isFlapping());
-    int calm = 0;
-    while (wild.isFlapping() && calm < 30) {
-        wild.add(true);
-        ++calm;
-    }
-    EXPECT_GT(calm, 10);
-    EXPECT_LT(calm, 20);
+    EXPECT_EQ(closed[0].incident.closedAt, closed[0].incident.openedAt.addSecs(60))
+        << "no incident ends before it begins";
 }
 
 } // namespace

@@ -216,6 +216,8 @@ protected:
             target->id = TargetId{i};
             target->settings = file->settings(target->id);
             target->facts.reachability.kind = Reachability::Kind::Answers;
+            target->facts.specs[u"ping"_s] = std::make_shared<const ProbeInfo>(ProbeInfo{.isPrimary = true});
+            target->facts.outcomes[u"ping"_s].at = clock.now();
             state.targets.push_back(target);
         }
         state.file = file;

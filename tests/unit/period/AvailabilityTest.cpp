@@ -3,9 +3,9 @@
 #include "cluster/ExtraSettings.h"
 #include "history/StoredHistory.h"
 #include "history/incidents/IncidentStore.h"
-#include "history/incidents/IncidentTracker.h"
 #include "history/samples/SampleLines.h"
-#include "history/uptime/UptimeTracker.h"
+#include "incidents/IncidentTracker.h"
+#include "incidents/UptimeTracker.h"
 #include "report/period/PeriodReport.h"
 #include "report/period/PeriodSummary.h"
 #include "report/period/StatusPage.h"
@@ -28,6 +28,19 @@ using test::ClusterFixture;
 using testing::AllOf;
 using testing::HasSubstr;
 using testing::Not;
+
+/// How users fare once that state has lasted.
+std::optional<UptimeSpan> uptimeOf(ClusterState state, const std::vector<MaintenanceWindow> &windows = {},
+                                   bool hasRecorder = false)
+{
+    IncidentTracker tracker;
+    tracker.setMaintenance(windows);
+    tracker.leaveSilenceToRecorder(hasRecorder);
+    for (Finding &each : state.findings)
+        each.since = state.utc.addDays(-1);
+    tracker.take(state);
+    return tracker.present();
+}
 
 class Uptime : public testing::Test
 {
@@ -71,16 +84,23 @@ TEST_F(Uptime, MatchesASeededMonth)
     std::map<Kind, qint64> seconds;
     {
         IncidentStore store(storedhistory::incidentsIn(folder.path()));
-        UptimeTracker tracker;
+        IncidentTracker tracker;
+        std::map<qint64, UptimeSpan> spans;
         std::mt19937 random(7);
         while (began.daysTo(clock.utc()) < 30) {
             const Kind kind = random() % 2 == 0 ? Well : Kind(random() % 6);
             ClusterState state = *fixture(kind).state();
             state.startedAt = began;
+            for (Finding &each : state.findings)
+                each.since = state.utc;
             const auto look = [&] {
                 state.utc = clock.utc();
-                if (kind != Asleep)
-                    store.writeUptime(tracker.take(state));
+                if (kind == Asleep)
+                    return;
+                for (const IncidentChange &change : tracker.take(state))
+                    store.write({change.incident});
+                for (const UptimeSpan &span : tracker.uptime().changed())
+                    spans[span.from] = span;
             };
             look();
             for (auto steps = 4 + random() % 20; steps > 0; --steps) {
@@ -90,7 +110,9 @@ TEST_F(Uptime, MatchesASeededMonth)
                 look();
             }
         }
-        store.writeUptime(tracker.current());
+        store.write(tracker.open());
+        for (const auto &[start, span] : spans)
+            store.writeUptime(span);
     }
     ASSERT_EQ(seconds.size(), 6U);
     const QJsonObject json = periodJson({.from = began.toMSecsSinceEpoch(),
@@ -132,6 +154,23 @@ TEST_F(Uptime, GivesNoShareForWhatIsSeenOnlyWhileItFails)
     EXPECT_EQ(strip.bars.at(0).mark, BarStrip::Mark::Outage);
 }
 
+TEST_F(Uptime, UnknownTimeIsOnNeitherSideExceptInWhatAnOlderVersionStored)
+{
+    using enum UptimeSpan::Level;
+    PeriodInput period{
+        u"chat"_s, 0, 4 * HourMs, {{0, HourMs, Outage}, {HourMs, 3 * HourMs, Unclear}, {3 * HourMs, 4 * HourMs}}};
+    EXPECT_EQ(periodJson(period)[u"availability"].toDouble(), 0.75);
+    EXPECT_THAT(periodReport(period, ReportFormat::Markdown).toStdString(), HasSubstr("may be too high"));
+    for (UptimeSpan &span : period.uptime)
+        span.basis = UptimeSpan::Basis::Reachability;
+    const QJsonObject json = periodJson(period);
+    EXPECT_EQ(json[u"availability"].toDouble(), 0.5);
+    EXPECT_EQ(json[u"unknownSeconds"].toInt(), 7200);
+    EXPECT_EQ(json[u"basis"].toString(), u"reachability"_s);
+    EXPECT_THAT(periodReport(period, ReportFormat::Markdown).toStdString(),
+                AllOf(HasSubstr("Reachable, of"), Not(HasSubstr("too high"))));
+}
+
 TEST_F(Uptime, KeepsAnnouncedDowntimeApart)
 {
     ClusterState state = *fixture(ProxyDead).state();
@@ -158,7 +197,6 @@ TEST_F(Uptime, DowntimeThatTheGuideSawEndFirstIsNoOutageUnlessItLasts)
         ClusterState state = *fixture(ProxyDead).state();
         state.findings.at(0).since = state.utc;
         const qint64 step = state.file->interval.count();
-        UptimeTracker uptime;
         IncidentTracker incidents;
         std::vector<UptimeSpan> spans;
         for (int i = -3; i <= overrun + 1; ++i, state.utc = state.utc.addMSecs(step)) {
@@ -167,10 +205,10 @@ TEST_F(Uptime, DowntimeThatTheGuideSawEndFirstIsNoOutageUnlessItLasts)
             state.findings.at(0).severity = i <= 0 ? Severity::Info : Severity::Critical;
             state.findings.resize(i > overrun ? 0 : 1);
             state.state = i > 0 && i <= overrun ? State::Critical : State::Ok;
-            spans.push_back(uptime.take(state).value_or(UptimeSpan()));
             incidents.take(state);
+            std::ranges::copy(incidents.uptime().changed(), std::back_inserter(spans));
         }
-        const Availability day(spans, now(), now() + DayMs);
+        const Availability day(withHarms(spans, incidents.open()), now(), now() + DayMs);
         EXPECT_EQ(day.total().planned, 5 * step);
         EXPECT_EQ(day.total().outage, (overrun - 1) * step);
         ASSERT_EQ(incidents.open().size(), overrun == 1 ? 0U : 1U);
@@ -188,7 +226,8 @@ TEST_F(Uptime, LeavesTotalSilenceToTheRecorder)
     }
     EXPECT_EQ(uptimeOf(*silent.state()).value().level, UptimeSpan::Level::Outage);
     silent.file.extras->recorder.emplace();
-    EXPECT_FALSE(uptimeOf(*silent.state()));
+    EXPECT_TRUE(uptimeOf(*silent.state())) << "the recorder itself may have a copy of that file";
+    EXPECT_FALSE(uptimeOf(*silent.state(), {}, true));
 }
 
 TEST_F(Uptime, ASplitIsDegradedAndLongTimesKeepTheirMinutes)

@@ -5,9 +5,9 @@
 #include "guide/rollout/Impact.h"
 #include "history/CborMap.h"
 #include "history/StoredHistory.h"
-#include "history/incidents/IncidentJson.h"
-#include "history/incidents/IncidentTracker.h"
 #include "history/samples/ObservationSamples.h"
+#include "incidents/IncidentJson.h"
+#include "incidents/IncidentTracker.h"
 #include "report/IncidentReport.h"
 #include "report/IncidentSource.h"
 #include "support/Places.h"
@@ -68,6 +68,9 @@ TEST(Account, ALossStaysWithTheProblemThatCausedIt)
 {
     IncidentCase lock = realLock().cases().at(0);
     lock.incident.closedAt = lock.knownUntil;
+    lock.incident.key.clear(); // as 0.4.0 stored it
+    lock.incident.harms.clear();
+    lock.effects = std::exchange(lock.incident.effects, {});
     IncidentCase other = lock;
     other.incident.code = Code::ClusterSplit;
     other.incident.problem = {{u"activities"_s, QJsonArray()}};
@@ -80,8 +83,13 @@ TEST(Account, AProcedureHasOneLineForALockAndTheSameTotal)
 {
     const auto replay = Replay::open(test::dataPath(u"mattermost/posts-locked.recording"_s));
     ImpactMeter meter;
-    while (replay.value()->next().value())
-        meter.observe(*replay.value()->state());
+    IncidentTracker tracker;
+    while (replay.value()->next().value()) {
+        const ClusterState &state = *replay.value()->state();
+        tracker.take(state);
+        tracker.attachTo(state);
+        meter.observe(state);
+    }
     ASSERT_EQ(meter.impact().incidents.size(), 1);
     EXPECT_TRUE(meter.impact().incidents.front().startsWith(u"Session 31082"));
     EXPECT_EQ(meter.impact().failedOfUsers, accountRowOf(realLock().cases().at(0)).failedRequests);

@@ -161,7 +161,7 @@ TEST_F(StoredPast, SaysThatIncidentsOrFiguresAreDamaged)
     EXPECT_THAT(month().damage.toStdString(), testing::HasSubstr("samples.sqlite is damaged"));
     zeroPagesWith(incidents, "node.unreachable");
     EXPECT_THAT(month().damage.toStdString(), testing::HasSubstr("incidents.sqlite is damaged"));
-    EXPECT_NEAR(seconds(u"outage"_s), 75, 20);
+    EXPECT_NEAR(seconds(u"unknown"_s), 75, 20) << "without its incident, the outage is still not good time";
     maker.pause(0s);
     const Job job = maker.history().series().read({{}, began, now()}, [](const auto &) {});
     EXPECT_TRUE(test::waitFor([this] { return maker.history().troubles().filter(u"damaged"_s).size() == 2; }));

@@ -7,7 +7,7 @@
 #include "diagnosis/UserImpact.h"
 #include "health/parts/PartKind.h"
 #include "health/state/Coverage.h"
-#include "history/incidents/Recovery.h"
+#include "incidents/Recovery.h"
 #include "logs/LogIndexer.h"
 #include "platform/BackgroundTask.h"
 #include "support/WaitFor.h"

@@ -1,0 +1,197 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "diagnosis/outcomes/Witnesses.h"
+
+#include "cluster/RuleSettings.h"
+#include "health/activities/ActivityStates.h"
+#include "health/catalogue/Sources.h"
+#include "health/parts/PartKind.h"
+
+#include <algorithm>
+#include <set>
+
+using namespace std::chrono_literals;
+
+namespace rollcall {
+namespace {
+
+qint64 utcMsOf(const ClusterState &state, TimePoint at)
+{
+    return state.utc.toMSecsSinceEpoch() + (at - state.at) / 1ms;
+}
+
+bool isServingNode(const TargetStatePtr &each)
+{
+    return each->settings.isNode() && each->facts.reachability.failure == NetFailure::None;
+}
+
+/// When the first node was found missing, of those that went together.
+TimePoint allAwaySince(const ClusterState &state)
+{
+    std::set<TimePoint> times;
+    for (const TargetStatePtr &each : state.targets) {
+        if (each->settings.isNode())
+            times.insert(each->facts.reachability.silentSince);
+    }
+    return times.empty() ? state.at : *times.lower_bound(*times.rbegin() - state.file->interval);
+}
+
+void countFailure(const Outcome &answer, UserOutcome &outcome)
+{
+    using enum NetFailure;
+    const NetFailure how = answer.failure;
+    ++(answer.status >= 500 || how == Refused || how == Reset || how == Closed || how == TlsExpired ? outcome.failed
+       : how == Timeout || how == NoRoute || how == NameNotFound                                    ? outcome.givenUp
+                                                                                                    : outcome.refused);
+}
+
+} // namespace
+
+std::vector<UserOutcome> Witnesses::take(const ClusterState &state)
+{
+    readCounters(state);
+    if (state.file->hasProxy() && !state.targets.empty())
+        readProxy(state);
+    readNodes(state);
+    readLogs(state);
+    return std::exchange(m_outcomes, {});
+}
+
+/// Null if that answer, or a later one, was reported already.
+UserOutcome *Witnesses::addAnswer(const ClusterState &state, const QString &subject, TimePoint at, qint64 waited)
+{
+    TimePoint &last = m_readAt.try_emplace(subject, m_since).first->second;
+    if (at <= last)
+        return nullptr;
+    last = at;
+    return &m_outcomes.emplace_back(
+        UserOutcome{subject, UserOutcome::Witness::Probe, utcMsOf(state, at) - waited, utcMsOf(state, at)});
+}
+
+void Witnesses::readCounters(const ClusterState &state)
+{
+    if (!state.activities || (m_readings && m_readings->at == state.activities->at))
+        return;
+    const auto before = std::exchange(m_readings, state.activities);
+    const TimePoint from = before ? std::min(before->to, m_readings->from) : m_readings->from;
+    if (from < m_since)
+        return;
+    m_countedUntil = utcMsOf(state, m_readings->to);
+    for (const WayReading &each : m_readings->ways) {
+        const QString &id = each.way->activity->id;
+        Attempts added = each.total;
+        for (std::size_t i = 0; before && i < before->ways.size(); ++i)
+            added = before->ways[i].way == each.way ? added - before->ways[i].total : added;
+        if (each.way->isUnproven && std::exchange(added.worked, 0) > 0 && !m_unproven.contains(id))
+            m_unproven[id] = utcMsOf(state, from);
+        if (added.count() == 0 || (each.way->isUnproven && !each.failing.isLikely))
+            continue;
+        if (m_outcomes.empty() || m_outcomes.back().subject != id)
+            m_outcomes.push_back({id, UserOutcome::Witness::Metrics, utcMsOf(state, from), m_countedUntil});
+        UserOutcome &outcome = m_outcomes.back();
+        outcome.worked += added.worked;
+        outcome.failed += added.broken;
+        outcome.refused += added.refused;
+        outcome.waited = std::max(outcome.waited,
+                                  qint64(1000 * std::min(600.0, added.failedSeconds / std::max(1.0, added.failed()))));
+        outcome.isConfirmed |= each.failing.isLikely || (!each.way->isPublic && added.refused > added.worked + 2);
+        m_attemptedAt[id] = m_countedUntil;
+    }
+}
+
+void Witnesses::readProxy(const ClusterState &state)
+{
+    const Outcome *last = lastResultOf(state.target(state.file->proxyId()).facts);
+    if (!last || last->failure == NetFailure::BadRequest || last->failure == NetFailure::ProxyFailed)
+        return;
+    UserOutcome *outcome = addAnswer(state, UserOutcome::Service, last->at, last->latency / 1ms);
+    if (outcome && (last->answered() || last->isFromNode))
+        outcome->worked = 1;
+    else if (outcome)
+        countFailure(*last, *outcome);
+    // The nodes are asked at other moments, so they date an outage of them all more exactly.
+    if (!state.file->nodes.empty() && std::ranges::none_of(state.targets, isServingNode))
+        m_nodesBackAt = TimePoint::max();
+    else if (m_nodesBackAt == TimePoint::max())
+        m_nodesBackAt = state.at;
+    if (outcome && outcome->worked > 0 && m_nodesBackAt < last->at && m_nodesBackAt > last->at - state.file->interval)
+        outcome->from = utcMsOf(state, m_nodesBackAt);
+}
+
+void Witnesses::readNodes(const ClusterState &state)
+{
+    static const PartKind &database = *partNamed(UserOutcome::Database);
+    const bool isAnyServing = std::ranges::any_of(state.targets, isServingNode);
+    if (!isAnyServing && !state.file->nodes.empty())
+        m_outcomes.push_back({.subject = UserOutcome::Service,
+                              .from = utcMsOf(state, std::max(m_since, allAwaySince(state))),
+                              .isConfirmed = true});
+    for (const TargetStatePtr &node : state.targets) {
+        const TargetFacts &facts = node->facts;
+        if (!node->settings.isNode())
+            continue;
+        const Outcome *last =
+            state.file->hasProxy() || isAnyServing != isServingNode(node) ? nullptr : lastResultOf(facts, isAnyServing);
+        if (UserOutcome *outcome =
+                last ? addAnswer(state, UserOutcome::Service, last->at, last->latency / 1ms) : nullptr) {
+            outcome->isConfirmed = !isAnyServing;
+            isAnyServing ? void(++outcome->worked) : countFailure(*last, *outcome);
+        }
+        if (const HealthFact *health = current(facts.deepHealth)) {
+            const auto own = std::ranges::find_if(
+                health->components, [](const Component &each) { return database.components.contains(each.name); });
+            if (UserOutcome *outcome = own == health->components.end()
+                                           ? nullptr
+                                           : addAnswer(state, UserOutcome::Database, facts.deepHealth->at))
+                ++(own->ok ? outcome->worked : outcome->failed);
+        }
+        if (state.file->canary)
+            readCanary(state, facts);
+    }
+}
+
+void Witnesses::readCanary(const ClusterState &state, const TargetFacts &node)
+{
+    for (const Activity &activity : allActivities()) {
+        bool hasWorked = false;
+        const Outcome *last = canaryAttemptAt(activity, node, hasWorked);
+        if (!last || utcMsOf(state, last->at - 3 * state.file->interval) < m_attemptedAt.value(activity.id))
+            continue;
+        if (UserOutcome *outcome = addAnswer(state, activity.id, last->at, last->latency / 1ms)) {
+            outcome->witness = UserOutcome::Witness::Canary;
+            hasWorked ? void(++outcome->worked) : countFailure(*last, *outcome);
+        }
+    }
+}
+
+void Witnesses::readLogs(const ClusterState &state)
+{
+    const auto node = std::ranges::find_if(state.targets, [](const TargetStatePtr &each) {
+        return !each->facts.inspected.isEmpty() &&
+               each->facts.inspected[u"logs"][u"status"] == int(LogFact::Status::Read);
+    });
+    if (node == state.targets.end())
+        return;
+    for (const QJsonValue each : (*node)->facts.inspected[u"logs"][u"outcomes"].toArray()) {
+        const Activity *activity = activityNamed(each[u"activity"].toString());
+        const qint64 to = std::clamp<qint64>(each[u"to"].toInteger(), 0, state.utc.addSecs(60).toMSecsSinceEpoch());
+        const qint64 from = std::clamp<qint64>(each[u"from"].toInteger(), 0, to);
+        const double failed = std::clamp(each[u"failed"].toDouble(), 0.0, 1e9);
+        if (!activity || to <= m_loggedAt.value(activity->id))
+            continue;
+        m_loggedAt[activity->id] = to;
+        m_unproven.remove(activity->id);
+        const bool isCounted = m_countedUntil > 0 || (*node)->facts.traffic;
+        if (!isCounted || activity->row[u"ways"][0][u"unproven"].toBool())
+            m_outcomes.push_back({activity->id, UserOutcome::Witness::Log, from, to, failed > 0 ? 0.0 : 1.0, failed});
+    }
+    // An attempt that is only counted has worked once the logs of that time were read, and had no error.
+    const qint64 read = utcMsOf(state, state.at - state.file->rules->logInterval - 2 * state.file->interval - 30s);
+    m_unproven.removeIf([&](const auto &each) {
+        if (each.value() < read && each.value() > m_loggedAt.value(each.key()))
+            m_outcomes.push_back({each.key(), UserOutcome::Witness::Log, each.value(), each.value(), 1});
+        return each.value() < read;
+    });
+}
+
+} // namespace rollcall

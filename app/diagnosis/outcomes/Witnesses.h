@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "diagnosis/outcomes/UserOutcome.h"
+#include "health/activities/ActivityLedger.h"
+#include "health/state/ClusterState.h"
+
+namespace rollcall {
+
+/// Turns what is new in each snapshot into outcomes. An attempt is reported once, by the witness nearest to users.
+class Witnesses
+{
+public:
+    /// Nothing from before that moment counts.
+    explicit Witnesses(TimePoint since = TimePoint::min()) : m_since(since) {}
+
+    std::vector<UserOutcome> take(const ClusterState &state);
+
+private:
+    void readCounters(const ClusterState &state);
+    void readProxy(const ClusterState &state);
+    void readNodes(const ClusterState &state);
+    void readCanary(const ClusterState &state, const TargetFacts &node);
+    void readLogs(const ClusterState &state);
+    UserOutcome *addAnswer(const ClusterState &state, const QString &subject, TimePoint at, qint64 waited = 0);
+
+    TimePoint m_since;
+    TimePoint m_nodesBackAt = TimePoint::min();
+    std::vector<UserOutcome> m_outcomes;
+    std::shared_ptr<const ActivityReadings> m_readings;
+    std::map<QString, TimePoint> m_readAt; ///< the newest answer that was reported, by subject
+    qint64 m_countedUntil = 0;
+    QHash<QString, qint64> m_attemptedAt, m_loggedAt; ///< by activity
+    QHash<QString, qint64> m_unproven;                ///< the oldest attempt that the logs have yet to speak of
+};
+
+} // namespace rollcall

@@ -1,0 +1,97 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/rules/WayOfUsers.h"
+
+#include "health/catalogue/Sources.h"
+#include "health/tracking/UserTraffic.h"
+#include "net/Hang.h"
+#include "net/Hanging.h"
+
+#include <algorithm>
+#include <set>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+namespace {
+
+bool isOutOfReach(const TargetInput &target)
+{
+    const Reachability &way = target.facts->reachability;
+    return !target.isLive() &&
+           (way.failure == NetFailure::NoRoute || (way.failure == NetFailure::Timeout && !isAcceptingInSilence(way)));
+}
+
+/// No node can be reached, yet one of them answers through the proxy, as when a VPN is gone.
+void excuseUnreachedNodes(const RuleInput &input, const Outcome &throughProxy, Findings &findings)
+{
+    TimePoint since = TimePoint::min();
+    for (const TargetInput &each : input.targets) {
+        if (each.settings->isNode() && !isOutOfReach(each))
+            return;
+        if (each.settings->isNode())
+            since = std::max(since, each.facts->reachability.silentSince);
+    }
+    if (input.file->nodes.empty() || throughProxy.at < since - input.file->interval)
+        return;
+    std::set<TargetId> targets;
+    std::erase_if(findings.proposed, [&](const ProposedFinding &each) {
+        const Finding &finding = each.finding;
+        const bool isOfWay = (finding.code == Code::NodeUnreachable || finding.code == Code::DatabaseUnreachable) &&
+                             isOutOfReach(input.target(finding.targets.front()));
+        if (isOfWay)
+            targets.insert(finding.targets.front());
+        return isOfWay;
+    });
+    if (!targets.empty())
+        findings.add(Code::SelfPath, {targets.begin(), targets.end()},
+                     {{u"detail"_s, u"no connection, while the public address answers"_s}, {u"throughProxy"_s, true}},
+                     u"way"_s);
+}
+
+/// The public address used to lead to the nodes, and now shows a default site or a maintenance page.
+void raiseOtherSite(const RuleInput &input, const TargetInput &proxy, Findings &findings)
+{
+    const auto isOdd = [](const TargetInput &each) {
+        return each.settings->isNode() && each.isLive() && !isUrlWell(*each.facts);
+    };
+    if ((!proxy.facts->identity && !proxy.facts->health) || std::ranges::any_of(input.targets, isOdd))
+        return;
+    for (ProposedFinding &each : findings.proposed) {
+        Finding &finding = each.finding;
+        if ((finding.code == Code::AnswerUnexpected || finding.code == Code::AnswerMalformed) &&
+            finding.targets == std::vector{proxy.id} && finding.severity == Severity::Warning) {
+            finding.severity = Severity::Critical;
+            finding.evidence.insert(u"otherSite", true);
+        }
+    }
+}
+
+} // namespace
+
+bool isAcceptingInSilence(const Reachability &reachability)
+{
+    return reachability.failure == NetFailure::Timeout &&
+           (reachability.detail.endsWith(AcceptedButSilent) || reachability.detail == StalledHandshake);
+}
+
+void judgeWays(const RuleInput &input, const std::vector<TargetId> &drained, Findings &findings)
+{
+    // The last figures of a node that users have left harm nobody.
+    std::erase_if(findings.proposed, [&](const ProposedFinding &each) {
+        return each.finding.code == Code::ErrorsHigh && std::ranges::all_of(each.finding.targets, [&](TargetId id) {
+                   return std::ranges::binary_search(drained, id) &&
+                          input.target(id).facts->traffic->idleFor().count() > 0;
+               });
+    });
+    if (!input.file->hasProxy())
+        return;
+    const TargetInput &proxy = input.target(input.file->proxyId());
+    const Outcome *last = proxy.isLive() ? lastResultOf(*proxy.facts) : nullptr;
+    if (last && last->answered())
+        excuseUnreachedNodes(input, *last, findings);
+    else if (last && !last->isFromNode && last->status < 500)
+        raiseOtherSite(input, proxy, findings);
+}
+
+} // namespace rollcall

@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "health/rules/Rules.h"
+
+namespace rollcall {
+
+/// Whether its port accepts connections, and nothing answers on them.
+bool isAcceptingInSilence(const Reachability &reachability);
+
+/// Weighs the findings by whose way they lie on: that of users, or only that of this computer.
+void judgeWays(const RuleInput &input, const std::vector<TargetId> &drained, Findings &findings);
+
+} // namespace rollcall

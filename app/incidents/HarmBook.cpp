@@ -1,0 +1,241 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "incidents/HarmBook.h"
+
+#include "health/activities/ActivityCauses.h"
+#include "health/catalogue/Entry.h"
+#include "health/parts/PartKind.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+namespace {
+
+using HarmLevel = UptimeSpan::Level;
+constexpr std::size_t MostHarms = 400;
+
+bool isOfAllNodes(const FailureRun &run)
+{
+    return run.subject == UserOutcome::Service && run.isConfirmed && run.failed > 0;
+}
+
+/// Whether its failures may be due to the problem, although no finding says so.
+bool mayBeSpoilt(const FailureRun &run, const Problem &problem, const UserImpact &impact)
+{
+    if (isOfAllNodes(run))
+        return entryOf(problem.cause().code).stageOf == StageOf::Process;
+    const bool isGeneral =
+        impact.lacking == UserOutcome::Database || (run.isOnlyLogged && problem.part) || problem.find(Code::ErrorsHigh);
+    return isGeneral && std::ranges::any_of(activityWays(), [&](const ActivityWay &way) {
+               const PartKind *part = problem.part;
+               return way.activity->id == run.subject &&
+                      (!part || way.needs.contains(part->id) || way.needs.contains(part->replaces));
+           });
+}
+
+} // namespace
+
+void HarmBook::interrupt(TimePoint since)
+{
+    *this = {};
+    m_witnesses = Witnesses(since);
+}
+
+void HarmBook::take(const ClusterState &state)
+{
+    m_now = state.utc.toMSecsSinceEpoch();
+    m_interval = state.file->interval.count();
+    m_product = state.file->product;
+    if (const qint64 failed = m_counter.take(state); failed > 0)
+        m_strays = double(failed) + (m_now - std::exchange(m_strayedAt, m_now) > 3 * m_interval ? 0 : m_strays);
+    const bool isOwnWay = isOnlyOwnWayBroken(stableOf(state));
+    if (isOwnWay)
+        m_runs.retract(UserOutcome::Service);
+    m_isRoundOver = !state.activities;
+    for (const UserOutcome &outcome : m_witnesses.take(state)) {
+        const bool isInRun = !(isOwnWay && outcome.subject == UserOutcome::Service) && m_runs.add(outcome, m_interval);
+        m_isRoundOver |= outcome.witness == UserOutcome::Witness::Metrics;
+        m_strays -= isInRun && outcome.witness == UserOutcome::Witness::Metrics ? outcome.failed : 0;
+    }
+    m_runs.forgetOld(m_now);
+    std::erase_if(m_claims, [this](const auto &each) {
+        return !std::ranges::binary_search(m_runs.all(), each.first, {}, &FailureRun::id);
+    });
+}
+
+void HarmBook::rekey(const QString &from, const QString &to)
+{
+    for (auto &[id, claim] : m_claims)
+        claim.key = claim.key == from ? to : claim.key;
+}
+
+qint64 HarmBook::lastFailureOf(const Problem &problem) const
+{
+    const QStringList named =
+        entryOf(problem.cause().code).scope == Scope::Proxy ? QStringList{UserOutcome::Service} : problem.activities();
+    qint64 last = named.isEmpty() ? m_strayedAt : 0;
+    for (const FailureRun &run : m_runs.all())
+        last = named.isEmpty() || named.contains(run.subject) ? std::max(last, run.to) : last;
+    return last;
+}
+
+qint64 HarmBook::allAwaySince() const
+{
+    const auto found = std::ranges::find_if(m_runs.all(), [this](const FailureRun &each) {
+        return isOfAllNodes(each) && m_now - each.to < 2 * m_interval;
+    });
+    return found == m_runs.all().end() ? 0 : found->from;
+}
+
+UptimeSpan HarmBook::spanOf(const FailureRun &run, UptimeSpan::Level level) const
+{
+    UptimeSpan span{run.from, run.to, level};
+    for (const Activity &each : allActivities()) {
+        if (each.id == run.subject ||
+            (each.product == m_product && run.subject == UserOutcome::Service && level == HarmLevel::Outage))
+            span.failing << each.id;
+    }
+    return span;
+}
+
+void HarmBook::claimRun(const FailureRun &run, Claim wanted, qint64 since)
+{
+    const auto known = m_claims.find(run.id);
+    if (known == m_claims.end()) {
+        // Logs are read seldom.
+        if (run.to >= since - (run.isOnlyLogged ? 600'000 : 4 * m_interval))
+            m_claims[run.id] = std::move(wanted);
+        return;
+    }
+    Claim &claim = known->second;
+    const bool isFresh = run.isOpen() && run.to > since - 2 * m_interval;
+    if (claim.key == wanted.key) {
+        claim.namedAt = std::max(claim.namedAt, wanted.namedAt);
+        claim.claimedAt = m_now;
+        claim.isOutage |= wanted.isOutage && m_now - run.to < 4 * m_interval;
+    } else if (wanted.namedAt > 0 && isFresh && claim.namedAt == 0 && claim.claimedAt > m_now - m_interval) {
+        m_revoked.push_back(std::exchange(claim, std::move(wanted)));
+    } else if (isFresh && run.to > (wanted.namedAt > 0 ? claim.namedAt : claim.claimedAt) +
+                                       m_interval) { // it outlasts its first cause
+        wanted.notBefore = std::max(claim.written ? claim.written->span.to : 0, since - 2 * m_interval);
+        wanted.counted = claim.counted;
+        claim = std::move(wanted);
+    }
+}
+
+void HarmBook::claim(Incident &incident, const Problem &problem, const UserImpact &impact, qint64 notBefore)
+{
+    const QStringList named = problem.activities() << impact.lacking;
+    const qint64 since = std::min(m_now, problem.cause().since.toMSecsSinceEpoch());
+    for (const FailureRun &run : m_runs.all()) {
+        // With few attempts, one node's failures may be all that a reading has.
+        const bool isOutage = run.isMost && run.isVital() && !run.isOnlyLogged &&
+                              (impact.level == UserImpact::Level::Outage || run.failed >= 20 || isOfAllNodes(run));
+        const bool isNamed =
+            named.contains(run.subject) ||
+            (run.subject == UserOutcome::Service &&
+             std::ranges::any_of(incident.harms,
+                                 [&run](const Harm &each) { return each.isOpen && each.subject == run.subject; }) &&
+             !impact.isFelt());
+        if (isNamed || mayBeSpoilt(run, problem, impact))
+            claimRun(run, {incident.key, notBefore, isNamed ? m_now : 0, isOutage, m_now}, since);
+    }
+    if (m_isRoundOver && m_strays > 0 && std::ranges::any_of(problem.codes(), [](const QString &each) {
+            return isOfFailedRequests(*codeFromName(each));
+        }))
+        incident.failedRequests += qint64(std::exchange(m_strays, 0));
+    settle(incident, true);
+    dateByFindings(incident, problem, impact);
+}
+
+/// For what no outcome shows, such as slowness or a split.
+void HarmBook::dateByFindings(Incident &incident, const Problem &problem, const UserImpact &impact) const
+{
+    UptimeSpan span{m_now, m_now, impact.level == UserImpact::Level::Outage ? HarmLevel::Outage : HarmLevel::Degraded};
+    for (const QJsonValue row : impact.activities) {
+        if (row[u"state"] == "slow"_L1 || row[u"state"] == "failing"_L1)
+            (row[u"state"] == "slow"_L1 ? span.slow : span.failing) << row[u"id"].toString();
+    }
+    if (impact.lacking == UserOutcome::Service && span.level == HarmLevel::Outage)
+        span.failing = spanOf({.subject = impact.lacking}, span.level).failing;
+    const bool isMeasured =
+        std::ranges::any_of(incident.harms, [](const Harm &each) { return !each.subject.isEmpty(); });
+    if (isMeasured) {
+        std::erase_if(incident.harms, [](const Harm &each) {
+            return each.subject.isEmpty() && each.isOpen && each.span.slow.isEmpty();
+        });
+        span = {m_now, m_now, HarmLevel::Degraded, false, {}, {}, span.slow};
+    }
+    const auto open =
+        std::ranges::find_if(incident.harms, [](const Harm &each) { return each.subject.isEmpty() && each.isOpen; });
+    const bool isFelt = impact.isFelt() && (!isMeasured || !span.slow.isEmpty());
+    if (open != incident.harms.end()) {
+        open->isOpen = isFelt && (incident.harms.size() >= MostHarms ||
+                                  std::tie(span.level, span.failing, span.slow) ==
+                                      std::tie(open->span.level, open->span.failing, open->span.slow));
+        if (open->isOpen)
+            return;
+    }
+    if (incident.problem.isEmpty())
+        span.from = incident.openedAt.toMSecsSinceEpoch();
+    if (isFelt && problem.severity > Severity::Unknown)
+        incident.harms.push_back({span});
+}
+
+void HarmBook::write(Incident &incident, const FailureRun &run, Claim &claim) const
+{
+    Harm harm{spanOf(run, claim.isOutage ? HarmLevel::Outage : HarmLevel::Degraded), run.subject, run.endedAt,
+              run.isOpen(), run.isOnlyLogged && run.isVital()};
+    harm.span.from = std::clamp(claim.notBefore, run.from, run.to);
+    const std::optional<Harm> before = std::exchange(claim.written, harm);
+    std::erase_if(incident.harms, [&before](const Harm &each) {
+        return before && each.subject == before->subject && each.span == before->span;
+    });
+    incident.failedRequests += qint64(run.requests) - std::exchange(claim.counted, qint64(run.requests));
+    if (run.endedAt == run.doubtFrom) // retracted
+        return incident.problem.remove(u"impact");
+    for (Harm &earlier : incident.harms) { // that of the last watch goes on in this one
+        if (!before && earlier.isOpen && earlier.subject == run.subject && earlier.span.to < run.from &&
+            earlier.span.level <= harm.span.level) {
+            earlier.isOpen = false;
+            earlier.span.to = run.from - earlier.span.to < 4 * m_interval ? run.from : earlier.span.to;
+        }
+    }
+    if (incident.harms.size() < MostHarms || claim.isOutage)
+        incident.harms.push_back(std::move(harm));
+}
+
+void HarmBook::settle(Incident &incident, bool isPresent)
+{
+    std::erase_if(m_revoked, [&incident](const Claim &each) {
+        if (each.key == incident.key && each.written) {
+            incident.failedRequests -= std::min(incident.failedRequests, each.counted);
+            std::erase_if(incident.harms, [&each](const Harm &harm) { return harm.span == each.written->span; });
+        }
+        return each.key == incident.key;
+    });
+    for (const FailureRun &run : m_runs.all()) {
+        if (const auto claim = m_claims.find(run.id);
+            claim != m_claims.end() && claim->second.key == incident.key && (run.isOuter || claim->second.isOutage))
+            write(incident, run, claim->second);
+    }
+    for (Harm &harm : incident.harms) {
+        if (!harm.isOpen)
+            continue;
+        const qint64 worked = m_runs.worksAt(harm.subject);
+        if (harm.subject.isEmpty()) {
+            const bool isUnbroken = m_now - harm.span.to < 120'000 + 2 * m_interval || isPresent;
+            harm.span.to = isUnbroken ? std::max(m_now, harm.span.to) : harm.span.to;
+            harm.isOpen = isPresent;
+        } else if (worked > harm.span.to) {
+            harm.isOpen = false;
+        } else if (const Activity *activity = activityNamed(harm.subject);
+                   !activity || activity->isEssential || isPresent) {
+            harm.unknownUntil = std::min(m_now, harm.span.to + 86'400'000);
+        }
+    }
+}
+
+} // namespace rollcall

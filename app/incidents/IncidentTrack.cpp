@@ -1,0 +1,371 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "incidents/IncidentTrack.h"
+
+#include "base/Utc.h"
+#include "diagnosis/Causes.h"
+#include "health/activities/ActivityCauses.h"
+#include "health/catalogue/Entry.h"
+#include "health/catalogue/Sources.h"
+#include "health/parts/PartKind.h"
+#include "health/parts/PartSubject.h"
+#include "health/wording/Wording.h"
+#include "incidents/IncidentFinding.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace rollcall {
+namespace {
+
+using Proof = Recovery::Proof;
+
+QDateTime utcAt(qint64 ms)
+{
+    return QDateTime::fromMSecsSinceEpoch(ms, Utc);
+}
+
+void describe(Incident &incident, const ClusterState &state, Finding finding)
+{
+    QStringList targets;
+    for (const TargetId id : finding.targets)
+        targets << state.file->targetName(id);
+    // The cause stays with the incident, also when the log has been forgotten.
+    if (incident.code == finding.code && incident.evidence.contains(u"log") && !finding.evidence.contains(u"log"))
+        finding.evidence.insert(u"log", incident.evidence.value(u"log"));
+    if (incident.code != finding.code || incident.targets != targets || incident.evidence != finding.evidence ||
+        !incident.first)
+        incident.message = Wording().message(*state.file, finding);
+    if (!incident.first || incident.code != finding.code)
+        incident.first = {state.utc, targets, finding.evidence, incident.message};
+    incident.code = finding.code;
+    incident.targets = targets;
+    incident.evidence = finding.evidence;
+    incident.severity = std::max(incident.severity, finding.severity);
+}
+
+qint64 usualCalmOf(const ClusterFile &file)
+{
+    return std::max<qint64>(2 * file.interval.count(), 30'000);
+}
+
+} // namespace
+
+IncidentTrack::IncidentTrack(const ClusterState &state, const Problem &problem, const IncidentTrack *predecessor)
+{
+    const Finding lead = leadOf(problem);
+    incident.severity = lead.severity;
+    incident.openedAt = lead.since.isValid() ? std::min(lead.since, state.utc) : state.utc;
+    m_cameAt = m_seenAt = state.utc.toMSecsSinceEpoch();
+    incident.key = u"%1-%2"_s.arg(problem.id).arg(m_cameAt, 0, 36);
+    describe(incident, state, lead);
+    if (predecessor) {
+        m_relapses = predecessor->m_relapses + 1;
+        m_longestStay = predecessor->m_longestStay;
+        m_longestBreak = std::max(predecessor->m_longestBreak, m_cameAt - predecessor->m_seenAt);
+    }
+}
+
+IncidentTrack::IncidentTrack(Incident stored, qint64 watchedUntil)
+    : incident(std::move(stored)),
+      m_kin(kinOf(incident.causes())),
+      m_relapses(incident.isFlapping ? 2 : 0),
+      m_isConfirmed(false)
+{
+    if (incident.course.empty()) // stored by 0.1.0
+        incident.turn(incident.openedAt, incident.severity);
+    m_seenAt = m_ledAt = m_cameAt =
+        incident.lastSeenAt.isValid()
+            ? incident.lastSeenAt.toMSecsSinceEpoch()
+            : std::max(incident.isOngoing() ? watchedUntil : 0, incident.course.back().at.toMSecsSinceEpoch());
+    for (const Incident &effect : incident.effects) {
+        for (const TargetFault &fault : effect.causes())
+            m_effectsAt[fault.kin()] = m_seenAt;
+    }
+}
+
+bool IncidentTrack::isExplainedBy(const ClusterFile &file, const Problem &problem) const
+{
+    const Finding &cause = problem.cause();
+    const PartKind *own = PartSubject::of(incident.code, incident.evidence).failing();
+    const bool isLate = incident.openedAt.msecsTo(cause.since) > timeToNotice(file, cause.code).count();
+    // A node that is away explains anything on it, also what was wrong before.
+    if ((entryOf(cause.code).rank <= Rank::Planned && isLate) ||
+        (own && problem.part && own->kind != problem.part->kind && isOfFailedRequests(incident.code)))
+        return false;
+    return std::ranges::any_of(std::array{&problem.roots, &problem.effects}, [&](const std::vector<Finding> *findings) {
+        return std::ranges::any_of(*findings, [&](const Finding &each) {
+            return (each.code == incident.code || entryOf(each.code).stageOf != StageOf::Proxy) &&
+                   m_kin.intersects(kinOf(faultsOf(file, each)));
+        });
+    });
+}
+
+bool IncidentTrack::leadsBackTo(const QSet<QString> &kin) const
+{
+    return m_formerKin.intersects(kin);
+}
+
+bool IncidentTrack::isShownBy(const Problem &problem, qint64 allAwaySince) const
+{
+    const Code code = problem.cause().code;
+    const auto isOfAbsence = [](Code each) {
+        return entryOf(each).stageOf == StageOf::Process ||
+               (entryOf(each).stageOf == StageOf::Proxy && isOfFailedRequests(each));
+    };
+    if (isOfAbsence(code) || isOfAbsence(incident.code))
+        return allAwaySince > 0 && isOfAbsence(code) && isOfAbsence(incident.code) &&
+               (m_cameAt >= allAwaySince ||
+                std::ranges::count(incident.harms, QString(UserOutcome::Service), &Harm::subject) > 0);
+    const PartKind *own = PartSubject::of(incident.code, incident.evidence).failing();
+    return isOfFailedRequests(code) &&
+           (own && problem.part ? own->kind == problem.part->kind
+                                : problem.activities().isEmpty() && isOfFailedRequests(incident.code));
+}
+
+void IncidentTrack::dropCause()
+{
+    m_formerKin += std::exchange(m_kin, {});
+}
+
+bool IncidentTrack::hasLeftBehind(const ClusterFile &file, Code code, const QSet<QString> &kin, bool isOfRequests,
+                                  qint64 lastSign) const
+{
+    const bool wasEffect = std::ranges::count(incident.rows(), code, &Incident::code) > 0 &&
+                           std::ranges::all_of(kin, [&](const QString &each) {
+                               return lastSign < m_effectsAt.value(each) + usualCalmOf(file);
+                           });
+    return wasEffect || (isOfRequests && std::ranges::any_of(incident.harms, [&](const Harm &each) {
+                             return !each.isOpen && std::abs(lastSign - each.span.to) <= file.interval.count();
+                         }));
+}
+
+void IncidentTrack::noteEffect(const ClusterState &state, const Finding &finding)
+{
+    constexpr std::size_t MostEffects = 40;
+    const QSet<QString> kin = kinOf(faultsOf(*state.file, finding));
+    for (const QString &each : kin)
+        m_effectsAt[each] = state.utc.toMSecsSinceEpoch();
+    auto known = std::ranges::find_if(incident.effects, [&](const Incident &each) {
+        return each.code == finding.code && subjectOf(each.evidence) == subjectOf(finding) &&
+               (isShared(each.code) || finding.targets.empty() ||
+                each.targets.contains(state.file->targetName(finding.targets.front())));
+    });
+    if (known == incident.effects.end()) {
+        if (incident.effects.size() >= MostEffects)
+            return;
+        known = incident.effects.emplace(known);
+        known->severity = finding.severity;
+        known->openedAt = std::max(finding.since, incident.openedAt);
+    }
+    known->closedAt = {};
+    describe(*known, state, finding);
+}
+
+/// A milder stage or a mere symptom does not replace the cause, unless that has been gone for a while.
+void IncidentTrack::takeLead(const ClusterState &state, const Finding &lead)
+{
+    const qint64 now = state.utc.toMSecsSinceEpoch();
+    const bool isSame = lead.code == incident.code;
+    const bool tellsMore = entryOf(lead.code).rank < entryOf(incident.code).rank || lead.severity > incident.severity ||
+                           (isOfFailedRequests(incident.code) &&
+                            !PartSubject::of(incident.code, incident.evidence).type && PartSubject::of(lead).type);
+    if (!isSame && !tellsMore && (lead.severity < incident.severity || now - m_ledAt < 2 * usualCalmOf(*state.file)))
+        return noteEffect(state, lead);
+    if (const auto former = isSame ? std::nullopt : findingOf(*state.file, incident)) {
+        noteEffect(state, *former);
+        if (incident.effects.back().code == incident.code)
+            incident.effects.back().first = incident.first;
+    }
+    if (isSame && m_seenAt - m_ledAt > state.file->interval.count() && m_ledAt > 0 && incident.isOngoing() &&
+        !isOfFailedRequests(lead.code))
+        noteReturn(state); // a milder stage has bridged the time
+    const QStringList before = incident.targets;
+    describe(incident, state, lead);
+    if (isSame && entryOf(lead.code).scope == Scope::Node && !isShared(lead.code) &&
+        std::ranges::any_of(incident.targets, [&before](const QString &each) { return !before.contains(each); }))
+        incident.acknowledgement.reset(); // it was for another node
+    m_ledAt = now;
+}
+
+void IncidentTrack::noteReturn(const ClusterState &state)
+{
+    const qint64 now = state.utc.toMSecsSinceEpoch();
+    if (!m_isConfirmed && incident.course.size() > 1) // a new watch needs a moment to find what the last one knew
+        return incident.course.pop_back();
+    ++incident.times;
+    ++m_relapses;
+    m_longestBreak = std::clamp(now - m_seenAt, std::min(m_longestBreak, RelapseWindow), RelapseWindow);
+    m_cameAt = now;
+}
+
+void IncidentTrack::see(const ClusterState &state, const Problem &problem, const std::vector<TargetFault> &causes)
+{
+    const qint64 now = state.utc.toMSecsSinceEpoch();
+    const QSet<QString> kin = kinOf(causes);
+    incident.faults = m_kin.isEmpty() ? causes : incident.causes();
+    QSet<QString> keys;
+    for (const TargetFault &each : incident.faults)
+        keys.insert(each.key());
+    std::ranges::copy_if(causes, std::back_inserter(incident.faults),
+                         [&keys](const TargetFault &each) { return !keys.contains(each.key()); });
+    m_kin += kin;
+    for (const Finding &effect : problem.effects)
+        noteEffect(state, effect);
+    if (!problemId.isEmpty()) // the nodes of one wave may return as several problems
+        return;
+    problemId = problem.id;
+    takeLead(state, leadOf(problem));
+    for (const TargetFault &each : faultsOf(*state.file, problem.cause()))
+        m_effectsAt[each.kin()] = now;
+    if (!incident.isOngoing())
+        noteReturn(state);
+    incident.turn(incident.course.empty() ? incident.openedAt : state.utc, problem.severity);
+    if (now < m_staleUntil)
+        return;
+    m_seenAt = now;
+    m_isConfirmed = true;
+    incident.lastSeenAt = {};
+    if (m_ledAt - m_cameAt > (m_relapses < 2 ? RelapseWindow : 3 * std::max(m_longestStay, usualCalmOf(*state.file))))
+        m_relapses = 0; // it stays
+    incident.isFlapping = m_relapses >= 2;
+}
+
+void IncidentTrack::interrupt(qint64 now, qint64 staleUntil)
+{
+    m_staleUntil = staleUntil;
+    if (!incident.isOngoing())
+        return;
+    m_proofSince = now;
+    incident.lastSeenAt = utcAt(m_seenAt);
+    auto &all = incident.interruptions;
+    if (all.size() < Incident::MostTurns)
+        all.emplace_back(std::min(now, std::max(m_seenAt, all.empty() ? 0 : all.back().second)), now);
+    all.back().second = now;
+    for (Harm &harm : incident.harms)
+        harm.isOpen = harm.isOpen && !harm.subject.isEmpty();
+}
+
+void IncidentTrack::setClockBack(qint64 by)
+{
+    for (qint64 *time : {&m_proofSince, &m_cameAt, &m_seenAt, &m_ledAt, &m_staleUntil})
+        *time -= by;
+    if (incident.id == 0)
+        incident.openedAt = incident.openedAt.addMSecs(-by);
+}
+
+qint64 IncidentTrack::calmOf(const ClusterFile &file) const
+{
+    return incident.isFlapping ? std::max<qint64>({usualCalmOf(file), 20 * file.interval.count(), 2 * m_longestBreak})
+                               : usualCalmOf(file);
+}
+
+Proof IncidentTrack::prove(const ClusterState &state, const Recovery &recovery, const FailureRuns &runs,
+                           QString &obstacle)
+{
+    Proof proof = problemId.isEmpty() ? Proof::Well : Proof::Faulty;
+    incident.faults = incident.causes();
+    for (TargetFault &fault : incident.faults) {
+        Proof its = recovery.check(fault);
+        // Only a success ends a failure. Where nothing could ever show one, the incident ends without proof.
+        const bool lacksSuccess =
+            its == Proof::Well &&
+            (fault.activity.isEmpty()
+                 ? familyOf(fault.code) == Family::Logs &&
+                       std::ranges::any_of(incident.harms,
+                                           [](const Harm &each) { return each.isOpen && each.isOnlyLogged; })
+                 : runs.worksAt(fault.activity) == 0);
+        if (lacksSuccess)
+            its = state.activities || isOfActivity(fault.code) ? Proof::Unseen : Proof::Removed;
+        if (its > std::exchange(proof, std::max(proof, its)))
+            obstacle = lacksSuccess ? u"Nothing was seen to succeed since"_s : recovery.obstacleTo(fault);
+    }
+    m_kin = kinOf(incident.faults);
+    return proof;
+}
+
+/// Outcomes date it better than findings do, which take a while to come and to go.
+void IncidentTrack::date(const ClusterFile &file)
+{
+    m_foundAt = m_foundAt > 0 ? m_foundAt : incident.openedAt.toMSecsSinceEpoch();
+    if (incident.harms.empty() || incident.course.empty())
+        return;
+    const std::vector<UptimeSpan> felt = incident.felt();
+    const qint64 delay = timeToNotice(file, incident.code).count();
+    if (!felt.empty() && felt.front().from < m_foundAt + file.interval.count() &&
+        (incident.course.size() == 1 || utcAt(felt.front().from) <= incident.course[1].at))
+        incident.course.front().at = incident.openedAt = utcAt(felt.front().from);
+    const bool isMadeOfFailures = isOfFailedRequests(incident.code) || familyOf(incident.code) == Family::Logs;
+    if (felt.empty() || incident.isOngoing() || (m_seenAt - felt.back().to > delay && !isMadeOfFailures))
+        return;
+    const QDateTime end = std::max(incident.openedAt, utcAt(felt.back().to));
+    incident.course.pop_back();
+    std::erase_if(incident.course, [&end](const IncidentTurn &each) { return each.at > end; });
+    incident.turn(end, {});
+    for (const Harm &each : incident.harms) {
+        if (each.span.to == felt.back().to && !each.subject.isEmpty())
+            incident.lastSeenAt = each.unknownUntil > each.span.to ? end : QDateTime();
+    }
+}
+
+void IncidentTrack::close(qint64 now)
+{
+    incident.turn(utcAt(now), {});
+    incident.closedAt = std::max(incident.openedAt, incident.course.back().at);
+    incident.usual = {};
+    m_proofSince = now;
+    for (Harm &harm : incident.harms)
+        harm.isOpen = false;
+    for (std::vector<Incident> *others : {&incident.effects, &absorbed}) {
+        for (Incident &each : *others)
+            each.closedAt = each.isOpen() ? std::max(each.openedAt, incident.closedAt) : each.closedAt;
+    }
+}
+
+void IncidentTrack::follow(const ClusterState &state, const Recovery &recovery, const FailureRuns &runs)
+{
+    const ClusterFile &file = *state.file;
+    const qint64 now = state.utc.toMSecsSinceEpoch();
+    for (Incident &effect : incident.effects) {
+        effect.id = effect.cause = incident.id;
+        if (effect.isOpen() && m_effectsAt.value(effect.causes().front().kin()) < now)
+            effect.closedAt = state.utc;
+    }
+    if (!hasRemains && now - m_seenAt > usualCalmOf(file))
+        m_formerKin.clear();
+    QString obstacle;
+    const Proof proof = prove(state, recovery, runs, obstacle);
+    const Proof before = std::exchange(m_proof, proof);
+    m_proofSince = before == proof ? m_proofSince : now;
+    if (before == Proof::Unseen && !incident.obstacle.isEmpty() && !incident.unseen.empty())
+        incident.unseen.back().second = now;
+    if (proof != Proof::Unseen && (proof != Proof::Faulty || !problemId.isEmpty()))
+        incident.obstacle.clear();
+    if (proof < Proof::Unseen && incident.isOngoing()) {
+        m_longestStay = std::max(m_longestStay, m_seenAt - m_cameAt);
+        incident.turn(state.utc, {});
+    }
+    date(file);
+    const bool isWarmingUp = !m_isConfirmed && proof != Proof::Removed &&
+                             state.startedAt.msecsTo(state.utc) < warmUpTime(incident.code, file).count();
+    const bool stillFails = std::ranges::any_of(incident.harms, [&](const Harm &each) {
+        return each.isOpen && now - each.span.to < 5 * file.interval.count() / 2 && runs.worksAt(each.subject) == 0;
+    });
+    // Evidence that comes and goes gets more time with each message about it.
+    const qint64 calm = calmOf(file) << (proof == Proof::Unseen ? std::min(m_timesUnseen, 6) : 0);
+    if (proof == Proof::Faulty || hasRemains || isWarmingUp || stillFails || now - m_proofSince < calm)
+        return;
+    if (proof == Proof::Unseen && incident.obstacle.isEmpty()) {
+        ++m_timesUnseen;
+        incident.lastSeenAt = incident.isOngoing() ? utcAt(m_seenAt) : incident.lastSeenAt;
+        if (incident.unseen.size() < Incident::MostTurns)
+            incident.unseen.emplace_back(m_proofSince, now);
+    }
+    incident.obstacle = obstacle;
+    if (proof != Proof::Unseen || Milliseconds(now - m_seenAt) > 30 * 24h)
+        close(now);
+}
+
+} // namespace rollcall

@@ -1,0 +1,113 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "incidents/UptimeTracker.h"
+
+#include "health/activities/ActivityStates.h"
+
+#include <algorithm>
+
+namespace rollcall {
+namespace {
+
+/// Spans are cut this often, so that an activity that was tried once does not count as tried for days.
+constexpr qint64 LongestUptimeSpan = 3'600'000;
+
+bool hasAnnouncedDowntime(const ClusterState &state)
+{
+    const auto isDue = [&state](const PlannedWork::Work &work) { return state.utc < work.until; };
+    return !state.plannedWork.isRolling && (std::ranges::any_of(state.plannedWork.works, isDue) ||
+                                            std::ranges::any_of(state.plannedWork.drains, isDue));
+}
+
+std::optional<UptimeSpan> momentOfUptime(const ClusterState &state)
+{
+    const UserImpact impact = userImpactOf(state);
+    const auto answers = [](const TargetStatePtr &each) {
+        return (each->settings.isNode() || each->settings.isProxy) && each->facts.reachability.isLive();
+    };
+    if (!impact.isFelt() && std::ranges::none_of(state.targets, answers))
+        return std::nullopt;
+    UptimeSpan span{.from = state.utc.toMSecsSinceEpoch(),
+                    .to = state.utc.toMSecsSinceEpoch(),
+                    .basis = UptimeSpan::Basis::Reachability};
+    const auto isGrave = [](const Finding &each) { return each.severity == Severity::Critical && !isForecast(each); };
+    if (impact.isFelt() && diagnosisOf(state)->problems.empty()) // planned, or called harmless by the cluster file
+        span.level =
+            impact.level == UserImpact::Level::Outage ? UptimeSpan::Level::Outage : UptimeSpan::Level::Degraded;
+    else if (impact.level == UserImpact::Level::Unknown && std::ranges::any_of(state.findings, isGrave))
+        span.level = UptimeSpan::Level::Unclear;
+    for (const ActivityState &each : activitiesOf(state)) {
+        if (each.level != ActivityState::Level::Unknown || each.lastSuccess > state.utc.addSecs(-3600))
+            span.seen += each.type->id;
+        if (each.witnesses.contains(u"metrics"))
+            span.basis = UptimeSpan::Basis::Users;
+    }
+    return span;
+}
+
+} // namespace
+
+void UptimeTracker::take(const ClusterState &state, const HarmBook &harms,
+                         const std::vector<MaintenanceWindow> &maintenance, bool isSeen, bool isUnbroken)
+{
+    m_changed.clear();
+    m_present = isSeen ? momentOfUptime(stableOf(state)) : std::nullopt;
+    if (!m_present)
+        return m_current.reset();
+    UptimeSpan &now = *m_present;
+    QStringList nodes;
+    if (!maintenance.empty())
+        std::ranges::transform(state.file->nodes, std::back_inserter(nodes), &Node::name);
+    // The guide may see the end of its downtime before this watch does.
+    m_announcedAt = hasAnnouncedDowntime(state) ? now.to : m_announcedAt;
+    now.isPlanned = std::abs(now.to - m_announcedAt) < 2 * state.file->interval.count() ||
+                    isMaintained(maintenance, nodes, state.utc);
+    if (!m_current || !isUnbroken) {
+        m_current = now;
+        m_resumedAt = now.to;
+    }
+    m_current->to = now.to;
+    const auto kindOf = [](const UptimeSpan &span) { return std::tie(span.level, span.isPlanned, span.basis); };
+    if (kindOf(now) != kindOf(*m_current) || now.to - m_current->from >= LongestUptimeSpan)
+        m_changed.push_back(std::exchange(*m_current, now));
+    m_current->add(now);
+    m_changed.emplace_back(*m_current).usual = state.activities ? state.activities->memory : QJsonObject();
+    addFailures(harms, now.to);
+}
+
+/// From the last success to the next, nobody knows. An outage that is too short for an incident still counts.
+void UptimeTracker::addFailures(const HarmBook &harms, qint64 now)
+{
+    const std::map<qint64, UptimeSpan> before = std::exchange(m_failures, {});
+    const auto report = [&](UptimeSpan span, const FailureRun &run, qint64 offset) {
+        span.from = std::max(span.from, m_resumedAt) + offset + run.id % 10 * 2; // spans are stored by their start
+        span.to = std::max(span.from + 1, std::min(span.to, now));
+        const auto known = before.find(span.from);
+        if (span.to > now ||
+            (known == before.end() && (span.level == UptimeSpan::Level::Served || span.to == span.from + 1)))
+            return;
+        if (known == before.end() || known->second != span)
+            m_changed.push_back(span);
+        if (run.isOpen() && !run.isOnlyLogged)
+            m_present->add(span);
+        m_failures[span.from] = span;
+    };
+    for (const FailureRun &run : harms.runs().all()) {
+        const bool isService = run.subject == UserOutcome::Service;
+        // One refusal may be anybody's mistake, and an address that always refuses us may only want a login.
+        if (!run.isOuter || !run.isVital() ||
+            (run.failed + run.givenUp == 0 &&
+             (isService ? run.doubtFrom == run.from && run.isOpen() : run.refused < 3)))
+            continue;
+        const bool isRetracted = run.endedAt == run.doubtFrom;
+        const qint64 until = run.isOnlyLogged ? run.to : run.isOpen() ? now : run.endedAt;
+        report({run.doubtFrom, until, isRetracted ? UptimeSpan::Level::Served : UptimeSpan::Level::Unclear}, run, 1);
+        const bool isOutage =
+            isService && !isRetracted && !harms.isClaimed(run) && run.failed >= (run.isConfirmed ? 1 : 2);
+        UptimeSpan span = harms.spanOf(run, isOutage ? UptimeSpan::Level::Outage : UptimeSpan::Level::Served);
+        span.to = until;
+        report(span, run, 2);
+    }
+}
+
+} // namespace rollcall
