@@ -15967,10 +15967,6 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <translation>Die Aufzeichnung der Verfügbarkeit beginnt am {time}.</translation>
     </message>
     <message>
-        <source>For {time} there was a critical problem whose impact on users is unknown. That time does not count as an outage.</source>
-        <translation>{time} lang bestand ein kritisches Problem mit unbekannter Auswirkung auf die Benutzer. Diese Zeit zählt nicht als Ausfall.</translation>
-    </message>
-    <message>
         <source>These are the longest of {count} gaps.</source>
         <translation>Das sind die längsten von {count} Lücken.</translation>
     </message>
@@ -16270,6 +16266,78 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Some of the stored data cannot be read, so this summary may be incomplete.</source>
         <translation>Ein Teil der gespeicherten Daten ist nicht lesbar. Diese Zusammenfassung ist daher möglicherweise unvollständig.</translation>
+    </message>
+    <message>
+        <source>The service is down: no node can write to the database.</source>
+        <translation>Der Dienst ist ausgefallen: Kein Knoten kann in die Datenbank schreiben.</translation>
+    </message>
+    <message>
+        <source>Nobody is served: no node answers.</source>
+        <translation>Der Dienst ist für alle ausgefallen: Kein Knoten antwortet.</translation>
+    </message>
+    <message>
+        <source>Users cannot connect: the certificate of their address has expired.</source>
+        <translation>Benutzer können sich nicht verbinden: Das Zertifikat der öffentlichen Adresse ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>The users&apos; address leads to another site.</source>
+        <translation>Die öffentliche Adresse führt zu einer anderen Website.</translation>
+    </message>
+    <message>
+        <source>Users are affected, but nothing shows that this problem is why.</source>
+        <translation>Benutzer sind betroffen, aber nichts deutet auf dieses Problem als Ursache.</translation>
+    </message>
+    <message>
+        <source>wrong answers from {nodes}</source>
+        <translation>falsche Antworten von {nodes}</translation>
+    </message>
+    <message>
+        <source>this computer cannot reach {nodes}, while the public address answers</source>
+        <translation>dieser Computer erreicht {nodes} nicht, die öffentliche Adresse antwortet aber</translation>
+    </message>
+    <message>
+        <source>the proxy led to another server</source>
+        <translation>der Proxy führte zu einem anderen Server</translation>
+    </message>
+    <message>
+        <source>Users affected for</source>
+        <translation>Dauer für Benutzer</translation>
+    </message>
+    <message>
+        <source>Could not be checked for {time}</source>
+        <translation>{time} lang nicht prüfbar</translation>
+    </message>
+    <message>
+        <source>No longer checked, so this may not be over</source>
+        <translation>Wird nicht mehr geprüft und besteht vielleicht noch</translation>
+    </message>
+    <message>
+        <source>an expired certificate on {nodes}</source>
+        <translation>ein abgelaufenes Zertifikat ({nodes})</translation>
+    </message>
+    <message>
+        <source>For {time}, nothing showed whether the service worked. That time counts neither way.</source>
+        <translation>{time} lang war nicht erkennbar, ob der Dienst funktionierte. Diese Zeit wird nicht mitgezählt.</translation>
+    </message>
+    <message>
+        <source>For {time}, the service was only known to be reachable: nothing saw users&apos; requests.</source>
+        <translation>{time} lang war nur bekannt, dass der Dienst erreichbar war: Die Anfragen der Benutzer waren nicht sichtbar.</translation>
+    </message>
+    <message>
+        <source>Rollcall 0.4.0 recorded {time} as good. It missed some outages, so the figures may be too high.</source>
+        <translation>Rollcall 0.4.0 hat {time} als störungsfrei erfasst. Diese Version übersah manche Ausfälle, daher können die Werte zu hoch sein.</translation>
+    </message>
+    <message>
+        <source>Reachable</source>
+        <translation>Erreichbar</translation>
+    </message>
+    <message>
+        <source>Reachable, of the time watched</source>
+        <translation>Erreichbar in der überwachten Zeit</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Unbekannt</translation>
     </message>
 </context>
 <context>
@@ -19710,6 +19778,10 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Summary</source>
         <translation>Zusammenfassung</translation>
+    </message>
+    <message>
+        <source>no longer checked</source>
+        <translation>nicht mehr geprüft</translation>
     </message>
 </context>
 <context>

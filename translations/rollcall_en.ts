@@ -196,13 +196,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>{nodes} was down</source>
-        <translation>
-            <numerusform>{nodes} was down</numerusform>
-            <numerusform>{nodes} were down</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>In {count} day</source>
         <translation>
             <numerusform>In {count} day</numerusform>

@@ -15967,10 +15967,6 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <translation>El registro de disponibilidad empieza el {time}.</translation>
     </message>
     <message>
-        <source>For {time} there was a critical problem whose impact on users is unknown. That time does not count as an outage.</source>
-        <translation>Durante {time} hubo un problema crítico cuyo impacto en los usuarios se desconoce. Ese tiempo no cuenta como interrupción.</translation>
-    </message>
-    <message>
         <source>These are the longest of {count} gaps.</source>
         <translation>Son los más largos de {count} huecos.</translation>
     </message>
@@ -16270,6 +16266,78 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Some of the stored data cannot be read, so this summary may be incomplete.</source>
         <translation>No se puede leer parte de los datos guardados, por lo que este resumen puede estar incompleto.</translation>
+    </message>
+    <message>
+        <source>The service is down: no node can write to the database.</source>
+        <translation>El servicio está caído: ningún nodo puede escribir en la base de datos.</translation>
+    </message>
+    <message>
+        <source>Nobody is served: no node answers.</source>
+        <translation>Nadie tiene servicio: ningún nodo responde.</translation>
+    </message>
+    <message>
+        <source>Users cannot connect: the certificate of their address has expired.</source>
+        <translation>Los usuarios no pueden conectarse: el certificado de la dirección pública ha caducado.</translation>
+    </message>
+    <message>
+        <source>The users&apos; address leads to another site.</source>
+        <translation>La dirección pública lleva a otro sitio.</translation>
+    </message>
+    <message>
+        <source>Users are affected, but nothing shows that this problem is why.</source>
+        <translation>Hay usuarios afectados, pero nada indica que se deba a este problema.</translation>
+    </message>
+    <message>
+        <source>wrong answers from {nodes}</source>
+        <translation>respuestas incorrectas de {nodes}</translation>
+    </message>
+    <message>
+        <source>this computer cannot reach {nodes}, while the public address answers</source>
+        <translation>este equipo no puede conectar con {nodes}, aunque la dirección pública responde</translation>
+    </message>
+    <message>
+        <source>the proxy led to another server</source>
+        <translation>el proxy llevaba a otro servidor</translation>
+    </message>
+    <message>
+        <source>Users affected for</source>
+        <translation>Duración para los usuarios</translation>
+    </message>
+    <message>
+        <source>Could not be checked for {time}</source>
+        <translation>No se pudo comprobar durante {time}</translation>
+    </message>
+    <message>
+        <source>No longer checked, so this may not be over</source>
+        <translation>Ya no se comprueba, así que puede seguir ocurriendo</translation>
+    </message>
+    <message>
+        <source>an expired certificate on {nodes}</source>
+        <translation>un certificado caducado en {nodes}</translation>
+    </message>
+    <message>
+        <source>For {time}, nothing showed whether the service worked. That time counts neither way.</source>
+        <translation>Durante {time}, nada indicó si el servicio funcionaba. Ese tiempo no entra en el cálculo.</translation>
+    </message>
+    <message>
+        <source>For {time}, the service was only known to be reachable: nothing saw users&apos; requests.</source>
+        <translation>Durante {time}, solo se sabe que el servicio era accesible: no se veían las solicitudes de los usuarios.</translation>
+    </message>
+    <message>
+        <source>Rollcall 0.4.0 recorded {time} as good. It missed some outages, so the figures may be too high.</source>
+        <translation>Rollcall 0.4.0 registró {time} sin caídas. Esa versión pasaba por alto algunas, así que las cifras pueden ser demasiado altas.</translation>
+    </message>
+    <message>
+        <source>Reachable</source>
+        <translation>Accesible</translation>
+    </message>
+    <message>
+        <source>Reachable, of the time watched</source>
+        <translation>Accesible, del tiempo supervisado</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Desconocido</translation>
     </message>
 </context>
 <context>
@@ -19710,6 +19778,10 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Summary</source>
         <translation>Resumen</translation>
+    </message>
+    <message>
+        <source>no longer checked</source>
+        <translation>ya no se comprueba</translation>
     </message>
 </context>
 <context>

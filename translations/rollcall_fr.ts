@@ -15967,10 +15967,6 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <translation>Le relevé de disponibilité commence le {time}.</translation>
     </message>
     <message>
-        <source>For {time} there was a critical problem whose impact on users is unknown. That time does not count as an outage.</source>
-        <translation>Un problème critique dont l’impact sur les utilisateurs est inconnu a duré {time}. Ce temps ne compte pas comme une panne.</translation>
-    </message>
-    <message>
         <source>These are the longest of {count} gaps.</source>
         <translation>Ce sont les plus longues des {count} lacunes.</translation>
     </message>
@@ -16270,6 +16266,78 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Some of the stored data cannot be read, so this summary may be incomplete.</source>
         <translation>Une partie des données enregistrées est illisible. Ce résumé peut donc être incomplet.</translation>
+    </message>
+    <message>
+        <source>The service is down: no node can write to the database.</source>
+        <translation>Le service est interrompu : aucun nœud ne peut écrire dans la base de données.</translation>
+    </message>
+    <message>
+        <source>Nobody is served: no node answers.</source>
+        <translation>Le service est interrompu pour tous : aucun nœud ne répond.</translation>
+    </message>
+    <message>
+        <source>Users cannot connect: the certificate of their address has expired.</source>
+        <translation>Les utilisateurs ne peuvent pas se connecter : le certificat de l’adresse publique a expiré.</translation>
+    </message>
+    <message>
+        <source>The users&apos; address leads to another site.</source>
+        <translation>L’adresse publique mène à un autre site.</translation>
+    </message>
+    <message>
+        <source>Users are affected, but nothing shows that this problem is why.</source>
+        <translation>Des utilisateurs sont touchés, mais rien n’indique que ce problème en soit la cause.</translation>
+    </message>
+    <message>
+        <source>wrong answers from {nodes}</source>
+        <translation>des réponses incorrectes de {nodes}</translation>
+    </message>
+    <message>
+        <source>this computer cannot reach {nodes}, while the public address answers</source>
+        <translation>cet ordinateur ne peut pas joindre {nodes}, alors que l’adresse publique répond</translation>
+    </message>
+    <message>
+        <source>the proxy led to another server</source>
+        <translation>le proxy menait à un autre serveur</translation>
+    </message>
+    <message>
+        <source>Users affected for</source>
+        <translation>Durée pour les utilisateurs</translation>
+    </message>
+    <message>
+        <source>Could not be checked for {time}</source>
+        <translation>Vérification impossible pendant {time}</translation>
+    </message>
+    <message>
+        <source>No longer checked, so this may not be over</source>
+        <translation>N’est plus vérifié et persiste peut-être</translation>
+    </message>
+    <message>
+        <source>an expired certificate on {nodes}</source>
+        <translation>un certificat expiré sur {nodes}</translation>
+    </message>
+    <message>
+        <source>For {time}, nothing showed whether the service worked. That time counts neither way.</source>
+        <translation>Pendant {time}, rien n’indiquait si le service fonctionnait. Cette durée n’entre pas dans le calcul.</translation>
+    </message>
+    <message>
+        <source>For {time}, the service was only known to be reachable: nothing saw users&apos; requests.</source>
+        <translation>Pendant {time}, on sait seulement que le service était joignable : les requêtes des utilisateurs n’étaient pas visibles.</translation>
+    </message>
+    <message>
+        <source>Rollcall 0.4.0 recorded {time} as good. It missed some outages, so the figures may be too high.</source>
+        <translation>Rollcall 0.4.0 a enregistré {time} sans panne. Cette version en manquait certaines, les chiffres peuvent donc être trop élevés.</translation>
+    </message>
+    <message>
+        <source>Reachable</source>
+        <translation>Joignable</translation>
+    </message>
+    <message>
+        <source>Reachable, of the time watched</source>
+        <translation>Joignable, sur le temps surveillé</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Inconnu</translation>
     </message>
 </context>
 <context>
@@ -19710,6 +19778,10 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Summary</source>
         <translation>Résumé</translation>
+    </message>
+    <message>
+        <source>no longer checked</source>
+        <translation>n’est plus vérifié</translation>
     </message>
 </context>
 <context>

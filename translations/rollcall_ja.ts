@@ -15756,10 +15756,6 @@ No output: nothing since the last boot points to memory.</source>
         <translation>可用性の記録は {time} からです。</translation>
     </message>
     <message>
-        <source>For {time} there was a critical problem whose impact on users is unknown. That time does not count as an outage.</source>
-        <translation>ユーザーへの影響が不明な重大な問題が {time} 続きました。この時間は停止時間に含まれません。</translation>
-    </message>
-    <message>
         <source>These are the longest of {count} gaps.</source>
         <translation>全 {count} 件の空白期間のうち、長いものを示しています。</translation>
     </message>
@@ -16056,6 +16052,78 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Some of the stored data cannot be read, so this summary may be incomplete.</source>
         <translation>保存データの一部を読み取れないため、このサマリーは不完全な可能性があります。</translation>
+    </message>
+    <message>
+        <source>The service is down: no node can write to the database.</source>
+        <translation>どのノードもデータベースに書き込めず、サービスが停止しています。</translation>
+    </message>
+    <message>
+        <source>Nobody is served: no node answers.</source>
+        <translation>応答するノードがなく、誰も利用できません。</translation>
+    </message>
+    <message>
+        <source>Users cannot connect: the certificate of their address has expired.</source>
+        <translation>公開アドレスの証明書が期限切れのため、ユーザーは接続できません。</translation>
+    </message>
+    <message>
+        <source>The users&apos; address leads to another site.</source>
+        <translation>公開アドレスが別のサイトにつながっています。</translation>
+    </message>
+    <message>
+        <source>Users are affected, but nothing shows that this problem is why.</source>
+        <translation>ユーザーに影響が出ていますが、この問題が原因だという根拠はありません。</translation>
+    </message>
+    <message>
+        <source>wrong answers from {nodes}</source>
+        <translation>{nodes} からの不正な応答</translation>
+    </message>
+    <message>
+        <source>this computer cannot reach {nodes}, while the public address answers</source>
+        <translation>公開アドレスは応答していますが、このコンピューターから {nodes} に到達できません</translation>
+    </message>
+    <message>
+        <source>the proxy led to another server</source>
+        <translation>プロキシが別のサーバーに転送していました</translation>
+    </message>
+    <message>
+        <source>Users affected for</source>
+        <translation>ユーザーへの影響時間</translation>
+    </message>
+    <message>
+        <source>Could not be checked for {time}</source>
+        <translation>確認できなかった時間: {time}</translation>
+    </message>
+    <message>
+        <source>No longer checked, so this may not be over</source>
+        <translation>確認できなくなったため、続いている可能性があります</translation>
+    </message>
+    <message>
+        <source>an expired certificate on {nodes}</source>
+        <translation>{nodes} の証明書の期限切れ</translation>
+    </message>
+    <message>
+        <source>For {time}, nothing showed whether the service worked. That time counts neither way.</source>
+        <translation>サービスが動作していたか不明な時間が {time} あります。この時間は計算に含まれません。</translation>
+    </message>
+    <message>
+        <source>For {time}, the service was only known to be reachable: nothing saw users&apos; requests.</source>
+        <translation>ユーザーのリクエストが見えず、到達できることだけを確認した時間が {time} あります。</translation>
+    </message>
+    <message>
+        <source>Rollcall 0.4.0 recorded {time} as good. It missed some outages, so the figures may be too high.</source>
+        <translation>Rollcall 0.4.0 が正常と記録した時間が {time} あります。このバージョンは一部の障害を見逃すため、数値が実際より高い可能性があります。</translation>
+    </message>
+    <message>
+        <source>Reachable</source>
+        <translation>到達可能</translation>
+    </message>
+    <message>
+        <source>Reachable, of the time watched</source>
+        <translation>監視時間中の到達可能率</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>不明</translation>
     </message>
 </context>
 <context>
@@ -19480,6 +19548,10 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Summary</source>
         <translation>サマリー</translation>
+    </message>
+    <message>
+        <source>no longer checked</source>
+        <translation>確認不能</translation>
     </message>
 </context>
 <context>
