@@ -13665,8 +13665,8 @@ Keine Endpoints: sein Selektor trifft keinen bereiten Pod; die Adressen der Pods
         <translation>Dateitest fehlgeschlagen</translation>
     </message>
     <message>
-        <source>the last {failed} logins failed, and so did the server&apos;s own test</source>
-        <translation>die letzten {failed} Anmeldungen sind fehlgeschlagen, ebenso der Test des Servers</translation>
+        <source>logins fail, and so does the server&apos;s own test</source>
+        <translation>Anmeldungen schlagen fehl, ebenso der Test des Servers selbst</translation>
     </message>
     <message>
         <source>the last {failed} attempts to use it failed</source>

@@ -13665,8 +13665,8 @@ Sin endpoints: su selector no coincide con ningún pod listo; las direcciones de
         <translation>falla la prueba de archivos</translation>
     </message>
     <message>
-        <source>the last {failed} logins failed, and so did the server&apos;s own test</source>
-        <translation>fallaron los últimos {failed} inicios de sesión, y también la prueba del propio servidor</translation>
+        <source>logins fail, and so does the server&apos;s own test</source>
+        <translation>los inicios de sesión fallan, igual que la prueba del propio servidor</translation>
     </message>
     <message>
         <source>the last {failed} attempts to use it failed</source>

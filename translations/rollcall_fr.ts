@@ -13665,8 +13665,8 @@ Aucun endpoint&#xa0;: son sélecteur ne correspond à aucun pod prêt&#xa0;; les
         <translation>test de fichiers en échec</translation>
     </message>
     <message>
-        <source>the last {failed} logins failed, and so did the server&apos;s own test</source>
-        <translation>les {failed} dernières connexions ont échoué, tout comme le test du serveur</translation>
+        <source>logins fail, and so does the server&apos;s own test</source>
+        <translation>les connexions échouent, tout comme le test du serveur lui-même</translation>
     </message>
     <message>
         <source>the last {failed} attempts to use it failed</source>

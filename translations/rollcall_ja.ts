@@ -13460,8 +13460,8 @@ No endpoints: its selector matches no ready pod; the pods&apos; addresses: check
         <translation>ファイルのテスト失敗</translation>
     </message>
     <message>
-        <source>the last {failed} logins failed, and so did the server&apos;s own test</source>
-        <translation>直近{failed}回のログインとサーバー自身のテストが失敗しました</translation>
+        <source>logins fail, and so does the server&apos;s own test</source>
+        <translation>ログインもサーバー自身のテストも失敗しています</translation>
     </message>
     <message>
         <source>the last {failed} attempts to use it failed</source>

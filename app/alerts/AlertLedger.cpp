@@ -94,7 +94,11 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
 {
     if (state->isPaused || state->isFirstSweep || (!incidents.hasLooked() && !state->isOffline))
         return {};
-    m_state = state;
+    if (!std::exchange(m_state, state)) { // a node may have been renamed since
+        const Recovery recovery(*state);
+        for (Told &told : m_told)
+            std::ranges::for_each(told.current.faults, [&recovery](TargetFault &fault) { recovery.check(fault); });
+    }
     m_told.remove_if([&](Told &told) {
         const Incident &incident = incidents.continuationOf(told.current).incident;
         m_hasChanged |= incident.key != told.current.key || incident.faults != told.current.faults ||

@@ -48,16 +48,28 @@ void HarmBook::take(const ClusterState &state)
     m_now = state.utc.toMSecsSinceEpoch();
     m_interval = state.file->interval.count();
     m_product = state.file->product;
-    if (const qint64 failed = m_counter.take(state); failed > 0)
-        m_strays = double(failed) + (m_now - std::exchange(m_strayedAt, m_now) > 3 * m_interval ? 0 : m_strays);
+    if (m_now - m_strayedAt > 3 * m_interval)
+        m_strays.clear();
+    if (const qint64 failed = m_counter.take(state); failed > 0) {
+        m_strays[{}] += failed;
+        m_strayedAt = m_now;
+    }
     const bool isOwnWay = isOnlyOwnWayBroken(stableOf(state));
     if (isOwnWay)
         m_runs.retract(UserOutcome::Service);
-    m_isRoundOver = !state.activities;
     for (const UserOutcome &outcome : m_witnesses.take(state)) {
         const bool isInRun = !(isOwnWay && outcome.subject == UserOutcome::Service) && m_runs.add(outcome, m_interval);
-        m_isRoundOver |= outcome.witness == UserOutcome::Witness::Metrics;
-        m_strays -= isInRun && outcome.witness == UserOutcome::Witness::Metrics ? outcome.failed : 0;
+        if (!isInRun || outcome.witness != UserOutcome::Witness::Metrics ||
+            activityNamed(outcome.subject)->parts.contains(outcome.subject))
+            continue;
+        // Each node's sum comes at once, its activities only with the whole round.
+        auto rest = qint64(std::min(outcome.failed, 1e12));
+        for (auto &[key, count] : m_strays) {
+            const qint64 taken = std::min(count, rest);
+            count -= taken;
+            rest -= taken;
+            m_doubled[key] += taken;
+        }
     }
     m_runs.forgetOld(m_now);
     std::erase_if(m_claims, [this](const auto &each) {
@@ -142,10 +154,10 @@ void HarmBook::claim(Incident &incident, const Problem &problem, const UserImpac
         if (isNamed || mayBeSpoilt(run, problem, impact))
             claimRun(run, {incident.key, notBefore, isNamed ? m_now : 0, isOutage, m_now}, since);
     }
-    if (m_isRoundOver && m_strays > 0 && std::ranges::any_of(problem.codes(), [](const QString &each) {
-            return isOfFailedRequests(*codeFromName(each));
-        }))
-        incident.failedRequests += qint64(std::exchange(m_strays, 0));
+    if (problem.find(Code::ErrorsHigh) || problem.find(Code::ActivityFailing)) {
+        incident.failedRequests += m_strays[{}];
+        m_strays[incident.key] += std::exchange(m_strays[{}], 0);
+    }
     settle(incident, true);
     dateByFindings(incident, problem, impact);
 }
@@ -209,6 +221,8 @@ void HarmBook::write(Incident &incident, const FailureRun &run, Claim &claim) co
 
 void HarmBook::settle(Incident &incident, bool isPresent)
 {
+    if (const auto doubled = m_doubled.extract(incident.key))
+        incident.failedRequests -= std::min(incident.failedRequests, doubled.mapped());
     std::erase_if(m_revoked, [&incident](const Claim &each) {
         if (each.key == incident.key && each.written) {
             incident.failedRequests -= std::min(incident.failedRequests, each.counted);

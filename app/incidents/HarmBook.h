@@ -54,11 +54,12 @@ private:
     std::map<qint64, Claim> m_claims; ///< by run
     std::vector<Claim> m_revoked;     ///< to be taken out of their incidents
     QString m_product;
-    double m_strays = 0; ///< failed requests that are in no run
+    /// Failed requests that are in no run, by the incident that has counted them; by an empty key if none has.
+    std::map<QString, qint64> m_strays;
+    std::map<QString, qint64> m_doubled; ///< those that a run has taken since
     qint64 m_strayedAt = 0;
     qint64 m_now = 0;
     qint64 m_interval = 0;
-    bool m_isRoundOver = false;
 };
 
 } // namespace rollcall

@@ -239,6 +239,7 @@ void IncidentTrack::interrupt(qint64 now, qint64 staleUntil)
     if (!incident.isOngoing())
         return;
     m_proofSince = now;
+    m_isConfirmed = false;
     incident.lastSeenAt = utcAt(m_seenAt);
     auto &all = incident.interruptions;
     if (all.size() < Incident::MostTurns)
@@ -246,6 +247,14 @@ void IncidentTrack::interrupt(qint64 now, qint64 staleUntil)
     all.back().second = now;
     for (Harm &harm : incident.harms)
         harm.isOpen = harm.isOpen && !harm.subject.isEmpty();
+}
+
+void IncidentTrack::locate(const Recovery &recovery)
+{
+    incident.faults = incident.causes();
+    for (TargetFault &fault : incident.faults)
+        recovery.check(fault);
+    m_kin = kinOf(incident.faults);
 }
 
 void IncidentTrack::setClockBack(qint64 by)
@@ -266,7 +275,6 @@ Proof IncidentTrack::prove(const ClusterState &state, const Recovery &recovery, 
                            QString &obstacle)
 {
     Proof proof = problemId.isEmpty() ? Proof::Well : Proof::Faulty;
-    incident.faults = incident.causes();
     for (TargetFault &fault : incident.faults) {
         Proof its = recovery.check(fault);
         // Only a success ends a failure. Where nothing could ever show one, the incident ends without proof.
@@ -282,7 +290,6 @@ Proof IncidentTrack::prove(const ClusterState &state, const Recovery &recovery, 
         if (its > std::exchange(proof, std::max(proof, its)))
             obstacle = lacksSuccess ? u"Nothing was seen to succeed since"_s : recovery.obstacleTo(fault);
     }
-    m_kin = kinOf(incident.faults);
     return proof;
 }
 

@@ -51,6 +51,8 @@ public:
     void follow(const ClusterState &state, const Recovery &recovery, const FailureRuns &runs);
     /// Nothing was watched until now, and snapshots until `staleUntil` may be from before.
     void interrupt(qint64 now, qint64 staleUntil);
+    /// Follows its targets to their present names.
+    void locate(const Recovery &recovery);
     void setClockBack(qint64 by);
 
 private:

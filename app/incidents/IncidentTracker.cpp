@@ -258,7 +258,8 @@ void IncidentTracker::see(const ClusterState &state, const Problem &problem, Inc
     incident.isInMaintenance = isMaintained(m_windows, incident.targets, state.utc);
     if (state.activities && isOfFailedRequests(incident.code) && !problem.activities().isEmpty())
         incident.usual = state.activities->memory;
-    if (!isTold || m_watchedAt < m_staleUntil)
+    if (!isTold || (m_watchedAt < m_staleUntil && !incident.problem.isEmpty() &&
+                    problem.cause().since.toMSecsSinceEpoch() < m_uptime.resumedAt()))
         return;
     m_harms.claim(incident, problem, impact, announced);
     if (isFirst && updateStory(incident, state, problem, impact))
@@ -355,10 +356,13 @@ std::vector<IncidentChange> IncidentTracker::take(const ClusterState &state, boo
             return each.isPlanned && entryOf(each.code).stageOf == StageOf::Proxy;
         }))
         m_downtimeAt = m_watchedAt;
+    std::optional<Recovery> recovery;
     std::map<QString, Incident> before;
     for (IncidentTrack &track : m_tracks) {
         if (track.incident.isOpen() && !track.isBorrowed)
             before[track.incident.key] = track.incident;
+        if (track.incident.isOpen())
+            track.locate(recovery ? *recovery : recovery.emplace(state));
         track.problemId.clear();
         track.hasRemains = false;
     }
@@ -366,7 +370,6 @@ std::vector<IncidentChange> IncidentTracker::take(const ClusterState &state, boo
     m_tracks.remove_if([&state](const IncidentTrack &each) {
         return (each.incident.id == 0 && each.problemId.isEmpty()) || each.isForgotten(state.utc);
     });
-    std::optional<Recovery> recovery;
     for (IncidentTrack &track : m_tracks) {
         if (track.incident.id == 0 || !track.incident.isOpen() || (state.isOffline && track.problemId.isEmpty()))
             continue;

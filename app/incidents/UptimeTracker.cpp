@@ -19,7 +19,7 @@ bool hasAnnouncedDowntime(const ClusterState &state)
                                             std::ranges::any_of(state.plannedWork.drains, isDue));
 }
 
-std::optional<UptimeSpan> momentOfUptime(const ClusterState &state)
+std::optional<UptimeSpan> momentOfUptime(const ClusterState &state, bool isAnnounced)
 {
     const UserImpact impact = userImpactOf(state);
     const auto answers = [](const TargetStatePtr &each) {
@@ -31,7 +31,8 @@ std::optional<UptimeSpan> momentOfUptime(const ClusterState &state)
                     .to = state.utc.toMSecsSinceEpoch(),
                     .basis = UptimeSpan::Basis::Reachability};
     const auto isGrave = [](const Finding &each) { return each.severity == Severity::Critical && !isForecast(each); };
-    if (impact.isFelt() && diagnosisOf(state)->problems.empty()) // planned, or called harmless by the cluster file
+    if (impact.isFelt() &&
+        (isAnnounced || diagnosisOf(state)->problems.empty())) // planned, or called harmless by the cluster file
         span.level =
             impact.level == UserImpact::Level::Outage ? UptimeSpan::Level::Outage : UptimeSpan::Level::Degraded;
     else if (impact.level == UserImpact::Level::Unknown && std::ranges::any_of(state.findings, isGrave))
@@ -51,17 +52,17 @@ void UptimeTracker::take(const ClusterState &state, const HarmBook &harms,
                          const std::vector<MaintenanceWindow> &maintenance, bool isSeen, bool isUnbroken)
 {
     m_changed.clear();
-    m_present = isSeen ? momentOfUptime(stableOf(state)) : std::nullopt;
+    // The guide may see the end of its downtime before this watch does.
+    m_announcedAt = hasAnnouncedDowntime(state) ? state.utc.toMSecsSinceEpoch() : m_announcedAt;
+    const bool isAnnounced = std::abs(state.utc.toMSecsSinceEpoch() - m_announcedAt) < 2 * state.file->interval.count();
+    m_present = isSeen ? momentOfUptime(stableOf(state), isAnnounced) : std::nullopt;
     if (!m_present)
         return m_current.reset();
     UptimeSpan &now = *m_present;
     QStringList nodes;
     if (!maintenance.empty())
         std::ranges::transform(state.file->nodes, std::back_inserter(nodes), &Node::name);
-    // The guide may see the end of its downtime before this watch does.
-    m_announcedAt = hasAnnouncedDowntime(state) ? now.to : m_announcedAt;
-    now.isPlanned = std::abs(now.to - m_announcedAt) < 2 * state.file->interval.count() ||
-                    isMaintained(maintenance, nodes, state.utc);
+    now.isPlanned = isAnnounced || isMaintained(maintenance, nodes, state.utc);
     if (!m_current || !isUnbroken) {
         m_current = now;
         m_resumedAt = now.to;

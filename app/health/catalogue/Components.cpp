@@ -84,9 +84,8 @@ public:
     {
         if (s.number(u"failed") < 2)
             return {};
-        return s.say({s.has(u"message")
-                          ? QT_TR_NOOP("the last {failed} logins failed, and so did the server's own test")
-                          : QT_TR_NOOP("the last {failed} attempts to use it failed")});
+        return s.say({s.has(u"message") ? QT_TR_NOOP("logins fail, and so does the server's own test")
+                                        : QT_TR_NOOP("the last {failed} attempts to use it failed")});
     }
 
     static QString probe(const FindingText &s)

@@ -305,7 +305,7 @@ public:
          .sentence = unreachable,
          .brief = whyDown,
          .advice = unreachableAdvice,
-         .past = {QT_TRANSLATE_N_NOOP("Wording", "{nodes} was down"), "{nodes} were down"}},
+         .past = {QT_TR_N_NOOP("{nodes} was down"), "{nodes} were down"}},
         {.code = Code::NodeStarting,
          .severity = Severity::Warning,
          .scope = Scope::Node,

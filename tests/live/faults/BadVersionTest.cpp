@@ -5,6 +5,7 @@
 #include "commands/GuideFollow.h"
 #include "diagnosis/ProblemWording.h"
 #include "diagnosis/UserImpact.h"
+#include "incidents/IncidentTracker.h"
 
 #include <QJsonDocument>
 #include <QTemporaryDir>
@@ -62,6 +63,13 @@ TEST_P(BadVersion, IsHeldAtTheFirstNode)
     guide.answer(u"drain"_s);
     EXPECT_TRUE(watched.runUntil(std::chrono::minutes(3), [&guide] { return guide.rollout()->question() != nullptr; }));
     EXPECT_TRUE(watched.demo.nodeStates().front().isDrained);
+    const qint64 drainedAt = watched.clock.utc().toMSecsSinceEpoch();
+    watched.runUntil(std::chrono::seconds(GetParam().first == "breaks-uploads" ? 70 : 0), [] { return false; });
+    const std::list<IncidentTrack> &tracks = watched.watch().incidents().tracks();
+    ASSERT_EQ(tracks.size(), 1U);
+    for (const UptimeSpan &felt : tracks.front().incident.felt())
+        EXPECT_LE(felt.to, drainedAt + 1000);
+    EXPECT_EQ(std::ranges::count(watched.state().findings, Code::ErrorsHigh, &Finding::code), 0);
     guide.answer(u"yes"_s);
     EXPECT_TRUE(watched.runUntil(std::chrono::minutes(3), [&guide] { return guide.rollout()->trial() != nullptr; }));
     printed.seek(0);

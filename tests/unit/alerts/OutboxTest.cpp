@@ -179,7 +179,8 @@ protected:
     }
     void flap(const QString &reason, bool isOutage)
     {
-        cluster.add(Code::ComponentFailed, {0, 1, 2},
+        // Not on all nodes, which would be an outage by itself.
+        cluster.add(Code::ComponentFailed, {0, 1},
                     {{u"component"_s, u"database"_s}, {u"log"_s, QJsonObject{{u"reason"_s, reason}}}});
         if (isOutage)
             stopPosts();

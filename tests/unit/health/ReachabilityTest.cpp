@@ -322,6 +322,21 @@ TEST(Offline, NoRouteToAnyIsGreyNotRed)
     EXPECT_EQ(bench.stateOf(1), State::Unknown);
 }
 
+TEST(Offline, WhatFailedWithoutANetworkProvesNothingOnItsReturn)
+{
+    Bench bench(2);
+    for (const int second : {0, 15}) {
+        bench.at(second);
+        for (const int node : {1, 2})
+            bench.fail(node, NetFailure::NoRoute);
+    }
+    ASSERT_EQ(bench.findings(), lines("unknown self.offline"));
+    bench.at(30);
+    bench.ping(1);
+    EXPECT_EQ(bench.findings(), lines());
+    EXPECT_EQ(bench.stateOf(2), State::Unknown);
+}
+
 TEST(Offline, LoopbackAlwaysHasARoute)
 {
     for (const char *host : {"http://127.0.0.9:1", "http://localhost:1", "http://[::1]:1"}) {

@@ -55,6 +55,18 @@ HistoryExcerpt nightWith(const Minutes &incidents, qint64 now = 500, qint64 unti
             .incidents = incidentsAt(incidents)};
 }
 
+TEST(IncidentMerge, DropsASilenceThatTheRecorderDidNotSee)
+{
+    std::vector<Incident> own = incidentsAt({{100, 500}});
+    own[0].wasAllSilent = true;
+    HistoryExcerpt night = nightWith({});
+    EXPECT_TRUE(mergeIncidents(own, 2, night).removed.empty()) << "it did not watch either";
+    night.uptime = {{night.from, night.to}};
+    EXPECT_EQ(mergeIncidents(own, 2, night).removed, std::vector<qint64>{1});
+    night.incidents = incidentsAt({{100, 500}});
+    EXPECT_TRUE(mergeIncidents(own, 2, night).removed.empty());
+}
+
 TEST(IncidentMerge, LeavesEachIncidentOnceWithItsTrueTimes)
 {
     struct Row

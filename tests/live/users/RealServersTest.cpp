@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Recordings of real servers, against what their clients logged. See tests/data/outages/README.md.
+#include "support/Places.h"
+#include "support/VirtualCommand.h"
+
+#include <QJsonArray>
+#include <QProcess>
+#include <QTemporaryDir>
+#include <gmock/gmock.h>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall::test {
+namespace {
+
+TEST(RealServers, EachFaultIsOneIncidentOfItsTrueLength)
+{
+    for (const auto &[name, kind, seconds, cause] : {std::tuple(u"database-dns"_s, u"outageSeconds"_s, 120, "database"),
+                                                     {u"proxy-cert"_s, u"outageSeconds"_s, 110, "expired certificate"},
+                                                     {u"s3-cert"_s, u"degradedSeconds"_s, 130, "S3 .* certificate"}}) {
+        SCOPED_TRACE(name.toStdString());
+        const QTemporaryDir folder;
+        QProcess xz;
+        xz.setStandardOutputFile(folder.filePath(name));
+        xz.start(u"xz"_s, {u"-dc"_s, dataPath(u"outages/%1.recording.xz"_s.arg(name))});
+        ASSERT_TRUE(xz.waitForFinished());
+        VirtualCommand report({u"report"_s, folder.filePath(name), u"--period"_s, u"12h"_s, u"--json"_s});
+        ASSERT_EQ(report.status(), 0);
+        const QJsonObject json = report.json();
+        EXPECT_NEAR(json[kind].toDouble(), seconds, 15);
+        ASSERT_EQ(json[u"incidents"].toArray().size(), 1);
+        EXPECT_NEAR(json[u"incidents"][0][u"watchedSeconds"].toInt(), json[kind].toDouble(), 1);
+        EXPECT_THAT(json[u"incidents"][0][u"title"].toString().toStdString(), testing::ContainsRegex(cause));
+    }
+}
+
+} // namespace
+} // namespace rollcall::test
