@@ -101,6 +101,9 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
     }
     m_told.remove_if([&](Told &told) {
         const Incident &incident = incidents.continuationOf(told.current).incident;
+        const auto main = std::ranges::find(m_told, incident.key, [](const Told &each) { return each.current.key; });
+        if (incident.isOpen() && main != m_told.end() && &*main != &told)
+            return endsAsEffect(told, *main, now);
         m_hasChanged |= incident.key != told.current.key || incident.faults != told.current.faults ||
                         incident.usual.isEmpty() != told.current.usual.isEmpty();
         told.current = incident;
@@ -134,6 +137,31 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
     for (QJsonValueRef alert : m_due)
         alert = withoutPeople(alert.toObject(), *state);
     return std::exchange(m_due, {});
+}
+
+/// An alert that turned out to tell of an effect does not wait for the end of its cause, which may take days.
+bool AlertLedger::endsAsEffect(Told &effect, const Told &cause, TimePoint now)
+{
+    const Recovery recovery(*m_state);
+    const auto isWell = [&](TargetFault &fault) {
+        return recovery.check(fault) == Recovery::Proof::Well &&
+               std::ranges::none_of(cause.current.harms, [&fault](const Harm &each) {
+                   return each.isOpen && each.span.failing.contains(fault.activity);
+               });
+    };
+    if (effect.toldAt == TimePoint() || !std::ranges::all_of(effect.current.faults, isWell))
+        effect.toldAt = now;
+    if (now < effect.toldAt + UpdatePause)
+        return false;
+    Incident ended = effect.current;
+    ended.closedAt = m_state->utc.addMSecs(-UpdatePause.count());
+    ended.turn(ended.closedAt, {});
+    ended.harms.clear();
+    tellEnd(effect, ended);
+    QJsonObject alert = m_due.last().toObject();
+    alert[u"partOf"] = cause.said.problem[u"id"];
+    m_due.replace(m_due.size() - 1, alert);
+    return true;
 }
 
 /// Worse impact or another cause is always news, also while it comes and goes.
@@ -193,8 +221,14 @@ void AlertLedger::tell(Told &told, const Incident &incident, const Problem &prob
     };
     json[u"activities"] = QJsonArray::fromStringList(
         joined(before.problem[u"activities"].toVariant().toStringList() + problem.activities()));
-    told = {incident, incident, std::max(told.impact, impact.level), joined(told.causes + causeDigests(incident)),
-            false,    false,    told.updates + int(isUpdate),        now};
+    told = {incident,
+            incident,
+            incident.isFlapping ? std::max(told.impact, impact.level) : impact.level,
+            joined(told.causes + causeDigests(incident)),
+            false,
+            false,
+            told.updates + int(isUpdate),
+            now};
     told.said.problem = json;
     told.said.effects.clear();
     if (incident.isFlapping)

@@ -40,7 +40,7 @@ private:
     {
         Incident current;                                      ///< a watch without a history goes on from this
         Incident said;                                         ///< its problem is that of the last message
-        UserImpact::Level impact = UserImpact::Level::Unknown; ///< the worst that any has stated
+        UserImpact::Level impact = UserImpact::Level::Unknown; ///< while it comes and goes, the worst
         QStringList causes;                                    ///< digests of those that any has named
         bool isUnverified = false;
         bool isNewToReceiver = false;
@@ -48,6 +48,7 @@ private:
         TimePoint toldAt;
     };
 
+    bool endsAsEffect(Told &effect, const Told &cause, TimePoint now);
     bool isUpdateDue(const Told &told, const Incident &incident, const Problem &problem, TimePoint now) const;
     void tell(Told &told, const Incident &incident, const Problem &problem, TimePoint now);
     void tellEnd(const Told &told, const Incident &incident);

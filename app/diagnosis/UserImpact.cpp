@@ -128,7 +128,6 @@ private:
         if (!reachability.isLive()) {
             ++m_away;
             m_awayAt = std::max(m_awayAt, reachability.silentSince);
-            m_hanging += isAcceptingInSilence(reachability) ? 1 : 0;
             m_refusing += reachability.failure == NetFailure::Refused ? 1 : 0;
             return;
         }
@@ -191,13 +190,24 @@ private:
 
     std::optional<UserImpact> ofNodes() const
     {
-        const auto isOfAway = [this](const Finding &each) { return isOfNodeThatIsAway(each); };
-        if (m_refusing + m_hanging != m_state.file->nodes.size() ||
+        const auto mayServe = [](const TargetStatePtr &each) {
+            const Reachability &way = each->facts.reachability;
+            return each->settings.isNode() && way.failure != NetFailure::Refused && !isAcceptingInSilence(way) &&
+                   !isBehindDeadEnd(each->facts);
+        };
+        const auto isOfAway = [this](const Finding &each) {
+            const bool isOfAnswer = familyOf(each.code) == Family::Nodes || familyOf(each.code) == Family::Answers ||
+                                    familyOf(each.code) == Family::Components;
+            return isOfNodeThatIsAway(each) ||
+                   (isOfAnswer && !each.targets.empty() && m_state.file->isNode(each.targets.front()));
+        };
+        if (m_state.targets.empty() || std::ranges::any_of(m_state.targets, mayServe) ||
             (isProxyServing() && m_state.target(m_state.file->proxyId()).facts.reachability.lastAnswer >= m_awayAt) ||
             std::ranges::none_of(m_findings, isOfAway))
             return std::nullopt;
-        return withoutService(m_hanging == 0 ? QT_TRANSLATE_NOOP("Wording", "Nobody is served: no node is running.")
-                                             : QT_TRANSLATE_NOOP("Wording", "Nobody is served: no node answers."),
+        return withoutService(m_refusing == m_state.file->nodes.size()
+                                  ? QT_TRANSLATE_NOOP("Wording", "Nobody is served: no node is running.")
+                                  : QT_TRANSLATE_NOOP("Wording", "Nobody is served: no node answers."),
                               1);
     }
 
@@ -346,7 +356,6 @@ private:
     // Numbers of nodes.
     std::size_t m_away = 0;
     std::size_t m_refusing = 0;
-    std::size_t m_hanging = 0;
     std::size_t m_counting = 0;
     std::size_t m_delivering = 0;
 };

@@ -142,15 +142,17 @@ void HarmBook::claim(Incident &incident, const Problem &problem, const UserImpac
     const QStringList named = problem.activities() << impact.lacking;
     const qint64 since = std::min(m_now, problem.cause().since.toMSecsSinceEpoch());
     for (const FailureRun &run : m_runs.all()) {
+        // A new watch may not recognise what the last one has proven.
+        const bool goesOn =
+            run.isOpen() && run.subject == UserOutcome::Service &&
+            std::ranges::any_of(incident.harms, [&run](const Harm &each) {
+                return each.isOpen && each.subject == run.subject && each.span.level == HarmLevel::Outage;
+            });
         // With few attempts, one node's failures may be all that a reading has.
-        const bool isOutage = run.isMost && run.isVital() && !run.isOnlyLogged &&
-                              (impact.level == UserImpact::Level::Outage || run.failed >= 20 || isOfAllNodes(run));
-        const bool isNamed =
-            named.contains(run.subject) ||
-            (run.subject == UserOutcome::Service &&
-             std::ranges::any_of(incident.harms,
-                                 [&run](const Harm &each) { return each.isOpen && each.subject == run.subject; }) &&
-             !impact.isFelt());
+        const bool isOutage =
+            run.isMost && run.isVital() && !run.isOnlyLogged &&
+            (impact.level == UserImpact::Level::Outage || run.failed >= 20 || isOfAllNodes(run) || goesOn);
+        const bool isNamed = named.contains(run.subject) || goesOn;
         if (isNamed || mayBeSpoilt(run, problem, impact))
             claimRun(run, {incident.key, notBefore, isNamed ? m_now : 0, isOutage, m_now}, since);
     }

@@ -17,6 +17,8 @@ std::vector<UptimeSpan> Incident::felt() const
 
 qint64 Incident::feltSeconds() const
 {
+    if (key.isEmpty() || key.startsWith(u"stored-") || key.startsWith(u"alert-"))
+        return -1; // it began under a version that kept no harm
     qint64 seconds = 0;
     for (const UptimeSpan &span : felt())
         seconds += span.to / 1000 - span.from / 1000;
@@ -32,7 +34,8 @@ std::vector<Incident> Incident::rows() const
 {
     std::vector<Incident> all{*this};
     for (Incident &effect : std::exchange(all.front().effects, {})) {
-        effect.id = effect.cause = id;
+        effect.id = (10'000'000 + id % 1'000'000'000) * 100 + std::ssize(all); // no incident has such an id
+        effect.cause = id;
         all.push_back(std::move(effect));
     }
     return all;

@@ -30,6 +30,12 @@ auto lookAt(const ClusterState &state)
                       state.isFirstSweep || state.isPaused);
 }
 
+bool isOutageNow(const Incident &incident)
+{
+    return std::ranges::any_of(
+        incident.harms, [](const Harm &each) { return each.isOpen && each.span.level == UptimeSpan::Level::Outage; });
+}
+
 bool isAllSilent(const ClusterState &state)
 {
     return !state.targets.empty() && std::ranges::all_of(state.targets, [](const TargetStatePtr &each) {
@@ -327,6 +333,7 @@ void IncidentTracker::noteChange(const Incident &before, IncidentTrack &track)
     } else if (before.id == 0 || (before.isInMaintenance && !now.isInMaintenance)) {
         note(ChangeKind::Opened);
     } else if (now.severity > before.severity ||
+               (isOutageNow(now) && !isOutageNow(before) && !now.isFlapping && !before.lastSeenAt.isValid()) ||
                (worstLevelOf(now) == UserImpact::Level::Outage && worstLevelOf(before) < UserImpact::Level::Outage)) {
         now.acknowledgement.reset(); // it was for less
         note(ChangeKind::Worsened);

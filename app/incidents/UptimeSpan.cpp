@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "incidents/UptimeSpan.h"
 
-#include "history/CborMap.h"
-
 #include <QJsonArray>
 #include <algorithm>
 #include <array>
@@ -15,6 +13,7 @@ using namespace Qt::StringLiterals;
 namespace rollcall {
 
 namespace {
+constexpr qint64 Year2100 = 4'102'444'800'000;
 constexpr std::array UptimeLevels{"served"_L1, "unclear"_L1, "degraded"_L1, "outage"_L1};
 } // namespace
 
@@ -39,7 +38,7 @@ std::optional<UptimeSpan> uptimeSpanFrom(const QJsonObject &json)
     const auto *const level = std::find(UptimeLevels.begin(), UptimeLevels.end(), json[u"level"].toString());
     const qint64 from = json[u"from"].toInteger(-1);
     const qint64 to = json[u"to"].toInteger(-1);
-    if (level == UptimeLevels.end() || from < 0 || to < from || to > LatestUtc)
+    if (level == UptimeLevels.end() || from < 0 || to < from || to > Year2100)
         return std::nullopt;
     const auto ids = [&json](QStringView key) { return json[key].toVariant().toStringList(); };
     return UptimeSpan{from,

@@ -277,7 +277,7 @@ QJsonObject caseJson(const IncidentCase &of)
     json[u"severity"] = severityName(of.severity());
     json[u"code"] = codeName(of.incident.code);
     json[u"closedAt"] = accountTime(of.incident.closedAt);
-    json[u"affectedSeconds"] = of.incident.key.isEmpty() ? QJsonValue() : of.incident.feltSeconds();
+    json[u"affectedSeconds"] = of.incident.feltSeconds() < 0 ? QJsonValue() : of.incident.feltSeconds();
     json[u"unverified"] = !of.incident.obstacle.isEmpty();
     json[u"watchedSeconds"] = watchedSeconds(of);
     return json;

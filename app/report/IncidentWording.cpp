@@ -137,7 +137,7 @@ QStringList incidentLosses(const IncidentCase &of, const Wording &wording)
     for (const Incident *each : of.all()) {
         Finding finding{each->code, each->severity, {}, each->evidence, each->openedAt};
         const Activity *activity = activityOf(finding);
-        if (!activity || (of.incident.key.isEmpty() ? own == QJsonArray() : !isHarmed(*activity)) ||
+        if (!activity || (of.incident.feltSeconds() < 0 ? own == QJsonArray() : !isHarmed(*activity)) ||
             (of.isOngoing() && !each->isOpen()))
             continue;
         // The last evidence is that of the recovery.

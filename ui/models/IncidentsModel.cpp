@@ -198,8 +198,8 @@ QByteArray IncidentsModel::exported(const QString &path, const QString &cluster)
         if (!each.incident)
             continue;
         add(*each.incident);
-        for (const Incident *part : each.incident->all())
-            incidents.emplace_back(*part).effects.clear();
+        std::ranges::move(each.incident->incident.rows(), std::back_inserter(incidents));
+        std::ranges::copy(each.incident->effects, std::back_inserter(incidents));
     }
     if (reportFormatOf(path) == ReportFormat::Markdown)
         return accountTable(cluster, rows);

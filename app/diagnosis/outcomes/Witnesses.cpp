@@ -6,6 +6,7 @@
 #include "health/activities/ActivityStates.h"
 #include "health/catalogue/Sources.h"
 #include "health/parts/PartKind.h"
+#include "health/rules/WayOfUsers.h"
 
 #include <algorithm>
 #include <set>
@@ -22,7 +23,8 @@ qint64 utcMsOf(const ClusterState &state, TimePoint at)
 
 bool isServingNode(const TargetStatePtr &each)
 {
-    return each->settings.isNode() && each->facts.reachability.failure == NetFailure::None;
+    return each->settings.isNode() && each->facts.reachability.failure == NetFailure::None &&
+           !isBehindDeadEnd(each->facts);
 }
 
 /// When the first node was found missing, of those that went together.
@@ -30,7 +32,7 @@ TimePoint allAwaySince(const ClusterState &state)
 {
     std::set<TimePoint> times;
     for (const TargetStatePtr &each : state.targets) {
-        if (each->settings.isNode())
+        if (each->settings.isNode() && !each->facts.reachability.isLive())
             times.insert(each->facts.reachability.silentSince);
     }
     return times.empty() ? state.at : *times.lower_bound(*times.rbegin() - state.file->interval);

@@ -4,6 +4,7 @@
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/Groups.h"
 #include "health/catalogue/MixedVersions.h"
+#include "health/catalogue/PluginTexts.h"
 #include "health/catalogue/Reasons.h"
 #include "health/catalogue/Regression.h"
 
@@ -206,75 +207,6 @@ public:
     }
 
     /// Translates the product's numeric state into words.
-    static QString pluginState(const FindingText &s, const QString &state)
-    {
-        static constexpr std::array words{QT_TR_NOOP("not running"),    QT_TR_NOOP("starting"),
-                                          QT_TR_NOOP("running"),        QT_TR_NOOP("failed to start"),
-                                          QT_TR_NOOP("keeps crashing"), QT_TR_NOOP("stopping")};
-        const auto known = state.toUInt();
-        return known < words.size() ? s.say({words[known]}) : state;
-    }
-
-    static QString plugin(const FindingText &s)
-    {
-        if (!s.has(u"missing"))
-            return pluginSpread(s);
-        const Argument name{"plugin", s.word(u"plugin", 64)};
-        const bool isRare = s.names(u"installed").size() < s.names(u"missing").size();
-        const QString presence = s.say({s.count() == 0 ? QT_TR_NOOP("plugin {plugin} is missing on some nodes")
-                                        : isRare       ? QT_TR_NOOP("plugin {plugin} is installed only on {installed}")
-                                                       : QT_TR_NOOP("plugin {plugin} is missing on {missing}")},
-                                       {name});
-        return s.has(u"versions") || s.has(u"states") ? s.phrases().joined({presence, pluginSpread(s)}) : presence;
-    }
-
-    static QString pluginSpread(const FindingText &s)
-    {
-        const Argument name{"plugin", s.word(u"plugin", 64)};
-        if (s.count() == 0) // reported only by cluster ids that match no node
-            return s.has(u"versions")
-                       ? s.say({QT_TR_NOOP("plugin {plugin} has different versions on different nodes")}, {name})
-                       : s.say({QT_TR_NOOP("plugin {plugin} is in different states on different nodes")}, {name});
-        if (s.has(u"versions"))
-            return s.say({QT_TR_NOOP("plugin {plugin} has different versions: {versions}")},
-                         {name, {"versions", Groups(s, u"versions").listed()}});
-        QJsonObject inWords = s.evidence();
-        QJsonObject states;
-        const QJsonObject numbers = inWords.value("states"_L1).toObject();
-        for (auto entry = numbers.begin(); entry != numbers.end(); ++entry)
-            states.insert(pluginState(s, entry.key()), entry.value());
-        inWords.insert("states"_L1, states);
-        if (const QJsonValue majority = inWords.value("majority"_L1); majority.isString())
-            inWords.insert("majority"_L1, pluginState(s, majority.toString()));
-        const Finding finding{s.code(), Severity::Warning, {}, inWords, {}};
-        const FindingText same(s.phrases(), finding, s.nodes());
-        return s.say({QT_TR_NOOP("plugin {plugin} is in different states: {states}")},
-                     {name, {"states", Groups(same, u"states").listed()}});
-    }
-
-    static QString pluginBrief(const FindingText &s)
-    {
-        return s.say({QT_TR_NOOP("plugin {plugin} differs")}, {{"plugin", s.word(u"plugin", 30)}});
-    }
-
-    static QString pluginFailed(const FindingText &s)
-    {
-        const bool crashes = s.number(u"state") == 4;
-        Text text{crashes ? QT_TR_NOOP("plugin {plugin} keeps crashing on {nodes}")
-                          : QT_TR_NOOP("plugin {plugin} failed to start on {nodes}")};
-        if (s.count() == 0)
-            text = {crashes ? QT_TR_NOOP("plugin {plugin} keeps crashing")
-                            : QT_TR_NOOP("plugin {plugin} failed to start")};
-        else if (s.count() > 1 && s.nodes().size() == s.phrases().file()->nodes.size())
-            text = {crashes ? QT_TR_NOOP("plugin {plugin} keeps crashing on all nodes")
-                            : QT_TR_NOOP("plugin {plugin} failed to start on all nodes")};
-        return withWords(s, s.say(text, {{"plugin", s.word(u"plugin", 64)}}), s.word(u"error", 160));
-    }
-
-    static QString pluginFailedBrief(const FindingText &s)
-    {
-        return s.say({QT_TR_NOOP("plugin {plugin} failed")}, {{"plugin", s.word(u"plugin", 30)}});
-    }
 
     /// Whether the offset is a multiple of half an hour, allowing for some drift.
     static bool isTimeZone(Milliseconds offset)
@@ -414,37 +346,6 @@ public:
         reload,
     };
 
-    static constexpr StepText otherPlugin[] = {
-        {QT_TR_NOOP("Compare the plugins in the file store with those on {peer}.\nDifferent plugins: the nodes do not "
-                    "share one file store; the same plugins: go to the next step."),
-         "ls -l {installPath}/data/plugins",
-         Where::Node,
-         {docs::Availability, "Plugins and High Availability"}},
-        {QT_TR_NOOP("Its log names the reason: a signature, no space, or the rights."), serviceCommand::Log,
-         Where::Node},
-        {QT_TR_NOOP("Restart {node}: it fetches its plugins when it starts, and cuts its users off."),
-         serviceCommand::Restart, Where::Node},
-    };
-    static constexpr StepText crashingPlugin[] = {
-        {QT_TR_NOOP("Its log says why it does not run there."), otherPlugin[1].command, Where::Node},
-        {QT_TR_NOOP("Switch the plugin off and on again. This affects all nodes, and interrupts what it does."),
-         "mmctl plugin disable {plugin} && mmctl plugin enable {plugin}",
-         Where::Here,
-         {docs::Plugins, "Enable or disable a plugin"}},
-    };
-    static constexpr StepText deniedPlugin[] = {
-        {QT_TR_NOOP(
-            "On {node}, give the plugins folder to {serviceUser}, and make sure that it is not mounted with noexec.")},
-        crashingPlugin[1]};
-    static Steps failedPluginAdvice(const AdviceContext &s)
-    {
-        return s.word(u"error").contains(u"permission denied") ? Steps(deniedPlugin) : crashingPlugin;
-    }
-    static Steps pluginAdvice(const AdviceContext &s)
-    {
-        return s.has(u"states") && !s.has(u"versions") && !s.has(u"missing") ? Steps(crashingPlugin) : otherPlugin;
-    }
-
     static constexpr StepText otherStore[] = {
         {QT_TR_NOOP("Take {node} out of the proxy now: what is uploaded there is lost to the others.")},
         otherKey[0],
@@ -533,9 +434,9 @@ public:
          .hold = Hold::Cause,
          .shownIn = ShownIn::Plugins,
          .needs = {Need::OneVersion, Need::Plugins},
-         .sentence = plugin,
-         .brief = pluginBrief,
-         .advice = pluginAdvice},
+         .sentence = PluginTexts::plugin,
+         .brief = PluginTexts::pluginBrief,
+         .advice = PluginTexts::pluginAdvice},
         {.code = Code::PluginFailed,
          .severity = Severity::Warning,
          .scope = Scope::Cluster,
@@ -544,9 +445,9 @@ public:
          .shownIn = ShownIn::Plugins,
          .breaks = Need::Plugins,
          .traits = Trait::Uncounted,
-         .sentence = pluginFailed,
-         .brief = pluginFailedBrief,
-         .advice = failedPluginAdvice,
+         .sentence = PluginTexts::pluginFailed,
+         .brief = PluginTexts::pluginFailedBrief,
+         .advice = PluginTexts::failedPluginAdvice,
          .past = {QT_TR_NOOP("a plugin failed on {nodes}")}},
         {.code = Code::SettingMismatch,
          .severity = Severity::Warning,

@@ -75,6 +75,12 @@ bool isAcceptingInSilence(const Reachability &reachability)
            (reachability.detail.endsWith(AcceptedButSilent) || reachability.detail == StalledHandshake);
 }
 
+bool isBehindDeadEnd(const TargetFacts &node)
+{
+    const Outcome *last = lastResultOf(node);
+    return last && (last->status == 502 || last->status == 504);
+}
+
 void judgeWays(const RuleInput &input, const std::vector<TargetId> &drained, Findings &findings)
 {
     // The last figures of a node that users have left harm nobody.
@@ -90,7 +96,8 @@ void judgeWays(const RuleInput &input, const std::vector<TargetId> &drained, Fin
     const Outcome *last = proxy.isLive() ? lastResultOf(*proxy.facts) : nullptr;
     if (last && last->answered())
         excuseUnreachedNodes(input, *last, findings);
-    else if (last && !last->isFromNode && last->status < 500)
+    else if (last && !last->isFromNode && last->status < 500 &&
+             !QList{401, 403, 429}.contains(last->status)) // those may be meant for us alone
         raiseOtherSite(input, proxy, findings);
 }
 

@@ -192,7 +192,8 @@ private:
     {
         QSet<QString> alerted;
         for (const QJsonObject &alert : std::as_const(m_site.alerts)) {
-            if (alert[u"event"] == "resolved"_L1 && (!alert[u"unverified"].toBool() || alert[u"removed"].toBool()))
+            if (alert[u"event"] == "resolved"_L1 && !alert.contains(u"partOf") &&
+                (!alert[u"unverified"].toBool() || alert[u"removed"].toBool()))
                 alerted << u"%1 %2 %3 s"_s
                                .arg(alert[u"problem"][u"code"].toString(),
                                     alert[u"problem"][u"since"].toString().mid(11, 8))
@@ -214,20 +215,12 @@ private:
               (alerted - reported).values().join(u", ") + u" / "_s + (reported - alerted).values().join(u", "));
         grade("the status page agrees", isOnPage, page);
         for (const auto &[at, count] : m_counts) {
-            const auto [least, most] = std::minmax({incidentsAt(at), incidentsAt(at + 3000), incidentsAt(at + 8000)});
+            const auto [least, most] =
+                std::minmax({openAt(at).size(), openAt(at + 3000).size(), openAt(at + 8000).size()});
             grade("the metrics agree", least <= count && count <= most, QString::number(count));
         }
         if (m_isSteady)
             grade("a steady fault sends at most three messages", m_site.alerts.size() <= 3);
-    }
-
-    qsizetype incidentsAt(qint64 at) const
-    {
-        QSet<QString> numbers;
-        for (const QJsonObject &each : openAt(at))
-            numbers
-                << (each.contains(u"incident") ? each[u"incident"] : each[u"problem"][u"id"]).toVariant().toString();
-        return numbers.size();
     }
 
     UsedSite::Kind m_kind;

@@ -205,13 +205,16 @@ TEST(CountedOutage, AnotherSiteOrAnExpiredCertificateAtThePublicAddress)
         UsedSite site(UsedSite::Quiet);
         answerForProxy(site, reply);
         site.users->areLockedOut = true;
-        site.run(2min);
+        site.run(1min);
+        site.restartWatch();
+        site.run(1min);
         site.intercept = {};
         site.users->areLockedOut = false;
         site.runUntilCalm();
         ASSERT_EQ(eventsOf(site), "opened resolved");
         EXPECT_EQ(site.alerts.constFirst()[u"problem"][u"severity"].toString(), u"critical"_s);
-        EXPECT_NEAR(secondsOf(site, "outage"), 120, 15);
+        EXPECT_NEAR(secondsOf(site, "outage"), 120, 20);
+        EXPECT_EQ(secondsOf(site, "degraded"), 0);
     }
 }
 
@@ -232,6 +235,36 @@ TEST(CountedOutage, NodesThatHangWithoutAPublicAddress)
     site.suffer(u"node-hang:all"_s, 150s);
     site.runUntilCalm();
     EXPECT_NEAR(secondsOf(site, "outage"), 150, 20);
+}
+
+TEST(CountedOutage, OneServerBehindItsOwnWebServer)
+{
+    UsedSite site(UsedSite::Small, 1, [](QJsonObject &file) { file.remove(u"publicUrl"); });
+    site.intercept = [](const HttpRequest &) {
+        return FakeHttp::answer(502, "Bad Gateway", "Content-Type: text/html\r\n");
+    };
+    site.run(90s);
+    site.intercept = {};
+    site.runUntilCalm();
+    EXPECT_NEAR(secondsOf(site, "outage"), 90, 15);
+    EXPECT_THAT(site.transcript(), HasSubstr("[outage]"));
+}
+
+TEST(OneIncident, ASecondOutageIsToldAtOnceAndAnEffectsAlertEndsWithIt)
+{
+    UsedSite site(UsedSite::Quiet);
+    site.set(u"proxy-502"_s, true);
+    site.run(35s);
+    site.set(u"node-crash:all"_s, true);
+    site.run(1min);
+    site.set(u"proxy-502"_s, false);
+    site.set(u"node-crash:node1"_s, false);
+    site.run(150s);
+    ASSERT_EQ(site.openAlerts().size(), 1);
+    EXPECT_NE(site.openAlerts().at(0)[u"problem"][u"impact"][u"level"].toString(), u"outage"_s);
+    site.set(u"node-crash:node1"_s, true);
+    site.run(40s);
+    EXPECT_EQ(site.alerts.constLast()[u"problem"][u"impact"][u"level"].toString(), u"outage"_s);
 }
 
 TEST(CountedOutage, SixShortOnes)
