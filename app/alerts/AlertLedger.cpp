@@ -96,8 +96,10 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
         return {};
     if (!std::exchange(m_state, state)) { // a node may have been renamed since
         const Recovery recovery(*state);
-        for (Told &told : m_told)
+        for (Told &told : m_told) {
+            told.toldAt = now; // a new watch needs a while to know as much as the last one
             std::ranges::for_each(told.current.faults, [&recovery](TargetFault &fault) { recovery.check(fault); });
+        }
     }
     m_told.remove_if([&](Told &told) {
         const Incident &incident = incidents.continuationOf(told.current).incident;
@@ -114,23 +116,27 @@ QJsonArray AlertLedger::take(const ClusterStatePtr &state, IncidentTracker &inci
     const DiagnosisPtr diagnosis = diagnosisOf(stableOf(*state));
     auto settledAt = std::exchange(m_settledAt, {});
     for (const IncidentTrack &track : incidents.tracks()) {
-        const auto problem = std::ranges::find(diagnosis->problems, track.problemId, &Problem::id);
-        if (problem == diagnosis->problems.end() || track.incident.id == 0)
+        const auto found = std::ranges::find(diagnosis->problems, track.problemId, &Problem::id);
+        const Problem *problem = found == diagnosis->problems.end() ? nullptr : &*found;
+        // One that has gone since the last turn is still told, because the history will list it.
+        if (!problem && !settledAt.contains(track.incident.key))
             continue;
         Incident incident = track.incident;
         incident.acknowledgement = silences.acknowledgementOf(incident);
         incident.isInMaintenance = isMaintained(silences.maintenance, incident.targets, state->utc);
         const Milliseconds age(incident.first ? std::abs(incident.first->at.msecsTo(state->utc)) : 0);
-        const TimePoint settled = m_settledAt[incident.key] =
-            settledAt.try_emplace(incident.key, now + Settling - age).first->second;
-        if (!Notifier::isWorthTelling(incident, state->utc) ||
-            std::max(problem->severity, Severity::Warning) < m_least || now < settled)
+        const bool isSettled =
+            !problem || now >= (m_settledAt[incident.key] =
+                                    settledAt.try_emplace(incident.key, now + Settling - age).first->second);
+        if (incident.id == 0 || !isSettled || !Notifier::isWorthTelling(incident, state->utc) ||
+            std::max(problem ? problem->severity : incident.severity, Severity::Warning) < m_least)
             continue;
         const auto told = std::ranges::find(m_told, incident.key, [](const Told &each) { return each.current.key; });
-        if (told == m_told.end())
-            tell(m_told.emplace_back(), incident, *problem, now);
-        else if (told->isUnverified || told->isNewToReceiver || isUpdateDue(*told, incident, *problem, now))
-            tell(*told, incident, *problem, now);
+        if (told == m_told.end() && (problem || (incident.isOpen() && incident.problem.contains(u"id"))))
+            tell(m_told.emplace_back(), incident, problem, now);
+        else if (problem &&
+                 (told->isUnverified || told->isNewToReceiver || isUpdateDue(*told, incident, *problem, now)))
+            tell(*told, incident, problem, now);
     }
     if (m_least <= Severity::Warning)
         takeStep(step);
@@ -149,7 +155,7 @@ bool AlertLedger::endsAsEffect(Told &effect, const Told &cause, TimePoint now)
                    return each.isOpen && each.span.failing.contains(fault.activity);
                });
     };
-    if (effect.toldAt == TimePoint() || !std::ranges::all_of(effect.current.faults, isWell))
+    if (!std::ranges::all_of(effect.current.faults, isWell))
         effect.toldAt = now;
     if (now < effect.toldAt + UpdatePause)
         return false;
@@ -186,6 +192,7 @@ bool AlertLedger::isUpdateDue(const Told &told, const Incident &incident, const 
                               entryOf(cause.code).warmUp != WarmUp::Restarts &&
                               Milliseconds(cause.since.msecsTo(m_state->utc)) > UpdatePause;
     const bool isNews = isOtherStage || said.isFlapping ||
+                        (incident.code != said.code && !isOfFailedRequests(incident.code)) ||
                         (said.targets != incident.targets && cause.code == incident.code && !isShared(incident.code)) ||
                         (told.impact < UserImpact::Level::Outage &&
                          hasNew(problem.activities(), said.problem[u"activities"].toVariant().toStringList()));
@@ -193,17 +200,18 @@ bool AlertLedger::isUpdateDue(const Told &told, const Incident &incident, const 
            now >= told.toldAt + UpdatePause * (1 << std::clamp(told.updates - 3, 0, 4));
 }
 
-void AlertLedger::tell(Told &told, const Incident &incident, const Problem &problem, TimePoint now)
+void AlertLedger::tell(Told &told, const Incident &incident, const Problem *problem, TimePoint now)
 {
     const ClusterState &state = stableOf(*m_state);
-    const ProblemStory story = storyOf(state, problem);
-    const UserImpact impact = userImpactOf(state, problem);
+    const ProblemStory story = problem ? storyOf(state, *problem) : storyFrom(incident.problem);
+    const UserImpact impact =
+        problem ? userImpactOf(state, *problem) : userImpactFrom(incident.problem[u"impact"].toObject());
+    QJsonObject json = problem ? toJson(*state.file, *problem, story) : incident.problem;
     const Incident before = told.said;
-    QString id = before.problem[u"id"].toString(problem.id);
+    QString id = before.problem[u"id"].toString(json.value(u"id").toString());
     while (before.problem.isEmpty() &&
            std::ranges::any_of(m_told, [&id](const Told &other) { return other.said.problem[u"id"] == id; }))
         id += u'b';
-    QJsonObject json = toJson(*state.file, problem, story);
     json[u"id"] = id;
     json[u"since"] = incident.openedAt.toUTC().toString(Qt::ISODateWithMs);
     json[u"impact"] = toJson(impact);
@@ -219,8 +227,8 @@ void AlertLedger::tell(Told &told, const Incident &incident, const Problem &prob
         all.removeDuplicates();
         return all;
     };
-    json[u"activities"] = QJsonArray::fromStringList(
-        joined(before.problem[u"activities"].toVariant().toStringList() + problem.activities()));
+    json[u"activities"] = QJsonArray::fromStringList(joined(before.problem[u"activities"].toVariant().toStringList() +
+                                                            json.value(u"activities").toVariant().toStringList()));
     told = {incident,
             incident,
             incident.isFlapping ? std::max(told.impact, impact.level) : impact.level,

@@ -50,7 +50,7 @@ private:
 
     bool endsAsEffect(Told &effect, const Told &cause, TimePoint now);
     bool isUpdateDue(const Told &told, const Incident &incident, const Problem &problem, TimePoint now) const;
-    void tell(Told &told, const Incident &incident, const Problem &problem, TimePoint now);
+    void tell(Told &told, const Incident &incident, const Problem *problem, TimePoint now);
     void tellEnd(const Told &told, const Incident &incident);
     void takeStep(const QJsonObject &step);
     QJsonObject alertOn(const QString &event, const QJsonObject &problem) const;

@@ -110,7 +110,10 @@ Result<QString> runReport(const Invocation &invocation, const ReportCommand::Wis
 
     const std::vector<IncidentCase> &cases = source.value().cases();
     const auto foundAt = [](const IncidentCase &each) {
-        return std::pair(each.incident.openedAt.toSecsSinceEpoch(), each.severity());
+        return std::pair(
+            (each.incident.first && !each.incident.key.isEmpty() ? each.incident.first->at : each.incident.openedAt)
+                .toSecsSinceEpoch(),
+            each.severity());
     };
     const auto found = wish.incident.isEmpty() ? std::ranges::max_element(cases, {}, foundAt)
                                                : std::ranges::find_if(cases, [&wish](const IncidentCase &each) {

@@ -130,10 +130,19 @@ void IncidentTrack::dropCause()
     m_formerKin += std::exchange(m_kin, {});
 }
 
-bool IncidentTrack::hasLeftBehind(const ClusterFile &file, Code code, const QSet<QString> &kin, bool isOfRequests,
-                                  qint64 lastSign) const
+bool IncidentTrack::hasLeftBehind(const ClusterFile &file, const Finding &root, const QSet<QString> &kin,
+                                  bool isOfRequests, qint64 lastSign) const
 {
-    const bool wasEffect = std::ranges::count(incident.rows(), code, &Incident::code) > 0 &&
+    if (m_kin.intersects(kin) && !isOfRequests)
+        return false; // the fault itself is back
+    // Some effects only begin as the cause ends, such as a proxy that still avoids a node.
+    const bool hasJustGone =
+        problemId.isEmpty() && incident.isOpen() && !isOfRequests && lastSign < m_seenAt + usualCalmOf(file);
+    if (const auto gone = hasJustGone ? findingOf(file, incident) : std::nullopt) {
+        if (const std::vector<Finding> causes{*gone}; Causes(file, causes).causeOf(root))
+            return true;
+    }
+    const bool wasEffect = std::ranges::count(incident.rows(), root.code, &Incident::code) > 0 &&
                            std::ranges::all_of(kin, [&](const QString &each) {
                                return lastSign < m_effectsAt.value(each) + usualCalmOf(file);
                            });

@@ -41,7 +41,7 @@ public:
     /// not).
     bool isShownBy(const Problem &problem, qint64 allAwaySince) const;
     /// Whether such a problem only lingers after its cause. `lastSign` is its newest evidence.
-    bool hasLeftBehind(const ClusterFile &file, Code code, const QSet<QString> &kin, bool isOfRequests,
+    bool hasLeftBehind(const ClusterFile &file, const Finding &root, const QSet<QString> &kin, bool isOfRequests,
                        qint64 lastSign) const;
 
     void see(const ClusterState &state, const Problem &problem, const std::vector<TargetFault> &causes);

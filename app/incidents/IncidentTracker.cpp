@@ -177,7 +177,8 @@ void IncidentTracker::followTime(const ClusterState &state, bool isUnbroken)
     const bool isBroken = isNewWatch || (!isUnbroken && pause > 5000 + (2 * file.interval + file.timeout).count());
     if (isBroken || pause < 0)
         m_harms.interrupt(isNewWatch ? TimePoint::min() : state.at);
-    if (isBroken && !isNewWatch)
+    const bool isInterrupted = isNewWatch || (isBroken && pause > 120'000 + 2 * file.interval.count());
+    if (isInterrupted && !isNewWatch)
         m_staleUntil = now + (file.interval + file.timeout).count();
     m_staleUntil += std::min<qint64>(pause, 0);
     for (IncidentTrack &track : m_tracks) {
@@ -185,7 +186,7 @@ void IncidentTracker::followTime(const ClusterState &state, bool isUnbroken)
             track.incident.key = u"stored-%1"_s.arg(track.incident.id);
         if (pause < 0)
             track.setClockBack(-pause);
-        else if (isBroken && entryOf(track.incident.code).rank != Rank::Computer)
+        else if (isInterrupted && entryOf(track.incident.code).rank != Rank::Computer)
             track.interrupt(now, m_staleUntil);
     }
     m_harms.take(state);
@@ -207,8 +208,8 @@ IncidentTrack *IncidentTracker::trackFor(const ClusterState &state, const Proble
             ? m_harms.lastFailureOf(problem)
             : 0;
     for (IncidentTrack &each : m_tracks) {
-        if (each.incident.id > 0 &&
-            each.hasLeftBehind(*state.file, code, kin, failedAt > 0, failedAt > 0 ? failedAt : m_watchedAt)) {
+        if (each.incident.id > 0 && each.hasLeftBehind(*state.file, problem.cause(), kin, failedAt > 0,
+                                                       failedAt > 0 ? failedAt : m_watchedAt)) {
             each.hasRemains = true;
             return nullptr;
         }

@@ -47,7 +47,7 @@ struct StoredFinding
 };
 
 /// Empty if only the symptom is known.
-QString pastCause(const Incident &incident, const StoredFinding &stored, const Wording &wording)
+QString pastCause(const Incident &incident, const StoredFinding &stored, const Wording &wording, bool followsLoss)
 {
     const Phrases phrases(wording.language(), &stored.file);
     const std::vector<TargetId> &targets = stored.finding.targets;
@@ -65,7 +65,7 @@ QString pastCause(const Incident &incident, const StoredFinding &stored, const W
                         {{"part", phrases.text({part->title.constData()})}});
         // The reason is only known in the present tense, so it is quoted.
         const QString why = partCause(phrases, stored.finding);
-        return incident.key.isEmpty() || why.isEmpty()
+        return incident.key.isEmpty() || why.isEmpty() || !followsLoss
                    ? fault
                    : phrases.say({QT_TRANSLATE_NOOP("Wording", "“{finding}”")}, {{"finding", why}});
     }
@@ -182,8 +182,8 @@ QString incidentTitle(const IncidentCase &of, const Wording &wording)
     const StoredFinding stored(incident, of.blamed(), incident.evidence);
     const Phrases phrases(wording.language(), &stored.file);
     const QString loss = incidentLosses(of, wording).value(0);
-    const QString cause = pastCause(incident, stored, wording);
     const QString vague = phrases.text({QT_TRANSLATE_NOOP("Wording", "degraded service")});
+    const QString cause = pastCause(incident, stored, wording, !loss.isEmpty() && loss != vague);
     QString title = !cause.isEmpty() ? cause : !loss.isEmpty() ? loss : vague;
     if (!cause.isEmpty() && !loss.isEmpty() && loss != vague)
         title = phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause}: {why}")}, {{"clause", loss}, {"why", cause}});

@@ -121,7 +121,7 @@ void trayShowsTheWorstAndObeys()
 
     host.ask(u"click Acknowledge All"_s);
     ASSERT_TRUE(waitFor([&] { return desk.history->openIncidents().at(0).acknowledgement.has_value(); }));
-    EXPECT_FALSE(desk.history->openIncidents().at(1).isRoot()) << "both are one problem";
+    EXPECT_EQ(desk.history->openIncidents().size(), 1U) << "both are one problem";
     host.ask(u"click Pause"_s);
     EXPECT_TRUE(waitFor([&] { return desk.clusters.state(desk.key)->isPaused; }));
     host.ask(u"click Quit"_s);

@@ -248,17 +248,17 @@ void gradeSeeds(UsedSite::Kind kind, const QString &usual)
 
 TEST(Graded, ABusyCluster)
 {
-    gradeSeeds(UsedSite::Busy, u"1-3"_s);
+    gradeSeeds(UsedSite::Busy, u"2-3"_s);
 }
 
 TEST(Graded, AQuietCluster)
 {
-    gradeSeeds(UsedSite::Quiet, u"1"_s);
+    gradeSeeds(UsedSite::Quiet, u"2"_s);
 }
 
 TEST(Graded, OneServerWithoutMetrics)
 {
-    gradeSeeds(UsedSite::Small, u"1-2"_s);
+    gradeSeeds(UsedSite::Small, u"2"_s);
 }
 
 } // namespace

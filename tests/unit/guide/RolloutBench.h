@@ -71,7 +71,10 @@ public:
     void look()
     {
         cluster.bench.evaluator().expect(rollout->expectations());
-        const ClusterStatePtr state = cluster.sweep();
+        show(cluster.sweep());
+    }
+    void show(const ClusterStatePtr &state)
+    {
         incidents.take(*state);
         incidents.attachTo(*state);
         rollout->observe(state);

@@ -242,7 +242,7 @@ TEST(Rollback, AFailedStartIsOneStoryFromItsRemedyToTheReport)
                                                              {u"role"_s, u"end"_s},
                                                              {u"known"_s, u"config-owner"_s},
                                                              {u"logged"_s, u"denied"_s}};
-    bench.rollout->observe(explained);
+    bench.show(explained);
     const StepAdvice stall = stallOf(*bench.rollout, seen->utc).value_or(StepAdvice());
     EXPECT_THAT(joined(stall.details), HasSubstr("app2 cannot start: the server may not read"));
     ASSERT_EQ(stall.commands.size(), 2U);
@@ -262,7 +262,7 @@ TEST(Rollback, AFailedStartIsOneStoryFromItsRemedyToTheReport)
     const ProcedurePlan back = planRollback(bench.rollout->state(), *seen).value();
     bench.path = rollbackJournalOf(bench.path);
     bench.start(back);
-    bench.rollout->observe(seen);
+    bench.show(seen);
     bench.rollout.reset();
     bench.continueFrom(bench.path);
     for (int i = 0; i < 20 && !bench.cluster.nodes[1].isRunning; ++i) {
@@ -288,7 +288,7 @@ TEST(Safety, ANodeThatIsBeingAddedIsLeftOutUntilItStarts)
     for (const Check &check : preflightOf(u"add-node"_s, *before, {}, {}, u"app2"_s))
         EXPECT_THAT(check.message.toStdString(), testing::Not(HasSubstr("app2")));
     bench.start(bench.plan(u"add-node"_s), 15s);
-    bench.rollout->observe(bench.cluster.last);
+    bench.show(bench.cluster.last);
     bench.look();
     EXPECT_EQ(bench.cluster.last->state, State::Ok);
     ASSERT_TRUE(bench.run());

@@ -151,6 +151,14 @@ TEST_F(IncidentTrackerTest, WhatOutlivesItsCauseIsToldOfThen)
     EXPECT_EQ(kinds(at(105, {missing})), std::vector{Kind::Closed});
 }
 
+TEST_F(IncidentTrackerTest, WhatOnlyBeginsAsItsCauseEndsIsNoNewIncident)
+{
+    at(0, {finding(Code::NodeUnreachable, {2})});
+    at(5, {finding(Code::NodeWebsocketRefused, {2})});
+    EXPECT_TRUE(book.tracks().front().hasRemains);
+    EXPECT_EQ(book.tracks().size(), 1U);
+}
+
 TEST_F(IncidentTrackerTest, ADeadProxyIsOneIncident)
 {
     for (int s = 0; s <= 90; s += 15)
