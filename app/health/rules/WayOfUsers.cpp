@@ -26,11 +26,15 @@ bool isOutOfReach(const TargetInput &target)
 void excuseUnreachedNodes(const RuleInput &input, const Outcome &throughProxy, Findings &findings)
 {
     TimePoint since = TimePoint::min();
+    const Reachability &proxy = input.target(input.file->proxyId()).facts->reachability;
     for (const TargetInput &each : input.targets) {
-        if (each.settings->isNode() && !isOutOfReach(each))
+        if (!each.settings->isNode())
+            continue;
+        // After an outage of everything, the proxy may only be the first that was asked again.
+        const Outcome *last = isOutOfReach(each) ? lastResultOf(*each.facts) : nullptr;
+        if (!last || (proxy.beganWhileWatched && last->at - last->latency <= proxy.answersSince))
             return;
-        if (each.settings->isNode())
-            since = std::max(since, each.facts->reachability.silentSince);
+        since = std::max(since, each.facts->reachability.silentSince);
     }
     if (input.file->nodes.empty() || throughProxy.at < since - input.file->interval)
         return;
