@@ -285,7 +285,9 @@ TEST_F(SharedHistory, PassesBetweenServiceAndWindowAndLosesNothing)
     EXPECT_EQ(service->history.troubles() + window->history.troubles(), QStringList());
     window->startedAt = clock.utc();
     const QDateTime since = std::exchange(downSince, {});
-    tick(1s); // the window's watch has yet to confirm it
+    service->isAsleep = true;
+    tick(1s); // only the window's watch has yet to confirm it
+    service->isAsleep = false;
     downSince = since;
     tick(1s);
     EXPECT_EQ(window->history.openIncidents().at(0).times, 1);

@@ -96,9 +96,11 @@ TEST_F(Activities, HealthyOnesHaveFiguresAndUnusedOnesAreUnknown)
 {
     rounds(8, {{"login", 200, 9, 0.2}, {"login", 401, 1, 0.2}, {"searchPostsInTeam", 501, 9}});
     EXPECT_EQ(bytes(row("login").toObject()),
-              R"({"failedShare":0.1,"id":"login","meanMs":200,"perMinute":120,"state":"ok"})");
+              R"({"failedShare":0.1,"id":"login","lastSuccess":"2026-11-20T20:02:00.000Z",)"
+              R"("meanMs":200,"perMinute":120,"state":"ok","witnesses":["metrics"]})");
     EXPECT_EQ(bytes(row("search").toObject()),
-              R"({"failedShare":null,"id":"search","meanMs":null,"perMinute":0,"state":"unknown"})");
+              R"({"failedShare":null,"id":"search","lastSuccess":null,)"
+              R"("meanMs":null,"perMinute":0,"state":"unknown","witnesses":["metrics"]})");
     EXPECT_EQ(level(), u"none"_s);
 }
 
