@@ -242,8 +242,11 @@ void WayTracker::add(const ActivityRound &round, const NodeTimers &timers)
     m_all.failures.add(sum, contextOf(way, round, round.seconds, due));
     m_all.slowness.add(*way.activity, sum, limit, round.isLast);
     Attempts slow = addToNodes(round, sum, limit);
-    // One slow node must not raise the usual time of all.
-    if (std::ranges::any_of(m_nodes, [](const auto &each) { return each.second.slowness.isSlow(); }))
+    // One slow node must not raise the usual time of all. In a young watch, it would before it is proven slow.
+    if (std::ranges::any_of(m_nodes, [this](const auto &each) {
+            const SlownessTrack &own = each.second.slowness;
+            return own.isSlow() || (m_watched < 120 && own.rounds() > 1);
+        }))
         m_all.slowness.unlearn(m_calm);
     else if (std::ranges::none_of(m_nodes, [](const auto &each) { return each.second.slowness.rounds() > 0; }))
         m_calm = m_all.slowness;
