@@ -90,6 +90,16 @@ QJsonObject tallyJson(const UptimeTally &tally)
             {u"availability"_s, share ? QJsonValue(*share) : QJsonValue()}};
 }
 
+/// Scripts also look for an activity that nobody tried. Only those that were tried tell the product.
+bool couldBeCounted(const Activity &activity, const Availability &availability)
+{
+    const auto isOfItsProduct = [&activity](const Availability::Row &each) {
+        return each.activity && each.activity->product == activity.product;
+    };
+    return availability.good.contains(UptimeSpan::Basis::Users) && !activity.row[u"ways"][0][u"unproven"].toBool() &&
+           (availability.rows.size() == 1 || std::ranges::any_of(availability.rows, isOfItsProduct));
+}
+
 } // namespace
 
 QByteArray periodReport(const PeriodInput &period, ReportFormat format)
@@ -102,11 +112,12 @@ QJsonObject periodJson(const PeriodInput &period)
 {
     const Availability availability(period.uptime, period.from, period.to);
     QJsonArray activities;
-    for (const Availability::Row &row : availability.rows) {
-        if (!row.activity)
+    for (const Activity &activity : allActivities()) {
+        const auto row = std::ranges::find(availability.rows, &activity, &Availability::Row::activity);
+        if (row == availability.rows.end() && !couldBeCounted(activity, availability))
             continue;
-        QJsonObject each = tallyJson(row.total);
-        each[u"id"] = row.activity->id;
+        QJsonObject each = tallyJson(row == availability.rows.end() ? UptimeTally() : row->total);
+        each[u"id"] = activity.id;
         activities += each;
     }
     QJsonArray incidents;

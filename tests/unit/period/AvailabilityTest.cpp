@@ -133,6 +133,18 @@ TEST_F(Uptime, MatchesASeededMonth)
     EXPECT_FALSE(failed.contains(u"mail"_s));
 }
 
+TEST_F(Uptime, AnActivityThatNobodyTriedKeepsItsRowWithoutAFigure)
+{
+    const UptimeSpan span{.from = 0, .to = 60'000, .seen = {u"post"_s}, .basis = UptimeSpan::Basis::Users};
+    const QJsonObject json = periodJson({.to = span.to, .uptime = {span}});
+    std::map<QString, QJsonValue> shares;
+    for (const QJsonValue each : json[u"activities"].toArray())
+        shares[each[u"id"].toString()] = each[u"availability"];
+    EXPECT_EQ(shares.at(u"post"_s).toDouble(), 1);
+    EXPECT_TRUE(shares.at(u"search"_s).isNull());
+    EXPECT_FALSE(shares.contains(u"mail"_s));
+}
+
 TEST_F(Uptime, IsNeverRoundedUpToAHundredNorCountedTwice)
 {
     const Availability month(
