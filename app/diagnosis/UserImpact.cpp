@@ -4,9 +4,9 @@
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/outcomes/UserOutcome.h"
 #include "health/activities/ActivityCauses.h"
-#include "health/activities/ActivityLedger.h"
 #include "health/activities/ActivityStates.h"
 #include "health/activities/ActivityWording.h"
+#include "health/activities/Doubts.h"
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/Sources.h"
 #include "health/parts/PartSubject.h"
@@ -70,6 +70,8 @@ public:
             if (target->settings.isNode())
                 count(target->facts);
         }
+        if (state.activities && state.activities->log && m_counting == 0)
+            countLogged(*state.activities->log);
     }
 
     UserImpact judge() const
@@ -142,6 +144,17 @@ private:
         m_requests.count += facts.traffic->recent().count;
         m_requests.failed += facts.traffic->recent().failed;
         m_isAnyHigh = m_isAnyHigh || facts.traffic->isHigh();
+    }
+
+    void countLogged(const WitnessReadings &log)
+    {
+        m_counting = m_state.file->nodes.size() - m_away;
+        for (const WayReading &each : log.ways) {
+            if (each.perMinute == 0 && each.workedAt < m_state.at - std::chrono::minutes(5))
+                continue;
+            m_requests.count += each.recent.count();
+            m_requests.failed += each.failing.isProven ? each.recent.failed() : each.recent.broken;
+        }
     }
 
     /// Users also notice what is planned, or what the cluster file calls harmless.
@@ -303,6 +316,8 @@ private:
 
     UserImpact withoutFailures() const
     {
+        if (const QString doubt = m_isAnyHigh ? QString() : doubtClause(m_state, m_phrases); !doubt.isEmpty())
+            return {ImpactLevel::Unknown, share(), m_phrases.sentence({doubt})};
         const std::size_t live = m_state.file->nodes.size() - m_away;
         const bool isCounted = m_counting == live && share();
         if (!isCounted && (live == 0 || m_delivering < live))

@@ -27,7 +27,7 @@ struct UserImpact
 /// Of these findings, the one that tells best what users cannot do: the gravest, and of those the oldest. May be null.
 const Finding *leadingLoss(std::initializer_list<const std::vector<Finding> *> lists);
 
-/// From the nodes' counters, the canary and our requests through the proxy. None needs evidence.
+/// From the access log, the nodes' counters, the canary and our requests through the proxy. None needs evidence.
 UserImpact userImpactOf(const ClusterState &state, const Wording &wording = {});
 /// The same for one problem of its stable state alone.
 UserImpact userImpactOf(const ClusterState &state, const Problem &problem, const Wording &wording = {});

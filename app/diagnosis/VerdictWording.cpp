@@ -7,6 +7,7 @@
 #include "diagnosis/GroupWording.h"
 #include "diagnosis/UserImpact.h"
 #include "health/Healthy.h"
+#include "health/activities/Doubts.h"
 #include "health/catalogue/Entry.h"
 #include "health/tracking/WorkInProgress.h"
 #include "health/wording/CauseWording.h"
@@ -462,6 +463,8 @@ QString Verdict::text()
         return m_phrases.sentence({offline()});
     switch (m_state.state) {
     case State::Ok:
+        if (const QString doubt = doubtClause(m_state, m_phrases); !doubt.isEmpty())
+            return m_phrases.sentence({doubt});
         saySecrets();
         sayWork();
         sayWaived();

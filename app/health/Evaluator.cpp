@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/EvaluatorPrivate.h"
 
+#include "cluster/RuleSettings.h"
 #include "health/OwnRequests.h"
+#include "health/activities/Doubts.h"
 #include "health/catalogue/Entry.h"
 #include "health/tracking/DatabaseRechecks.h"
 
@@ -84,9 +86,16 @@ void Evaluator::observe(const Observation &observation)
         return;
     if (const QString &probe = observation.spec->id; probe.startsWith(OwnRequestPrefix))
         return m->activities.subtract(id, probe.mid(OwnRequestPrefix.size()), observation.outcome);
-    if (const auto *known = observation.facts.empty() ? nullptr : std::get_if<InspectionFact>(observation.facts.data());
-        known && known->topic == RecalledTopic)
-        return m->activities.recall(known->result);
+    m->firstAnswerAt = std::min(m->firstAnswerAt, observation.outcome.at);
+    const auto *told = observation.facts.empty() ? nullptr : std::get_if<InspectionFact>(observation.facts.data());
+    if (told && told->topic == RecalledTopic)
+        return m->activities.recall(told->result);
+    if (told && told->topic == AccessTopic)
+        m->isDirty |= m->activities.log().add(told->result, observation.outcome.at,
+                                              std::chrono::duration<double>(m->file.rules->slow).count());
+    if (m->file.isNode(id) &&
+        std::ranges::any_of(observation.facts, [&](const Fact &each) { return showsChange(each, facts(id)); }))
+        m->activities.changedAt = observation.outcome.at;
     // The network is back, and what failed without it says nothing of the others.
     const auto isOfWay = [](const Finding &each) {
         return each.code == Code::SelfPath && each.evidence.contains(u"throughProxy");
@@ -164,7 +173,7 @@ Evaluation Evaluator::conclude()
 {
     Evaluation evaluation;
     evaluation.isOffline = m->wasOffline;
-    evaluation.activities = m->activities.readings();
+    evaluation.activities = m->activities.readings(m->input.now, m->file);
     for (auto &[key, entry] : m->lasting)
         entry.isSeen = false;
     evaluation.findings.reserve(m->proposals.size());

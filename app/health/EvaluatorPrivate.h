@@ -57,6 +57,7 @@ struct Evaluator::Private
     void fillInput(TimePoint now, const QDateTime &utc);
     void readAgain(TimePoint now);
     void readCountersAgain();
+    void keepSampling();
     void noteRoundOfActivities();
     void askProxyAgain();
     void compareGoroutines(const std::vector<TargetId> &peers);
@@ -77,6 +78,8 @@ struct Evaluator::Private
     MemberMatcher match;
     ProxyDistribution proxyDistribution;
     ActivityLedger activities;
+    TimePoint firstAnswerAt = TimePoint::max();
+    TimePoint sampledAt = TimePoint::min(); ///< see keepSampling()
     std::vector<MemberView> views;
     std::vector<MemberView> gossipViews;
     std::vector<std::optional<Member>> rows; ///< copies: lists may be replaced before the next evaluate()

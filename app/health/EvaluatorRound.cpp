@@ -223,6 +223,18 @@ void Evaluator::Private::readCountersAgain()
     }
 }
 
+/// A single round in doubt reads the counters again and again, but leaves one timeout for a look at the logs.
+void Evaluator::Private::keepSampling()
+{
+    const TimePoint next = input.now + std::chrono::seconds(2);
+    if (options.attempts < 2 || input.now < sampledAt || next - file.timeout - file.retryAfter > firstAnswerAt)
+        return;
+    sampledAt = next;
+    activities.awaitAnotherRound();
+    for (const TargetId id : readAgainForRates)
+        rechecks.push_back(Recheck{id, targets[id.index()].facts.metrics->probe, next, true});
+}
+
 /// Once an activity works on a node again, its failures no longer set that node apart from its peers.
 void Evaluator::Private::noteRoundOfActivities()
 {
@@ -309,6 +321,12 @@ std::vector<ProposedFinding> Evaluator::Private::runRules(bool &offline)
     judgeWorkload(input, findings);
     judgeWays(input, drained, findings);
     addActivityFindings(input, activities, findings);
+    if (options.isOneRound && plannedWork.isEmpty()) {
+        const std::size_t known = findings.proposed.size();
+        addUnconfirmedFailures(input, activities, findings);
+        if (findings.proposed.size() > known && !findings.proposed.back().finding.evidence.contains(u"proxyStatus"))
+            keepSampling();
+    }
     addLogFindings(input, findings);
     addHostCauses(input, findings);
     addPartFacts(input, findings);

@@ -3,6 +3,7 @@
 #include "incidents/HarmBook.h"
 
 #include "health/activities/ActivityCauses.h"
+#include "health/activities/ActivityLedger.h"
 #include "health/catalogue/Entry.h"
 #include "health/parts/PartKind.h"
 
@@ -51,7 +52,8 @@ void HarmBook::take(const ClusterState &state)
     if (m_now - m_strayedAt > 3 * m_interval)
         m_strays.clear();
     if (const qint64 failed = m_counter.take(state); failed > 0) {
-        m_strays[{}] += failed;
+        const bool isLogged = state.activities && std::ranges::any_of(state.activities->ways, &WayReading::isLogged);
+        m_strays[{}] += isLogged ? 0 : failed;
         m_strayedAt = m_now;
     }
     const bool isOwnWay = isOnlyOwnWayBroken(stableOf(state));

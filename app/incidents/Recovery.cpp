@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "incidents/Recovery.h"
 #include "cluster/RuleSettings.h"
+#include "health/activities/ActivityCauses.h"
+#include "health/activities/ActivityLedger.h"
 #include "health/catalogue/Entry.h"
 #include "health/catalogue/Sources.h"
 #include "health/state/Databases.h"
@@ -84,7 +86,9 @@ Recovery::Proof Recovery::check(TargetFault &fault) const
         fault.target = target->settings.name;
         fault.address = lastingAddressOf(target->settings);
     }
-    const QStringList sources = target ? evidenceFor(fault, *target) : QStringList();
+    QStringList sources = target ? evidenceFor(fault, *target) : QStringList();
+    if (sources.isEmpty() && isOfActivity(fault.code) && m_state.activities && m_state.activities->log)
+        sources << u"metrics"_s; // the access log stands in for them
     if (const auto present = m_present.find(fault.kin()); present != m_present.end()) {
         fault.sources += sources;
         fault.sources.removeDuplicates();
@@ -94,7 +98,7 @@ Recovery::Proof Recovery::check(TargetFault &fault) const
         return Proof::Well;
     if (fault.target.isEmpty()) {
         const auto shows = [&fault](const TargetStatePtr &each) { return !evidenceFor(fault, *each).isEmpty(); };
-        return std::ranges::any_of(m_state.targets, shows) ? Proof::Well : Proof::Unseen;
+        return !sources.isEmpty() || std::ranges::any_of(m_state.targets, shows) ? Proof::Well : Proof::Unseen;
     }
     if (!target)
         return m_state.file->kubernetes && fault.address.isEmpty() ? ofReplacedPod() : Proof::Removed;

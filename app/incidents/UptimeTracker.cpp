@@ -40,7 +40,7 @@ std::optional<UptimeSpan> momentOfUptime(const ClusterState &state, bool isAnnou
     for (const ActivityState &each : activitiesOf(state)) {
         if (each.level != ActivityState::Level::Unknown || each.lastSuccess > state.utc.addSecs(-3600))
             span.seen += each.type->id;
-        if (each.witnesses.contains(u"metrics"))
+        if (each.witnesses.contains(u"metrics") || each.witnesses.contains(u"access-log"))
             span.basis = UptimeSpan::Basis::Users;
     }
     return span;
@@ -101,7 +101,9 @@ void UptimeTracker::addFailures(const HarmBook &harms, qint64 now)
              (isService ? run.doubtFrom == run.from && run.isOpen() : run.refused < 3)))
             continue;
         const bool isRetracted = run.endedAt == run.doubtFrom;
-        const qint64 until = run.isOnlyLogged ? run.to : run.isOpen() ? now : run.endedAt;
+        // One phone that lost its network says nothing of the rest of the night.
+        const bool isOneDrop = !isService && run.outcomes == 1 && run.failed == 0 && run.givenUp > 0;
+        const qint64 until = run.isOnlyLogged || isOneDrop ? run.to : run.isOpen() ? now : run.endedAt;
         report({run.doubtFrom, until, isRetracted ? UptimeSpan::Level::Served : UptimeSpan::Level::Unclear}, run, 1);
         const bool isOutage =
             isService && !isRetracted && !harms.isClaimed(run) && run.failed >= (run.isConfirmed ? 1 : 2);

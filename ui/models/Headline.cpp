@@ -6,6 +6,7 @@
 #include "diagnosis/UserImpact.h"
 #include "diagnosis/VerdictWording.h"
 #include "health/Healthy.h"
+#include "health/activities/Doubts.h"
 #include "health/state/Coverage.h"
 #include "health/tracking/TargetTracker.h"
 #include "health/tracking/UserTraffic.h"
@@ -132,6 +133,8 @@ Headline Headline::of(const Timeline &clusters, ClusterKey cluster)
     line.isGrey = stableOf(worst)->isOffline || worst->isPaused;
     line.verdict = verdictOf(*worst, words::wording());
     tellProblem(line, *worst);
+    if (line.state == State::Ok && isInDoubt(*worst))
+        line.state = State::Unknown;
     if (keys.size() == 1)
         tellCoverage(line, *worst);
     int nodes = 0;

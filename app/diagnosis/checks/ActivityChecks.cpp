@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "diagnosis/checks/Examination.h"
+#include "health/activities/AccessRound.h"
 #include "health/activities/ActivityCauses.h"
 #include "health/activities/ActivityStates.h"
 #include "health/catalogue/Entry.h"
@@ -35,7 +36,12 @@ void checkActivities(Examination &exam)
         return;
     if (cause.evidence[u"timeIn"] == "elsewhere"_L1)
         exam.ruledOut(QT_TRANSLATE_NOOP("Wording", "database queries do not account for the extra time"), {});
-    if (cause.evidence[u"refused"].toBool())
+    if (const int status = cause.evidence[u"proxyStatus"].toInt(); status > 0)
+        exam.found(status == LoggedAttempts::LeftEarly
+                       ? QT_TRANSLATE_NOOP("Wording", "the access log shows that users gave up waiting for an answer")
+                       : QT_TRANSLATE_NOOP("Wording", "the access log shows HTTP {status} for the last failed attempt"),
+                   {{"status", QString::number(status)}});
+    else if (cause.evidence[u"refused"].toBool())
         exam.found(
             QT_TRANSLATE_NOOP(
                 "Wording", "the usual successes are missing, although the nodes count few or no server errors for it"),

@@ -88,6 +88,13 @@ void FailureRuns::succeed(const UserOutcome &outcome, bool isOuter, qint64 inter
 
 bool FailureRuns::add(const UserOutcome &outcome, qint64 interval)
 {
+    if (outcome.subject == UserOutcome::Service && outcome.witness == UserOutcome::Witness::AccessLog) {
+        // Our own requests date such an outage; the log adds how many users met it.
+        if (FailureRun *run = newest(outcome.subject, true);
+            run && (run->isOpen() || run->endedAt > outcome.from - interval))
+            run->requests += outcome.lost();
+        return false;
+    }
     const double attempts = outcome.worked + outcome.lost();
     if (attempts == 0) {
         if (FailureRun *run = newest(outcome.subject, true);

@@ -11,7 +11,7 @@ namespace rollcall {
 struct UserOutcome
 {
     /// The nearest to users first.
-    enum class Witness { Metrics, Canary, Probe, Log };
+    enum class Witness { AccessLog, Metrics, Canary, Probe, Log };
 
     // What all users need.
     static constexpr QLatin1StringView Service{"service"};

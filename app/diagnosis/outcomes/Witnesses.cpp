@@ -51,7 +51,7 @@ void countFailure(const Outcome &answer, UserOutcome &outcome)
 
 std::vector<UserOutcome> Witnesses::take(const ClusterState &state)
 {
-    readCounters(state);
+    readAttempts(state);
     if (state.file->hasProxy() && !state.targets.empty())
         readProxy(state);
     readNodes(state);
@@ -70,34 +70,70 @@ UserOutcome *Witnesses::addAnswer(const ClusterState &state, const QString &subj
         UserOutcome{subject, UserOutcome::Witness::Probe, utcMsOf(state, at) - waited, utcMsOf(state, at)});
 }
 
-void Witnesses::readCounters(const ClusterState &state)
+void Witnesses::readAttempts(const ClusterState &state)
 {
-    if (!state.activities || (m_readings && m_readings->at == state.activities->at))
+    const std::shared_ptr<const ActivityReadings> &now = state.activities;
+    if (now && now->counters && (!m_counted || m_counted->counters->at != now->counters->at)) {
+        readRound(state, *now->counters, m_counted ? &*m_counted->counters : nullptr);
+        m_counted = now;
+    }
+    if (!now || !now->log || !state.file->hasProxy())
         return;
-    const auto before = std::exchange(m_readings, state.activities);
-    const TimePoint from = before ? std::min(before->to, m_readings->from) : m_readings->from;
+    const Outcome *atProxy = lastResultOf(state.target(state.file->proxyId()).facts);
+    if (std::ranges::none_of(state.targets, isServingNode) || (atProxy && isOfSilentNode(atProxy->status)))
+        m_awayAt = state.at;
+    // The first reading reaches back to before the watch.
+    if (const auto before = std::exchange(m_logged, now); before && before->log->at != now->log->at)
+        readRound(state, *now->log, &*before->log);
+}
+
+void Witnesses::readRound(const ClusterState &state, const WitnessReadings &round, const WitnessReadings *before)
+{
+    const TimePoint from = before ? std::min(before->to, round.from) : round.from;
     if (from < m_since)
         return;
-    m_countedUntil = utcMsOf(state, m_readings->to);
-    for (const WayReading &each : m_readings->ways) {
+    const qint64 until = utcMsOf(state, round.to);
+    std::map<const Activity *, UserOutcome> outcomes;
+    QSet<const Activity *> endedBadly;
+    for (const WayReading &each : round.ways) {
+        if (std::ranges::find(state.activities->ways, each.way, &WayReading::way)->isLogged != each.isLogged)
+            continue;
         const QString &id = each.way->activity->id;
-        Attempts added = each.total;
-        for (std::size_t i = 0; before && i < before->ways.size(); ++i)
-            added = before->ways[i].way == each.way ? added - before->ways[i].total : added;
+        const auto witness = each.isLogged ? UserOutcome::Witness::AccessLog : UserOutcome::Witness::Metrics;
+        const WayReading *known = before ? before->find(each.way) : nullptr;
+        Attempts added = known ? each.total - known->total : each.total;
+        double givenUp = std::max(0.0, each.givenUp - (known ? known->givenUp : 0));
         if (each.way->isUnproven && std::exchange(added.worked, 0) > 0 && !m_unproven.contains(id))
             m_unproven[id] = utcMsOf(state, from);
-        if (added.count() == 0 || (each.way->isUnproven && !each.failing.isLikely))
+        if (isOfSilentNode(each.status) && m_awayAt >= from && added.broken + givenUp > 0)
+            m_outcomes.push_back({UserOutcome::Service, witness, utcMsOf(state, from), until, 0,
+                                  std::exchange(added.broken, 0) + std::exchange(givenUp, 0)});
+        if (added.count() + givenUp == 0 || (each.way->isUnproven && !each.failing.isLikely))
             continue;
-        if (m_outcomes.empty() || m_outcomes.back().subject != id)
-            m_outcomes.push_back({id, UserOutcome::Witness::Metrics, utcMsOf(state, from), m_countedUntil});
-        UserOutcome &outcome = m_outcomes.back();
+        UserOutcome &outcome =
+            outcomes.try_emplace(each.way->activity, UserOutcome{id, witness, utcMsOf(state, from), until})
+                .first->second;
         outcome.worked += added.worked;
         outcome.failed += added.broken;
         outcome.refused += added.refused;
-        outcome.waited = std::max(outcome.waited,
-                                  qint64(1000 * std::min(600.0, added.failedSeconds / std::max(1.0, added.failed()))));
+        outcome.givenUp += givenUp;
+        // Where the log has no times, users may have waited since the last success.
+        const double waited = each.status == LoggedAttempts::LeftEarly || each.status == 504 ? 30 : 0;
+        outcome.waited = std::max(
+            outcome.waited,
+            qint64(1000 * std::min(600.0, added.failedSeconds > 0 ? added.failedSeconds / std::max(1.0, added.failed())
+                                                                  : waited)));
         outcome.isConfirmed |= each.failing.isLikely || (!each.way->isPublic && added.refused > added.worked + 2);
-        m_attemptedAt[id] = m_countedUntil;
+        if (!each.isLogged || each.streak.count() > 0)
+            endedBadly << each.way->activity;
+        m_attemptedAt[id] = until;
+    }
+    for (const auto &[activity, outcome] : outcomes) {
+        m_outcomes.push_back(outcome);
+        // The last of a few attempts has worked, and no other may follow for hours.
+        if (!endedBadly.contains(activity) && outcome.worked > 0 && outcome.lost() > 0 &&
+            outcome.worked + outcome.lost() < 6)
+            m_outcomes.push_back({outcome.subject, outcome.witness, outcome.to, outcome.to, 1});
     }
 }
 
@@ -159,6 +195,12 @@ void Witnesses::readCanary(const ClusterState &state, const TargetFacts &node)
         const Outcome *last = canaryAttemptAt(activity, node, hasWorked);
         if (!last || utcMsOf(state, last->at - 3 * state.file->interval) < m_attemptedAt.value(activity.id))
             continue;
+        // It goes straight to a node, with its own rights, so it may pass where users do not.
+        if (hasWorked && state.activities &&
+            std::ranges::any_of(state.activities->ways, [&activity](const WayReading &each) {
+                return each.way->activity == &activity && each.streak.count() > 0 && !each.streak.isExcused;
+            }))
+            continue;
         if (UserOutcome *outcome = addAnswer(state, activity.id, last->at, last->latency / 1ms)) {
             outcome->witness = UserOutcome::Witness::Canary;
             hasWorked ? void(++outcome->worked) : countFailure(*last, *outcome);
@@ -183,7 +225,9 @@ void Witnesses::readLogs(const ClusterState &state)
             continue;
         m_loggedAt[activity->id] = to;
         m_unproven.remove(activity->id);
-        const bool isCounted = m_countedUntil > 0 || (*node)->facts.traffic;
+        const bool isRouted =
+            state.activities && state.activities->log && activity->row[u"ways"][0][u"routes"].isArray();
+        const bool isCounted = m_counted || isRouted || (*node)->facts.traffic;
         if (!isCounted || activity->row[u"ways"][0][u"unproven"].toBool())
             m_outcomes.push_back({activity->id, UserOutcome::Witness::Log, from, to, failed > 0 ? 0.0 : 1.0, failed});
     }

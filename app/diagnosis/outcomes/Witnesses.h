@@ -8,6 +8,8 @@
 
 namespace rollcall {
 
+struct WitnessReadings;
+
 /// Turns what is new in each snapshot into outcomes. An attempt is reported once, by the witness nearest to users.
 class Witnesses
 {
@@ -18,7 +20,8 @@ public:
     std::vector<UserOutcome> take(const ClusterState &state);
 
 private:
-    void readCounters(const ClusterState &state);
+    void readAttempts(const ClusterState &state);
+    void readRound(const ClusterState &state, const WitnessReadings &round, const WitnessReadings *before);
     void readProxy(const ClusterState &state);
     void readNodes(const ClusterState &state);
     void readCanary(const ClusterState &state, const TargetFacts &node);
@@ -28,9 +31,10 @@ private:
     TimePoint m_since;
     TimePoint m_nodesBackAt = TimePoint::min();
     std::vector<UserOutcome> m_outcomes;
-    std::shared_ptr<const ActivityReadings> m_readings;
-    std::map<QString, TimePoint> m_readAt; ///< the newest answer that was reported, by subject
-    qint64 m_countedUntil = 0;
+    std::shared_ptr<const ActivityReadings> m_counted, m_logged; ///< the last that had a round of that witness
+    TimePoint m_awayAt = TimePoint::min();                       ///< when the whole service was last found away
+    std::map<QString, TimePoint> m_readAt;                       ///< the newest answer that was reported, by subject
+
     QHash<QString, qint64> m_attemptedAt, m_loggedAt; ///< by activity
     QHash<QString, qint64> m_unproven;                ///< the oldest attempt that the logs have yet to speak of
 };

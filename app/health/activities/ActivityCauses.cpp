@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/activities/ActivityCauses.h"
 
+#include "health/activities/AccessRound.h"
 #include "health/catalogue/Entry.h"
 #include "health/parts/PartSubject.h"
 
@@ -35,6 +36,16 @@ bool partHarms(const Finding &cause, const PartSubject &part, const Finding &sym
     return entryOf(cause.code).scope == Scope::Database &&
            (cause.severity == Severity::Critical || cause.code == Code::DatabaseBlocked ||
             (cause.code == Code::DatabaseConnections && shareNode(cause, symptom)));
+}
+
+/// Whether the proxy got no answer for users because of it. A node that has long been gone gets no requests.
+bool leavesProxyWaiting(const Finding &cause, const Finding &symptom)
+{
+    if (!isOfSilentNode(symptom.evidence[u"proxyStatus"].toInt()))
+        return false;
+    return cause.code == Code::ProxyError || cause.code == Code::ProxyUnreachable ||
+           (cause.code == Code::NodeUnreachable &&
+            (cause.evidence[u"kind"] == "timeout"_L1 || cause.since.secsTo(symptom.since) < 300));
 }
 
 std::optional<bool> symptomExplains(const Finding &symptom, const Finding &effect)
@@ -96,6 +107,8 @@ std::optional<bool> activityExplains(const Finding &cause, const Finding &effect
         return symptomExplains(cause, effect);
     if (!isOfActivity(effect.code))
         return std::nullopt;
+    if (leavesProxyWaiting(cause, effect))
+        return true;
     if (cause.code == Code::ClusterOverloaded)
         return !effect.evidence[u"refused"].toBool();
     const PartSubject part = PartSubject::of(cause);

@@ -16,11 +16,6 @@ static double successesOfUsers(const AttemptsByWay &attempts)
     return worked;
 }
 
-static QString storedNameOf(const ActivityWay &way)
-{
-    return way.activity->id + u'/' + way.handlers.value(0, way.counted);
-}
-
 static Attempts withoutOwn(const Attempts &counted, Attempts own)
 {
     // Our times include the way to the node.
@@ -95,10 +90,10 @@ void ActivityLedger::endRound()
         m_round.seconds = std::min(m_round.seconds, double((m_round.at - *m_endedAt) / 1.0s));
     }
     m_last.flow.add(m_round.earliest, m_round.at, m_round.seconds, m_round.worked);
-    m_last.memory = {{u"perSecond"_s, std::round(100 * m_last.flow.perSecond) / 100}};
+    m_memory = {{u"perSecond"_s, std::round(100 * m_last.flow.perSecond) / 100}};
     for (auto &[index, way] : m_ways) {
         way.add(m_round, m_timers);
-        m_last.memory[storedNameOf(*way.reading().way)] = way.memory();
+        m_memory[storedNameOf(*way.reading().way)] = way.memory();
     }
     m_last.from = m_last.to = m_round.at;
     for (const auto &[id, read] : m_round.nodes) {
@@ -121,6 +116,8 @@ void ActivityLedger::recall(const QJsonObject &memory)
     for (int index = 0; index < std::ssize(activityWays()); ++index) {
         if (const QJsonValue known = memory[storedNameOf(activityWays()[std::size_t(index)])]; known.isObject())
             m_ways.try_emplace(index, index).first->second.recall(known.toObject(), age);
+        if (const QJsonValue known = memory[u"log"][storedNameOf(activityWays()[std::size_t(index)])]; known.isObject())
+            m_log.ways().try_emplace(index, index).first->second.recall(known.toObject(), age);
     }
 }
 
@@ -146,20 +143,57 @@ void ActivityLedger::renumber(const std::vector<TargetId> &successors)
         if (successors[id.index()].isValid())
             m_awaited += m_nodes.emplace(successors[id.index()], std::move(node)).second ? 1 : 0;
     }
-    if (m_nodes.empty())
-        *this = {};
+    if (m_nodes.empty()) {
+        ActivityLedger empty;
+        empty.m_log = std::move(m_log);
+        *this = std::move(empty);
+    }
     for (auto &[index, way] : m_ways)
         way.renumber(successors);
 }
 
-std::shared_ptr<const ActivityReadings> ActivityLedger::readings() const
+void ActivityLedger::awaitAnotherRound()
 {
-    if (!m_endedAt)
+    for (auto &[id, node] : m_nodes)
+        m_awaited += std::exchange(node.isAwaited, true) ? 0 : 1;
+}
+
+std::shared_ptr<const ActivityReadings> ActivityLedger::readings(TimePoint now, const ClusterFile &file) const
+{
+    if (!m_endedAt && !m_log.readAt())
         return nullptr;
-    const auto readings = std::make_shared<ActivityReadings>(m_last);
-    readings->at = *m_endedAt;
-    for (const auto &[index, way] : m_ways)
-        readings->ways.push_back(way.reading());
+    const auto readings = std::make_shared<ActivityReadings>(ActivityReadings{
+        .ways = {}, .at = *std::max(m_endedAt, m_log.readAt()), .flow = m_last.flow, .memory = m_memory});
+    if (m_endedAt) {
+        for (const auto &[index, way] : m_ways)
+            readings->ways.push_back(way.reading());
+        readings->counters = {readings->ways, *m_endedAt, m_last.from, m_last.to};
+    }
+    const TimePoint recently = now - 3 * file.interval - file.timeout;
+    if (m_log.readAt() < recently)
+        return readings;
+    const WitnessReadings &log = readings->log.emplace(m_log.readings());
+    QJsonObject failing; // what is usual, a later watch learns from the log itself
+    for (const auto &[index, way] : m_log.ways()) {
+        if (way.reading().failing.isProven)
+            failing.insert(storedNameOf(*way.reading().way), way.memory());
+    }
+    if (!failing.isEmpty())
+        readings->memory.insert(u"log", failing);
+    // Most users may come through another proxy.
+    const bool isAlone = m_endedAt < recently;
+    const bool seesMost = !m_log.isSampled() && m_last.flow.perSecond <= 2 * log.flow.perSecond + 0.05;
+    if (isAlone)
+        readings->flow = log.flow;
+    for (const WayReading &each : log.ways) {
+        const auto place = std::ranges::lower_bound(readings->ways, each.way, {}, &WayReading::way);
+        if (place == readings->ways.end() || place->way != each.way)
+            readings->ways.insert(place, each);
+        else if (isAlone || (each.failing.isProven && !place->failing.isLikely) ||
+                 (seesMost && (each.workedAt > now - 1h || each.streak.count() > 0) &&
+                  (each.failing.isLikely || !place->failing.isProven)))
+            *place = each;
+    }
     return readings;
 }
 

@@ -3,17 +3,17 @@
 #pragma once
 
 #include "cluster/ClusterFile.h"
-#include "health/activities/UsersFlow.h"
-#include "health/activities/WayTracker.h"
+#include "health/activities/AccessLedger.h"
 
 namespace rollcall {
 
-/// What the counters say of each way that users have taken, as of one round.
+/// What is known of each way that users have taken.
 struct ActivityReadings
 {
-    std::vector<WayReading> ways;
+    std::vector<WayReading> ways; ///< each by the witness that is nearest to its users
     TimePoint at;
-    TimePoint from = {}, to = {}; ///< of the round, on average over the nodes
+    std::optional<WitnessReadings> counters = {};
+    std::optional<WitnessReadings> log = {}; ///< absent unless it was read lately
     UsersFlow flow = {};
     QJsonObject memory = {}; ///< for ActivityLedger::recall()
 };
@@ -35,9 +35,16 @@ public:
 
     /// `memory` has its age as `ageMs`.
     void recall(const QJsonObject &memory);
-    std::map<int, WayTracker> &ways() { return m_ways; }
+    /// In a single round: all nodes that gave counters are read once more.
+    void awaitAnotherRound();
+
+    WayTrackers &ways() { return m_ways; }
+    AccessLedger &log() { return m_log; }
     /// Null before the first round has ended.
-    std::shared_ptr<const ActivityReadings> readings() const;
+    std::shared_ptr<const ActivityReadings> readings(TimePoint now, const ClusterFile &file) const;
+
+    /// When a setting or a plugin was last seen to change.
+    std::optional<TimePoint> changedAt;
 
 private:
     struct Counters
@@ -54,11 +61,13 @@ private:
     void endRound();
 
     std::map<TargetId, Counters> m_nodes;
-    std::map<int, WayTracker> m_ways;
+    WayTrackers m_ways;
+    AccessLedger m_log;
     AttemptsByWay m_totals; ///< of the first readings
     NodeTimers m_timers;
     ActivityRound m_round;
-    ActivityReadings m_last; ///< without the ways
+    WitnessReadings m_last; ///< without the ways
+    QJsonObject m_memory;
     std::size_t m_awaited = 0;
     std::optional<TimePoint> m_endedAt;
 };

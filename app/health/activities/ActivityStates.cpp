@@ -3,7 +3,7 @@
 #include "health/activities/ActivityStates.h"
 
 #include "health/activities/ActivityCauses.h"
-#include "health/activities/ActivityLedger.h"
+#include "health/activities/Doubts.h"
 #include "health/parts/PartSubject.h"
 #include "health/state/Judgement.h"
 #include "health/wording/Phrases.h"
@@ -55,10 +55,28 @@ bool hasWorkedLately(const ClusterState &state, const WayReading &reading)
     });
 }
 
+bool isSeenInAccessLog(const ClusterState &state, const Activity &type)
+{
+    if (!state.activities || !state.activities->log || state.isOffline || state.isPaused)
+        return false;
+    const QJsonArray ways = type.row[u"ways"].toArray();
+    return std::any_of(ways.begin(), ways.end(), [](const QJsonValue &way) { return way[u"routes"].isArray(); });
+}
+
+/// Many access logs have no times.
+double secondsSpentOn(const ActivityReadings &all, const WayReading &nearest)
+{
+    const WayReading *counted = nearest.isLogged && all.counters ? all.counters->find(nearest.way) : nullptr;
+    const Attempts &timed = (counted && nearest.recent.seconds == 0 ? *counted : nearest).recent;
+    return timed.count() > 0 ? (timed.seconds + timed.failedSeconds) * nearest.recent.count() / timed.count() : 0;
+}
+
 void addCounted(const ClusterState &state, ActivityState &activity)
 {
     Attempts rates;
-    bool isInDoubt = false;
+    bool isInDoubt = std::ranges::any_of(doubtsOf(state), [&activity](const ActivityDoubt &each) {
+        return each.isClear && each.reading->way->activity == activity.type;
+    });
     activity.perMinute = 0;
     for (const WayReading &each : state.activities->ways) {
         if (each.way->activity != activity.type)
@@ -73,7 +91,7 @@ void addCounted(const ClusterState &state, ActivityState &activity)
         const double seconds = each.seconds > 0 ? each.seconds : 1e9;
         rates += {.worked = each.recent.worked / seconds,
                   .broken = each.recent.failed() / seconds,
-                  .seconds = (each.recent.seconds + each.recent.failedSeconds) / seconds};
+                  .seconds = secondsSpentOn(*state.activities, each) / seconds};
         if (!each.isInDoubt && hasWorkedLately(state, each))
             activity.level = ActivityLevel::Ok;
     }
@@ -106,6 +124,8 @@ void addWitnesses(const ClusterState &state, const ProductSight &sight, Activity
     }
     if (workedAt)
         activity.lastSuccess = state.utc.addMSecs((*workedAt - state.at) / 1ms);
+    if (isSeenInAccessLog(state, type))
+        activity.witnesses << u"access-log"_s;
     if (sight.isCounted && !type.row[u"ways"][0][u"unproven"].toBool())
         activity.witnesses << u"metrics"_s;
     if (hasCanary)
@@ -120,8 +140,9 @@ ActivityState unjudged(const ClusterState &state, const Activity &type, const Pr
 {
     ActivityState activity;
     activity.type = &type;
+    const bool isCounted = sight.isCounted || isSeenInAccessLog(state, type);
     activity.lack = type.row[u"ways"][0][u"unproven"].toBool() ? ActivityLack::Proof
-                    : sight.isCounted                          ? ActivityLack::Attempts
+                    : isCounted                                ? ActivityLack::Attempts
                                                                : ActivityLack::Metrics;
     if (type.hasConnections) {
         activity.connections = sight.connections;
@@ -129,7 +150,7 @@ ActivityState unjudged(const ClusterState &state, const Activity &type, const Pr
             activity.level = ActivityLevel::Ok;
             activity.lack = ActivityLack::Nothing;
         }
-    } else if (sight.isCounted && state.activities) {
+    } else if (isCounted && state.activities) {
         addCounted(state, activity);
     }
     addWitnesses(state, sight, activity);

@@ -98,8 +98,9 @@ bool FailureTrack::haveSuccessesCollapsed(const Context &context) const
 {
     const Attempts &run = m_run.attempts;
     const Pace &usual = m_run.before;
-    if (m_run.rounds < 3 || run.failed() < std::max(m_run.badRounds < 3 ? 2 * FewestBroken : FewestRefused,
-                                                    run.worked / (context.isPublic ? 1 : 3)))
+    if (context.isOnePerson || m_run.rounds < 3 ||
+        run.failed() <
+            std::max(m_run.badRounds < 3 ? 2 * FewestBroken : FewestRefused, run.worked / (context.isPublic ? 1 : 3)))
         return false;
     if (m_inARow >= FewestRefused && m_run.badRounds >= 5 && m_run.due >= FewestRefused &&
         run.failed() >= m_run.due / 3 && (run.failed() <= 3 * m_run.due || (!context.isPublic && !context.isBursty)))

@@ -19,8 +19,9 @@ public:
         double due = 0;      ///< the successes that the other traffic suggests
         double presence = 0; ///< the attempts of users who are logged in, if they tell when fewer are to be expected
         bool isLast = false;
-        bool isPublic = false; ///< it needs no login
-        bool isBursty = false; ///< one user may make dozens of attempts at once
+        bool isPublic = false;    ///< it needs no login
+        bool isBursty = false;    ///< one user may make dozens of attempts at once
+        bool isOnePerson = false; ///< only one or two of many clients are refused
     };
 
     /// Takes the totals since the nodes started.
@@ -31,7 +32,7 @@ public:
     /// The usual pace, for a later watch.
     QJsonArray usual() const;
     void recall(const QJsonArray &usual);
-    /// Goes on with failures that an earlier watch has proven, until a success.
+    /// Goes on with failures that an earlier watch or a Streak has proven, until a success.
     void resume(const Attempts &failed);
 
     bool isFailing() const { return m_isFailing; }

@@ -70,11 +70,41 @@ void WayTracker::forget()
     m_reading.recent = {};
     m_reading.workedAt.reset();
     m_reading.failing = m_reading.slow = {};
+    m_reading.streak = {};
+    m_hasCanaryFailed = false;
+}
+
+void WayTracker::prove()
+{
+    const Streak &streak = m_reading.streak;
+    if (m_reading.failing.isProven || streak.count() == 0)
+        return;
+    if (streak.givenUp > 0 || m_reading.recent.worked > 0) {
+        m_reading.recent = {.refused = streak.refused, .broken = streak.broken + streak.givenUp};
+        m_reading.seconds = std::max(15.0, double((streak.last - streak.first) / 1.0s));
+        m_doubtedFrom = m_watched - m_reading.seconds;
+        m_window = {{m_reading.recent, m_doubtedFrom}};
+    }
+    m_all.failures.resume(m_reading.recent);
+    findTroubles(m_limit, false);
+}
+
+void WayTracker::noteCanary(bool hasWorked)
+{
+    // It may pass where users do not, so it only ends what it has suffered too.
+    if (!hasWorked)
+        prove();
+    else if (m_hasCanaryFailed)
+        forget();
+    else if (m_reading.streak.count() < 2)
+        m_reading.streak.isExcused = true;
+    m_hasCanaryFailed = !hasWorked;
 }
 
 void WayTracker::noteCause(bool hasCause, TimePoint from)
 {
-    if (std::exchange(m_hasCause, hasCause) && !hasCause && (m_reading.failing.isLikely || m_reading.slow.isLikely)) {
+    if (std::exchange(m_hasCause, hasCause) && !hasCause &&
+        (m_reading.failing.isLikely || m_reading.slow.isLikely || m_reading.streak.count() > 0)) {
         forget();
         m_countsFrom = from;
     }
@@ -219,14 +249,39 @@ void WayTracker::findTroubles(double limit, bool isLast)
                                                               recent.worked / (way.isPublic ? 1 : 2));
 }
 
+LoggedAttempts WayTracker::attemptsIn(const ActivityRound &round)
+{
+    LoggedAttempts all;
+    Attempts &sum = all.attempts;
+    m_reading.isLogged = round.logged != nullptr;
+    if (!round.logged) {
+        for (const auto &[id, node] : round.nodes)
+            sum += node.added.value(m_index);
+        if (m_reading.hasEverWorked)
+            sum.refused += std::max(0.0, sum.begun - sum.count());
+        if (sum.worked == 0 && m_reading.way->counted.isEmpty()) // counters do not tell the order
+            std::tie(all.lastBroken, all.lastRefused) = std::tie(sum.broken, sum.refused);
+    } else if (round.logged->ways.contains(m_index)) {
+        all = round.logged->ways.at(m_index);
+        const bool isHanging =
+            m_all.failures.isFailing()
+                ? all.givenUp > sum.worked / 4
+                : all.crowd >= 3 && all.givenUp > 2 + sum.worked * (0.25 + 2 * m_dropped / (m_worked + 1));
+        (isHanging ? sum.broken : sum.worked > 0 ? m_dropped : m_reading.givenUp) += all.givenUp;
+        m_dropped += sum.worked > 0 && !m_all.failures.isFailing() ? m_reading.streak.givenUp : 0;
+        if (all.status > 0) {
+            m_reading.status = int(all.status);
+            m_reading.crowd = all.isOfMostUsers() ? 3 : std::min(3, int(all.crowd));
+        }
+    }
+    return all;
+}
+
 void WayTracker::add(const ActivityRound &round, const NodeTimers &timers)
 {
     const ActivityWay &way = *m_reading.way;
-    Attempts sum;
-    for (const auto &[id, node] : round.nodes)
-        sum += node.added.value(m_index);
-    if (m_reading.hasEverWorked)
-        sum.refused += std::max(0.0, sum.begun - sum.count());
+    const LoggedAttempts seen = attemptsIn(round);
+    const Attempts &sum = seen.attempts;
     m_reading.total += sum;
     if (round.at < m_countsFrom)
         return;
@@ -236,10 +291,18 @@ void WayTracker::add(const ActivityRound &round, const NodeTimers &timers)
         forget();
 
     const bool wasTroubled = m_all.isTroubled();
-    const double limit = m_all.slowness.limitFor(*way.activity, round.noticed);
+    const double limit = m_limit = m_all.slowness.limitFor(*way.activity, round.noticed);
     // Anybody can knock at a public way, and at any hour, so the usual mix of activities tells nothing of it.
     const double due = way.isPublic ? 0 : round.worked * m_worked / std::max(m_allWorked - m_worked, 20.0);
-    m_all.failures.add(sum, contextOf(way, round, round.seconds, due));
+    FailureTrack::Context context = contextOf(way, round, round.seconds, due);
+    context.isOnePerson = round.logged && m_reading.crowd < 3;
+    m_all.failures.add(sum, context);
+    m_reading.streak.add(seen, round.at);
+    m_hasCanaryFailed = m_hasCanaryFailed && sum.worked == 0;
+    // The log shows that the last attempt worked, although its round had failures too.
+    if (round.logged && m_all.failures.isFailing() && m_reading.streak.count() == 0 &&
+        m_reading.workedAt == m_all.usedAt && round.at - m_all.usedAt > 1min && round.at - m_all.usedAt < 15min)
+        m_all.failures.reset();
     m_all.slowness.add(*way.activity, sum, limit, round.isLast);
     Attempts slow = addToNodes(round, sum, limit);
     // One slow node must not raise the usual time of all. In a young watch, it would before it is proven slow.
@@ -264,6 +327,7 @@ void WayTracker::add(const ActivityRound &round, const NodeTimers &timers)
     if (m_all.failures.rounds() == 0) {
         const double kept = std::exp(-round.seconds / 86'400);
         m_worked = m_worked * kept + sum.worked;
+        m_dropped *= kept;
         m_allWorked = m_allWorked * kept + round.worked;
     }
     if (sum.worked > 0) {
@@ -273,6 +337,9 @@ void WayTracker::add(const ActivityRound &round, const NodeTimers &timers)
     m_reading.failing.isLikely = m_all.failures.inARow() >= 3;
     addToWindow(sum, round.seconds, wasTroubled);
     findTroubles(limit, round.isLast);
+    m_reading.hasFallenSilent = m_all.failures.hasFallenSilent();
+    if (m_reading.streak.provesFault(way, (m_dropped + 1) / (m_worked + m_dropped + 50)))
+        prove();
 
     m_reading.usualSeconds = m_all.slowness.usualSeconds() < limit / 2 ? m_all.slowness.usualSeconds() : 0;
     if (slow.worked > 0)
@@ -280,6 +347,30 @@ void WayTracker::add(const ActivityRound &round, const NodeTimers &timers)
     else if (sum.count() > 0 && !m_reading.slow.isProven && (sum.failed() > 0 || !m_reading.failing.isProven))
         m_extraTime = {};
     m_reading.extraTime = m_extraTime.evidence();
+}
+
+void judgeStreaks(WayTrackers &ways, std::optional<TimePoint> changedAt)
+{
+    std::optional<TimePoint> workedAt;
+    for (const auto &[index, each] : ways)
+        workedAt = std::max(workedAt, each.reading().way->activity->isOutage ? each.reading().workedAt : std::nullopt);
+    // Whoever waits for each answer makes few attempts at any one thing.
+    const auto isStalled = [workedAt](const WayReading &each) {
+        return each.way->activity->isOutage && each.streak.broken > 0 && !each.streak.lacksNode() &&
+               each.streak.first > workedAt;
+    };
+    int stalled = 0;
+    for (const auto &[index, each] : ways)
+        stalled += isStalled(each.reading()) ? each.reading().streak.rounds : 0;
+    for (auto &[index, each] : ways) {
+        const WayReading &reading = each.reading();
+        // The look that the first failure starts may be what finds the change.
+        const bool followsChange =
+            reading.hasEverWorked && changedAt > reading.streak.first - 5min && changedAt < reading.streak.first + 1min;
+        if ((stalled >= 3 && isStalled(reading) && reading.streak.hasLasted) ||
+            reading.streak.provesLockout(*reading.way, followsChange))
+            each.prove();
+    }
 }
 
 } // namespace rollcall

@@ -5,13 +5,14 @@
 #include "health/activities/ExtraTime.h"
 #include "health/activities/FailureTrack.h"
 #include "health/activities/SlownessTrack.h"
+#include "health/activities/Streak.h"
 
 #include <functional>
 #include <map>
 
 namespace rollcall {
 
-/// What the counters of all nodes say of one way of an activity.
+/// What the counters of all nodes, or the access log, say of one way of an activity.
 struct WayReading
 {
     struct Trouble
@@ -33,9 +34,16 @@ struct WayReading
     bool isInDoubt = false;
     Trouble failing, slow;
     QJsonObject extraTime;
+    Streak streak;
+    bool hasFallenSilent = false; ///< against its habit
+    // Of the access log.
+    bool isLogged = false;
+    int status = 0;     ///< of the last failure
+    double givenUp = 0; ///< since the watch began, in rounds without a success; not part of `total`
+    int crowd = 0; ///< clients that were failing at the last failure, up to three; three also if they are most users
 };
 
-/// One reading of each node that gave one.
+/// One reading of each node that gave one, or of the access log.
 struct ActivityRound
 {
     struct OfNode
@@ -46,6 +54,7 @@ struct ActivityRound
     };
 
     std::map<TargetId, OfNode> nodes;
+    const AccessRound *logged = nullptr; ///< in place of `nodes`
     double worked = 0;
     double presence = 0; ///< attempts that only users who are logged in make
     double seconds = 0;
@@ -66,6 +75,12 @@ public:
     void add(const ActivityRound &round, const NodeTimers &timers);
     /// Once the cause of its trouble is gone, only attempts after `from` can show that the trouble is not.
     void noteCause(bool hasCause, TimePoint from);
+    /// Takes its streak for a fault.
+    void prove();
+    /// The canary has failed in the same way, or has succeeded since the last failure.
+    void noteCanary(bool hasWorked);
+    /// Forgets the trouble, but not what is usual.
+    void forget();
     /// `successors` has the new id of each target.
     void renumber(const std::vector<TargetId> &successors);
 
@@ -99,8 +114,8 @@ private:
     void addToWindow(const Attempts &sum, double seconds, bool wasTroubled);
     WayReading::Trouble troubleBy(const std::function<Proof(const Tracks &)> &proofOf,
                                   const std::function<bool(const Attempts &)> &isBad) const;
+    LoggedAttempts attemptsIn(const ActivityRound &round);
     void findTroubles(double limit, bool isLast);
-    void forget();
 
     int m_index;
     Tracks m_all;
@@ -112,7 +127,16 @@ private:
     double m_watched = 0, m_doubtedFrom = 0; ///< seconds
     double m_worked = 0, m_allWorked = 0;    ///< over about a day
     TimePoint m_countsFrom = TimePoint::min();
+    double m_dropped = 0; ///< requests that were given up while all was well, over about a day
+    double m_limit = 0;   ///< of slowness in the last round
     bool m_hasCause = false;
+    bool m_hasCanaryFailed = false;
 };
+
+/// By the index in activityWays().
+using WayTrackers = std::map<int, WayTracker>;
+
+/// Proves the streaks that need more than their own failures: those of the other ways, or a change of the settings.
+void judgeStreaks(WayTrackers &ways, std::optional<TimePoint> changedAt);
 
 } // namespace rollcall

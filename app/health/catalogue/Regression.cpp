@@ -20,7 +20,8 @@ static QString whatIsWorse(const FindingText &finding)
         : worse == u"goroutines" ? finding.say({QT_TRANSLATE_NOOP("Wording", "goroutines keep rising")})
                                  : activityBrief(FindingText(finding.phrases(), symptom, symptom.targets));
     return finding.say({finding.has(u"ofOld") ? QT_TRANSLATE_NOOP("Wording", "{loss} on {nodes} since the migration")
-                                              : QT_TRANSLATE_NOOP("Wording", "{loss} on {nodes}")},
+                        : finding.has(u"atProxy") ? QT_TRANSLATE_NOOP("Wording", "{loss} since the change on {nodes}")
+                                                  : QT_TRANSLATE_NOOP("Wording", "{loss} on {nodes}")},
                        {{"loss", loss}, {"nodes", finding.phrases().list(finding.names(u"on"), 3)}});
 }
 
@@ -37,6 +38,8 @@ std::vector<TargetId> Regression::nodesOf(const QJsonObject &evidence, const Clu
 
 bool Regression::explains(const Finding &held, const Finding &other)
 {
+    if (held.evidence.contains(u"atProxy") && isOfActivity(other.code))
+        return other.evidence[u"activity"] == held.evidence[u"activity"];
     if (other.targets.empty() || !std::ranges::includes(held.targets, other.targets))
         return false;
     const QString worse = held.evidence[u"worse"].toString();

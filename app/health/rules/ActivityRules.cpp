@@ -3,7 +3,9 @@
 #include "health/rules/ActivityRules.h"
 
 #include "health/activities/ActivityCauses.h"
-#include "health/activities/ActivityLedger.h"
+#include "health/activities/ActivityStates.h"
+#include "health/activities/Doubts.h"
+#include "health/catalogue/Sources.h"
 #include "health/parts/PartSubject.h"
 
 using namespace Qt::StringLiterals;
@@ -13,26 +15,27 @@ namespace rollcall {
 namespace {
 
 /// A node in trouble may fail to give its metrics. That is no sign of recovery, so the last ones count for a while.
-std::vector<TargetId> countingNodes(const RuleInput &input, const Activity &activity)
+std::vector<TargetId> countingNodes(const RuleInput &input, const WayReading &reading)
 {
     std::vector<TargetId> nodes;
     for (const TargetInput &each : input.targets) {
         const auto &metrics = each.facts->metrics;
-        if (each.settings->isNode() && each.settings->product == activity.product && metrics &&
-            !metrics->value.isProfile &&
-            (each.isLive() || each.facts->reachability.kind == Reachability::Kind::Doubtful) &&
-            (metrics->isCurrent || input.now - metrics->at <= RequestHistory::Longest))
+        const bool counts = metrics && !metrics->value.isProfile &&
+                            (metrics->isCurrent || input.now - metrics->at <= RequestHistory::Longest);
+        if (each.settings->isNode() && each.settings->product == reading.way->activity->product &&
+            (counts || reading.isLogged) &&
+            (each.isLive() || each.facts->reachability.kind == Reachability::Kind::Doubtful))
             nodes.push_back(each.id);
     }
     return nodes;
 }
 
 /// The part of all attempts at the activity that fail in its troubled ways.
-double lostShare(ActivityLedger &ledger, const Activity &activity)
+double lostShare(const WayTrackers &ways, const Activity &activity)
 {
     double lost = 0;
     double all = 0;
-    for (const auto &[index, tracker] : ledger.ways()) {
+    for (const auto &[index, tracker] : ways) {
         const WayReading &each = tracker.reading();
         if (each.way->activity != &activity)
             continue;
@@ -73,7 +76,7 @@ Finding symptomOf(const RuleInput &input, const WayReading &reading, Code code, 
     const WayReading::Trouble &trouble = isSlow ? reading.slow : reading.failing;
     Finding symptom{code,
                     Severity::Warning,
-                    countingNodes(input, activity),
+                    countingNodes(input, reading),
                     isSlow || (reading.extraTime.contains(u"part") && !reading.way->needs.contains(u"search"))
                         ? reading.extraTime
                         : QJsonObject(),
@@ -90,6 +93,8 @@ Finding symptomOf(const RuleInput &input, const WayReading &reading, Code code, 
     if (!isSlow) {
         evidence.insert(u"failed", std::round(trouble.attempts.failed()));
         evidence.insert(u"refused", trouble.attempts.refused > trouble.attempts.broken);
+        if (reading.isLogged)
+            evidence.insert(u"proxyStatus", reading.status);
         return symptom;
     }
     evidence.insert(u"ms", std::round(1000 * std::min(trouble.attempts.meanSeconds(), 1e6)));
@@ -138,31 +143,115 @@ bool hasCause(const Finding &symptom, const Findings &findings)
     });
 }
 
-} // namespace
-
-void addActivityFindings(const RuleInput &input, ActivityLedger &ledger, Findings &findings)
+/// Whether our own requests find the whole service away. That has its own findings.
+bool isServiceAway(const RuleInput &input)
 {
-    std::map<std::pair<const Activity *, Code>, Finding> symptoms; // the first way speaks for its activity
-    const bool areOthersQuick = std::ranges::none_of(ledger.ways(), [](const auto &each) {
+    const Outcome *atProxy =
+        input.file->hasProxy() ? lastResultOf(*input.target(input.file->proxyId()).facts) : nullptr;
+    const auto answers = [](const TargetInput &each) {
+        return each.settings->isNode() && each.facts->reachability.failure == NetFailure::None;
+    };
+    return (atProxy && !atProxy->isFromNode && isOfSilentNode(atProxy->status)) ||
+           std::ranges::none_of(input.targets, answers);
+}
+
+/// Tells the way what the canary has found since its users began to fail.
+void askCanary(const RuleInput &input, WayTracker &tracker)
+{
+    const Streak &streak = tracker.reading().streak;
+    const Activity &own = *tracker.reading().way->activity;
+    if (!input.file->canary || streak.count() == 0 || streak.lacksNode())
+        return;
+    // Its post has to read too.
+    const Activity &tested = own.isOutage && !own.row.contains(u"probes") ? *activityNamed(u"post"_s) : own;
+    bool hasPassed = false, hasFailed = false;
+    for (const TargetInput &node : input.targets) {
+        bool hasWorked = false;
+        const Outcome *attempt = canaryAttemptAt(tested, *node.facts, hasWorked);
+        if (!attempt || attempt->at < streak.first)
+            continue;
+        const bool isAlike = attempt->status >= 500 || attempt->failure == NetFailure::Timeout
+                                 ? streak.count() > streak.refused
+                                 : streak.refused > 0 && attempt->isContact() && attempt->status != 401 &&
+                                       (streak.status == 0 ? &tested == &own : streak.status == attempt->status);
+        hasFailed |= !hasWorked && isAlike && attempt->at < streak.last + 5min;
+        hasPassed |= hasWorked && attempt->at > streak.last;
+    }
+    if (hasFailed != hasPassed)
+        tracker.noteCanary(hasPassed);
+}
+
+/// The first way speaks for its activity.
+using Symptoms = std::map<std::pair<const Activity *, Code>, Finding>;
+
+void addSymptoms(const RuleInput &input, WayTrackers &ways, const Findings &findings, Symptoms &symptoms)
+{
+    const bool areOthersQuick = std::ranges::none_of(ways, [](const auto &each) {
         const WayReading &other = each.second.reading();
         return other.slow.isLikely && !other.way->activity->isTransfer &&
                !other.way->activity->waits.contains(u"files");
     });
-    for (auto &[index, tracker] : ledger.ways()) {
+    const TimePoint afterNextReading = input.now + input.file->interval * 3 / 2;
+    for (auto &[index, tracker] : ways) {
         const WayReading &reading = tracker.reading();
+        if (reading.isLogged && isOfSilentNode(reading.status) && isServiceAway(input)) {
+            tracker.noteCause(true, afterNextReading);
+            continue;
+        }
+        askCanary(input, tracker);
         const Code code = reading.failing.isProven || (reading.failing.isLikely && !reading.slow.isProven)
                               ? Code::ActivityFailing
                               : Code::ActivitySlow;
         const WayReading::Trouble &trouble = code == Code::ActivitySlow ? reading.slow : reading.failing;
-        const Finding symptom = trouble.isLikely ? symptomOf(input, reading, code, areOthersQuick) : Finding();
+        Finding symptom = trouble.isLikely ? symptomOf(input, reading, code, areOthersQuick) : Finding();
         const bool isExplained = !symptom.targets.empty() && hasCause(symptom, findings);
-        tracker.noteCause(isExplained, input.now + input.file->interval * 3 / 2);
-        if (!symptom.targets.empty() && (isExplained || (trouble.isProven && !mayBeSwitchedOff(input, reading))))
-            symptoms.try_emplace({reading.way->activity, code}, symptom);
+        tracker.noteCause(isExplained, afterNextReading);
+        if (symptom.targets.empty() || (!isExplained && (!trouble.isProven || mayBeSwitchedOff(input, reading))))
+            continue;
+        if (code == Code::ActivityFailing)
+            symptom.evidence.insert(u"share", rounded(lostShare(ways, *reading.way->activity), 0.01));
+        symptoms.try_emplace({reading.way->activity, code}, symptom);
+    }
+}
+
+} // namespace
+
+void addUnconfirmedFailures(const RuleInput &input, const ActivityLedger &ledger, Findings &findings)
+{
+    const auto readings = ledger.readings(input.now, *input.file);
+    if (!readings || std::ranges::any_of(findings.proposed, [](const ProposedFinding &each) {
+            return each.finding.severity >= Severity::Warning;
+        }))
+        return;
+    QSet<const Activity *> told;
+    for (const ActivityDoubt &doubt : doubtsOfCheck(readings->ways, input.now)) {
+        WayReading reading = *doubt.reading;
+        const Streak &streak = reading.streak;
+        reading.failing = {.nodes = {},
+                           .attempts = {.refused = streak.refused, .broken = streak.broken + streak.givenUp}};
+        Finding symptom = symptomOf(input, reading, Code::ActivityFailing, true);
+        if (symptom.targets.empty() || told.contains(reading.way->activity) || mayBeSwitchedOff(input, reading))
+            continue;
+        told << reading.way->activity;
+        symptom.evidence.insert(u"most", false);
+        symptom.evidence.insert(u"unconfirmed", true);
+        findings.add(Severity::Warning, symptom.code, symptom.targets, symptom.evidence, reading.way->activity->id);
+    }
+}
+
+void addActivityFindings(const RuleInput &input, ActivityLedger &ledger, Findings &findings)
+{
+    // The counters come first, because they tell the node and where the time goes.
+    Symptoms symptoms;
+    judgeStreaks(ledger.ways(), ledger.changedAt);
+    addSymptoms(input, ledger.ways(), findings, symptoms);
+    if (ledger.log().readAt() >= input.now - RequestHistory::Longest - 2 * input.file->interval) {
+        judgeStreaks(ledger.log().ways(), ledger.changedAt);
+        addSymptoms(input, ledger.log().ways(), findings, symptoms);
     }
     for (auto &[key, symptom] : symptoms) {
         const Activity &activity = *key.first;
-        const double share = symptom.code == Code::ActivityFailing ? lostShare(ledger, activity) : 0;
+        const double share = symptom.evidence.value(u"share").toDouble();
         // A replica that lags hides only the newest posts.
         const bool mayBeLag = activity.isOutage && symptom.evidence.value(u"refused").toBool() &&
                               symptom.evidence.value(u"needs").toArray().contains(u"replica"_s);
@@ -174,7 +263,7 @@ void addActivityFindings(const RuleInput &input, ActivityLedger &ledger, Finding
                                   });
         const bool isMost = (share > 0.55 && !mayBeLag) || lacksPrimary;
         if (symptom.code == Code::ActivityFailing) {
-            symptom.evidence.insert(u"share", rounded(share, 0.01));
+
             symptom.evidence.insert(u"most", isMost);
             passOnPart(symptom, findings);
         }

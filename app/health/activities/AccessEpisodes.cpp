@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/activities/AccessEpisodes.h"
+
+#include "health/activities/AccessLedger.h"
+
+#include <QJsonArray>
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+
+Finding AccessEpisode::finding() const
+{
+    const bool isMost = attempts.failed() > 0.55 * attempts.count();
+    return {Code::ActivityFailing,
+            isMost && activity->isEssential ? Severity::Critical : Severity::Warning,
+            {},
+            {{u"activity"_s, activity->id},
+             {u"shared"_s, true},
+             {u"most"_s, isMost},
+             {u"needs"_s, activity->row[u"ways"][0][u"needs"]},
+             {u"attempts"_s, attempts.count()},
+             {u"failed"_s, attempts.failed()},
+             {u"refused"_s, attempts.refused > attempts.broken},
+             {u"proxyStatus"_s, status}},
+            QDateTime::fromMSecsSinceEpoch(from).toUTC()};
+}
+
+std::vector<AccessEpisode> judgeAccessLog(const QJsonObject &counts)
+{
+    AccessLedger ledger;
+    std::vector<AccessEpisode> episodes;
+    std::map<int, AccessEpisode> open; // an activity marks those that are proven
+    for (const AccessRound &round : AccessRound::allIn(counts)) {
+        ledger.add(round, TimePoint(Milliseconds(round.to)), 0);
+        for (const auto &[index, logged] : round.ways) {
+            const WayReading &reading = ledger.ways().at(index).reading();
+            const double failed = logged.attempts.failed() + logged.givenUp;
+            AccessEpisode &episode = open[index];
+            const bool isWell =
+                !reading.failing.isProven && reading.streak.count() == 0 && failed <= logged.attempts.worked / 5;
+            if (isWell) {
+                episode.isOver = true;
+                if (episode.activity)
+                    episodes.push_back(episode);
+                episode = {};
+            } else if (failed > 0) {
+                episode.from = episode.to == 0 ? round.from : episode.from;
+                episode.to = round.to;
+                episode.attempts += logged.attempts;
+                episode.attempts.broken += logged.givenUp;
+                episode.status = reading.status;
+            }
+        }
+        for (auto &[index, episode] : open) {
+            if (const WayReading &reading = ledger.ways().at(index).reading();
+                reading.failing.isProven && episode.to > 0)
+                episode.activity = reading.way->activity;
+        }
+    }
+    for (auto &[index, episode] : open) {
+        const WayReading &reading = ledger.ways().at(index).reading();
+        episode.isOver = reading.streak.count() == 0 && reading.workedAt >= TimePoint(Milliseconds(episode.to)) &&
+                         episode.attempts.failed() > 3 * episode.attempts.worked;
+        if (episode.activity)
+            episodes.push_back(episode);
+    }
+    std::ranges::stable_sort(episodes, {}, &AccessEpisode::from);
+    return episodes;
+}
+
+} // namespace rollcall

@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/activities/AccessLedger.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace rollcall {
+
+const WayReading *WitnessReadings::find(const ActivityWay *way) const
+{
+    const auto found = std::ranges::find(ways, way, &WayReading::way);
+    return found == ways.end() ? nullptr : &*found;
+}
+
+bool AccessLedger::add(const QJsonObject &reading, TimePoint at, double noticed)
+{
+    m_isSampled = reading[u"status"] == "sampled"_L1;
+    if (!m_isSampled && reading[u"status"] != "read"_L1)
+        return false;
+    const bool isFirst = !m_readAt;
+    const qint64 now = std::max<qint64>(0, reading[u"at"].toInteger());
+    const std::vector<AccessRound> rounds = AccessRound::allIn(reading[u"counts"].toObject());
+    for (const AccessRound &each : rounds) {
+        const Milliseconds age = std::clamp<Milliseconds>(Milliseconds(now - each.to), 0ms, 24h);
+        add(each, &each == &rounds.back() && age < 20s ? at : at - age, noticed);
+    }
+    if (m_readAt < at)
+        add(AccessRound(), at, noticed);
+    // If the proxy still finds no node, our own requests show that.
+    for (auto &[index, way] : m_ways) {
+        if (const Streak &streak = way.reading().streak; isFirst && streak.lacksNode() && at - streak.last > 1min)
+            way.forget();
+    }
+    return true;
+}
+
+void AccessLedger::add(const AccessRound &logged, TimePoint at, double noticed)
+{
+    m_last.from = m_readAt.value_or(at - Milliseconds(std::clamp<qint64>(logged.to - logged.from, 15'000, 60'000)));
+    m_readAt = m_last.at = m_last.to = std::max(at, m_last.from);
+    ActivityRound round;
+    round.logged = &logged;
+    round.at = m_last.at;
+    round.seconds = std::max(1.0, double((round.at - m_last.from) / 1.0s));
+    round.noticed = noticed;
+    for (const auto &[index, each] : logged.ways) {
+        const ActivityWay &way = *m_ways.try_emplace(index, index).first->second.reading().way;
+        round.worked += each.attempts.worked;
+        round.presence += way.activity->isEssential && !way.isPublic ? each.attempts.count() : 0;
+    }
+    m_last.flow.add(m_last.from, round.at, round.seconds, round.worked);
+    for (auto &[index, way] : m_ways)
+        way.add(round, {});
+    judgeStreaks(m_ways, {});
+}
+
+WitnessReadings AccessLedger::readings() const
+{
+    WitnessReadings readings = m_last;
+    for (const auto &[index, way] : m_ways)
+        readings.ways.push_back(way.reading());
+    return readings;
+}
+
+} // namespace rollcall

@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/activities/Doubts.h"
+
+#include "health/state/ClusterState.h"
+#include "health/wording/Phrases.h"
+
+#include <algorithm>
+
+using namespace std::chrono_literals;
+
+namespace rollcall {
+
+std::vector<ActivityDoubt> doubtsIn(const std::vector<WayReading> &ways, TimePoint now)
+{
+    std::vector<ActivityDoubt> doubts;
+    for (const WayReading &each : ways) {
+        const Streak::Doubt doubt = each.streak.doubtAt(now, *each.way);
+        const bool worksOtherwise =
+            each.streak.broken == 0 && std::ranges::any_of(ways, [&](const WayReading &other) {
+                return &other != &each && other.way->activity == each.way->activity &&
+                       other.workedAt >= (each.streak.count() > 0 ? each.streak.last : now - 30s);
+            });
+        if (each.failing.isProven || worksOtherwise)
+            continue;
+        const bool hasStopped = each.hasFallenSilent && each.way->activity->isOutage && each.workedAt > now - 5min;
+        if (doubt != Streak::Doubt::None || hasStopped)
+            doubts.push_back({&each, doubt == Streak::Doubt::Clear || hasStopped});
+    }
+    std::ranges::stable_sort(doubts, std::greater(), [](const ActivityDoubt &each) {
+        return std::tuple(each.isClear, each.reading->streak.count() > 0, each.reading->way->activity->isOutage);
+    });
+    return doubts;
+}
+
+std::vector<ActivityDoubt> doubtsOfCheck(const std::vector<WayReading> &ways, TimePoint now)
+{
+    std::vector<ActivityDoubt> doubts = doubtsIn(ways, now);
+    // Counters only cover the seconds of the round itself, in which one failure weighs more.
+    std::erase_if(doubts, [now](const ActivityDoubt &each) {
+        const WayReading &reading = *each.reading;
+        return reading.streak.doubtAt(now, *reading.way) <
+               (reading.isLogged ? Streak::Doubt::Clear : Streak::Doubt::Faint);
+    });
+    return doubts;
+}
+
+std::vector<ActivityDoubt> doubtsOf(const ClusterState &state)
+{
+    if (!state.activities || state.isOffline || state.isPaused)
+        return {};
+    return doubtsIn(state.activities->ways, state.at);
+}
+
+bool isInDoubt(const ClusterState &state)
+{
+    return state.plannedWork.isEmpty() && std::ranges::any_of(doubtsOf(state), &ActivityDoubt::isClear);
+}
+
+QString doubtClause(const ClusterState &state, const Phrases &phrases)
+{
+    if (!isInDoubt(state))
+        return {};
+    const WayReading &reading = *doubtsOf(state).front().reading;
+    return phrases.say(
+        {reading.streak.count() > 0
+             ? QT_TRANSLATE_NOOP("Wording", "“{activity}” may not work: the last attempt failed")
+             : QT_TRANSLATE_NOOP("Wording", "“{activity}” may not work: its usual requests have stopped")},
+        {{"activity", phrases.text({reading.way->activity->title.constData()})}});
+}
+
+bool showsChange(const Fact &fact, const TargetFacts &before)
+{
+    if (const auto *identity = std::get_if<IdentityFact>(&fact); identity && before.identity) {
+        const QString &was = before.identity->value.clientConfigHash;
+        return !was.isEmpty() && !identity->clientConfigHash.isEmpty() && was != identity->clientConfigHash;
+    }
+    if (const auto *config = std::get_if<ConfigFact>(&fact); config && before.config)
+        return config->digests != before.config->value.digests;
+    const auto running = [](const PluginsFact &all) {
+        constexpr int Running = 2;
+        QSet<QString> names;
+        for (const PluginState &each : all.plugins) {
+            if (each.state == Running)
+                names << each.id + each.version;
+        }
+        return names;
+    };
+    const auto *plugins = std::get_if<PluginsFact>(&fact);
+    return plugins && before.plugins && *plugins != before.plugins->value &&
+           running(*plugins) != running(before.plugins->value);
+}
+
+} // namespace rollcall

@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "logs/access/AccessRoutes.h"
+
+#include "health/activities/AccessRound.h"
+
+#include <QVarLengthArray>
+#include <algorithm>
+#include <span>
+
+namespace rollcall {
+
+static bool segmentsMatch(const QByteArrayList &pattern, std::span<const QByteArrayView> path)
+{
+    qsizetype next = 0, afterGap = -1;
+    for (std::size_t at = 0, gapEnd = 0; at < path.size();) {
+        const QByteArrayView wanted = next < pattern.size() ? QByteArrayView(pattern[next]) : QByteArrayView();
+        if (wanted.startsWith("**")) {
+            afterGap = ++next;
+            gapEnd = at;
+        } else if (wanted == path[at] || wanted.startsWith('*')) {
+            ++next;
+            ++at;
+        } else if (afterGap < 0) {
+            return false;
+        } else {
+            next = afterGap;
+            at = ++gapEnd;
+        }
+    }
+    return next == pattern.size() || (next == pattern.size() - 1 && pattern[next] == "**");
+}
+
+AccessRoutes::AccessRoutes(const QStringList &products)
+{
+    for (const ActivityWay &way : activityWays()) {
+        for (const QString &row : routesOf(way)) {
+            const QByteArrayList words = row.toUtf8().split(' ');
+            if (products.isEmpty() ? words.value(1) != "/**" : products.contains(way.activity->product))
+                m_routes.push_back({int(&way - activityWays().data()), words[0], words.value(1).mid(1).split('/'),
+                                    words.value(2).toInt()});
+        }
+    }
+}
+
+const AccessRoutes::Route *AccessRoutes::find(QByteArrayView method, QByteArrayView path) const
+{
+    constexpr qsizetype MostSegments = 40;
+    QVarLengthArray<QByteArrayView, MostSegments> segments;
+    for (qsizetype from = 0; from < path.size() && segments.size() < MostSegments;) {
+        const qsizetype slash = path.indexOf('/', from);
+        const qsizetype to = slash < 0 ? path.size() : slash;
+        if (to > from)
+            segments.append(path.sliced(from, to - from));
+        from = to + 1;
+    }
+    const auto found = std::ranges::find_if(m_routes, [&](const Route &each) {
+        return (QByteArrayView(each.method) == method || each.method.startsWith('*')) &&
+               segmentsMatch(each.segments, {segments.constData(), std::size_t(segments.size())});
+    });
+    return found == m_routes.end() ? nullptr : &*found;
+}
+
+} // namespace rollcall

@@ -1,0 +1,154 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "logs/access/AccessTally.h"
+
+#include "cluster/ClusterFile.h"
+
+#include <QJsonArray>
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace rollcall {
+namespace {
+
+constexpr std::size_t MostAccessRounds = 30'000;
+constexpr qsizetype MostKnownClients = 20'000;
+constexpr qsizetype MostFailedClients = 32;
+constexpr qint64 FailureMemory = 900'000;
+/// Whoever leaves sooner has not waited for the server.
+constexpr double PatientSeconds = 4.5;
+
+QStringList productsOfSite(const ClusterFile &file)
+{
+    QStringList products{file.product};
+    std::ranges::transform(file.nodes, std::back_inserter(products), &Node::product);
+    products.removeDuplicates();
+    return products;
+}
+
+} // namespace
+
+AccessTally::AccessTally(const ClusterFile &file)
+    : m_routes(productsOfSite(file)), m_longestRound(std::clamp<qint64>(file.interval.count() * 4 / 3, 5000, 20'000))
+{
+    if (file.hasProxy())
+        m_root = file.settings(file.proxyId()).url.path(QUrl::FullyEncoded).toUtf8();
+}
+
+const AccessRoutes::Route *AccessTally::routeOf(const AccessEntry &entry) const
+{
+    const QByteArrayView path = entry.path;
+    if (m_root)
+        return m_routes.find(entry.method, path.startsWith(*m_root) ? path.sliced(m_root->size()) : path);
+    const AccessRoutes::Route *route = m_routes.find(entry.method, path);
+    const qsizetype below = route || path.isEmpty() ? -1 : path.indexOf('/', 1);
+    return below < 0 ? route : m_routes.find(entry.method, path.sliced(below));
+}
+
+LoggedAttempts &AccessTally::countsFor(int way, qint64 at)
+{
+    // Some proxies log when a request began, so times may go back a little.
+    if (m_rounds.empty() || at - m_rounds.back().from >= m_longestRound || m_rounds.back().from - at > FailureMemory) {
+        endRound();
+        if (m_rounds.size() == MostAccessRounds)
+            m_rounds.pop_front();
+        m_rounds.push_back({at, at});
+    }
+    m_rounds.back().to = std::max(m_rounds.back().to, at);
+    return m_rounds.back().ways[way];
+}
+
+void AccessTally::add(const AccessEntry &entry)
+{
+    const int status = entry.status;
+    // The proxy sends a client on to HTTPS, tires of waiting for it, or hangs up on it.
+    const bool isOfDoor = status < 200 || status == 301 || status == 308 || status == 408 || status == 444;
+    const bool isNoAttempt = entry.isGivenUp ? entry.seconds > 0 && entry.seconds < PatientSeconds : isOfDoor;
+    const AccessRoutes::Route *route = entry.isOwn || isNoAttempt ? nullptr : routeOf(entry);
+    if (!route)
+        return;
+    ++m_entries;
+    const std::size_t client = qHash(entry.agent, qHash(entry.client, m_salt));
+    const bool hasWorked =
+        route->success > 0 ? status == route->success
+                           : status == 304 || status < (activityWays()[std::size_t(route->way)].redirects ? 400 : 300);
+    hasWorked && !entry.isGivenUp ? addSuccess(route->way, entry, client) : addFailure(route->way, entry, client);
+}
+
+void AccessTally::addSuccess(int way, const AccessEntry &entry, std::size_t client)
+{
+    LoggedAttempts &counts = countsFor(way, entry.at);
+    counts.attempts += {.worked = 1, .quick = entry.seconds <= 1 ? 1.0 : 0.0, .seconds = entry.seconds};
+    counts.lastBroken = counts.lastRefused = counts.lastGivenUp = 0;
+    WayState &state = m_ways[way];
+    state.failed.remove(client);
+    state.lastSuccess = m_entries;
+    ++m_clients[client];
+    ++m_successes;
+    // Rare visitors make room.
+    for (const bool isFull = m_clients.size() > MostKnownClients; isFull && m_clients.size() > MostKnownClients / 2;) {
+        m_successes /= 2;
+        m_clients.removeIf([](QHash<std::size_t, double>::iterator each) { return (*each /= 2) < 1; });
+    }
+}
+
+void AccessTally::addFailure(int way, const AccessEntry &entry, std::size_t client)
+{
+    const ActivityWay &tried = activityWays()[std::size_t(way)];
+    const int status = entry.isGivenUp ? LoggedAttempts::LeftEarly : entry.status;
+    const bool isRefused = !entry.isGivenUp && (status < 500 || status == 501);
+    const bool isKnown = m_clients.contains(client);
+    // Scanners and password guessers never succeed. Nor has anybody else, if the fault is older than the first line.
+    const bool mayBeUser = isKnown || (m_clients.isEmpty() && !tried.isPublic && status != 401 && status != 404);
+    if ((isRefused && (tried.ignoresRefusals || !mayBeUser)) || (entry.isGivenUp && tried.isPublic && !isKnown))
+        return;
+    LoggedAttempts &counts = countsFor(way, entry.at);
+    WayState &state = m_ways[way];
+    counts.status = status;
+    if (entry.isGivenUp && (entry.seconds == 0 || tried.activity->isTransfer)) {
+        ++counts.givenUp;
+        counts.lastGivenUp +=
+            (isKnown ? entry.at - state.failed.value(client).at > 2000 : counts.lastGivenUp == 0) ? 1 : 0;
+    } else {
+        ++(isRefused ? counts.attempts.refused : counts.attempts.broken);
+        ++(isRefused ? counts.lastRefused : counts.lastBroken);
+        counts.attempts.failedSeconds += entry.seconds;
+    }
+    // Everybody who follows a link to one deleted post is refused.
+    const std::size_t path = qHash(entry.path, m_salt);
+    const bool isSameGap =
+        std::exchange(state.lastPath, path) == path && status == 404 && entry.method.startsWith("GET");
+    if (!isKnown || isSameGap)
+        return;
+    if (state.failed.size() == MostFailedClients && !state.failed.contains(client))
+        state.failed.erase(std::ranges::min_element(std::as_const(state.failed), {}, &Failure::number));
+    state.failed[client] = {entry.at, m_entries};
+}
+
+void AccessTally::endRound()
+{
+    if (m_rounds.empty())
+        return;
+    for (auto &[way, counts] : m_rounds.back().ways) {
+        const WayState &state = m_ways[way];
+        for (const auto &[client, failure] : state.failed.asKeyValueRange()) {
+            if (counts.status == 0 || m_rounds.back().to - failure.at > FailureMemory)
+                continue;
+            ++counts.crowd;
+            counts.clients += failure.number > state.lastSuccess ? 1 : 0;
+            counts.weight += m_clients.value(client) / m_successes;
+        }
+    }
+}
+
+QJsonObject AccessTally::take()
+{
+    endRound();
+    QJsonArray rounds;
+    for (const AccessRound &each : std::exchange(m_rounds, {}))
+        rounds.append(each.toJson());
+    return {{u"rounds"_s, rounds}};
+}
+
+} // namespace rollcall

@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "health/activities/AccessRound.h"
+#include "logs/access/AccessEntry.h"
+#include "logs/access/AccessRoutes.h"
+
+#include <QHash>
+#include <deque>
+#include <optional>
+
+namespace rollcall {
+
+struct ClusterFile;
+
+/// Counts the requests of an access log by activity. It tells clients apart by a salted hash, which never leaves it.
+class AccessTally
+{
+public:
+    /// For a file of any product. It keeps the last 30,000 rounds, a week of unbroken traffic.
+    AccessTally() = default;
+    explicit AccessTally(const ClusterFile &file);
+
+    void add(const AccessEntry &entry);
+    /// The counts since the last call; see AccessRound.
+    QJsonObject take();
+
+private:
+    struct Failure
+    {
+        qint64 at = 0;
+        quint64 number = 0; ///< of its entry
+    };
+    struct WayState
+    {
+        QHash<std::size_t, Failure> failed; ///< the last attempts of some known clients
+        quint64 lastSuccess = 0;            ///< the number of its entry
+        std::size_t lastPath = 0;           ///< that failed
+    };
+
+    const AccessRoutes::Route *routeOf(const AccessEntry &entry) const;
+    LoggedAttempts &countsFor(int way, qint64 at);
+    void addSuccess(int way, const AccessEntry &entry, std::size_t client);
+    void addFailure(int way, const AccessEntry &entry, std::size_t client);
+    void endRound();
+
+    AccessRoutes m_routes;
+    std::optional<QByteArray> m_root; ///< the site's path; absent: unknown
+    qint64 m_longestRound = 20'000;
+    std::size_t m_salt = QHashSeed::globalSeed();
+    quint64 m_entries = 0;
+    QHash<std::size_t, double> m_clients; ///< the successes of each
+    double m_successes = 0;
+    std::map<int, WayState> m_ways;
+    std::deque<AccessRound> m_rounds;
+};
+
+} // namespace rollcall
