@@ -53,6 +53,8 @@ class CanaryMonitor
 public:
     virtual ~CanaryMonitor() = default;
     virtual void start() = 0;
+    /// When watching: the next node posts without waiting for its turn.
+    virtual void runNow() = 0;
     /// While paused, completes the current activity but starts nothing new.
     virtual void setPaused(bool isPaused) = 0;
     /// Whether no activity is in progress.

@@ -61,4 +61,10 @@ void CanaryRunner::setPaused(bool isPaused)
         m_monitor->setPaused(isPaused);
 }
 
+void CanaryRunner::runNow()
+{
+    if (m_monitor)
+        m_monitor->runNow();
+}
+
 } // namespace rollcall

@@ -33,6 +33,7 @@ public:
     /// Starts a canary in place of the previous one. Does nothing if no product provides one.
     void start(Setting setting);
     void stop();
+    void runNow();
     void setPaused(bool isPaused);
     /// Lets the next canary try refused passwords again. Returns whether there were any.
     bool forgetRefusedLogins();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/FollowUpProbes.h"
 
+#include "health/activities/Doubts.h"
 #include "probe/Session.h"
 #include "watch/TimeSlice.h"
 
@@ -79,6 +80,9 @@ void FollowUpProbes::observe(const Observation &observation, const Answer &answe
     const Reachability::Kind before = facts.reachability.kind;
     const std::optional<Restart> lastRestart = newestRestart(facts);
     const bool wasFaulty = isFaulty(facts, answer.spec->id);
+    if (target.settings.isNode() &&
+        std::ranges::any_of(observation.facts, [&facts](const Fact &each) { return showsChange(each, facts); }))
+        m_looks.noteChange();
     m_snapshots.builder().observe(observation);
     const Reachability::Kind after = facts.reachability.kind;
 
@@ -307,6 +311,36 @@ void FollowUpProbes::probeNow(TargetId id)
         std::ranges::fill(target.askedAt, m_clock.now());
     }
     m_scheduler.probeNow(probes);
+}
+
+bool FollowUpProbes::lookIfInDoubt(const ClusterState &state)
+{
+    if (!m_looks.takeTurn(state))
+        return false;
+    constexpr int MostNodes = 5;
+    static const QStringList telling{u"config"_s, u"config.client"_s, u"plugins.statuses"_s, u"websocket"_s,
+                                     u"websocket.origin"_s};
+    const TimePoint now = m_clock.now();
+    std::vector<ProbeSpecPtr> probes;
+    int nodes = 0;
+    for (std::size_t index = 0; index < m_targets.size(); ++index) {
+        WatchedTarget &target = m_targets[index];
+        const TargetFacts &facts = *m_snapshots.builder().facts()[index];
+        if (!facts.reachability.isLive() || now < target.limitedUntil ||
+            (!target.settings.isProxy && ++nodes > MostNodes))
+            continue;
+        for (std::size_t i = 0; i < target.specs.size(); ++i) {
+            const ProbeSpecPtr &spec = target.specs[i];
+            const auto last = facts.outcomes.find(spec->id);
+            if ((spec->isThorough || telling.contains(spec->id)) && last != facts.outcomes.end() &&
+                last->second.answered() && now - last->second.at >= 2s) {
+                target.askedAt[i] = now;
+                probes.push_back(spec);
+            }
+        }
+    }
+    m_scheduler.probeNow(probes);
+    return true;
 }
 
 void FollowUpProbes::askPrimary(TargetId id)

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "probe/Scheduler.h"
+#include "watch/DoubtLooks.h"
 #include "watch/SnapshotPublisher.h"
 #include "watch/TargetSet.h"
 
@@ -26,6 +27,8 @@ public:
     void probeNow(TargetId id);
     void askFirstRound(bool isOfAll, const QStringList &alsoOf = {});
     void askPrimary(TargetId id);
+    /// If a look is due, asks the proxy and a few nodes for the thorough health check, their settings and a WebSocket.
+    bool lookIfInDoubt(const ClusterState &state);
     /// Repeats the requests that never reached their pod, some of which would not run again for minutes.
     void askUnsentAgain();
     /// For new probes with the old secrets: a refused password is not sent again.
@@ -49,6 +52,7 @@ private:
     SnapshotPublisher &m_snapshots;
     Scheduler &m_scheduler;
     std::vector<std::size_t> m_concerned;
+    DoubtLooks m_looks;
     bool m_hasRefusedPassword = false; ///< of a probe; the canary keeps its own
 };
 

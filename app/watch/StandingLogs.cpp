@@ -62,7 +62,8 @@ void StandingLogs::follow()
     } else if (!state->isFirstSweep && !state->isPaused && !state->isOffline) {
         if (m_faults.excuse(*state))
             tell();
-        const Milliseconds pause = std::min<Milliseconds>(rules.logInterval, m_faults.isUrgent() ? 30s : 24h);
+        const Milliseconds pause =
+            std::min<Milliseconds>(rules.logInterval, m_isWanted || m_faults.isUrgent() ? 30s : 24h);
         if (!m_fetch)
             m_timer->startAt(m_fetchedAt ? std::max(m_clock.now(), *m_fetchedAt + pause) : m_clock.now());
     }
@@ -71,6 +72,7 @@ void StandingLogs::follow()
 void StandingLogs::fetch()
 {
     const TimePoint now = m_fetchedAt.emplace(m_clock.now());
+    m_isWanted = false;
     m_source = m_watch.bundleSource();
     const std::vector<CollectOffer> &offers = m_source->offers();
     const ClusterStatePtr state = m_source->state();

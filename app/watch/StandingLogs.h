@@ -15,6 +15,8 @@ class StandingLogs final : public QObject
 {
 public:
     StandingLogs(Watch &watch, Clock &clock, const Watch::Options &options, HostInspector::Tell tell);
+    /// With the next snapshot, unless they were read in the last half minute.
+    void readSoon() { m_isWanted = true; }
 
 private:
     struct Backoff
@@ -45,6 +47,7 @@ private:
     std::unique_ptr<TailFetch> m_fetch; ///< until its tails are judged
     std::unique_ptr<Timer> m_timer;
     std::optional<TimePoint> m_fetchedAt;
+    bool m_isWanted = false;
     std::size_t m_turn = 0;
     QStringList m_byHost;
     QStringList m_byApi; ///< the first was asked

@@ -18,8 +18,13 @@ Watch::Watch(ClusterFile file, Clock &clock, HttpClient &http, SecretStores secr
       m_logs(std::make_unique<LogTails>(*this, clock, options, [this](const auto &facts) { d->tellLogs(facts); }))
 {
     new GoroutineInspector(*this, clock, d->inspectsByItself(), std::bind_front(&Private::tellInspection, d.get()));
-    if (d->inspectsByItself())
-        new StandingLogs(*this, clock, options, std::bind_front(&Private::tellInspection, d.get()));
+    if (d->inspectsByItself()) {
+        auto *logs = new StandingLogs(*this, clock, options, std::bind_front(&Private::tellInspection, d.get()));
+        connect(this, &Watch::stateChanged, logs, [this, logs] {
+            if (d->lookIfInDoubt())
+                logs->readSoon();
+        });
+    }
     new ProxyInspector(*this, clock, options, std::bind_front(&Private::tellInspection, d.get()));
     new HostInspector(*this, clock, std::move(options), std::bind_front(&Private::tellInspection, d.get()),
                       std::bind_front(&Private::factsOf, d.get()));

@@ -44,6 +44,14 @@ public:
     void tellInspection(const QString &target, const InspectionFact &fact) { m_snapshots.tellInspection(target, fact); }
     const TargetFacts &factsOf(TargetId target) { return *m_snapshots.builder().facts()[target.index()]; }
     bool inspectsByItself() const { return m_options.readsLogs && !m_options.isOneRound; }
+    /// Whether a doubt has made it ask the nodes and run the canary.
+    bool lookIfInDoubt()
+    {
+        const bool isDue = m_phase == Phase::Asking && m_followUps->lookIfInDoubt(*state());
+        if (isDue)
+            m_canary.runNow();
+        return isDue;
+    }
     ClusterStatePtr state() const { return m_snapshots.state(); }
     const ClusterFile &file() const { return *m_file; }
     QStringList problems() const;

@@ -66,6 +66,13 @@ void Rounds::start()
     m_timer->startAt(m_context.clock.now());
 }
 
+void Rounds::runNow()
+{
+    m_turnAt = m_context.clock.now();
+    if (m_stage == Stage::Resting)
+        m_timer->startAt(m_turnAt);
+}
+
 void Rounds::setPaused(bool isPaused)
 {
     if (std::exchange(m_isPaused, isPaused) == isPaused)

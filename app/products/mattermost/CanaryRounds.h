@@ -22,6 +22,7 @@ public:
     ~Rounds() override;
 
     void start() override;
+    void runNow() override;
     void setPaused(bool isPaused) override;
     bool isIdle() const override;
     /// Whether there is any node to post on.
