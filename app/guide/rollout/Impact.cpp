@@ -5,6 +5,7 @@
 #include "diagnosis/Diagnosis.h"
 #include "diagnosis/ProblemFaults.h"
 #include "guide/gates/Gate.h"
+#include "health/activities/ActivityLedger.h"
 #include "health/catalogue/Entry.h"
 #include "incidents/Incident.h"
 #include "incidents/IncidentStory.h"
@@ -136,7 +137,11 @@ void ImpactMeter::observe(const ClusterState &state, bool knowsWork)
     if (knowsWork)
         noteIncidents(state);
     noteOutage(state);
-    m_impact.failedOfUsers += m_failures.take(state);
+    const qint64 counted = m_failures.take(state);
+    const std::optional<double> known = std::exchange(m_logged, std::nullopt);
+    for (std::size_t i = 0; state.activities && state.activities->log && i < state.activities->log->ways.size(); ++i)
+        m_logged = m_logged.value_or(0) + state.activities->log->ways[i].total.broken;
+    m_impact.failedOfUsers += known && m_logged >= known ? qint64(*m_logged - *known) : counted;
     if (!state.file->hasProxy())
         return;
     const TargetFacts &proxy = state.target(state.file->proxyId()).facts;

@@ -18,7 +18,7 @@ struct Impact
     Milliseconds longestGap{0}; ///< from a failed request to the next good one
     QStringList incidents = {}; ///< unplanned problems in English; of warnings, only those that began meanwhile
     QStringList causes = {};    ///< for each incident, the key of its finding; journals of 0.3.0 and earlier have none
-    qint64 failedOfUsers = 0;   ///< users' own requests, as the nodes counted them
+    qint64 failedOfUsers = 0;   ///< users' own requests, as the nodes or the access log counted them
 
     /// `0 of 412 requests through the proxy failed.`
     GuideText requestsText() const;
@@ -48,6 +48,8 @@ public:
     void skipWarningsOf(const ClusterState &state, const QString &addedNode = {});
     /// `knowsWork` is false if the watch has yet to learn what is planned, and so takes that for faults.
     void observe(const ClusterState &state, bool knowsWork = true);
+    /// Adds the refusals for which the procedure is held; others may be the users' own mistakes.
+    void noteHold(const QJsonObject &hold) { m_impact.failedOfUsers += hold[u"refusals"].toInteger(); }
     const std::optional<Outage> &outage() const { return m_outage; }
     /// Whether harm was seen that `recorded` lacks. A long outage is news each time that its failures have doubled.
     bool hasNewsSince(const Impact &recorded) const;
@@ -59,6 +61,7 @@ private:
 
     Impact m_impact;
     FailureCounter m_failures;
+    std::optional<double> m_logged; ///< server errors in the access log so far
     QDateTime m_lastGood;
     std::optional<Outage> m_outage;
     std::optional<std::pair<qint64, qint64>> m_counted; ///< the proxy's requests and failures in the last state

@@ -262,6 +262,8 @@ void Rollout::compare()
             m_state.figuresBefore,
             std::clamp<Milliseconds>(m_state.soak, std::chrono::minutes(5), std::chrono::minutes(30)));
     m_trial->observe(*m_cluster, soak::sidesOf(m_state, *m_cluster), soak::holdOf(m_state));
+    if (soak::holdOf(m_state).isEmpty())
+        m_meter.noteHold(m_trial->regression());
 }
 
 bool Rollout::begin()

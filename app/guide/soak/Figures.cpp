@@ -13,7 +13,7 @@ namespace rollcall::soak {
 QString nameOfWay(int way)
 {
     const ActivityWay &named = activityWays()[std::size_t(way)];
-    return named.handlers.value(0, named.counted);
+    return storedNameOf(named).section(u'/', 1);
 }
 
 Figures Figures::of(const TargetState &node)
@@ -42,6 +42,16 @@ Figures Figures::of(const TargetState &node)
         }
         if (listed->plugins.empty() || std::ranges::any_of(listed->plugins, isOwn))
             figures.plugins = running;
+    }
+    return figures;
+}
+
+Figures Figures::ofAccessLog(const ClusterState &state)
+{
+    Figures figures;
+    if (state.activities && state.activities->log) {
+        for (const WayReading &each : state.activities->log->ways)
+            figures.attempts[int(each.way - activityWays().data())] = each.total;
     }
     return figures;
 }
@@ -97,9 +107,10 @@ QJsonObject figuresBefore(const ClusterState &state)
             nodes.insert(target->settings.name, Figures::of(*target).toJson());
     }
     Figures recent;
-    for (const WayReading &each : state.activities ? state.activities->ways : std::vector<WayReading>())
+    for (const WayReading &each :
+         state.activities &&state.activities->counters ? state.activities->counters->ways : std::vector<WayReading>())
         recent.attempts[int(each.way - activityWays().data())] = each.recent;
-    return {{u"nodes"_s, nodes}, {u"recent"_s, recent.toJson()}};
+    return {{u"nodes"_s, nodes}, {u"recent"_s, recent.toJson()}, {u"logged"_s, Figures::ofAccessLog(state).toJson()}};
 }
 
 } // namespace rollcall::soak

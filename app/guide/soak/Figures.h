@@ -15,6 +15,8 @@ struct Figures
     std::optional<QStringList> plugins = {}; ///< those that run on all of them
 
     static Figures of(const TargetState &node);
+    /// Of all nodes together, since the watch began. Empty if the access log is not read.
+    static Figures ofAccessLog(const ClusterState &state);
     static Figures fromJson(const QJsonValue &json);
     QJsonObject toJson() const;
     void add(const Figures &other);
@@ -24,7 +26,7 @@ struct Figures
 /// A name that stays the same between releases, unlike the index.
 QString nameOfWay(int way);
 
-/// For the journal: the figures of all `nodes` by name, and the cluster's `recent` attempts.
+/// For the journal: the figures of all `nodes` by name, the cluster's `recent` attempts, and the `logged` ones.
 QJsonObject figuresBefore(const ClusterState &state);
 
 } // namespace rollcall::soak

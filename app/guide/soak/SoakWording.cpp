@@ -63,8 +63,11 @@ QList<QStringList> tableOf(const Trial &trial, const ProcedurePlan &plan, const 
                         {{"version", version}, {"nodes", phrases.list(nodes, 3)}}));
     };
     QList<QStringList> table{
-        {QString(), heading(QT_TRANSLATE_NOOP("Wording", "New settings on {nodes}"), plan.to, sides.changed),
-         sides.unchanged.isEmpty()
+        {QString(),
+         trial.isByAccessLog()
+             ? phrases.text({QT_TRANSLATE_NOOP("Wording", "Since the change, at the proxy")})
+             : heading(QT_TRANSLATE_NOOP("Wording", "New settings on {nodes}"), plan.to, sides.changed),
+         sides.unchanged.isEmpty() || trial.isByAccessLog()
              ? phrases.text({QT_TRANSLATE_NOOP("Wording", "Before the change")})
              : heading(QT_TRANSLATE_NOOP("Wording", "Old settings on {nodes}"), plan.from, sides.unchanged),
          QString()}};

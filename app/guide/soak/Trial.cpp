@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "guide/soak/Trial.h"
+#include "health/activities/ActivityLedger.h"
 
 #include <QJsonArray>
 
@@ -45,6 +46,41 @@ bool Trial::read(const TargetState &target)
     return true;
 }
 
+/// Whether it has a new round.
+bool Trial::readAccessLog(const ClusterState &state)
+{
+    const bool isCounted = std::ranges::any_of(state.targets, [this](const TargetStatePtr &each) {
+        return m_sides.changed.contains(each->settings.name) && each->facts.metrics &&
+               !each->facts.metrics->value.users.isEmpty();
+    });
+    if (isCounted && std::exchange(m_logged, std::nullopt))
+        m_changed.clear();
+    if (isCounted || !state.activities || !state.activities->log ||
+        (m_logged && m_logged->at == state.activities->log->at))
+        return false;
+    const std::optional<Reading> was =
+        std::exchange(m_logged, Reading{state.activities->log->at, Figures::ofAccessLog(state)});
+    m_begunAt = m_begunAt.value_or(m_now);
+    // What the other nodes serve says nothing of one that users do not reach.
+    const bool isAway = std::ranges::any_of(state.targets, [&](const TargetStatePtr &each) {
+        const QString &name = each->settings.name;
+        return m_sides.changed.contains(name) &&
+               (!each->facts.reachability.isLive() ||
+                std::ranges::count(state.plannedWork.drains, name, &PlannedWork::Work::node) > 0);
+    });
+    if (!was || isAway)
+        return true;
+    Figures added{.goroutines = m_changed.empty() ? 0 : m_changed.back().figures.goroutines};
+    for (const WayReading &each : state.activities->log->ways) {
+        const int way = int(each.way - activityWays().data());
+        added.attempts[way] = each.total - was->figures.attempts.value(way);
+        if (added.attempts[way].failed() > 0 && each.crowd > 1 && (each.status != 401 || each.failing.isProven))
+            m_crowded << way;
+    }
+    m_changed.push_back({m_now, added});
+    return true;
+}
+
 void Trial::observe(const ClusterState &state, const Sides &sides, const QJsonObject &held)
 {
     const bool wasPatient = age() < Patience;
@@ -55,6 +91,7 @@ void Trial::observe(const ClusterState &state, const Sides &sides, const QJsonOb
     m_held = held;
     for (const TargetStatePtr &target : state.targets)
         isNews |= read(*target);
+    isNews |= readAccessLog(state);
     if (!isNews)
         return;
     for (Readings *readings : {&m_changed, &m_unchanged})
@@ -88,7 +125,7 @@ Figures Trial::before(const QStringList &nodes) const
 
 Sample Trial::sampleOf(const Readings &readings, int way) const
 {
-    Sample sample{.sum = {.isPresent = true}, .age = age()};
+    Sample sample{.sum = {.isPresent = true}, .age = age(), .isOfCrowd = m_crowded.contains(way)};
     for (const Reading &each : readings) {
         const Tally added = each.figures.tally(way);
         sample.sum.attempts += added.attempts;
@@ -118,13 +155,16 @@ Row Trial::weigh(int way, const Sample &sample, const std::vector<Tally> &usual,
     if (failures == Level::Worse)
         row.evidence = {{u"worse"_s, u"failures"_s},          {u"failed"_s, own.failed()},
                         {u"attempts"_s, own.count()},         {u"usualFailed"_s, theirs.failed()},
-                        {u"usualAttempts"_s, theirs.count()}, {u"most"_s, own.failed() > own.worked}};
+                        {u"usualAttempts"_s, theirs.count()}, {u"most"_s, own.failed() > own.worked},
+                        {u"refusals"_s, own.refused}};
     else
         row.evidence = {{u"worse"_s, u"time"_s},
                         {u"ms"_s, std::round(1000 * sample.typicalSeconds())},
                         {u"usualMs"_s, std::round(1000 * theirs.meanSeconds())}};
     row.evidence.insert(u"activity", activity.id);
     row.evidence.insert(u"way", nameOfWay(way));
+    if (m_logged)
+        row.evidence.insert(u"atProxy", true);
     if (isOfOld)
         row.evidence.insert(u"ofOld", true);
     return row;
@@ -132,7 +172,8 @@ Row Trial::weigh(int way, const Sample &sample, const std::vector<Tally> &usual,
 
 void Trial::compareActivities()
 {
-    const Figures ownPast = before(m_sides.changed), theirPast = before(m_sides.unchanged);
+    const Figures ownPast = m_logged ? Figures::fromJson(m_before.value(u"logged")) : before(m_sides.changed);
+    const Figures theirPast = before(m_sides.unchanged);
     const Figures recent = Figures::fromJson(m_before.value(u"recent"));
     for (int way = 0; way < std::ssize(activityWays()); ++way) {
         if (activityWays()[std::size_t(way)].isUnproven)
@@ -147,7 +188,7 @@ void Trial::compareActivities()
                          .level = ofOld.level == Level::Worse ? Level::Shared : Level::TooFew};
             row = std::ranges::max(row, ofOld, {}, &Row::level);
         }
-        const Attempts usual = m_sides.unchanged.isEmpty() ? ownPast.attempts.value(way) : old.sum.attempts;
+        const Attempts usual = m_sides.unchanged.isEmpty() || m_logged ? ownPast.attempts.value(way) : old.sum.attempts;
         if (row.level != Level::Worse && fresh.sum.attempts.count() + usual.count() == 0 &&
             !theirPast.attempts.contains(way))
             continue;

@@ -4,6 +4,7 @@
 
 #include "guide/soak/Figures.h"
 
+#include <QSet>
 #include <deque>
 
 namespace rollcall::soak {
@@ -39,6 +40,8 @@ public:
     void observe(const ClusterState &state, const Sides &sides, const QJsonObject &held);
 
     const Sides &sides() const { return m_sides; }
+    /// Whether the access log stands in for metrics. It compares all nodes together with the time before.
+    bool isByAccessLog() const { return m_logged.has_value(); }
     /// Those that are worse come first.
     const std::vector<Row> &rows() const { return m_rows; }
     /// Empty if nothing is clearly worse.
@@ -62,6 +65,7 @@ private:
     };
 
     bool read(const TargetState &target);
+    bool readAccessLog(const ClusterState &state);
     double age() const { return std::chrono::duration<double>(m_now - m_begunAt.value_or(m_now)).count(); }
     std::size_t thirdOf(TimePoint at) const;
     Figures before(const QStringList &nodes) const;
@@ -80,6 +84,8 @@ private:
     TimePoint m_now;
     std::map<QString, Node> m_nodes;
     Readings m_changed, m_unchanged; ///< the attempts that each round added
+    std::optional<Reading> m_logged; ///< the last totals of the access log
+    QSet<int> m_crowded;             ///< ways in which several of its clients have failed
     std::vector<Row> m_rows;
 };
 

@@ -82,6 +82,13 @@ Level weighFailures(const Sample &sample, const std::vector<Tally> &usual, doubl
                    : Level::Worse;
     if (pooled.count() < EnoughAttempts)
         return Level::TooFew;
+    // The access log has the other nodes' successes too, so they do not collapse.
+    if (sample.isOfCrowd && all.failed() >= 3 && all.failed() > (2 * failedShare + 0.05) * all.count() &&
+        (last.failed() > 0 || last.worked < 3 * all.count() / all.failed()))
+        return sample.age >= 60 && withoutWorst(sample.readings, &Attempts::refused).failed() >= 2 &&
+                       all.failed() >= 5 && surprise(all.failed(), all.count(), pooled.failed(), pooled.count()) >= 6
+                   ? Level::Worse
+                   : Level::Unclear;
     if (!isBad(all) || all.failed() < 3 || (!isBad(last) && last.worked >= 3 * all.count() / all.failed()))
         return all.worked >= EnoughAttempts ? Level::Same : Level::TooFew;
 

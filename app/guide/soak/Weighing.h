@@ -39,7 +39,8 @@ struct Sample
 {
     Thirds<Attempts> readings = {};
     Tally sum = {};
-    double age = 0; ///< seconds since the comparison began
+    double age = 0;         ///< seconds since the comparison began
+    bool isOfCrowd = false; ///< the access log shows several clients that fail
 
     /// The median of the readings in the last third, or else in the one before.
     double typicalSeconds() const;
