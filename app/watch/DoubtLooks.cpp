@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/DoubtLooks.h"
 
+#include "cluster/RuleSettings.h"
 #include "health/activities/Doubts.h"
 #include "health/state/ClusterState.h"
 
