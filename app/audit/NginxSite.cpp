@@ -228,6 +228,12 @@ NginxRoute routeOf(const Chain &chain, const std::vector<NginxDirective> &http)
                 route.headers.insert(each.arguments.value(0).toLower(), each.arguments.value(1));
         }
     }
+    for (auto block = chain.rbegin(); block != chain.rend() && route.accessLogs.isEmpty(); ++block) {
+        for (const NginxDirective &each : (*block)->block) {
+            if (each.name == "access_log"_L1)
+                route.accessLogs.append(each.arguments);
+        }
+    }
     if (const NginxDirective *check = chain.back()->find("health_check"_L1)) {
         route.hasHealthCheck = true;
         route.healthPath = u"/"_s;

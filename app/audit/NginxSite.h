@@ -37,6 +37,7 @@ struct NginxRoute
     double readTimeout = 60;              ///< seconds
     bool hasHealthCheck = false;          ///< active health checks are configured
     QString healthPath;                   ///< path of the active health checks
+    QList<QStringList> accessLogs;        ///< the arguments of each access_log
 };
 
 /// Answers questions about how an nginx configuration routes requests.

@@ -50,6 +50,7 @@ void visitPaths(ClusterFile &file, const PathVisitor &visit)
     visitSecret(file.token, visit);
     visitLogin(file.login, visit);
     visitLogin(file.proxy.login, visit);
+    visit(file.extras->accessLog.file);
     visitLogin(file.database.login, visit);
     if (file.database.tls)
         visitTls(*file.database.tls, visit);

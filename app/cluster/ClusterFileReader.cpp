@@ -162,7 +162,22 @@ std::optional<PrometheusSettings> readPrometheus(const ObjectReading &owner)
     return prometheus;
 }
 
-void readProxy(const ObjectReading &owner, ProxySettings &proxy)
+void readAccessLogKey(FaultList &faults, const JsonAt &at, AccessLogSettings &log)
+{
+    const QString expected = FileText::tr("an absolute path on the proxy, an object with file or container, or false");
+    if (at.value.isBool()) {
+        log.enabled = at.value.toBool();
+    } else if (at.value.isString()) {
+        assign(log.path, readText(faults, at, isNodePath, expected));
+    } else {
+        const ObjectReading object(faults, at, FileSection::AccessLog, expected);
+        object.readInto(&log);
+        if (object.has("file"_L1) && (object.has("path"_L1) || object.has("container"_L1)))
+            object.fault("file"_L1, FileText::tr("expected a log on this computer or on the proxy, not both"));
+    }
+}
+
+void readProxy(const ObjectReading &owner, ProxySettings &proxy, AccessLogSettings &accessLog)
 {
     const JsonAt *at = owner.find("proxy"_L1);
     if (!at)
@@ -175,12 +190,14 @@ void readProxy(const ObjectReading &owner, ProxySettings &proxy)
     const Operations &own = Operations::ofProxy(proxy.kind);
     assign(proxy.statsUrl, readUrlAt(object, "statsUrl"_L1, u"generic"_s));
     assign(proxy.login, readLogin(object));
+    if (const JsonAt *log = object.find("accessLog"_L1))
+        readAccessLogKey(owner.faults(), *log, accessLog);
     if (proxy.statsUrl.scheme() == "tcp"_L1 ||
         (object.has("statsUrl"_L1) && (!own.hasStatistics || !owner.has("publicUrl"_L1))))
         object.fault("statsUrl"_L1,
                      FileText::tr("expected an http or https URL, with the kind haproxy and a publicUrl"));
     for (const QString &key : knownKeys(FileSection::Proxy).sliced(1)) {
-        if (key == "statsUrl"_L1 || key == "login"_L1)
+        if (key == "statsUrl"_L1 || key == "login"_L1 || key == "accessLog"_L1)
             continue;
         const std::optional<QString> value = object.text(QLatin1StringView(key.toLatin1()), isProxyValue,
                                                          FileText::tr("1 to 300 characters without a semicolon"));
@@ -335,7 +352,7 @@ void readCluster(FaultList &faults, const JsonAt &root, ClusterFile &file)
     readRules(object, *file.rules);
     readCanary(object, file);
     assign(file.install, readInstall(object));
-    readProxy(object, file.proxy);
+    readProxy(object, file.proxy, file.extras->accessLog);
     readOtherMachines(object, file.ssh);
     assign(file.extras->prometheus, readPrometheus(object));
     if (const JsonAt *recorder = object.find("recorder"_L1))

@@ -120,6 +120,12 @@ public:
             proxy.addIfSet(it.key(), it.value());
         proxy.addIfSet(u"statsUrl"_s, m_file.proxy.statsUrl.toString(QUrl::FullyEncoded));
         addLogin(proxy, m_file.proxy.login);
+        if (const AccessLogSettings &log = m_file.extras->accessLog; !log.enabled)
+            proxy.add(u"accessLog"_s, false);
+        else if (log == AccessLogSettings{.path = log.path})
+            proxy.addIfSet(u"accessLog"_s, log.path);
+        else
+            proxy.add(u"accessLog"_s, object(Shape::InlineObject, FileSection::AccessLog, log));
         json.addIfSet(u"proxy"_s, proxy);
         json.addIfSet(u"database"_s, databaseJson(m_file.database));
         json.addIfSet(u"ssh"_s, object(Shape::InlineObject, FileSection::Ssh, m_file.ssh));

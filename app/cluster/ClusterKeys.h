@@ -16,6 +16,7 @@ enum class FileSection {
     Gossip,
     Install,
     Proxy,
+    AccessLog,
     Database,
     DatabaseServer,
     Kubernetes,

@@ -54,6 +54,18 @@ struct HeartbeatSettings
     bool operator==(const HeartbeatSettings &) const = default;
 };
 
+/// `proxy.accessLog`. What is empty is found in the proxy's configuration.
+struct AccessLogSettings
+{
+    bool enabled = true;
+    QString path = {};      ///< on the proxy, or in its container
+    QString file = {};      ///< on this computer
+    QString container = {}; ///< of Docker or Podman
+    QString format = {};    ///< in the syntax of nginx, Apache or HAProxy
+    bool isNamed() const { return !path.isEmpty() || !file.isEmpty() || !container.isEmpty(); }
+    bool operator==(const AccessLogSettings &) const = default;
+};
+
 /// The top-level keys that few sources read. New ones go here.
 struct ExtraSettings
 {
@@ -62,6 +74,7 @@ struct ExtraSettings
     std::optional<RecorderSettings> recorder;
     std::vector<AlertChannel> notify;
     std::optional<HeartbeatSettings> heartbeat;
+    AccessLogSettings accessLog;
 
     bool operator==(const ExtraSettings &) const = default;
 };

@@ -68,6 +68,7 @@ class KeyTable
     const Format owner = text(isServiceName, QT_TR_NOOP("the name of a user or a group"));
     const Format sshHost = text(isJumpHost, QT_TR_NOOP("user@host:port, or a host of the ssh configuration"));
     const Format pemFile = {.rule = isFilePath, .expected = QT_TR_NOOP("the path of a PEM file"), .isPath = true};
+    const Format logFile = {.rule = isFilePath, .expected = QT_TR_NOOP("the path of a log file"), .isPath = true};
     const Format secret = {Kind::Reference};
     const Format port = number(1, 65535);
     // Shorter values would do nothing but load the workstation; with longer ones it is no longer monitoring.
@@ -149,7 +150,14 @@ public:
           {"config", of<&InstallSettings::config>, oneOf(configPlaceWords()), QT_TR_NOOP("Configuration kept in"),
            "file"},
           {"composeFiles", ByCode, {Kind::List}, QT_TR_NOOP("Compose files")}}},
-        {FileSection::Proxy, {{"kind"}, {"statsUrl"}, {"login"}}},
+        {FileSection::Proxy, {{"kind"}, {"statsUrl"}, {"login"}, {"accessLog"}}},
+        {FileSection::AccessLog,
+         {{"path", of<&AccessLogSettings::path>, text(isNodePath, QT_TR_NOOP("an absolute path on the proxy"))},
+          {"file", of<&AccessLogSettings::file>, logFile},
+          {"container", of<&AccessLogSettings::container>,
+           text(isServiceName, QT_TR_NOOP("the name of a service or a container"))},
+          {"format", of<&AccessLogSettings::format>,
+           text(nullptr, QT_TR_NOOP("a log format of nginx, Apache or HAProxy"))}}},
         {FileSection::Database,
          {{"name", of<&DatabaseSettings::name>, text(isServiceName, QT_TR_NOOP("the name of a database")),
            QT_TR_NOOP("Name of the database"), ByProduct},

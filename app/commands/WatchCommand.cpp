@@ -7,6 +7,7 @@
 #include "cluster/ExtraSettings.h"
 #include "commands/WindowHistory.h"
 #include "diagnosis/Report.h"
+#include "health/wording/CoverageWording.h"
 #include "history/ClusterHistory.h"
 #include "history/HistoryFolders.h"
 #include "history/HistoryHandover.h"
@@ -168,6 +169,13 @@ void WatchCommand::look()
             m_problems = m_engine->problems();
     }
     const ClusterStatePtr state = m_engine->watch().state();
+    if (!m_invocation.isQuiet && !state->isFirstSweep && state->file->hasProxy() &&
+        !state->file->extras->accessLog.isNamed()) {
+        const QString note =
+            accessLogNote(state->target(state->file->proxyId()).facts.inspected[u"access"].toObject(), Wording());
+        if (!note.isEmpty() && std::exchange(m_accessLogNote, note) != note)
+            complain(m_terminal.errors, u"proxy.accessLog: "_s + note);
+    }
     if (const std::optional<QString> line = m_lines.lineFor(*state, m_terminal.out)) {
         if (!m_terminal.out.write(*line))
             loseOutput();

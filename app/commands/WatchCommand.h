@@ -62,8 +62,9 @@ private:
     WatchObservers m_observers;
     std::unique_ptr<CommandWatch> m_engine;
     std::unique_ptr<TrustQuestion> m_question; ///< null: nothing to ask
-    QStringList m_problems;                    ///< already printed
-    QString m_trouble;                         ///< the recorder's last error message
+    QString m_accessLogNote;
+    QStringList m_problems; ///< already printed
+    QString m_trouble;      ///< the recorder's last error message
     std::unique_ptr<MetricsServer> m_metrics;
     std::unique_ptr<ClusterAlerts> m_alerts;
     std::unique_ptr<PageKeeper> m_page;

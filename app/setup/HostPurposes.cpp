@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "setup/HostPurposes.h"
 
+#include "host/AccessLogCommands.h"
 #include "trust/HostAgreement.h"
 
 namespace rollcall {
@@ -20,6 +21,8 @@ std::vector<HostPurpose> HostPurpose::of(const ClusterFile &file)
         for (const HostCommand &command : hostCommands(machine))
             (command.isForAudit ? audit : bundle).commands << command.shown;
     }
+    for (const HostCommand &command : accessLogCommands(file))
+        tails.commands << command.shown;
     std::vector<HostPurpose> all{tails, inspection, audit, bundle};
     for (HostPurpose &purpose : all)
         purpose.commands.removeDuplicates();

@@ -4,6 +4,7 @@
 
 #include "cluster/ExtraSettings.h"
 #include "cluster/FieldForms.h"
+#include "host/AccessLogCommands.h"
 #include "net/Ssh.h"
 
 #include <algorithm>
@@ -36,6 +37,10 @@ std::set<QString> optionalCommands(const ClusterFile &file)
                 shown.insert(command.shown);
         }
         for (const HostCommand &command : inspectionCommands(machine))
+            shown.insert(command.shown);
+    }
+    if (!file.extras->accessLog.isNamed()) {
+        for (const HostCommand &command : accessLogCommands(file))
             shown.insert(command.shown);
     }
     return shown;
@@ -94,6 +99,13 @@ std::vector<Agreement> hostAgreementsFor(const ClusterFile &file)
         const auto [agreement, isNew] = known.insert(agreementOn(machine));
         if (isNew)
             agreements.push_back(*agreement);
+    }
+    const Destination proxy = destinationOf(accessLogMachineOf(file));
+    for (const HostCommand &command : accessLogCommands(file)) {
+        if (agreements.empty() || agreements.back().to != proxy)
+            agreements.push_back({Agreement::Kind::Commands, command.shown, proxy});
+        else
+            agreements.back().name += u'\n' + command.shown;
     }
     return agreements;
 }

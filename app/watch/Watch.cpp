@@ -6,6 +6,7 @@
 #include "watch/StandingLogs.h"
 #include "watch/WatchBundleSource.h"
 #include "watch/WatchPrivate.h"
+#include "watch/access/AccessLogReader.h"
 #include "watch/inspection/GoroutineInspector.h"
 #include "watch/inspection/HostInspector.h"
 #include "watch/inspection/ProxyInspector.h"
@@ -25,6 +26,7 @@ Watch::Watch(ClusterFile file, Clock &clock, HttpClient &http, SecretStores secr
                 logs->readSoon();
         });
     }
+    new AccessLogReader(*this, clock, options, std::bind_front(&Private::tellInspection, d.get()));
     new ProxyInspector(*this, clock, options, std::bind_front(&Private::tellInspection, d.get()));
     new HostInspector(*this, clock, std::move(options), std::bind_front(&Private::tellInspection, d.get()),
                       std::bind_front(&Private::factsOf, d.get()));

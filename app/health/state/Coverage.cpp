@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "health/state/Coverage.h"
 
+#include "cluster/ExtraSettings.h"
 #include "cluster/ProductProfile.h"
 #include "health/state/Databases.h"
 #include "health/state/Judgement.h"
@@ -144,6 +145,7 @@ bool isKnown(const ClusterState &state, const TargetState &node, const Source &s
     case Aspect::Proxy:
     case Aspect::Jobs:
     case Aspect::Logs:
+    case Aspect::AccessLog:
         break;
     }
     return false;
@@ -272,10 +274,12 @@ std::vector<Coverage> coverageOf(const ClusterState &state)
 {
     if (const Judgement *made = state.judgement.made.get(); made && made->coverage)
         return *made->coverage;
-    std::array<Tally, static_cast<std::size_t>(Aspect::Logs) + 1> tallies;
+    std::array<Tally, static_cast<std::size_t>(Aspect::AccessLog) + 1> tallies;
     const auto of = [&tallies](Aspect aspect) -> Tally & { return tallies[static_cast<std::size_t>(aspect)]; };
     if (!state.file->hasProxy())
         of(Aspect::Proxy).add({}, Gap::NoPublicUrl);
+    if (!state.file->hasProxy() && state.file->extras->accessLog.isNamed())
+        of(Aspect::AccessLog).add({}, Gap::NoPublicUrl);
     for (const TargetStatePtr &target : state.targets) {
         if (target->settings.isWorkload) {
             if (state.file->nodes.empty())
@@ -288,8 +292,11 @@ std::vector<Coverage> coverageOf(const ClusterState &state)
         }
         of(target->settings.isProxy ? Aspect::Proxy : Aspect::Health)
             .add(target->id, state.isOffline ? Gap::NotSent : healthGap(*target));
-        if (target->settings.isProxy)
+        if (target->settings.isProxy) {
+            if (const QString status = target->facts.inspected[u"access"][u"status"].toString(); !status.isEmpty())
+                of(Aspect::AccessLog).add({}, status == u"read" ? std::nullopt : std::optional(Gap::AccessLogStatus));
             continue;
+        }
         for (const Source &source : sourcesOf(target->settings.product)) {
             of(source.aspect).isOffered = true;
             if (source.aspect == Aspect::Logs)

@@ -7,7 +7,7 @@
 namespace rollcall {
 
 /// What a verdict may rest on.
-enum class Aspect { Health, Version, Membership, Configuration, Metrics, Proxy, Database, Jobs, Logs };
+enum class Aspect { Health, Version, Membership, Configuration, Metrics, Proxy, Database, Jobs, Logs, AccessLog };
 
 /// Why an aspect was not checked.
 enum class Gap {
@@ -28,6 +28,7 @@ enum class Gap {
     NoPublicUrl,
     NoLogAccess,
     LinesMissed,
+    AccessLogStatus, ///< the proxy's topic `access` has the reason
     OnDemand,
     NoNodeAnswers,
     NotAskedYet,

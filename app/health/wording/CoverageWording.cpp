@@ -38,6 +38,8 @@ const char *nameOf(Aspect aspect)
         return QT_TRANSLATE_NOOP("Wording", "jobs");
     case Aspect::Logs:
         return QT_TRANSLATE_NOOP("Wording", "logs");
+    case Aspect::AccessLog:
+        return QT_TRANSLATE_NOOP("Wording", "access log");
     }
     Q_UNREACHABLE();
 }
@@ -57,6 +59,29 @@ const char *metricsRemedyOf(const ClusterState &state)
                           "Wording",
                           "enable them on the server and open their port, where Go's pprof also serves goroutine dumps")
                     : QT_TRANSLATE_NOOP("Wording", "enable them on the server and open their port");
+}
+
+Explanation accessLogExplanation(const QJsonValue &topic)
+{
+    const QString status = topic[u"status"].toString();
+    if (status == u"sampled")
+        return {QT_TRANSLATE_NOOP("Wording", "too busy, so only a sample is counted")};
+    if (status == u"off")
+        return {QT_TRANSLATE_NOOP("Wording", "the proxy does not log all requests"),
+                QT_TRANSLATE_NOOP("Wording", "switch its access log on, or set proxy.accessLog")};
+    if (status == u"not_found")
+        return {QT_TRANSLATE_NOOP("Wording", "no log was found"),
+                QT_TRANSLATE_NOOP("Wording", "add proxy.accessLog to the cluster file")};
+    if (status == u"not_understood")
+        return {QT_TRANSLATE_NOOP("Wording", "the format is not understood"),
+                QT_TRANSLATE_NOOP("Wording", "set proxy.accessLog.format")};
+    if (status == u"no_access")
+        return {QT_TRANSLATE_NOOP("Wording", "access denied"),
+                QT_TRANSLATE_NOOP("Wording", "add the user to the log's group, usually adm or docker")};
+    if (status == u"not_agreed")
+        return {QT_TRANSLATE_NOOP("Wording", "its commands are not agreed yet"),
+                QT_TRANSLATE_NOOP("Wording", "agree on the Setup page, or run rollcall trust")};
+    return {QT_TRANSLATE_NOOP("Wording", "no usable answer")};
 }
 
 Explanation explanationOf(const ClusterState &state, const Coverage &coverage)
@@ -107,6 +132,8 @@ Explanation explanationOf(const ClusterState &state, const Coverage &coverage)
     case Gap::LinesMissed:
         return {QT_TRANSLATE_NOOP("Wording", "some lines were missed"),
                 QT_TRANSLATE_NOOP("Wording", "log less, or shorten rules.logInterval")};
+    case Gap::AccessLogStatus:
+        return accessLogExplanation(state.target(state.file->proxyId()).facts.inspected[u"access"]);
     case Gap::OnDemand:
         return {QT_TRANSLATE_NOOP("Wording", "only read on demand")};
     case Gap::NoNodeAnswers:
@@ -187,6 +214,21 @@ QString uncheckedNames(const Wording &wording, const ClusterState &state, const 
 QString gapReason(const Wording &wording, const ClusterState &state, const Coverage &coverage)
 {
     return Phrases(wording.language(), state.file.get()).text({explanationOf(state, coverage).reason});
+}
+
+QString accessLogNote(const QJsonObject &topic, const Wording &wording)
+{
+    if (topic.isEmpty() || topic[u"status"] == "read"_L1)
+        return {};
+    const Phrases phrases(wording.language(), nullptr);
+    const Explanation explanation = accessLogExplanation(topic);
+    QString note = phrases.text({explanation.reason});
+    if (const QString detail = Wording::plain(topic[u"detail"].toString(), 300); !detail.isEmpty())
+        note = phrases.say({QT_TRANSLATE_NOOP("Wording", "{clause} ({words})")}, {{"clause", note}, {"words", detail}});
+    if (!explanation.remedy)
+        return note;
+    return phrases.say({QT_TRANSLATE_NOOP("Wording", "{reason}: {remedy}")},
+                       {{"reason", note}, {"remedy", phrases.text({explanation.remedy})}});
 }
 
 QJsonArray coverageJson(const ClusterState &state)

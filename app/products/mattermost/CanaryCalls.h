@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "health/OwnMark.h"
 #include "net/HttpClient.h"
 
 #include <functional>
@@ -21,6 +22,8 @@ public:
 
     void ask(HttpRequest request, Then then)
     {
+        const QString query = request.url.query(QUrl::FullyEncoded);
+        request.url.setQuery(query + QLatin1StringView(query.isEmpty() ? "" : "&") + QLatin1StringView(OwnMark));
         const auto entry = m_calls.emplace(m_calls.end());
         *entry = m_http.start(std::make_shared<const HttpRequest>(std::move(request)),
                               [this, entry, then = std::move(then)](HttpResult &&result) {

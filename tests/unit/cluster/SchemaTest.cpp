@@ -60,6 +60,7 @@ const std::vector<std::pair<QString, FileSection>> Sections{{u"cluster"_s, FileS
                                                             {u"metrics"_s, FileSection::Metrics},
                                                             {u"gossip"_s, FileSection::Gossip},
                                                             {u"install"_s, FileSection::Install},
+                                                            {u"accessLog"_s, FileSection::AccessLog},
                                                             {u"ssh"_s, FileSection::Ssh},
                                                             {u"database"_s, FileSection::Database},
                                                             {u"kubernetes"_s, FileSection::Kubernetes},

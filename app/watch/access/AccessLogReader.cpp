@@ -1,0 +1,338 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/access/AccessLogReader.h"
+
+#include "base/PlainText.h"
+#include "cluster/ExtraSettings.h"
+#include "cluster/RuleSettings.h"
+#include "host/AccessLogCommands.h"
+#include "host/SshCollection.h"
+#include "logs/access/AccessTally.h"
+#include "platform/BackgroundTask.h"
+#include "products/Product.h"
+#include "trust/HostAgreement.h"
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr qint64 CountedInPlace = 262'144;
+constexpr qint64 LeastOutputLines = 5000;
+constexpr auto LongestLogSilence = 5min;
+
+QByteArrayList probesThroughProxy(const ClusterFile &file)
+{
+    QByteArrayList probes;
+    const auto add = [&](const QByteArray &method, const QUrl &url) {
+        if (url.authority() == file.publicUrl.authority())
+            probes << method + ' ' + (url.path().isEmpty() ? QByteArray("/") : url.path(QUrl::FullyEncoded).toUtf8());
+    };
+    for (const TargetId id : {TargetId{0}, file.proxyId()}) { // a single server may be asked at its public address
+        const Product *product = productNamed(file.settings(id).product);
+        for (const ProbeSpecPtr &spec : product ? product->probes(file, id, {}) : std::vector<ProbeSpecPtr>()) {
+            if (spec->isHttp())
+                add(spec->http().method, spec->http().url);
+            else if (spec->isWebSocket())
+                add("GET", spec->webSocket().request->url);
+            for (const auto &fallback : spec->fallbacks)
+                add(fallback->method, fallback->url);
+        }
+    }
+    return probes;
+}
+
+QString accessStatusOf(const HostOutcome &outcome)
+{
+    if (outcome.status == HostOutcome::Status::Refused || outcome.reason.contains(u"permission", Qt::CaseInsensitive))
+        return u"no_access"_s;
+    return outcome.exitStatus ? u"not_found"_s : u"failed"_s;
+}
+
+auto accessLogIdentity(const ClusterFile &file)
+{
+    return std::tuple(file.extras->accessLog, file.publicUrl, file.product, file.jumpHost,
+                      accessLogMachineOf(file).login);
+}
+
+bool isAccessLogRead(const ClusterFile &file)
+{
+    const AccessLogSettings &log = file.extras->accessLog;
+    return file.hasProxy() && log.enabled && (log.isNamed() || file.rules->investigate) &&
+           (!log.file.isEmpty() || !accessLogMachineOf(file).login.isEmpty());
+}
+
+} // namespace
+
+AccessLogReader::AccessLogReader(Watch &watch, Clock &clock, const Watch::Options &options, HostInspector::Tell tell)
+    : Inspector(&watch),
+      m_watch(watch),
+      m_clock(clock),
+      m_repeats(options.readsLogs && !options.isOneRound),
+      m_tell(std::move(tell)),
+      m_timer(clock.makeTimer([this] { begin(); }))
+{
+    if (options.agreements) {
+        m_isAgreed = agreedCommands(*options.agreements);
+        m_hosts = std::make_unique<SshAccess>(clock, m_isAgreed, SshAccess::Options{.program = options.sshProgram});
+    }
+    // Rounds that choose their probes are not about the cluster's health.
+    if (m_repeats || (options.isOneRound && !options.filter && options.alsoAsked.isEmpty()))
+        connect(&watch, &Watch::begun, this, &AccessLogReader::follow);
+}
+
+AccessLogReader::~AccessLogReader() = default;
+
+void AccessLogReader::follow()
+{
+    if (isAccessLogRead(m_watch.file()) || m_file)
+        readNow();
+}
+
+bool AccessLogReader::lookOnce()
+{
+    return m_isReading || m_isWanted;
+}
+
+void AccessLogReader::readNow()
+{
+    m_isWanted = true;
+    if (!m_isReading)
+        m_timer->startAt(m_clock.now());
+}
+
+void AccessLogReader::begin()
+{
+    const ClusterFile &file = m_watch.file();
+    m_isWanted = false;
+    m_isReading = true;
+    m_begunAt = m_clock.now();
+    if (!isAccessLogRead(file)) {
+        if (std::exchange(m_file, nullptr) && file.hasProxy())
+            m_tell(file.targetName(file.proxyId()), {u"access"_s});
+        return end();
+    }
+    if (!m_file || accessLogIdentity(*m_file) != accessLogIdentity(file)) {
+        m_tally.reset();
+        m_follower.reset();
+        m_places.clear();
+        m_status.clear();
+        m_retryAt = TimePoint::min();
+    }
+    if (!m_tally || m_file->nodes != file.nodes) {
+        m_file = std::make_unique<const ClusterFile>(file);
+        m_tally = std::make_shared<AccessTally>(*m_file);
+    }
+    if (m_watch.isPaused() || m_watch.state()->isOffline || m_clock.now() < m_retryAt)
+        return end();
+    m_places.empty() ? search() : read();
+}
+
+void AccessLogReader::search()
+{
+    m_searchedAt = m_clock.now();
+    std::vector<HostCommand> commands = accessLogCommands(*m_file);
+    if (commands.empty()) {
+        m_places = accessLogPlaces(*m_file, {});
+        return read();
+    }
+    if (!m_hosts || !std::ranges::all_of(commands, std::bind_front(m_isAgreed, accessLogMachineOf(*m_file))))
+        return tell(u"not_agreed"_s, {});
+    std::erase_if(commands, [](const HostCommand &command) { return !command.name.startsWith(AccessLogSearch); });
+    const auto outputs = std::make_shared<QMap<QString, QByteArray>>();
+    const auto obstacle = std::make_shared<HostOutcome>(HostOutcome{.exitStatus = 1});
+    const auto ended = [outputs, obstacle](const HostCommand &command, const HostOutcome &outcome,
+                                           const QByteArray &output) {
+        if (!output.isEmpty())
+            outputs->insert(command.name.mid(AccessLogSearch.size()), output);
+        else if (accessStatusOf(outcome) != u"not_found")
+            *obstacle = outcome;
+    };
+    run(std::move(commands), ended, [this, outputs, obstacle] {
+        if (obstacle->exitStatus || !outputs->isEmpty())
+            m_places = accessLogPlaces(*m_file, *outputs);
+        m_places.empty() ? fail(accessStatusOf(*obstacle), obstacle->reason) : read();
+    });
+}
+
+void AccessLogReader::read()
+{
+    const AccessLogPlace place = m_places.front();
+    if (place.isOff) {
+        m_places.clear();
+        return fail(u"off"_s, {});
+    }
+    const bool isSame = place.name() == m_followed.name() && place.formats == m_followed.formats;
+    const qint64 forgotten =
+        m_clock.utc().toMSecsSinceEpoch() - AccessFollower::Recent - m_watch.file().interval.count();
+    if (!m_follower || !isSame || m_follower->readAt() < forgotten) {
+        m_followed = place;
+        m_follower = std::make_shared<AccessFollower>(
+            AccessParser::Options{place.formats, m_file->publicUrl.host(QUrl::FullyEncoded).toUtf8(),
+                                  probesThroughProxy(*m_file)},
+            place.isFiltered);
+        m_heardAt = m_clock.now();
+        m_mostLines = LeastOutputLines;
+    }
+    const qint64 budget = m_follower->readAt() == 0 || m_failures > 0 ? FirstBudget : Budget;
+    m_file->extras->accessLog.file.isEmpty() ? readHost(budget) : readFile(budget);
+}
+
+void AccessLogReader::readFile(qint64 budget)
+{
+    const auto reading = [this](qint64 most) {
+        return std::bind_front(&LogGrowth::ofFile, m_followed.path, m_follower->cursor(), most);
+    };
+    const auto done = [this, budget](const LogGrowth &growth) {
+        count(growth, m_clock.utc().toMSecsSinceEpoch(), budget);
+    };
+    if (const auto little = runWithTimeout<LogGrowth>(reading(CountedInPlace), AtOnce); little && !little->isCut())
+        done(*little);
+    else
+        m_job = runInBackground<LogGrowth>(reading(budget), done);
+}
+
+void AccessLogReader::readHost(qint64 budget)
+{
+    const auto orEmpty = [](const QString &text) { return text.isNull() ? u""_s : text; };
+    std::vector<HostCommand> commands =
+        accessLogCommands(*m_file, {{u"log"_s, m_followed.path},
+                                    {u"container"_s, orEmpty(m_followed.container)},
+                                    {u"unit"_s, m_followed.unit},
+                                    {u"offset"_s, QString::number(m_follower->cursor().offset)},
+                                    {u"mark"_s, orEmpty(QString::fromLatin1(m_follower->cursor().mark))},
+                                    {u"since"_s, QString::number(m_follower->hostTime() / 1000)},
+                                    {u"lines"_s, QString::number(m_mostLines)},
+                                    {u"bytes"_s, QString::number(budget)}});
+    const bool isStamped = m_followed.path.isEmpty();
+    const QString name = !isStamped ? u"file"_s : m_followed.container.isEmpty() ? u"journal"_s : u"output"_s;
+    std::erase_if(commands, [&name](const HostCommand &command) { return command.name != name; });
+    commands.front().mostBytes = 2 * budget + 1000;
+    const auto result = std::make_shared<std::pair<HostOutcome, LogGrowth>>();
+    const auto ended = [result, isStamped](const HostCommand &, const HostOutcome &outcome, const QByteArray &output) {
+        *result = {outcome, LogGrowth::ofOutput(output, isStamped)};
+    };
+    run(std::move(commands), ended, [this, result, budget] {
+        if (result->first.status == HostOutcome::Status::Ok)
+            return count(result->second, m_answeredAt, budget);
+        const QString status = accessStatusOf(result->first);
+        fail(status, status == u"failed" ? result->first.reason : m_followed.name());
+    });
+}
+
+void AccessLogReader::run(std::vector<HostCommand> commands, const Output &ended, const std::function<void()> &finished)
+{
+    m_collection = std::make_unique<SshCollection>(*m_hosts, accessLogMachineOf(*m_file), std::move(commands));
+    const auto output = std::make_shared<QByteArray>();
+    connect(m_collection.get(), &HostCollection::output, this,
+            [this, output](const HostCommand &, const QByteArray &chunk) {
+                if (output->isEmpty())
+                    m_answeredAt = m_clock.utc().toMSecsSinceEpoch();
+                output->append(chunk);
+            });
+    connect(m_collection.get(), &HostCollection::ended, this,
+            [output, ended](const HostCommand &command, const HostOutcome &outcome) {
+                ended(command, outcome, std::exchange(*output, {}));
+            });
+    connect(
+        m_collection.get(), &HostCollection::finished, this,
+        [this, finished] {
+            m_collection.reset();
+            finished();
+        },
+        Qt::QueuedConnection);
+    m_collection->start();
+}
+
+void AccessLogReader::count(const LogGrowth &growth, qint64 at, qint64 budget)
+{
+    if (!growth.failure.isEmpty())
+        return fail(growth.failure, m_followed.name());
+    qint64 bytes = 0;
+    for (const LogGrowth::Piece &piece : growth.pieces)
+        bytes += piece.text.size();
+    const bool isFirst = m_follower->readAt() == 0;
+    // Another log, or the same in a new format, must not count the past again.
+    const auto work = [growth, at, follower = m_follower, tally = m_tally, counted = isFirst ? m_countedUntil : 0] {
+        return follower->take(growth, at, [&](const AccessEntry &entry) {
+            if (entry.at > counted)
+                tally->add(entry);
+        });
+    };
+    const auto done = [this, at, mayBeCut = growth.isStamped && !isFirst,
+                       isFull = bytes >= budget](AccessFollower::Reading reading) {
+        reading.hasGap |= mayBeCut && (isFull || (!m_followed.container.isEmpty() && reading.lines >= m_mostLines));
+        m_mostLines = std::max(LeastOutputLines, 4 * reading.lines);
+        m_countedUntil = reading.understood > 0 ? at : m_countedUntil;
+        judge(reading);
+    };
+    if (bytes <= CountedInPlace)
+        done(work());
+    else
+        m_job = runInBackground<AccessFollower::Reading>(work, done);
+}
+
+void AccessLogReader::judge(const AccessFollower::Reading &reading)
+{
+    const ClusterStatePtr state = m_watch.state();
+    const TimePoint now = m_clock.now();
+    m_failures = 0;
+    // While the proxy answers, its log must at least show our own requests.
+    if (reading.understood + reading.misread > 0 || !state->file->hasProxy() || state->targets.empty() ||
+        !state->target(state->file->proxyId()).facts.reachability.isLive())
+        m_heardAt = now;
+    const bool isSilent = now - m_heardAt >= std::max<Milliseconds>(LongestLogSilence, 3 * state->file->interval);
+    const bool isAlien = m_countedUntil == 0 && !m_followed.path.isEmpty() && reading.lines >= 10;
+    QString status = reading.hasGap ? u"sampled"_s : u"read"_s;
+    if (reading.misread > reading.understood || isAlien)
+        status = u"not_understood"_s;
+    else if (reading.understood == 0 && (m_status == u"off" || m_status == u"not_understood"))
+        status = m_status;
+    else if (isSilent || m_follower->lacksSuccesses())
+        status = u"off"_s;
+    // The configuration may have changed, or another place may be the right one.
+    if ((status == u"off" || status == u"not_understood") && now - m_searchedAt >= LongestLogSilence) {
+        m_places.erase(m_places.begin());
+        m_searchedAt = now;
+    }
+    tell(status, m_followed.name());
+}
+
+void AccessLogReader::fail(const QString &status, const QString &detail)
+{
+    if (status == u"not_found" && m_places.size() > 1) {
+        m_places.erase(m_places.begin());
+        return read();
+    }
+    if (status != u"failed")
+        m_places.clear();
+    // Frequent failed logins may get this computer banned, and each refusal of sudo may send a mail.
+    m_failures = std::min(m_failures + 1, 5);
+    const bool hasWorked = m_status == u"read" || m_status == u"sampled";
+    if (m_file->extras->accessLog.file.isEmpty() && !hasWorked)
+        m_retryAt = m_clock.now() + 1min * (1 << m_failures);
+    tell(status, detail);
+}
+
+void AccessLogReader::tell(const QString &status, const QString &detail)
+{
+    m_status = status;
+    m_tell(m_file->targetName(m_file->proxyId()), {u"access"_s,
+                                                   {{u"status"_s, status},
+                                                    {u"detail"_s, plainText(m_watch.withoutSecrets(detail), 300)},
+                                                    {u"at"_s, m_clock.utc().toMSecsSinceEpoch()},
+                                                    {u"counts"_s, m_tally->take()}}});
+    end();
+}
+
+void AccessLogReader::end()
+{
+    m_isReading = false;
+    if (m_isWanted || (m_repeats && m_file))
+        m_timer->startAt(m_isWanted ? m_clock.now() : m_begunAt + m_watch.file().interval);
+    Q_EMIT looked();
+}
+
+} // namespace rollcall
