@@ -142,6 +142,8 @@ endif()
 rollcall_test(live_faults live/faults PRECOMPILED rollcall_test_health
               LIBRARIES rollcall_commands rollcall_test_health)
 # Every other fault of the built-in cluster: in a check, in a watch and on the board.
+rollcall_test(live_access live/access PRECOMPILED rollcall_test_health
+              LIBRARIES rollcall_core rollcall_test_health rollcall_test_net Qt6::Network)
 rollcall_test(live_users live/users LIBRARIES rollcall_commands rollcall_test_net)
 rollcall_test(live_board live/board GUI LIBRARIES rollcall_ui rollcall_commands rollcall_test_state)
 # The guide of the command beside that of the window.

@@ -4,6 +4,7 @@
 
 #include "logs/LogBytes.h"
 #include "logs/LogTime.h"
+#include "logs/access/AccessParser.h"
 
 namespace rollcall {
 
@@ -112,11 +113,24 @@ bool readConsoleLine(QByteArrayView &text, LogLine &line)
     return true;
 }
 
+static bool readHaProxyLine(QByteArrayView text, LogLine &line)
+{
+    thread_local AccessParser parser;
+    AccessEntry entry;
+    if (parser.read(text, entry) == AccessParser::Line::Unknown)
+        return false;
+    line.at = entry.at;
+    line.hasZone = parser.hasZone();
+    line.status = entry.isGivenUp || entry.status == 0 ? 499 : entry.status;
+    line.form = LogLine::Form::Text;
+    return true;
+}
+
 bool readAccessLine(QByteArrayView text, LogLine &line)
 {
     const qsizetype open = headOf(text, 160).indexOf('[');
     if (open < 4 || !containsAny(text.first(open), " - "))
-        return false;
+        return open >= 4 && text.size() > open + 25 && text[open + 3] == '/' && readHaProxyLine(text, line);
     const qint64 at = logtime::dayFirstTime(text.sliced(open + 1), &line.hasZone);
     // WSO2 does not quote the request.
     const QByteArrayView afterRequest =

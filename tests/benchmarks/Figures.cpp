@@ -23,7 +23,7 @@ const std::vector<Subject> &subjects()
         {u"leaks"_s, leakFigures, false},   {u"replay"_s, replayFigures, false},
         {u"proof"_s, proofFigures},         {u"bundle"_s, bundleFigures, false},
         {u"redaction"_s, redactionFigures}, {u"logs"_s, logFigures, false},
-        {u"metrics"_s, metricsFigures},
+        {u"metrics"_s, metricsFigures},     {u"access-log"_s, accessLogFigures},
     };
     return all;
 }

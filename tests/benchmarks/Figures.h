@@ -53,6 +53,7 @@ std::vector<Figure> proofFigures();
 std::vector<Figure> bundleFigures();
 std::vector<Figure> redactionFigures();
 std::vector<Figure> logFigures();
+std::vector<Figure> accessLogFigures();
 
 /// Processor time of this process so far, user and system, all threads.
 std::chrono::nanoseconds processorTime();

@@ -43,11 +43,12 @@ struct BundleFacts
     ClusterFile file;
     std::vector<NodeFacts> nodes;
     HostAnswers hosts;
-    std::map<QString, JobFact> jobs; ///< the latest of each type that a packet lists
-    LogIndexPtr logs;                ///< never null; each of its nodes is among `nodes`
-    QStringList unread;              ///< files that could not be read, each with the reason
-    QStringList skipped;             ///< the same for files of a kind that is not read
-    std::set<QString> notLogs;       ///< paths of dumps and configurations
+    std::map<QString, JobFact> jobs;           ///< the latest of each type that a packet lists
+    LogIndexPtr logs;                          ///< never null; each of its nodes is among `nodes`
+    QStringList unread;                        ///< files that could not be read, each with the reason
+    QStringList skipped;                       ///< the same for files of a kind that is not read
+    std::set<QString> notLogs;                 ///< paths of dumps and configurations
+    std::multimap<qint64, QString> accessLogs; ///< paths, by the time of their first request
 
     QDateTime at; ///< when the newest file was collected, or the newest line written
 

@@ -3,6 +3,7 @@
 #include "bundle/findings/BundleLogs.h"
 
 #include "bundle/archive/ContentDevice.h"
+#include "bundle/findings/BundleAccessLogs.h"
 #include "bundle/findings/BundleFacts.h"
 #include "logs/LogIndexer.h"
 
@@ -100,6 +101,8 @@ void readLogs(const BundleContent &content, const BundleLayout &layout, const QM
         QByteArray chunk = device.value()->read(PackedBlocks::UsualSize);
         if (!LogSplitter::isText(chunk))
             return u"it is not text"_s;
+        if (const qint64 start = accessLogStart(chunk); start > 0)
+            facts.accessLogs.emplace(start, file.path);
         const bool isByPrefix =
             !layout.isBundle() && !layout.isPacket() &&
             isNamedByPrefixes(chunk, logs.size() == 1 && (!file.path.contains(u'/') ||

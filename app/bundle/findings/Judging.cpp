@@ -3,6 +3,7 @@
 #include "bundle/findings/Judging.h"
 
 #include "base/Utc.h"
+#include "bundle/findings/BundleAccessLogs.h"
 #include "bundle/findings/BundleDiagnosis.h"
 #include "bundle/findings/Judged.h"
 #include "bundle/findings/LogCoverage.h"
@@ -83,7 +84,9 @@ BundleFinding fromJson(const QJsonObject &json)
 class Judge
 {
 public:
-    Judge(const BundleContent &content, ReadProgress &progress) : m_facts(readBundle(content, progress)) {}
+    Judge(const BundleContent &content, ReadProgress &progress)
+        : m_facts(readBundle(content, progress)), m_ofUsers(judgeAccessLogs(content, m_facts, progress))
+    {}
 
     BundleJudgement judge()
     {
@@ -101,11 +104,15 @@ public:
             add(judgedOf(m_facts, logged, texts));
         for (const Judged &judged : judgeNodes(m_facts))
             add(judged);
+        for (const Judged &judged : m_ofUsers)
+            add(judged);
         addReadiness();
         addIncidents();
         addRuns();
         sort();
         diagnoseBundle(m_facts, m_result);
+        if (m_facts.report.isEmpty() && !m_facts.accessLogs.empty())
+            m_result.impact = impactByAccessLogs(m_ofUsers);
         addNodes();
         m_result.verdict = verdict();
         m_result.logs = m_facts.logs;
@@ -363,6 +370,7 @@ private:
 
     const Redaction m_redaction;
     const BundleFacts m_facts;
+    const std::vector<Judged> m_ofUsers;
     const LogCircumstances m_known = circumstancesOf(m_facts);
     const LogJudgement m_logged = judgeLog(*m_facts.logs, m_known);
     const LogCoverage m_coverage{*m_facts.logs};

@@ -24,7 +24,7 @@ const auto &accessSyntaxes()
 AccessFields::Kind accessFieldNamed(const QString &name)
 {
     static const QStringList names = u"time start request method path status seconds milliseconds microseconds client "
-                                     "clientWithPort forwarded agent upstream host ending logger"_s.split(u' ');
+                                     "clientWithPort forwarded agent host ending logger"_s.split(u' ');
     return AccessFields::Kind(names.indexOf(name) + 1);
 }
 

@@ -27,7 +27,6 @@ struct AccessFields
         ClientWithPort,
         Forwarded,
         Agent,
-        Upstream,
         Host,
         Ending,
         Logger

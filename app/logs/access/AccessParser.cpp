@@ -52,11 +52,6 @@ QByteArrayView loggedClient(const AccessFields &fields)
     return client.isEmpty() ? withoutLoggedPort(fields[AccessFields::ClientWithPort]) : client;
 }
 
-QByteArrayView loggedUpstream(QByteArrayView tried)
-{
-    return tried.size() < 2 || tried.startsWith('<') ? QByteArrayView() : tried.sliced(tried.lastIndexOf(' ') + 1);
-}
-
 /// `ending` is HAProxy's termination state, or Apache's `%X`.
 bool hasClientLeft(int status, QByteArrayView ending)
 {
@@ -116,7 +111,6 @@ AccessParser::Line AccessParser::interpret(const AccessFields &fields, AccessEnt
     entry.isGivenUp = hasClientLeft(entry.status, fields[F::Ending]);
     entry.client = loggedClient(fields);
     entry.agent = fields[F::Agent];
-    entry.upstream = loggedUpstream(fields[F::Upstream]);
 
     QByteArrayView request = fields[F::Request];
     const bool isWhole = request.contains(' ');

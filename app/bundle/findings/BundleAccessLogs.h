@@ -1,0 +1,18 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "bundle/findings/BundleLogs.h"
+#include "bundle/findings/Judged.h"
+#include "diagnosis/UserImpact.h"
+
+namespace rollcall {
+
+/// The time of the first request, if a file that begins like this is an access log; else 0.
+qint64 accessLogStart(QByteArrayView start);
+/// What failed for users, by the access logs of `facts`.
+std::vector<Judged> judgeAccessLogs(const BundleContent &content, const BundleFacts &facts,
+                                    const ReadProgress &progress);
+UserImpact impactByAccessLogs(const std::vector<Judged> &judged);
+
+} // namespace rollcall
