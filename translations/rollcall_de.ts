@@ -1474,6 +1474,26 @@ Oder nach Schritt 1 und mmctl auth login:</translation>
         <source>The name of its file there, without .json</source>
         <translation>Der Name seiner Datei dort, ohne .json</translation>
     </message>
+    <message>
+        <source>an absolute path on the proxy, an object with file or container, or false</source>
+        <translation>ein absoluter Pfad auf dem Proxy, ein Objekt mit file oder container, oder false</translation>
+    </message>
+    <message>
+        <source>expected a log on this computer or on the proxy, not both</source>
+        <translation>erwartet wird ein Protokoll auf diesem Computer oder auf dem Proxy, nicht beides</translation>
+    </message>
+    <message>
+        <source>the path of a log file</source>
+        <translation>der Pfad einer Protokolldatei</translation>
+    </message>
+    <message>
+        <source>an absolute path on the proxy</source>
+        <translation>ein absoluter Pfad auf dem Proxy</translation>
+    </message>
+    <message>
+        <source>a log format of nginx, Apache or HAProxy</source>
+        <translation>ein Protokollformat von nginx, Apache oder HAProxy</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -16338,6 +16358,50 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
     <message>
         <source>Unknown</source>
         <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>access log</source>
+        <translation>Zugriffsprotokoll</translation>
+    </message>
+    <message>
+        <source>sampled, so some requests were not counted</source>
+        <translation>nur eine Stichprobe, daher fehlen einige Anfragen</translation>
+    </message>
+    <message>
+        <source>the proxy does not log all requests</source>
+        <translation>der Proxy protokolliert nicht alle Anfragen</translation>
+    </message>
+    <message>
+        <source>switch its access log on, or set proxy.accessLog</source>
+        <translation>sein Zugriffsprotokoll einschalten oder proxy.accessLog setzen</translation>
+    </message>
+    <message>
+        <source>no log was found</source>
+        <translation>kein Protokoll gefunden</translation>
+    </message>
+    <message>
+        <source>add proxy.accessLog to the cluster file</source>
+        <translation>proxy.accessLog in der Clusterdatei ergänzen</translation>
+    </message>
+    <message>
+        <source>the format is not understood</source>
+        <translation>das Format wird nicht erkannt</translation>
+    </message>
+    <message>
+        <source>set proxy.accessLog.format</source>
+        <translation>proxy.accessLog.format setzen</translation>
+    </message>
+    <message>
+        <source>add the user to the log&apos;s group, usually adm or docker</source>
+        <translation>den Benutzer in die Gruppe des Protokolls aufnehmen, meist adm oder docker</translation>
+    </message>
+    <message>
+        <source>its commands are not agreed yet</source>
+        <translation>seinen Befehlen wurde noch nicht zugestimmt</translation>
+    </message>
+    <message>
+        <source>agree on the Setup page, or run rollcall trust</source>
+        <translation>auf der Seite Einrichtung zustimmen oder rollcall trust ausführen</translation>
     </message>
 </context>
 <context>

@@ -1474,6 +1474,26 @@ O bien, tras el paso 1 y mmctl auth login:</translation>
         <source>The name of its file there, without .json</source>
         <translation>El nombre de su archivo allí, sin .json</translation>
     </message>
+    <message>
+        <source>an absolute path on the proxy, an object with file or container, or false</source>
+        <translation>una ruta absoluta en el proxy, un objeto con file o container, o false</translation>
+    </message>
+    <message>
+        <source>expected a log on this computer or on the proxy, not both</source>
+        <translation>se esperaba un registro en este equipo o en el proxy, no ambos</translation>
+    </message>
+    <message>
+        <source>the path of a log file</source>
+        <translation>la ruta de un archivo de registro</translation>
+    </message>
+    <message>
+        <source>an absolute path on the proxy</source>
+        <translation>una ruta absoluta en el proxy</translation>
+    </message>
+    <message>
+        <source>a log format of nginx, Apache or HAProxy</source>
+        <translation>un formato de registro de nginx, Apache o HAProxy</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -16338,6 +16358,50 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
     <message>
         <source>Unknown</source>
         <translation>Desconocido</translation>
+    </message>
+    <message>
+        <source>access log</source>
+        <translation>registro de acceso</translation>
+    </message>
+    <message>
+        <source>sampled, so some requests were not counted</source>
+        <translation>muestreado, por lo que faltan algunas solicitudes</translation>
+    </message>
+    <message>
+        <source>the proxy does not log all requests</source>
+        <translation>el proxy no registra todas las solicitudes</translation>
+    </message>
+    <message>
+        <source>switch its access log on, or set proxy.accessLog</source>
+        <translation>active su registro de acceso o defina proxy.accessLog</translation>
+    </message>
+    <message>
+        <source>no log was found</source>
+        <translation>no se encontró ningún registro</translation>
+    </message>
+    <message>
+        <source>add proxy.accessLog to the cluster file</source>
+        <translation>añada proxy.accessLog al archivo del clúster</translation>
+    </message>
+    <message>
+        <source>the format is not understood</source>
+        <translation>no se reconoce el formato</translation>
+    </message>
+    <message>
+        <source>set proxy.accessLog.format</source>
+        <translation>defina proxy.accessLog.format</translation>
+    </message>
+    <message>
+        <source>add the user to the log&apos;s group, usually adm or docker</source>
+        <translation>añada el usuario al grupo del registro, normalmente adm o docker</translation>
+    </message>
+    <message>
+        <source>its commands are not agreed yet</source>
+        <translation>sus comandos aún no se han aceptado</translation>
+    </message>
+    <message>
+        <source>agree on the Setup page, or run rollcall trust</source>
+        <translation>acéptelos en la página Accesos o ejecute rollcall trust</translation>
     </message>
 </context>
 <context>

@@ -1474,6 +1474,26 @@ Ou, après l’étape 1 et mmctl auth login :</translation>
         <source>The name of its file there, without .json</source>
         <translation>Le nom de son fichier sur cette machine, sans .json</translation>
     </message>
+    <message>
+        <source>an absolute path on the proxy, an object with file or container, or false</source>
+        <translation>un chemin absolu sur le proxy, un objet avec file ou container, ou false</translation>
+    </message>
+    <message>
+        <source>expected a log on this computer or on the proxy, not both</source>
+        <translation>attendu&#xa0;: un journal sur cet ordinateur ou sur le proxy, pas les deux</translation>
+    </message>
+    <message>
+        <source>the path of a log file</source>
+        <translation>le chemin d’un fichier journal</translation>
+    </message>
+    <message>
+        <source>an absolute path on the proxy</source>
+        <translation>un chemin absolu sur le proxy</translation>
+    </message>
+    <message>
+        <source>a log format of nginx, Apache or HAProxy</source>
+        <translation>un format de journal de nginx, Apache ou HAProxy</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -16338,6 +16358,50 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
     <message>
         <source>Unknown</source>
         <translation>Inconnu</translation>
+    </message>
+    <message>
+        <source>access log</source>
+        <translation>journal d’accès</translation>
+    </message>
+    <message>
+        <source>sampled, so some requests were not counted</source>
+        <translation>échantillonné, certaines requêtes ne sont donc pas comptées</translation>
+    </message>
+    <message>
+        <source>the proxy does not log all requests</source>
+        <translation>le proxy ne journalise pas toutes les requêtes</translation>
+    </message>
+    <message>
+        <source>switch its access log on, or set proxy.accessLog</source>
+        <translation>activez son journal d’accès ou définissez proxy.accessLog</translation>
+    </message>
+    <message>
+        <source>no log was found</source>
+        <translation>aucun journal trouvé</translation>
+    </message>
+    <message>
+        <source>add proxy.accessLog to the cluster file</source>
+        <translation>ajoutez proxy.accessLog au fichier de cluster</translation>
+    </message>
+    <message>
+        <source>the format is not understood</source>
+        <translation>le format n’est pas reconnu</translation>
+    </message>
+    <message>
+        <source>set proxy.accessLog.format</source>
+        <translation>définissez proxy.accessLog.format</translation>
+    </message>
+    <message>
+        <source>add the user to the log&apos;s group, usually adm or docker</source>
+        <translation>ajoutez l’utilisateur au groupe du journal, en général adm ou docker</translation>
+    </message>
+    <message>
+        <source>its commands are not agreed yet</source>
+        <translation>ses commandes ne sont pas encore acceptées</translation>
+    </message>
+    <message>
+        <source>agree on the Setup page, or run rollcall trust</source>
+        <translation>acceptez-les sur la page Accès ou lancez rollcall trust</translation>
     </message>
 </context>
 <context>

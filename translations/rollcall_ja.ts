@@ -1470,6 +1470,26 @@ Or, after step 1 and mmctl auth login:</source>
         <source>The name of its file there, without .json</source>
         <translation>レコーダー上のファイル名（.json を除く）</translation>
     </message>
+    <message>
+        <source>an absolute path on the proxy, an object with file or container, or false</source>
+        <translation>プロキシ上の絶対パス、fileかcontainerを持つオブジェクト、またはfalse</translation>
+    </message>
+    <message>
+        <source>expected a log on this computer or on the proxy, not both</source>
+        <translation>ログはこのコンピューターかプロキシのどちらか一方だけ指定してください</translation>
+    </message>
+    <message>
+        <source>the path of a log file</source>
+        <translation>ログファイルのパス</translation>
+    </message>
+    <message>
+        <source>an absolute path on the proxy</source>
+        <translation>プロキシ上の絶対パス</translation>
+    </message>
+    <message>
+        <source>a log format of nginx, Apache or HAProxy</source>
+        <translation>nginx、Apache、HAProxyのログ形式</translation>
+    </message>
 </context>
 <context>
     <name>ClusterForms</name>
@@ -16124,6 +16144,50 @@ No output: nothing since the last boot points to memory.</source>
     <message>
         <source>Unknown</source>
         <translation>不明</translation>
+    </message>
+    <message>
+        <source>access log</source>
+        <translation>アクセスログ</translation>
+    </message>
+    <message>
+        <source>sampled, so some requests were not counted</source>
+        <translation>一部のリクエストのみ集計</translation>
+    </message>
+    <message>
+        <source>the proxy does not log all requests</source>
+        <translation>プロキシが記録していないリクエストがあります</translation>
+    </message>
+    <message>
+        <source>switch its access log on, or set proxy.accessLog</source>
+        <translation>アクセスログを有効にするか、proxy.accessLogを設定</translation>
+    </message>
+    <message>
+        <source>no log was found</source>
+        <translation>ログが見つかりません</translation>
+    </message>
+    <message>
+        <source>add proxy.accessLog to the cluster file</source>
+        <translation>クラスターファイルにproxy.accessLogを追加</translation>
+    </message>
+    <message>
+        <source>the format is not understood</source>
+        <translation>形式を解釈できません</translation>
+    </message>
+    <message>
+        <source>set proxy.accessLog.format</source>
+        <translation>proxy.accessLog.formatを設定</translation>
+    </message>
+    <message>
+        <source>add the user to the log&apos;s group, usually adm or docker</source>
+        <translation>ユーザーをログのグループ（通常はadmかdocker）に追加</translation>
+    </message>
+    <message>
+        <source>its commands are not agreed yet</source>
+        <translation>コマンドへの同意がまだありません</translation>
+    </message>
+    <message>
+        <source>agree on the Setup page, or run rollcall trust</source>
+        <translation>セットアップで同意するか、rollcall trustを実行</translation>
     </message>
 </context>
 <context>

@@ -65,7 +65,7 @@ Explanation accessLogExplanation(const QJsonValue &topic)
 {
     const QString status = topic[u"status"].toString();
     if (status == u"sampled")
-        return {QT_TRANSLATE_NOOP("Wording", "too busy, so only a sample is counted")};
+        return {QT_TRANSLATE_NOOP("Wording", "sampled, so some requests were not counted")};
     if (status == u"off")
         return {QT_TRANSLATE_NOOP("Wording", "the proxy does not log all requests"),
                 QT_TRANSLATE_NOOP("Wording", "switch its access log on, or set proxy.accessLog")};
