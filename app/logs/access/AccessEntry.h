@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-
 #include <QByteArrayView>
 
 namespace rollcall {
@@ -18,8 +17,7 @@ struct AccessEntry
     double seconds = 0;     ///< that it took; 0: unknown
     QByteArrayView client;  ///< its address without a port; the forwarded one, if that is logged
     QByteArrayView agent;
-    QByteArrayView upstream; ///< the last one that was tried: `host:port`, or HAProxy's name of the server
-    bool isOwn = false;      ///< Rollcall sent it
+    bool isOwn = false; ///< Rollcall sent it
 };
 
 } // namespace rollcall

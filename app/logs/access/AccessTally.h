@@ -12,7 +12,7 @@
 
 namespace rollcall {
 
-struct ClusterFile;
+class ClusterFile;
 
 /// Counts the requests of an access log by activity. It tells clients apart by a salted hash, which never leaves it.
 class AccessTally
