@@ -16403,6 +16403,30 @@ Keine Ausgabe: Seit dem letzten Systemstart deutet nichts auf Speichermangel hin
         <source>agree on the Setup page, or run rollcall trust</source>
         <translation>auf der Seite Einrichtung zustimmen oder rollcall trust ausführen</translation>
     </message>
+    <message>
+        <source>Portals</source>
+        <translation>Portale</translation>
+    </message>
+    <message>
+        <source>Tokens</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>push notifications to Android fail</source>
+        <translation>Push-Benachrichtigungen an Android schlagen fehl</translation>
+    </message>
+    <message>
+        <source>push notifications to iOS fail</source>
+        <translation>Push-Benachrichtigungen an iOS schlagen fehl</translation>
+    </message>
+    <message>
+        <source>requests for tokens fail</source>
+        <translation>Token-Anfragen schlagen fehl</translation>
+    </message>
+    <message>
+        <source>requests to the portals fail</source>
+        <translation>Anfragen an die Portale schlagen fehl</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

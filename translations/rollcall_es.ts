@@ -16403,6 +16403,30 @@ Ninguna salida: nada apunta a la memoria desde el último arranque.</translation
         <source>agree on the Setup page, or run rollcall trust</source>
         <translation>acéptelos en la página Accesos o ejecute rollcall trust</translation>
     </message>
+    <message>
+        <source>Portals</source>
+        <translation>Portales</translation>
+    </message>
+    <message>
+        <source>Tokens</source>
+        <translation>Tokens</translation>
+    </message>
+    <message>
+        <source>push notifications to Android fail</source>
+        <translation>las notificaciones push a Android fallan</translation>
+    </message>
+    <message>
+        <source>push notifications to iOS fail</source>
+        <translation>las notificaciones push a iOS fallan</translation>
+    </message>
+    <message>
+        <source>requests for tokens fail</source>
+        <translation>las solicitudes de tokens fallan</translation>
+    </message>
+    <message>
+        <source>requests to the portals fail</source>
+        <translation>falla el acceso a los portales</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

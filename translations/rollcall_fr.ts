@@ -16403,6 +16403,30 @@ Aucune sortie&#xa0;: rien n’indique un manque de mémoire depuis le dernier d�
         <source>agree on the Setup page, or run rollcall trust</source>
         <translation>acceptez-les sur la page Accès ou lancez rollcall trust</translation>
     </message>
+    <message>
+        <source>Portals</source>
+        <translation>Portails</translation>
+    </message>
+    <message>
+        <source>Tokens</source>
+        <translation>Jetons</translation>
+    </message>
+    <message>
+        <source>push notifications to Android fail</source>
+        <translation>les notifications push vers Android échouent</translation>
+    </message>
+    <message>
+        <source>push notifications to iOS fail</source>
+        <translation>les notifications push vers iOS échouent</translation>
+    </message>
+    <message>
+        <source>requests for tokens fail</source>
+        <translation>les demandes de jetons échouent</translation>
+    </message>
+    <message>
+        <source>requests to the portals fail</source>
+        <translation>l’accès aux portails échoue</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

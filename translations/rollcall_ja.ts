@@ -16189,6 +16189,30 @@ No output: nothing since the last boot points to memory.</source>
         <source>agree on the Setup page, or run rollcall trust</source>
         <translation>セットアップで同意するか、rollcall trustを実行</translation>
     </message>
+    <message>
+        <source>Portals</source>
+        <translation>ポータル</translation>
+    </message>
+    <message>
+        <source>Tokens</source>
+        <translation>トークン</translation>
+    </message>
+    <message>
+        <source>push notifications to Android fail</source>
+        <translation>Androidへのプッシュ通知が失敗しています</translation>
+    </message>
+    <message>
+        <source>push notifications to iOS fail</source>
+        <translation>iOSへのプッシュ通知が失敗しています</translation>
+    </message>
+    <message>
+        <source>requests for tokens fail</source>
+        <translation>トークンの取得が失敗しています</translation>
+    </message>
+    <message>
+        <source>requests to the portals fail</source>
+        <translation>ポータルへのアクセスが失敗しています</translation>
+    </message>
 </context>
 <context>
     <name>Words</name>

@@ -3,9 +3,9 @@
 #include "base/JsonReading.h"
 #include "products/CollectBuilder.h"
 #include "products/Common.h"
+#include "products/GitLabRequests.h"
 #include "products/MetricFamilies.h"
 #include "products/ProbeBuilder.h"
-#include "products/RequestCounters.h"
 
 #include <algorithm>
 #include <array>
@@ -323,23 +323,6 @@ void readVersion(const HttpResult &http, Observation &observation)
     settings.values.insert(u"revision"_s, identity.build);
     observation.facts.emplace_back(std::move(identity));
     observation.facts.emplace_back(std::move(settings));
-}
-
-/// GitLab counts health checks and scrapes elsewhere. Our request for the version is in the category `not_owned`.
-void countRailsRequests(const prometheus::Sample &sample, RequestCounters &counters, AttemptsByWay &attempts)
-{
-    if (sample.name != QByteArrayView("http_requests_total"))
-        return;
-    const std::optional<QByteArrayView> status = sample.labelValue("status");
-    const QByteArrayView category = sample.labelValue("feature_category").value_or(QByteArrayView());
-    if (!status || category == QByteArrayView("not_owned"))
-        return;
-    countAttempts(attempts, category, *status, RequestFigure::Count, sample.value);
-    UserRequests &requests = counters.of(category);
-    requests.count += sample.value;
-    // An uncaught exception leaves the status undefined.
-    if ((status->startsWith('5') && *status != QByteArrayView("501")) || *status == QByteArrayView("undefined"))
-        requests.failed += sample.value;
 }
 
 void readMetrics(const HttpResult &http, Observation &observation)

@@ -14,11 +14,17 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qint64 LogMinute = 60'000;
+constexpr qint64 SmtpTimeout = 10'000;
 
 /// Used only now and then, so that a short silence proves nothing.
 bool isOccasional(const PartKind *part)
 {
     return part && part->isOptional && part->kind != u"database";
+}
+
+bool isOfMail(const PartKind *part)
+{
+    return part && part->kind == u"mail";
 }
 
 std::optional<LogSign> failureAt(const LogIndex &index, std::size_t row, Code code, LogTexts &texts)
@@ -52,6 +58,28 @@ std::optional<LogSign> failureAt(const LogIndex &index, std::size_t row, Code co
     return LogSign{index.nodes[entry.node], entry.at, part, evidence};
 }
 
+/// Adds a sample of the successes. "sending mail" is logged before the server can refuse the message. The refusal
+/// need not name the recipient, so each one cancels the nearest attempt before it.
+void addSuccesses(const LogIndex &index, std::vector<LogSign> &signs)
+{
+    std::set<std::tuple<quint16, quint32, qint64>> seen;
+    std::map<quint16, std::vector<qint64>> refusals; // by node, newest first
+    for (std::size_t row = index.size(); row-- > 0;) {
+        const LogEntry &entry = index[row];
+        const PartKind *part = (entry.hasWorked && entry.job == 0) || entry.level >= LogLine::Level::Warning
+                                   ? partWith(&PartKind::causes, entry.axes.what().id)
+                                   : nullptr;
+        std::vector<qint64> *later = isOfMail(part) ? &refusals[entry.node] : nullptr;
+        if (later && !entry.hasWorked)
+            later->push_back(entry.at);
+        else if (later && !later->empty() && later->back() - entry.at < LogMinute)
+            later->pop_back();
+        else if (part && entry.hasWorked &&
+                 seen.emplace(entry.node, entry.pattern, later ? entry.at / SmtpTimeout : 0).second)
+            signs.push_back({index.nodes[entry.node], entry.at, part});
+    }
+}
+
 } // namespace
 
 std::vector<LogSign> signsIn(const LogIndex &index)
@@ -72,14 +100,7 @@ std::vector<LogSign> signsIn(const LogIndex &index)
             }
         }
     }
-    std::set<std::pair<quint16, quint32>> seen;
-    for (std::size_t row = index.size(); row-- > 0;) {
-        const LogEntry &entry = index[row];
-        const PartKind *part =
-            entry.hasWorked && entry.job == 0 ? partWith(&PartKind::causes, entry.axes.what().id) : nullptr;
-        if (part && seen.emplace(entry.node, entry.pattern).second)
-            signs.push_back({index.nodes[entry.node], entry.at, part});
-    }
+    addSuccesses(index, signs);
     std::ranges::stable_sort(signs, {}, &LogSign::at);
     return signs;
 }
@@ -187,6 +208,26 @@ void LoggedFaults::judge(Fault &fault, const QStringList &whole, qint64 now) con
         fault.told.insert(u"shared", fault.nodes.size() > 1 && m_workedAt.value(part) < first);
 }
 
+/// A mail that was begun just before a reading may still be refused, so it waits for the next one. The reading
+/// itself takes time too.
+std::vector<LogSign> LoggedFaults::settled(const std::vector<LogSign> &signs, const QHash<QString, qint64> &skews,
+                                           qint64 now)
+{
+    std::vector<LogSign> all = std::exchange(m_pendingMails, {});
+    std::erase_if(all, [&signs](const LogSign &mail) {
+        return std::ranges::any_of(signs, [&mail](const LogSign &each) {
+            return each.part == mail.part && each.node == mail.node && !each.evidence.isEmpty() &&
+                   each.at - mail.at <= SmtpTimeout;
+        });
+    });
+    for (const LogSign &sign : signs) {
+        const bool isPending =
+            isOfMail(sign.part) && sign.evidence.isEmpty() && now - sign.at + skews.value(sign.node) < 2 * SmtpTimeout;
+        (isPending ? m_pendingMails : all).push_back(sign);
+    }
+    return all;
+}
+
 void LoggedFaults::take(const std::vector<LogSign> &signs, const QStringList &whole, const ClusterState &state,
                         qint64 now)
 {
@@ -196,7 +237,7 @@ void LoggedFaults::take(const std::vector<LogSign> &signs, const QStringList &wh
         skews[target->settings.name] = std::abs(skew) > 5000 ? skew : 0;
     }
     m_outcomes = {};
-    for (LogSign sign : signs) {
+    for (LogSign sign : settled(signs, skews, now)) {
         sign.at -= skews.value(sign.node);
         if (sign.at < now + LogMinute && sign.at > state.startedAt.toMSecsSinceEpoch())
             count(sign);
@@ -231,8 +272,9 @@ QJsonArray LoggedFaults::of(const QString &node) const
 
 bool LoggedFaults::isUrgent() const
 {
-    return std::ranges::any_of(m_faults, [](const auto &each) {
-        return each.second.failures.size() > 2 && each.second.latest.evidence.contains(u"status");
+    return std::ranges::any_of(m_faults, [this](const auto &each) {
+        return each.second.failures.size() > 2 && (each.second.latest.evidence.contains(u"status") ||
+                                                   (isOfMail(each.first.first) && !m_pendingMails.empty()));
     });
 }
 

@@ -50,6 +50,7 @@ private:
         qint64 calm = 0; ///< how long a silence ends it
     };
 
+    std::vector<LogSign> settled(const std::vector<LogSign> &signs, const QHash<QString, qint64> &skews, qint64 now);
     void add(const LogSign &sign);
     void count(const LogSign &sign);
     void judge(Fault &fault, const QStringList &whole, qint64 now) const;
@@ -57,6 +58,7 @@ private:
     std::map<std::pair<const PartKind *, QString>, Fault> m_faults; ///< by part and code
     QHash<const PartKind *, qint64> m_partExcusedUntil;
     QHash<const PartKind *, qint64> m_workedAt;
+    std::vector<LogSign> m_pendingMails;
     QJsonArray m_outcomes;
     QHash<QString, qint64> m_nodeExcusedUntil;
 };

@@ -176,7 +176,8 @@ void Trial::compareActivities()
     const Figures theirPast = before(m_sides.unchanged);
     const Figures recent = Figures::fromJson(m_before.value(u"recent"));
     for (int way = 0; way < std::ssize(activityWays()); ++way) {
-        if (activityWays()[std::size_t(way)].isUnproven)
+        const bool isUnproven = activityWays()[std::size_t(way)].isUnproven;
+        if (isUnproven && !activityWays()[std::size_t(way)].isPublic)
             continue;
         const Sample fresh = sampleOf(m_changed, way), old = sampleOf(m_unchanged, way);
         const Tally lately{recent.attempts.value(way), 1e12}; // its ways span different times, so they have no mix
@@ -188,6 +189,8 @@ void Trial::compareActivities()
                          .level = ofOld.level == Level::Worse ? Level::Shared : Level::TooFew};
             row = std::ranges::max(row, ofOld, {}, &Row::level);
         }
+        if (isUnproven && row.level != Level::Worse) // a sign-on can only be seen to fail
+            continue;
         const Attempts usual = m_sides.unchanged.isEmpty() || m_logged ? ownPast.attempts.value(way) : old.sum.attempts;
         if (row.level != Level::Worse && fresh.sum.attempts.count() + usual.count() == 0 &&
             !theirPast.attempts.contains(way))

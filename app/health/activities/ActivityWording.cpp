@@ -58,6 +58,10 @@ QString activityLoss(const Phrases &phrases, const Finding &finding)
     const Activity *activity = activityOf(finding);
     if (!activity)
         return {};
+    for (const QJsonValue way : activity->row[u"ways"].toArray()) {
+        if (way[u"whenFailing"].isString() && way[u"counted"] == finding.evidence[u"alone"])
+            return phrases.text({way[u"whenFailing"].toString().toUtf8().constData()});
+    }
     const bool isMost = finding.evidence[u"most"].toBool(!activity->isEssential);
     const QByteArray &text = finding.code == Code::ActivitySlow ? activity->slow
                              : isMost                           ? activity->failing

@@ -46,6 +46,24 @@ double lostShare(const WayTrackers &ways, const Activity &activity)
     return all > 0 ? lost / all : 0;
 }
 
+/// Names the counted way that mostly fails, if all others are sound and one of them works.
+void nameLoneWay(ActivityLedger &ledger, const Activity &activity, QJsonObject &evidence)
+{
+    std::vector<const WayReading *> failing;
+    bool isAnotherWorking = false;
+    for (const auto &[index, tracker] : ledger.ways()) {
+        const WayReading &each = tracker.reading();
+        if (each.way->activity != &activity || each.way->counted.isEmpty())
+            continue;
+        if (each.failing.isLikely)
+            failing.push_back(&each);
+        else
+            isAnotherWorking |= each.perMinute > 0 && each.recent.worked > 0 && !each.isInDoubt;
+    }
+    if (isAnotherWorking && failing.size() == 1 && failing[0]->recent.failed() > failing[0]->recent.worked)
+        evidence.insert(u"alone", failing[0]->way->counted);
+}
+
 /// The thorough check waits for the database and the file store, and for no user's line.
 bool isThoroughCheckSlow(const TargetInput &node)
 {
@@ -266,6 +284,7 @@ void addActivityFindings(const RuleInput &input, ActivityLedger &ledger, Finding
 
             symptom.evidence.insert(u"most", isMost);
             passOnPart(symptom, findings);
+            nameLoneWay(ledger, activity, symptom.evidence);
         }
         findings.add(isMost && activity.isEssential ? Severity::Critical : Severity::Warning, symptom.code,
                      symptom.targets, symptom.evidence, activity.id);

@@ -205,9 +205,26 @@ void readPartSample(const prometheus::Sample &sample, MetricsFact &fact)
     }
 }
 
+/// Apple and Google fail independently, so each platform is a way of its own. `moved` is the sum of those ways.
+void readPushSample(const prometheus::Sample &sample, MetricsFact &fact, UserRequests &moved)
+{
+    const bool hasFailed = sample.name == QByteArrayView("mattermost_notifications_error") &&
+                           sample.labels.contains("reason=\"push_proxy_send_error\"");
+    if ((!hasFailed && sample.name != QByteArrayView("mattermost_notifications_total")) ||
+        !sample.labels.contains("type=\"push\"") || !(sample.value >= 0 && sample.value < 1e15))
+        return;
+    const QString way = u"push "_s + QLatin1StringView(labelAfter("platform=\"", sample.labels));
+    if (std::ranges::count(activityWays(), way, &ActivityWay::counted) == 0)
+        return;
+    countAttempts(fact.attempts, way, sample.value, hasFailed ? sample.value : 0);
+    moved.count += sample.value;
+    moved.failed += hasFailed ? sample.value : 0;
+}
+
 std::vector<Family> withFamiliesOfParts()
 {
     std::vector<Family> all(Families.begin(), Families.end());
+    all.push_back({"mattermost_notifications_total", "", Fold::Sum});
     for (const PartKind &part : partKinds()) {
         for (const PartKind::Counter &counter : part.counters) {
             if (std::ranges::none_of(
@@ -227,11 +244,13 @@ Reading readMetrics(const QByteArray &body)
     static const std::vector<Family> families = withFamiliesOfParts();
     static const prometheus::FigureTable table(families);
     RequestCounters timers;
+    UserRequests pushes;
     const prometheus::Tally tally = table.read(body, fact.series, [&](const prometheus::Sample &sample) {
         if (sample.name.endsWith("_bucket"))
             return readBucketSample(sample, fact);
         readTimerSample(sample, timers);
         readPartSample(sample, fact);
+        readPushSample(sample, fact, pushes);
         if (sample.name == QByteArrayView("mattermost_api_time_count") ||
             sample.name == QByteArrayView("mattermost_api_time_sum"))
             readRequestSample(sample, fact);
@@ -242,8 +261,10 @@ Reading readMetrics(const QByteArray &body)
         return Reading::malformed(body.trimmed().isEmpty() ? u"empty"_s : u"no line of it is a Prometheus sample"_s);
 
     fact.timers = timers.sorted();
-    for (const auto &[part, uses] : fact.parts.asKeyValueRange())
-        countAttempts(fact.attempts, part, uses.count, uses.failed);
+    for (const auto &[part, uses] : fact.parts.asKeyValueRange()) {
+        const UserRequests moved = part == u"push" ? pushes : UserRequests();
+        countAttempts(fact.attempts, part, uses.count - moved.count, uses.failed - moved.failed);
+    }
     fact.goroutines = figure(fact.series, u"go_goroutines"_s);
     fact.httpRequests = figure(fact.series, u"http_requests_total"_s);
     fact.httpErrors = figure(fact.series, u"http_errors_total"_s);

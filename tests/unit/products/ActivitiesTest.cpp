@@ -17,7 +17,7 @@ class Activities : public testing::Test
 protected:
     struct Load
     {
-        QByteArray name; ///< a handler; with the status -1, a timer's family and labels
+        QByteArray name; ///< a handler; with the status -1, a counter's or timer's family and labels
         int status;
         double count;
         double seconds = 0.03;
@@ -57,8 +57,9 @@ protected:
         }
         QByteArray text;
         for (const auto &[series, sums] : counters[node]) {
-            text += "mattermost_" + QByteArray(series).replace('#', "sum") + ' ' +
-                    QByteArray::number(sums.second, 'f') + '\n';
+            if (series.contains('#'))
+                text += "mattermost_" + QByteArray(series).replace('#', "sum") + ' ' +
+                        QByteArray::number(sums.second, 'f') + '\n';
             text += "mattermost_" + QByteArray(series).replace('#', "count") + ' ' +
                     QByteArray::number(sums.first, 'f') + '\n';
         }
@@ -230,6 +231,32 @@ TEST_F(Activities, UsersWhoDoNotComeBackFromTheProviderCannotLogIn)
     EXPECT_EQ(stateOf("login"), u"unknown"_s) << "a failed one is redirected too";
     rounds(4, {{"loginWithSaml", 302, 4}});
     EXPECT_EQ(said, lines("Users cannot log in"));
+}
+
+TEST_F(Activities, ComingBackFromTheProviderProvesNoLogin)
+{
+    rounds(8, {{"loginWithOAuth", 302, 4}, {"completeOAuth", 307, 3}, {"completeOAuth", 200, 1}});
+    EXPECT_EQ(stateOf("login"), u"unknown"_s);
+    EXPECT_TRUE(row("login")[u"lastSuccess"].isNull());
+    rounds(4, {{"loginWithOAuth", 302, 4}, {"completeOAuth", 500, 4}});
+    EXPECT_EQ(stateOf("login"), u"failing"_s);
+}
+
+TEST_F(Activities, PushesToOnePlatformDoNotHideTheOther)
+{
+    const auto pushes = [](double toIos) {
+        return Loads{
+            {"post_pushes_sent_total", -1, 18 + toIos},
+            {R"(notifications_total{platform="android",type="push"})", -1, 12},
+            {R"(notifications_total{platform="ios",type="push"})", -1, toIos},
+            {R"(notifications_error{platform="ios",reason="push_proxy_send_error",type="push"})", -1, 3 - toIos}};
+    };
+    rounds(8, pushes(3));
+    EXPECT_EQ(row("push")[u"perMinute"], 21 * 3 * 4);
+    rounds(6, pushes(0));
+    EXPECT_EQ(said, lines("Push notifications to iOS fail"));
+    rounds(3, pushes(3));
+    EXPECT_EQ(stateOf("push"), u"ok"_s);
 }
 
 TEST_F(Activities, TheTimersSayWhereTheTimeGoes)

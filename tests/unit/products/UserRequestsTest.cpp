@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/activities/ActivityStates.h"
 #include "unit/products/GitLabTest.h"
 
 using namespace rollcall;
@@ -25,6 +26,38 @@ http_health_requests_total{method="get",status="503"} %3
     EXPECT_EQ(after(30, 9110, 80, 500), u"critical errors.high gl1"_s);
     after(45, 9400, 80, 500);
     EXPECT_EQ(after(60, 9700, 80, 500), QString());
+}
+
+TEST_F(GitLabTest, PollsLoginFormsAndAuthorisedClonesHideNoFailures)
+{
+    struct Case
+    {
+        QString activity, category, neighbour;
+    };
+    for (const Case &each :
+         {Case{u"pipelines"_s, u"continuous_integration"_s, uR"(method="post",status="204")"_s},
+          Case{u"sign-in"_s, u"system_access"_s, uR"(method="get",status="200")"_s},
+          Case{u"sign-in"_s, u"system_access"_s, uR"(method="post",status="200")"_s},
+          Case{u"repositories"_s, u"source_code_management"_s, uR"(method="post",status="200")"_s}}) {
+        VendorBench site(OneNode);
+        makeWell(site);
+        QStringList levels;
+        for (int round = 1; round <= 12; ++round) {
+            const QString text = uR"(http_requests_total{feature_category="%1",%2} %3
+http_requests_total{feature_category="%1",method="post",status="302"} %4
+http_requests_total{feature_category="%1",method="post",status="500"} %5
+)"_s.arg(each.category, each.neighbour)
+                                     .arg(900 * round)
+                                     .arg(15 * std::clamp(round - 4, 0, 4))
+                                     .arg(15 * std::max(0, round - 8));
+            site.replies[u"/-/metrics"_s] = FakeHttp::answer(200, text.toUtf8());
+            for (const ActivityState &activity : activitiesOf(*site.round(15 * round).clusterState())) {
+                if (round % 4 == 0 && activity.type->id == each.activity)
+                    levels << levelName(activity.level);
+            }
+        }
+        EXPECT_EQ(levels.join(u' '), u"unknown ok failing"_s) << each.category.toStdString();
+    }
 }
 
 TEST(MicroIntegratorRequests, FailedRequestsOfApisAndProxyServicesCount)

@@ -114,6 +114,24 @@ TEST_F(StandingLog, MailFailsUntilOneIsSent)
     EXPECT_EQ(m_said.join(u'|'), u"ok|Mail is not sent: the mail server at 10.77.0.31:25 refuses connections|ok"_s);
 }
 
+TEST_F(StandingLog, AMailThatIsThenRefusedIsNoSuccess)
+{
+    begin(10s);
+    for (int mail = 0; mail < 14; ++mail) { // some readings fall between the two lines
+        pass(5s, Mailed, 2);
+        pass(
+            5s,
+            R"("level":"error","msg":"Error while sending the email","error":"failed to set the to address: 554 5.7.1 Relay access denied")",
+            2);
+        pass(mail % 3 * 5s);
+    }
+    ASSERT_EQ(m_said.size(), 2) << m_said.join(u'|').toStdString();
+    EXPECT_TRUE(m_said.last().startsWith(u"Mail is not sent"));
+    pass(5s, Mailed);
+    pass(30s);
+    EXPECT_EQ(m_said.last(), u"ok"_s);
+}
+
 TEST_F(StandingLog, EachPartIsAProblemOfItsOwn)
 {
     begin(10s);
