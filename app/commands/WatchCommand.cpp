@@ -169,8 +169,7 @@ void WatchCommand::look()
             m_problems = m_engine->problems();
     }
     const ClusterStatePtr state = m_engine->watch().state();
-    if (!m_invocation.isQuiet && !state->isFirstSweep && state->file->hasProxy() &&
-        !state->file->extras->accessLog.isNamed()) {
+    if (!m_invocation.isQuiet && !state->isFirstSweep && state->file->hasProxy()) {
         const QString note =
             accessLogNote(state->target(state->file->proxyId()).facts.inspected[u"access"].toObject(), Wording());
         if (!note.isEmpty() && std::exchange(m_accessLogNote, note) != note)

@@ -78,9 +78,21 @@ void SshCollection::start()
             finishAll(Status::Missing, u"the cluster file does not allow ssh to this node"_s);
         else if (!skipToAgreed())
             finishAll(Status::Ok, {});
+        else if (m_process)
+            run(false);
         else
             m_access.enter(this);
     });
+}
+
+void SshCollection::runAndStay(std::vector<HostCommand> commands)
+{
+    m_commands = std::move(commands);
+    m_stays = true;
+    m_current = 0;
+    m_lostConnections = 0;
+    m_state = State::Idle;
+    start();
 }
 
 void SshCollection::cancel()
@@ -176,7 +188,7 @@ void SshCollection::read()
         return;
     if (m_state == State::LoggingIn)
         run(false);
-    else
+    else if (m_state == State::Running)
         commandEnded();
 }
 
@@ -230,6 +242,8 @@ void SshCollection::processEnded(int status)
     read();
     if (!m_process) // the last command had ended, or sent too much
         return;
+    if (m_state == State::Finished || m_state == State::Waiting) // the next commands log in again
+        return disconnectHost();
     m_errors += m_err.rest();
     if (m_state == State::Running && !passOn(m_out.rest()))
         return;
@@ -283,7 +297,9 @@ void SshCollection::end(const HostOutcome &outcome)
 /// Ends what has not ended yet.
 void SshCollection::finishAll(Status status, const QString &why)
 {
-    disconnectHost();
+    m_timer->stop();
+    if (!m_stays || status != Status::Ok)
+        disconnectHost();
     while (m_current < m_commands.size())
         end({.status = m_bytes > 0 ? Status::Partial : status, .reason = why});
     m_state = State::Finished;

@@ -24,6 +24,8 @@ public:
     const std::vector<HostCommand> &commands() const override { return m_commands; }
     void start() override;
     void cancel() override;
+    /// Instead of start(), and again after finished(): runs these, and keeps the connection for the next ones.
+    void runAndStay(std::vector<HostCommand> commands);
 
 private:
     friend class SshAccess;
@@ -49,7 +51,8 @@ private:
 
     SshAccess &m_access;
     const HostMachine m_machine;
-    const std::vector<HostCommand> m_commands;
+    std::vector<HostCommand> m_commands;
+    bool m_stays = false;
     State m_state = State::Idle;
     std::unique_ptr<QProcess> m_process;
     std::unique_ptr<Timer> m_timer; ///< for the login, then for each command

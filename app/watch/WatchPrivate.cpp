@@ -4,7 +4,6 @@
 
 #include "cluster/ExtraSettings.h"
 #include "cluster/Pods.h"
-#include "health/wording/CoverageWording.h"
 #include "net/SystemProxy.h"
 #include "watch/FormerProbes.h"
 
@@ -372,11 +371,6 @@ QStringList Watch::Private::problems() const
         if (const QJsonValue why = state->target(state->file->proxyId()).facts.inspected[u"proxy"][u"reason"];
             why.isString())
             lines.append(u"ssh.proxy: not everything could be read: "_s + why.toString());
-        // Unless the file names the log, this is only a gap in the coverage.
-        const QJsonObject access = state->target(state->file->proxyId()).facts.inspected[u"access"].toObject();
-        if (const QString note = accessLogNote(access, Wording());
-            !note.isEmpty() && state->file->extras->accessLog.isNamed())
-            lines.append(u"proxy.accessLog: "_s + note);
     }
     const std::shared_ptr<const ClusterFile> &asked = m_secrets ? m_secrets->askedFile() : m_file;
     if (m_remarksOf != asked) { // cached, because they cover all nodes and are needed for each snapshot

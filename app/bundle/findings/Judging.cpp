@@ -100,8 +100,12 @@ public:
         for (const Judged &judged : ofValues)
             add(judged);
         LogTexts texts(*m_facts.logs);
-        for (const LogFinding &logged : m_logged.findings)
-            add(judgedOf(m_facts, logged, texts));
+        for (const LogFinding &logged : m_logged.findings) {
+            Judged judged = judgedOf(m_facts, logged, texts);
+            if (isToldByActivity(judged))
+                judged.finding.severity = Severity::Info;
+            add(judged);
+        }
         for (const Judged &judged : judgeNodes(m_facts))
             add(judged);
         for (const Judged &judged : m_ofUsers)
@@ -176,6 +180,19 @@ private:
                 result = opened;
         }
         return result;
+    }
+
+    /// Whether it only counts the lines of an access log that make up a failing activity.
+    bool isToldByActivity(const Judged &lines) const
+    {
+        return lines.finding.code == Code::LogRepeatedError && std::ranges::any_of(m_ofUsers, [&](const Judged &each) {
+                   const LogEntry &entry = (*m_facts.logs)[std::size_t(lines.row)];
+                   return each.isNewest && entry.form == LogLine::Form::Text &&
+                          each.quotes.front().startsWith(m_facts.logs->files[entry.file]) &&
+                          each.finding.evidence[u"proxyStatus"] == int(entry.status) &&
+                          each.finding.severity >= lines.finding.severity &&
+                          each.finding.since <= lines.finding.since && each.until >= lines.until;
+               });
     }
 
     void add(const Judged &judged)

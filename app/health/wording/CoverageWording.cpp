@@ -161,6 +161,8 @@ QString lineOfGaps(const Wording &wording, const ClusterState &state, const std:
                                    coverage.gap == Gap::NoLagUnit || coverage.gap == Gap::LinesMissed))
             why = phrases.say({QT_TRANSLATE_NOOP("Wording", "{reason}: {remedy}")},
                               {{"reason", why}, {"remedy", phrases.text({explanation.remedy})}});
+        if (coverage.gap == Gap::AccessLogStatus && hasRemedies)
+            why = accessLogNote(state.target(state.file->proxyId()).facts.inspected[u"access"].toObject(), wording);
         if (!coverage.parts.isEmpty()) {
             const QString unread = phrases.say({QT_TRANSLATE_NOOP("Wording", "parts that cannot be read: {parts}")},
                                                {{"parts", phrases.list(coverage.parts, coverage.parts.size())}});

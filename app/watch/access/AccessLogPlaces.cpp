@@ -144,19 +144,21 @@ public:
         }
     }
 
-    /// The first line has its name and image.
+    /// The first line has its name and image. A log's path or nginx's configuration may follow.
     void container(const QString &text)
     {
         const QString name = text.section(u' ', 0, 0);
-        if (text.section(u'\n', 0, 0).section(u' ', 1).contains(u"gitlab"))
-            return gitlab(name);
-        nginx(text.section(u'\n', 1), name);
+        const QString rest = text.section(u'\n', 1);
+        if (rest.startsWith(u'/'))
+            return bundled(rest, name);
+        nginx(rest, name);
         places.push_back({.container = name, .rank = Running - 1});
     }
 
-    void gitlab(const QString &container = {})
+    /// A proxy that comes with the product.
+    void bundled(const QString &path, const QString &container = {})
     {
-        places.push_back({.path = u"/var/log/gitlab/nginx/gitlab_access.log"_s, .container = container, .rank = 1});
+        places.push_back({.path = path.trimmed(), .container = container, .rank = 1});
     }
 
     static constexpr int Running = 3;
@@ -188,8 +190,8 @@ std::vector<AccessLogPlace> accessLogPlaces(const ClusterFile &file, const QMap<
             finder.haproxy(text);
         else if (it.key() == u"caddy")
             finder.caddy(text);
-        else if (it.key() == u"gitlab")
-            finder.gitlab();
+        else if (it.key() == u"bundled")
+            finder.bundled(text);
     }
     std::vector<AccessLogPlace> &places = finder.places;
     std::ranges::stable_sort(places, std::greater(), &AccessLogPlace::rank);

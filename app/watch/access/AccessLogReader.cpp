@@ -110,11 +110,13 @@ void AccessLogReader::begin()
     m_isReading = true;
     m_begunAt = m_clock.now();
     if (!isAccessLogRead(file)) {
+        m_collection.reset();
         if (std::exchange(m_file, nullptr) && file.hasProxy())
             m_tell(file.targetName(file.proxyId()), {u"access"_s});
         return end();
     }
     if (!m_file || accessLogIdentity(*m_file) != accessLogIdentity(file)) {
+        m_collection.reset();
         m_tally.reset();
         m_follower.reset();
         m_places.clear();
@@ -125,8 +127,10 @@ void AccessLogReader::begin()
         m_file = std::make_unique<const ClusterFile>(file);
         m_tally = std::make_shared<AccessTally>(*m_file);
     }
-    if (m_watch.isPaused() || m_watch.state()->isOffline || m_clock.now() < m_retryAt)
+    if (m_watch.isPaused() || m_watch.state()->isOffline || m_clock.now() < m_retryAt) {
+        m_collection.reset();
         return end();
+    }
     m_places.empty() ? search() : read();
 }
 
@@ -224,7 +228,9 @@ void AccessLogReader::readHost(qint64 budget)
 
 void AccessLogReader::run(std::vector<HostCommand> commands, const Output &ended, const std::function<void()> &finished)
 {
-    m_collection = std::make_unique<SshCollection>(*m_hosts, accessLogMachineOf(*m_file), std::move(commands));
+    if (!m_collection)
+        m_collection = std::make_unique<SshCollection>(*m_hosts, accessLogMachineOf(*m_file), commands);
+    m_collection->disconnect(this);
     const auto output = std::make_shared<QByteArray>();
     connect(m_collection.get(), &HostCollection::output, this,
             [this, output](const HostCommand &, const QByteArray &chunk) {
@@ -236,14 +242,8 @@ void AccessLogReader::run(std::vector<HostCommand> commands, const Output &ended
             [output, ended](const HostCommand &command, const HostOutcome &outcome) {
                 ended(command, outcome, std::exchange(*output, {}));
             });
-    connect(
-        m_collection.get(), &HostCollection::finished, this,
-        [this, finished] {
-            m_collection.reset();
-            finished();
-        },
-        Qt::QueuedConnection);
-    m_collection->start();
+    connect(m_collection.get(), &HostCollection::finished, this, finished, Qt::QueuedConnection);
+    m_collection->runAndStay(std::move(commands));
 }
 
 void AccessLogReader::count(const LogGrowth &growth, qint64 at, qint64 budget)
@@ -308,11 +308,12 @@ void AccessLogReader::fail(const QString &status, const QString &detail)
     }
     if (status != u"failed")
         m_places.clear();
+    m_collection.reset(); // a new group only counts from the next login
     // Frequent failed logins may get this computer banned, and each refusal of sudo may send a mail.
-    m_failures = std::min(m_failures + 1, 5);
+    m_failures = std::min(m_failures + 1, status == u"failed" || status == u"no_access" ? 5 : 3);
     const bool hasWorked = m_status == u"read" || m_status == u"sampled";
     if (m_file->extras->accessLog.file.isEmpty() && !hasWorked)
-        m_retryAt = m_clock.now() + 1min * (1 << m_failures);
+        m_retryAt = m_clock.now() + 30s * (1 << m_failures);
     tell(status, detail);
 }
 

@@ -11,6 +11,7 @@ namespace rollcall {
 
 class AccessTally;
 class SshAccess;
+class SshCollection;
 
 /// Reads what is new in the proxy's access log, once in each interval. After each reading, the proxy's topic `access`
 /// gets its `status`, a `detail`, the time `at`, and the `counts` of an AccessTally.
@@ -70,7 +71,7 @@ private:
     TimePoint m_retryAt = TimePoint::min();
     bool m_isReading = false;
     bool m_isWanted = false;
-    std::unique_ptr<HostCollection> m_collection;
+    std::unique_ptr<SshCollection> m_collection; ///< stays logged in between readings
     qint64 m_answeredAt = 0;
     Job m_job;
 };

@@ -292,6 +292,11 @@ TEST_F(AccessLog, EachLineCountsOnceOverSsh)
     shell("ln -s . \"it's a\"");
     m_cluster.extras->accessLog.path = m_sshd.path(u"it's a/access.log"_s);
     expectEachLineOnce();
+    EXPECT_EQ(m_sshd.read(u"logins"_s), "\n");
+    m_sshd.endSessions();
+    read();
+    append(line());
+    EXPECT_EQ(read(), "read 1 0");
 }
 
 TEST_F(AccessLog, EachLineCountsOnceInALocalFile)

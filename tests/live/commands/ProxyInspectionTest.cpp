@@ -224,7 +224,7 @@ TEST_F(ProxyInspection, SaysWhatWasNotRead)
     EXPECT_THAT(m_said, Not(HasSubstr("no recent error")));
     m_file.insert(u"rules", QJsonObject{{u"investigate"_s, false}});
     check();
-    EXPECT_EQ(m_sshd.read(u"logins"_s), "used\n");
+    EXPECT_EQ(m_sshd.read(u"logins"_s), "used\nused\n"); // one is for the access log
 }
 
 TEST_F(ProxyInspection, TellsWhoseRateLimitRefuses)
