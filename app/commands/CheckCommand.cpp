@@ -5,6 +5,7 @@
 #include "commands/PlainReport.h"
 #include "diagnosis/Report.h"
 #include "watch/LogTails.h"
+#include "watch/access/AccessLogReader.h"
 
 #include <QJsonDocument>
 
@@ -24,6 +25,17 @@ static auto outcomeOf(const ClusterState &state)
             outcome.emplace_back(finding.code, finding.severity, finding.targets);
     }
     return outcome;
+}
+
+/// For each activity that fails by the access log, whether that is only a doubt.
+static QMap<QString, bool> failuresAtProxy(const ClusterState &state)
+{
+    QMap<QString, bool> failures;
+    for (const Finding &each : state.findings) {
+        if (each.evidence.contains(u"proxyStatus"))
+            failures[each.evidence[u"activity"].toString()] = each.evidence.contains(u"unconfirmed");
+    }
+    return failures;
 }
 
 OptionRows CheckCommand::options()
@@ -103,9 +115,32 @@ bool CheckCommand::inspect()
     return m_pendingInspectors > 0;
 }
 
+bool CheckCommand::followAccessLog()
+{
+    constexpr std::chrono::seconds Pause(3);
+    Watch &watch = m_engine->watch();
+    const QMap<QString, bool> failures = failuresAtProxy(*watch.state());
+    const TimePoint next = m_engine->clock().now() + Pause;
+    const bool isIdle = m_pendingInspectors == 0;
+    if (isIdle && m_invocation.retries && failures.values().contains(true) &&
+        next + watch.file().timeout < m_deadline) {
+        auto *reader = watch.findChild<AccessLogReader *>();
+        connect(reader, &Inspector::looked, this, &CheckCommand::finish, Qt::SingleShotConnection);
+        if (!m_nextReading)
+            m_nextReading = m_engine->clock().makeTimer([reader] { reader->readNow(); });
+        m_nextReading->startAt(next);
+        m_engine->limit().startAt(m_deadline);
+        return true;
+    }
+    if (failures == failuresAtProxy(*m_round))
+        return false;
+    const bool wasLookedInto = std::exchange(m_round, watch.state())->state >= State::Warning;
+    return isIdle && !wasLookedInto && !m_wish.readsLogs && inspect();
+}
+
 void CheckCommand::finish()
 {
-    if (!m_round && !m_isFinished && inspect())
+    if (!m_isFinished && ((!m_round && inspect()) || followAccessLog()))
         return;
     if (std::exchange(m_isFinished, true))
         return;

@@ -279,7 +279,8 @@ void SnapshotPublisher::tellInspection(const QString &target, const InspectionFa
             if (m_targets[i].settings.name == target)
                 tell(TargetId{int(i)}, QStringLiteral("inspection"), fact);
         }
-        if (m_options.isOneRound)
+        // Before every target has answered, the rules would find member lists that seem to differ.
+        if (m_options.isOneRound && (fact.topic != AccessTopic || !m_state->isFirstSweep))
             publish(stateAtOnce());
         else
             requestSnapshot();

@@ -84,6 +84,9 @@ void AccessTally::addSuccess(int way, const AccessEntry &entry, std::size_t clie
     WayState &state = m_ways[way];
     state.failed.remove(client);
     state.lastSuccess = m_entries;
+    if (entry.status / 100 == 3 && activityWays()[std::size_t(way)].redirects &&
+        !activityWays()[std::size_t(way)].isPublic)
+        return; // anybody is sent to the sign-in page
     ++m_clients[client];
     ++m_successes;
     // Rare visitors make room.
