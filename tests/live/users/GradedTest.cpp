@@ -25,11 +25,13 @@ qint64 overlapOf(const std::vector<Stretch> &all, Stretch one)
     return sum;
 }
 
+using Witness = void (*)(QJsonObject &);
+
 class GradedRun
 {
 public:
-    GradedRun(UsedSite::Kind kind, unsigned seed, Score &score)
-        : m_kind(kind), m_site(kind, seed), m_random(seed), m_score(score)
+    GradedRun(UsedSite::Kind kind, unsigned seed, Score &score, Witness witness)
+        : m_kind(kind), m_site(kind, seed, witness), m_random(seed), m_score(score)
     {
         plan();
         for (const qint64 start = m_site.now(); const auto &[second, step] : m_steps) {
@@ -39,7 +41,9 @@ public:
         m_site.runUntilCalm();
         // With one node of three at fault, a few failures in a row are chance.
         m_outages = m_site.users->failing({u"read"_s, u"post"_s}, kind == UsedSite::Busy ? 10 : 1);
-        kind == UsedSite::Busy ? gradeOutages() : gradeSilence();
+        kind == UsedSite::Quiet ? gradeSilence() : gradeOutages();
+        if (witness == UsedSite::withCanary)
+            gradeSpeed();
         gradeAgreement();
         EXPECT_TRUE(m_broken.empty()) << "seed " << seed << m_broken << '\n' << m_site.transcript();
     }
@@ -55,15 +59,13 @@ private:
                                 {u"proxy-502"_s, u"proxy-stops"_s},
                                 {u"redis-down"_s, u"requests-fail"_s},
                                 {u"s3-down"_s, u"ldap-down"_s, u"plugin-fails:node1"_s}};
-        if (m_kind == UsedSite::Small) // no witness shows it there
-            rows[3].removeLast();
         const int faults = pick(1, 3);
         for (int i = 0; i < faults; ++i) {
             const QStringList row = rows.takeAt(pick(0, int(rows.size()) - 1));
             const QString &fault = row.at(pick(0, int(row.size()) - 1));
             const int from = pick(0, i == 0 ? 60 : 240);
             m_steps.emplace(from, [this, fault] { m_site.set(fault, true); });
-            m_steps.emplace(from + pick(20, m_kind == UsedSite::Busy ? 240 : 600), [this, fault] {
+            m_steps.emplace(from + pick(20, m_kind == UsedSite::Quiet ? 600 : 240), [this, fault] {
                 readMetrics();
                 m_site.set(fault, false);
             });
@@ -82,11 +84,38 @@ private:
         const int length = pick(30, 120);
         m_steps.emplace(from, [this, length] {
             m_blind.push_back({m_site.now() - Interval, m_site.now() + length * 1000LL + Interval});
+            hideAccessLog(true);
             m_site.intercept = [](const HttpRequest &request) {
                 return request.url.path() == u"/metrics" ? FakeHttp::failure(NetFailure::Refused) : UsedSite::Answer();
             };
         });
-        m_steps.emplace(from + length, [this] { m_site.intercept = {}; });
+        m_steps.emplace(from + length, [this] {
+            hideAccessLog(false);
+            m_site.intercept = {};
+        });
+    }
+
+    void hideAccessLog(bool isHidden)
+    {
+        const QString usual = m_site.users->accessLog.fileName(), hidden = m_site.path() + u".away"_s;
+        EXPECT_TRUE(isHidden ? QFile::rename(usual, hidden) : QFile::rename(hidden, usual));
+    }
+
+    /// Applies to outages in which users still fail two minutes later.
+    void gradeSpeed()
+    {
+        for (const Stretch &outage : m_site.users->failing({u"read"_s, u"post"_s}, 2)) {
+            const qint64 due = outage.from + 120'000;
+            const bool lasts = std::ranges::any_of(m_site.users->log, [&](const SimulatedUsers::Attempt &each) {
+                return !each.hasWorked && each.at >= due && each.at < outage.to;
+            });
+            bool isAlarmed = false;
+            for (qint64 at = outage.from; at <= due; at += 1000)
+                isAlarmed |= !openAt(at).isEmpty();
+            if (lasts && overlapOf(m_blind, {outage.from, due}) == 0)
+                grade("an alarm comes within two minutes of the first failure", isAlarmed,
+                      QDateTime::fromMSecsSinceEpoch(outage.from).toUTC().toString());
+        }
     }
 
     void grade(const std::string &promise, bool isKept, const QString &detail = {})
@@ -162,23 +191,12 @@ private:
         }
     }
 
-    /// Without metrics, an outage that only the log shows has a witness once the log has been read.
     void gradeSilence()
     {
         for (const SimulatedUsers::Attempt &each : m_site.users->log) {
             const Stretch around{each.at - Interval, each.at + Interval};
             if (each.hasWorked || (each.activity != u"post" && each.activity != u"read") ||
                 overlapOf(m_blind, around) > 0)
-                continue;
-            const auto outage =
-                std::ranges::find_if(m_outages, [&](Stretch one) { return one.from <= each.at && each.at < one.to; });
-            const bool wasShown =
-                outage != m_outages.end() && std::ranges::any_of(m_site.alerts, [&](const QJsonObject &alert) {
-                    const qint64 at = timeIn(alert[u"at"]);
-                    return alert[u"event"] == "opened"_L1 && alert[u"problem"][u"severity"] == "critical"_L1 &&
-                           at > outage->from && at < outage->to + 4 * Interval;
-                });
-            if (m_kind == UsedSite::Small && !wasShown)
                 continue;
             const UptimeTally said = m_site.tally(around.from, around.to);
             if (said.watched == 2 * Interval && said.outage + said.unclear + said.degraded == 0)
@@ -236,12 +254,12 @@ private:
 };
 
 /// ROLLCALL_SEEDS, such as 1000-1199, asks for other seeds.
-void gradeSeeds(UsedSite::Kind kind, const QString &usual)
+void gradeSeeds(UsedSite::Kind kind, const QString &usual, Witness witness = nullptr)
 {
     const QString seeds = qEnvironmentVariable("ROLLCALL_SEEDS", usual);
     Score score;
     for (unsigned seed = seeds.section(u'-', 0, 0).toUInt(); seed <= seeds.section(u'-', -1).toUInt(); ++seed)
-        const GradedRun run(kind, seed, score);
+        const GradedRun run(kind, seed, score, witness);
     for (const auto &[promise, count] : score)
         std::cout << "score: " << count.first << " of " << count.second << ": " << promise << '\n';
 }
@@ -256,9 +274,19 @@ TEST(Graded, AQuietCluster)
     gradeSeeds(UsedSite::Quiet, u"2"_s);
 }
 
+TEST(Graded, ABusyClusterWithItsAccessLog)
+{
+    gradeSeeds(UsedSite::Busy, u"4"_s, UsedSite::withAccessLog);
+}
+
+TEST(Graded, AQuietClusterWithACanary)
+{
+    gradeSeeds(UsedSite::Quiet, u"3"_s, UsedSite::withCanary);
+}
+
 TEST(Graded, OneServerWithoutMetrics)
 {
-    gradeSeeds(UsedSite::Small, u"2"_s);
+    gradeSeeds(UsedSite::Small, u"2"_s, UsedSite::withAccessLog);
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 
 #include "support/VirtualTime.h"
 
+#include <QFile>
 #include <deque>
 #include <random>
 
@@ -35,6 +36,7 @@ public:
     {
         for (int i = 0; i < count; ++i) {
             User &user = m_users.emplace_back();
+            user.address = "192.0.2." + QByteArray::number(10 + i);
             user.timer = clock.makeTimer([this, &user] { act(user); });
             rest(user);
         }
@@ -43,6 +45,8 @@ public:
     QStringList avoided;       ///< activities that nobody tries
     bool areLockedOut = false; ///< by something in front of the proxy
     std::vector<Attempt> log;
+    QFile accessLog;                ///< gets the lines that nginx would write by default
+    std::map<QString, int> atProxy; ///< by activity, a status with which the proxy answers itself
 
     /// From the first of so many failures in a row to the first success, for any of the activities.
     std::vector<Stretch> failing(const QStringList &activities, int least) const
@@ -77,6 +81,7 @@ public:
 private:
     struct User
     {
+        QByteArray address;
         std::unique_ptr<Timer> timer;
         std::unique_ptr<HttpCall> call;
     };
@@ -102,6 +107,15 @@ private:
         return request;
     }
 
+    void writeLine(const User &user, const QString &activity, int status)
+    {
+        const auto request = requestFor(activity);
+        accessLog.write(user.address + " - - [" + m_clock.utc().toString(u"dd/MMM/yyyy:HH:mm:ss").toLatin1() +
+                        " +0000] \"" + request->method + ' ' +
+                        request->url.toEncoded(QUrl::RemoveScheme | QUrl::RemoveAuthority) + " HTTP/1.1\" " +
+                        QByteArray::number(status) + " 512 \"-\" \"Mozilla/5.0\"\n");
+    }
+
     void act(User &user)
     {
         const auto choice = m_random() % 100;
@@ -114,8 +128,15 @@ private:
             log.push_back({at, activity, false});
         if (areLockedOut || avoided.contains(activity))
             return rest(user);
+        if (atProxy.contains(activity)) {
+            log.push_back({at, activity, false});
+            writeLine(user, activity, atProxy[activity]);
+            return rest(user);
+        }
         user.call = m_http.start(requestFor(activity), [this, &user, at, activity](HttpResult &&result) {
             log.push_back({at, activity, result.answered() && result.status < 300});
+            if (result.answered() || result.failure == NetFailure::Timeout)
+                writeLine(user, activity, result.answered() ? result.status : 499);
             rest(user);
         });
     }

@@ -41,6 +41,8 @@ UsedSite::UsedSite(Kind kind, unsigned seed, const std::function<void(QJsonObjec
                                              : kind == Small ? 3
                                                              : 12,
                                              kind == Quiet ? 60s : 3s, seed);
+    users->accessLog.setFileName(m_folder.filePath(u"access.log"_s));
+    EXPECT_TRUE(users->accessLog.open(QFile::Append | QFile::Unbuffered));
     for (const QStringView key : {u"interval", u"timeout", u"retryAfter"})
         file.remove(key);
     file[u"notify"] = QJsonDocument::fromJson(R"([{"kind":"webhook","url":{"env":"USERS_HOOK"}}])").array();
@@ -76,6 +78,25 @@ std::unique_ptr<HttpCall> UsedSite::start(std::shared_ptr<const HttpRequest> req
         alerts << QJsonDocument::fromJson(request->body).object();
     m_reply = *answer;
     return m_fake.start(std::move(request), std::move(finished));
+}
+
+void UsedSite::withAccessLog(QJsonObject &file)
+{
+    QJsonObject proxy = file.value(u"proxy").toObject();
+    proxy[u"accessLog"] = QJsonObject{{u"file"_s, u"access.log"_s}};
+    file[u"proxy"] = proxy;
+}
+
+void UsedSite::withCanary(QJsonObject &file)
+{
+    file[u"canary"] = QJsonObject{{u"team"_s, u"lab"_s}, {u"channel"_s, u"probe"_s}};
+}
+
+QJsonObject UsedSite::check()
+{
+    VirtualCommand command(*this, static_cast<HttpClient &>(*this), {u"check"_s, path(), u"--trust"_s, u"--json"_s});
+    EXPECT_LT(command.status(), 3) << command.errors.toStdString();
+    return command.json();
 }
 
 void UsedSite::run(Milliseconds length)

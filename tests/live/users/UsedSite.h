@@ -24,7 +24,13 @@ public:
     explicit UsedSite(Kind kind, unsigned seed = 1, const std::function<void(QJsonObject &)> &edit = {});
     ~UsedSite() override;
 
+    // For `edit`.
+    static void withAccessLog(QJsonObject &file);
+    static void withCanary(QJsonObject &file);
+
     void run(Milliseconds length);
+    /// Runs `check --json`, while the users go on.
+    QJsonObject check();
     /// Until no alert is open, for at most half an hour.
     void runUntilCalm();
     /// `NAME`, `NAME:NODE`, `NAME:all`, or `proxy-stops`.

@@ -28,6 +28,7 @@ public:
             planMischief();
             for (std::size_t i = 0; i < m_nodes.size(); ++i)
                 serve(i);
+            judgeStreaks(m_ledger.ways(), {});
             for (const auto &[index, way] : m_ledger.ways()) {
                 if (const WayReading &reading = way.reading(); reading.failing.isProven || reading.slow.isProven)
                     return reading.way->handlers.front().toStdString() +

@@ -1,0 +1,162 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "guide/soak/Trial.h"
+#include "health/state/ClusterState.h"
+#include "support/LoggedSite.h"
+#include "watch/DoubtLooks.h"
+
+#include <QJsonDocument>
+#include <gtest/gtest.h>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace rollcall::test {
+namespace {
+
+/// Six clients, who each did everything a while ago.
+class AccessJudge : public testing::Test, protected LoggedSite
+{
+protected:
+    AccessJudge()
+    {
+        for (int i = 0; i < 60; ++i) {
+            for (const char *line : {Read, Post, Login, Upload})
+                request(i % 6, line, 200);
+            read();
+        }
+    }
+
+    /// With one attempt in each reading, by so many clients in turn. 0: no alarm comes.
+    int failuresUntilAlarm(const char *line, int status, int clients, int firstClient = 0)
+    {
+        for (int i = 0; i < 40; ++i) {
+            request(firstClient + i % clients, line, status);
+            if (!read().empty())
+                return i + 1;
+        }
+        return 0;
+    }
+};
+
+TEST_F(AccessJudge, ThreeServerErrorsAreAFaultThatOnlyASuccessEnds)
+{
+    EXPECT_EQ(failuresUntilAlarm(Post, 500, 1), 3);
+    while (now < 3h) {
+        request(1, Read, 200);
+        ASSERT_EQ(read(), "post");
+    }
+    request(1, Post, 201);
+    EXPECT_EQ(read(), "");
+}
+
+TEST_F(AccessJudge, RequestsThatHangCount)
+{
+    EXPECT_EQ(failuresUntilAlarm(Read, 499, 2), 4);
+}
+
+TEST_F(AccessJudge, RefusalsNeedSeveralClients)
+{
+    EXPECT_EQ(failuresUntilAlarm(Upload, 413, 1), 0);
+    EXPECT_EQ(failuresUntilAlarm(Post, 403, 3), 3);
+}
+
+TEST_F(AccessJudge, RefusalsOfOneClientCountAfterAChange)
+{
+    const TimePoint changedAt(now);
+    for (int i = 0; i < 3; ++i) {
+        request(1, Upload, 403);
+        EXPECT_EQ(read(), "");
+    }
+    judgeStreaks(ledger.ways(), changedAt);
+    EXPECT_EQ(read(), "upload");
+}
+
+TEST_F(AccessJudge, OnlyThoseWhoUsedToSucceedShowThatLoginsFail)
+{
+    EXPECT_EQ(failuresUntilAlarm(Login, 401, 20, 100), 0);
+    EXPECT_EQ(failuresUntilAlarm(Login, 401, 6), 5);
+}
+
+TEST_F(AccessJudge, ALinkToADeletedPostIsNoFault)
+{
+    EXPECT_EQ(failuresUntilAlarm("GET /api/v4/posts/gone", 404, 6), 0);
+}
+
+TEST_F(AccessJudge, KeepsOnlyCounts)
+{
+    request(1, "GET /api/v4/channels/private-id/posts", 403);
+    EXPECT_EQ(
+        QJsonDocument(tally.take()).toJson(QJsonDocument::Compact).toStdString(),
+        R"({"rounds":[{"from":900000,"to":900000,"ways":[["read/getPostsForChannel",0,0,0,1,0,0,0,0,1,0,403,1,1,0.167]]}]})");
+}
+
+TEST_F(AccessJudge, LooksComeAtOnceAndAreBounded)
+{
+    DoubtLooks looks;
+    ClusterState state;
+    state.file = std::make_shared<ClusterFile>();
+    state.isFirstSweep = false;
+    const auto looksAfter = [&](int status) {
+        request(1, Read, 200);
+        request(1, Post, status);
+        read();
+        state.at = TimePoint(now);
+        state.activities = std::make_shared<ActivityReadings>(ActivityReadings{ledger.readings().ways, state.at});
+        return looks.takeTurn(state) ? 1 : 0;
+    };
+    EXPECT_EQ(looksAfter(201), 0);
+    EXPECT_EQ(looksAfter(403), 1);
+    int count = 0;
+    for (const Milliseconds end = now + 2h; now < end;)
+        count += looksAfter(403);
+    EXPECT_GE(count, 12);
+    EXPECT_LE(count, 5 + 12);
+}
+
+TEST_F(AccessJudge, ASoakIsHeldIfAThirdOfUploadsAreRefusedButNotForOneUser)
+{
+    const auto stateNow = [this] {
+        ClusterState state;
+        state.at = TimePoint(now);
+        state.activities =
+            std::make_shared<ActivityReadings>(ActivityReadings{.ways = {}, .at = state.at, .log = ledger.readings()});
+        return state;
+    };
+    const QJsonObject before = soak::figuresBefore(stateNow());
+    const auto soakWith = [&](int refusedClients) {
+        soak::Trial trial(before, 5min);
+        for (int i = 0; i < 27; ++i) {
+            request(i % 6, Upload, i % 6 < refusedClients ? 413 : 201);
+            if (i % 3 == 2)
+                read();
+            trial.observe(stateNow(), {{u"a"_s}, {u"b"_s, u"c"_s}}, {});
+        }
+        EXPECT_EQ(trial.rows().size(), 4U);
+        return trial.regression();
+    };
+    EXPECT_TRUE(soakWith(0).isEmpty());
+    EXPECT_TRUE(soakWith(1).isEmpty());
+    const QJsonObject hold = soakWith(2);
+    EXPECT_EQ(hold[u"activity"].toString(), u"upload"_s);
+    EXPECT_EQ(hold[u"refusals"].toInt(), 10);
+}
+
+TEST(AccessRoutes, TellTheActivity)
+{
+    const AccessRoutes routes;
+    const auto activityOf = [&routes](QByteArrayView method, QByteArrayView path) {
+        const AccessRoutes::Route *route = routes.find(method, path);
+        return route ? activityWays()[std::size_t(route->way)].activity->id.toStdString() : "";
+    };
+    EXPECT_EQ(activityOf("POST", "/api/v4/posts"), "post");
+    EXPECT_EQ(activityOf("POST", "/api/v4/posts/search"), "search");
+    EXPECT_EQ(activityOf("DELETE", "/api/v4/posts/a"), "");
+    EXPECT_EQ(activityOf("GET", "/group/subgroup/project/-/issues"), "issues");
+    EXPECT_EQ(activityOf("GET", "/group/project/-/issues/12"), "issues");
+    EXPECT_EQ(activityOf("POST", "/api/v4/jobs/request"), "");
+    EXPECT_EQ(activityOf("GET", ""), "");
+}
+
+} // namespace
+} // namespace rollcall::test
