@@ -115,6 +115,13 @@ bool IncidentTrack::isShownBy(const Problem &problem, qint64 allAwaySince) const
         return entryOf(each).stageOf == StageOf::Process ||
                (entryOf(each).stageOf == StageOf::Proxy && isOfFailedRequests(each));
     };
+    // A proxy gives up for a moment on nodes whose requests time out.
+    const bool isStalled = std::ranges::any_of(incident.harms, [](const Harm &each) {
+        return each.isOpen && each.span.level == UptimeSpan::Level::Outage && each.subject != UserOutcome::Service;
+    });
+    if (code == Code::ProxyError && problem.cause().evidence.contains(u"share") && isStalled &&
+        !isOfAbsence(incident.code))
+        return true;
     if (isOfAbsence(code) || isOfAbsence(incident.code))
         return allAwaySince > 0 && isOfAbsence(code) && isOfAbsence(incident.code) &&
                (m_cameAt >= allAwaySince ||

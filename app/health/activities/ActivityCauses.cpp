@@ -41,9 +41,13 @@ bool partHarms(const Finding &cause, const PartSubject &part, const Finding &sym
 /// Whether the proxy got no answer for users because of it. A node that has long been gone gets no requests.
 bool leavesProxyWaiting(const Finding &cause, const Finding &symptom)
 {
-    if (!isOfSilentNode(symptom.evidence[u"proxyStatus"].toInt()))
+    const int status = symptom.evidence[u"proxyStatus"].toInt();
+    if (!isOfSilentNode(status))
         return false;
-    return cause.code == Code::ProxyError || cause.code == Code::ProxyUnreachable ||
+    // A proxy also gives up on nodes that keep users waiting. Then its errors are an effect.
+    if (cause.code == Code::ProxyError)
+        return status == 502 || status == 503 || cause.evidence[u"status"].toInt(504) == 504;
+    return cause.code == Code::ProxyUnreachable ||
            (cause.code == Code::NodeUnreachable &&
             (cause.evidence[u"kind"] == "timeout"_L1 || cause.since.secsTo(symptom.since) < 300));
 }

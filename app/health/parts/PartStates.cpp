@@ -3,6 +3,7 @@
 #include "health/parts/PartStates.h"
 
 #include "cluster/ProductProfile.h"
+#include "health/activities/Activity.h"
 #include "health/parts/PartSubject.h"
 #include "health/parts/PartUses.h"
 #include "health/state/Databases.h"
@@ -115,9 +116,14 @@ private:
         for (const auto &[probe, known] : facts.components)
             noteAll(known);
         for (const auto &[id, use] : facts.parts.asKeyValueRange()) {
+            // A provider's refusal is answered like a success.
+            const auto hidesFailures = [name = id](const ActivityWay &way) {
+                return way.isUnproven && !way.starts.isEmpty() && way.needs.endsWith(name);
+            };
             if (const PartKind *type = partNamed(id); type && type->test.isEmpty() && use.workedAt)
                 note(node, {type},
-                     type->counters.back().isFailure && use.failures == 0 && m_state.at - *use.workedAt < Recent);
+                     type->counters.back().isFailure && use.failures == 0 && m_state.at - *use.workedAt < Recent &&
+                         std::ranges::none_of(activityWays(), hidesFailures));
         }
         for (const auto &[probe, job] : facts.jobs) {
             if (job.value.status == u"success" &&

@@ -87,13 +87,24 @@ void AccessTally::addSuccess(int way, const AccessEntry &entry, std::size_t clie
     if (entry.status / 100 == 3 && activityWays()[std::size_t(way)].redirects &&
         !activityWays()[std::size_t(way)].isPublic)
         return; // anybody is sent to the sign-in page
+    m_expired.remove(client);
+    m_lastSession = activityWays()[std::size_t(way)].isPublic ? m_lastSession : m_entries;
     ++m_clients[client];
     ++m_successes;
     // Rare visitors make room.
     for (const bool isFull = m_clients.size() > MostKnownClients; isFull && m_clients.size() > MostKnownClients / 2;) {
         m_successes /= 2;
+        m_expired.clear();
         m_clients.removeIf([](QHash<std::size_t, double>::iterator each) { return (*each /= 2) < 1; });
     }
+}
+
+/// Its application may go on asking for hours. If others have got in since, that says nothing of the server.
+bool AccessTally::hasOnlyItsSessionExpired(std::size_t client)
+{
+    quint64 &since = m_expired[client];
+    since = since == 0 ? m_entries : since;
+    return m_lastSession > since;
 }
 
 void AccessTally::addFailure(int way, const AccessEntry &entry, std::size_t client)
@@ -105,6 +116,8 @@ void AccessTally::addFailure(int way, const AccessEntry &entry, std::size_t clie
     // Scanners and password guessers never succeed. Nor has anybody else, if the fault is older than the first line.
     const bool mayBeUser = isKnown || (m_clients.isEmpty() && !tried.isPublic && status != 401 && status != 404);
     if ((isRefused && (tried.ignoresRefusals || !mayBeUser)) || (entry.isGivenUp && tried.isPublic && !isKnown))
+        return;
+    if (status == 401 && !tried.isPublic && hasOnlyItsSessionExpired(client))
         return;
     LoggedAttempts &counts = countsFor(way, entry.at);
     WayState &state = m_ways[way];

@@ -43,6 +43,7 @@ private:
     LoggedAttempts &countsFor(int way, qint64 at);
     void addSuccess(int way, const AccessEntry &entry, std::size_t client);
     void addFailure(int way, const AccessEntry &entry, std::size_t client);
+    bool hasOnlyItsSessionExpired(std::size_t client);
     void endRound();
 
     AccessRoutes m_routes;
@@ -52,6 +53,8 @@ private:
     quint64 m_entries = 0;
     QHash<std::size_t, double> m_clients; ///< the successes of each
     double m_successes = 0;
+    QHash<std::size_t, quint64> m_expired; ///< known clients without a session, and the entry that first showed it
+    quint64 m_lastSession = 0;             ///< the last entry that succeeded with one
     std::map<int, WayState> m_ways;
     std::deque<AccessRound> m_rounds;
 };
