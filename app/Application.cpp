@@ -405,7 +405,9 @@ ExtraAction Application::Private::productMenu()
     ExtraAction menu;
     const auto nameOf = [](const QString &product) {
         return product == u"mixed" ? QCoreApplication::translate("Application", "All Products in One")
-                                   : words::product(product);
+               : product == u"mattermost-free"
+                   ? QCoreApplication::translate("Application", "One Free Mattermost Server")
+                   : words::product(product);
     };
     menu.title = QCoreApplication::translate("Application", "Restart As");
     menu.toolTip =

@@ -214,7 +214,7 @@ QByteArray DemoCluster::clusterFile() const
         {"schema", "1"},
         {"name", demo::quoted(isMattermost ? u"demonstration"_s : QString(u"demonstration "_s + d->productName))},
         {"environment", "\"test\""},
-        {"product", demo::quoted(d->productName == "mixed"_L1 ? u"mattermost"_s : d->productName)}};
+        {"product", demo::quoted(hasMattermost(d->productName) ? u"mattermost"_s : d->productName)}};
     if (!part.publicUrl.isEmpty())
         members.emplace_back("publicUrl", "\"" + part.publicUrl + "\"");
     members.insert(members.end(), {{"interval", "\"5s\""}, {"timeout", "\"3s\""}, {"retryAfter", "\"2s\""}});
@@ -229,7 +229,7 @@ QByteArray DemoCluster::clusterFile() const
         else
             usual->second = own.second;
     }
-    if (d->hasCanary && (isMattermost || d->productName == "mixed"_L1))
+    if (d->hasCanary && hasMattermost(d->productName))
         members.emplace_back("canary", R"({ "team": "lab", "channel": "probe", "interval": "10s" })");
     if (!part.database.isEmpty())
         members.emplace_back("database", part.database);

@@ -58,7 +58,10 @@ public:
     /// What `--product` takes, in the order of the contract; `mixed` last: one cluster of several products.
     static QStringList products();
     /// Whether the cluster of that product has Mattermost nodes.
-    static bool hasMattermost(const QString &product) { return product == u"mattermost" || product == u"mixed"; }
+    static bool hasMattermost(const QString &product)
+    {
+        return product.startsWith(u"mattermost") || product == u"mixed";
+    }
     /// What `--gossip` takes. `encrypted` is compressed, too; its key is in a file of mode 0600 beside the token.
     /// `off`: no node has a gossip port.
     static QStringList gossipModes();

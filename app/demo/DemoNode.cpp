@@ -27,7 +27,7 @@ HttpAnswer jsonAnswer(const QByteArray &body)
 
 HttpAnswer ldapTest(const DemoNode &node)
 {
-    if (node.life().release().isRecorded() || node.has(Trouble::LicenceMissing))
+    if (node.life().release().isRecorded() || node.lacksLicence())
         return apiError("501 Not Implemented", "api.ldap_groups.license_error",
                         "your license does not support ldap groups");
     const auto *refusal = refusalOf(node, "testLdap");
@@ -52,7 +52,10 @@ DemoNode::DemoNode(SharedState &world, int index)
       m_metrics([this](const std::shared_ptr<HttpServer::Exchange> &exchange) {
           if (has(Trouble::Hang))
               return;
-          const auto reply = [this, exchange] { exchange->answer(m_figures.metrics(exchange->question())); };
+          const auto reply = [this, exchange] {
+              exchange->answer(m_world.isFree ? notFound(exchange->question())
+                                              : m_figures.metrics(exchange->question()));
+          };
           if (exchange->question().path() == "/debug/pprof/profile")
               m_later.after(m_diagnostics.workTime(exchange->question()), reply);
           else
@@ -91,7 +94,7 @@ QByteArray DemoNode::statusRow() const
 
 QByteArray DemoNode::versionId() const
 {
-    const bool isLicensed = !m_life.release().isRecorded() && !has(Trouble::LicenceMissing);
+    const bool isLicensed = !m_life.release().isRecorded() && !lacksLicence();
     const QByteArray running = version();
     return running + "." + running + "." + m_config.clientConfigHash() + (isLicensed ? ".true" : ".false");
 }
@@ -208,7 +211,7 @@ HttpAnswer DemoNode::answer(const HttpQuestion &question)
     if (path == "/api/v4/system/ping") {
         HttpAnswer reply = ping(question);
         asPingOf(m_life.release(), question, isAuthorised(question), reply);
-        if (has(Trouble::SearchDown) ||
+        if (has(Trouble::SearchDown) || m_world.isFree ||
             !m_config.changedSetting(u"ElasticsearchSettings.EnableIndexing"_s).toBool(true))
             reply.setBody(QByteArray(reply.body).replace("elasticsearch", "database"));
         return reply;
@@ -217,7 +220,7 @@ HttpAnswer DemoNode::answer(const HttpQuestion &question)
         return m_config.clientConfiguration(question);
     if (path == "/api/v4/license/client") {
         HttpAnswer reply = recorded("license-client-anonymous");
-        if (!has(Trouble::LicenceMissing))
+        if (!lacksLicence())
             asLicenseOf(m_life.release(), isAuthorised(question), m_world.beganUtc, reply);
         return reply;
     }

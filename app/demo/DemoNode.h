@@ -70,6 +70,7 @@ public:
     bool listen();
 
     bool has(Trouble trouble) const { return m_troubles.contains(trouble); }
+    bool lacksLicence() const { return m_world.isFree || has(Trouble::LicenceMissing); }
     bool lacksDatabase() const { return has(Trouble::DatabaseUnhealthy) || has(Trouble::PrimaryDown); }
     void add(Trouble trouble);
     void remove(Trouble trouble);
@@ -78,7 +79,11 @@ public:
 
     bool isUp() const override { return m_api.isListening(); }
     bool isInRotation() const override { return m_life.isListedByProxy(); }
-    QByteArray place() const override { return address().toString().toLatin1() + ':' + QByteArray::number(apiPort()); }
+    QByteArray place() const override
+    {
+        return m_world.isFree ? QByteArray()
+                              : QByteArray(address().toString().toLatin1() + ':' + QByteArray::number(apiPort()));
+    }
 
     /// Its row in `/cluster/status`.
     QByteArray statusRow() const;

@@ -6,7 +6,9 @@
 #include "demo/GossipSeal.h"
 #include "demo/PartFaults.h"
 #include "demo/ProductCluster.h"
+#include "demo/QuietUsers.h"
 
+#include <QRegularExpression>
 #include <QtGlobal>
 #include <array>
 
@@ -141,7 +143,7 @@ std::optional<Trouble> troubleNamed(const QString &name)
 class MattermostScenery final : public ProductCluster, private ManagedNodes
 {
 public:
-    MattermostScenery(Stage &stage, int nodes)
+    MattermostScenery(Stage &stage, int nodes, bool isFree = false)
         : m_stage(stage),
           m_world{.clock = stage.clock,
                   .random = stage.random,
@@ -149,18 +151,19 @@ public:
                   .token = Stage::newSecret(),
                   .publicUrl = {},
                   .began = stage.began,
-                  .gossip = wireOf(stage.gossip),
+                  .gossip = wireOf(isFree ? GossipMode::Off : stage.gossip),
                   .nodes = {},
                   .schema = Schema(stage.mattermost),
                   .nodeChanged = [&stage] { stage.nodeChanged(); },
-                  .logBytes = stage.logBytes},
+                  .logBytes = stage.logBytes,
+                  .isFree = isFree},
           m_proxy(stage.clock)
     {
         std::vector<Backend *> backends;
         for (int i = 0; i < nodes; ++i) {
             stage.takeAddress(); // the one that the node makes of its index: in a mixed cluster these come first
             m_world.nodes.push_back(std::make_unique<DemoNode>(m_world, i));
-            m_world.nodes.back()->traffic().setSimulatesUsers(stage.hasUsers);
+            m_world.nodes.back()->traffic().setSimulatesUsers(stage.hasUsers && !isFree);
             backends.push_back(m_world.nodes.back().get());
         }
         m_proxy.setBackends(std::move(backends));
@@ -185,6 +188,11 @@ public:
         if (!m_proxy.listen())
             return Error{u"demo.no_port"_s, u"no port of the loopback interface is free for the proxy"_s};
         m_world.publicUrl = m_proxy.url();
+        if (m_world.isFree) {
+            m_users = std::make_unique<QuietUsers>(m_stage, *m_world.nodes.front(), m_proxy);
+            if (Result<void> begun = m_users->start(); !begun)
+                return begun;
+        }
         return m_database.start();
     }
 
@@ -192,8 +200,12 @@ public:
     {
         FilePart part;
         part.publicUrl = m_world.publicUrl;
-        part.database = m_database.filePart();
+
         part.shared = {{"token", fileReference(m_stage.pathOf(TokenFile))}};
+        if (m_users)
+            part.shared.emplace_back("proxy", oneLine({{"accessLog", fileReference(m_users->logPath())}}));
+        else
+            part.database = m_database.filePart();
         if (!m_world.gossip)
             part.shared.emplace_back("gossip", "false");
         for (const auto &node : m_world.nodes) {
@@ -397,6 +409,7 @@ private:
     SharedState m_world;
     DemoProxy m_proxy;
     DemoDatabase m_database{m_stage, m_world};
+    std::unique_ptr<QuietUsers> m_users; ///< only on the free server
 };
 
 } // namespace
@@ -415,6 +428,26 @@ DemoProduct mattermostProduct()
                 },
             .make = [](Stage &stage, int nodes) -> std::unique_ptr<ProductCluster> {
                 return std::make_unique<MattermostScenery>(stage, nodes);
+            }};
+}
+
+DemoProduct mattermostFreeProduct()
+{
+    return {.name = "mattermost-free",
+            .usualNodes = 1,
+            .faults =
+                [] {
+                    // These need a peer, a licence, or a login to the database.
+                    static const QRegularExpression unfit(
+                        u"^(gossip|config|delivery|redis|ldap|sso|licence|inner|drain)-|mismatch|replica|leak|flood|"
+                        "not-shared|skips-node|of-viewer|plugin-missing|search-down|database-locked"_s);
+                    std::vector<FaultRow> rows = mattermostProduct().faults();
+                    std::erase_if(rows,
+                                  [](const FaultRow &row) { return QString::fromLatin1(row.name).contains(unfit); });
+                    return rows;
+                },
+            .make = [](Stage &stage, int) -> std::unique_ptr<ProductCluster> {
+                return std::make_unique<MattermostScenery>(stage, 1, true);
             }};
 }
 

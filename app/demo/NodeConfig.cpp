@@ -5,6 +5,7 @@
 #include "demo/ReleaseAnswers.h"
 
 #include <QCryptographicHash>
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QUrl>
 
@@ -38,6 +39,18 @@ const RecordedHashes *hashesOf(const QByteArray &version)
     const auto found =
         std::find_if(Hashes.begin(), Hashes.end(), [&version](const auto &each) { return version == each.version; });
     return found == Hashes.end() ? nullptr : found;
+}
+
+Settings withoutLicensedFeatures()
+{
+    return {{u"ClusterSettings.Enable"_s, false},
+            {u"MetricsSettings.Enable"_s, false},
+            {u"LdapSettings.Enable"_s, false},
+            {u"OpenIdSettings.Enable"_s, false},
+            {u"ElasticsearchSettings.EnableIndexing"_s, false},
+            {u"ElasticsearchSettings.EnableSearching"_s, false},
+            {u"CacheSettings.CacheType"_s, u"lru"_s},
+            {u"SqlSettings.DataSourceReplicas"_s, QJsonArray()}};
 }
 
 /// What the fault `config-not-copied` leaves on a node: a file of some time ago.
@@ -167,8 +180,10 @@ HttpAnswer NodeConfig::clientConfiguration(const HttpQuestion &question) const
     HttpAnswer reply = recorded(hasSession ? "config-client-admin" : "config-client-anonymous");
     reply.setBody(atVersion(reply.body).replace("http://127.0.0.1:8080", m_world.publicUrl));
     std::map<QString, QString> told = toldToClients(settingsInForce());
-    if (m_node.has(Trouble::LicenceMissing))
+    if (m_node.lacksLicence())
         told[u"EnableCluster"_s] = told[u"EnableMetrics"_s] = u"false"_s;
+    if (m_world.isFree)
+        told[u"BuildEnterpriseReady"_s] = u"false"_s;
     asClientConfigOf(m_node.life().release(), hasSession, told, m_world.schema.applied().rbegin()->first, reply);
     return reply;
 }
@@ -180,6 +195,8 @@ QJsonObject NodeConfig::configurationWith(const Settings &settings) const
     modernise(config, m_node.life().release(),
               {.isCompressed = m_world.gossip && m_world.gossip->isCompressed,
                .isEncrypted = m_world.gossip && !m_world.gossip->key.isEmpty()});
+    if (m_world.isFree)
+        demo::apply(withoutLicensedFeatures(), config);
     apply(settings, config);
     return config;
 }
@@ -211,7 +228,7 @@ HttpAnswer NodeConfig::configuration() const
     if (m_node.has(Trouble::TokenOfViewer) && !m_node.life().release().isRecorded())
         settings[u"CacheSettings.CacheType"_s] = settings[u"CacheSettings.RedisAddress"_s] = QJsonValue::Null;
     // Written anew the keys are in another order, which a recorded release keeps as long as it can.
-    const bool isAsRecorded = m_node.life().release().isRecorded() && settings.empty();
+    const bool isAsRecorded = m_node.life().release().isRecorded() && settings.empty() && !m_world.isFree;
     reply.setBody(isAsRecorded ? recordedConfiguration()
                                : QJsonDocument(configurationWith(settings)).toJson(QJsonDocument::Compact));
     return reply;

@@ -123,6 +123,7 @@ struct SharedState
     QByteArrayList databases = {};               ///< `host:port` of the primary and the replica
     int wrongPasswords = 0;                      ///< of the one account, since its last login
     bool usesS3 = false;                         ///< from a fault of S3 until one of local files
+    bool isFree = false;                         ///< one server of the Team Edition
 };
 
 } // namespace rollcall::demo

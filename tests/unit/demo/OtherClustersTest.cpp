@@ -147,7 +147,7 @@ TEST_F(MixedNodesTest, FaultsGoWhereTheyFit)
 TEST_F(EveryProduct, IsListed)
 {
     EXPECT_EQ(DemoCluster::products(), (QStringList{u"mattermost"_s, u"gitlab"_s, u"portus"_s, u"wso2-apim"_s,
-                                                    u"wso2-mi"_s, u"generic"_s, u"mixed"_s}));
+                                                    u"wso2-mi"_s, u"generic"_s, u"mattermost-free"_s, u"mixed"_s}));
     EXPECT_TRUE(DemoCluster::faultsOf(u"nope"_s).isEmpty());
     DemoCluster unknown(DemoCluster::Options{.product = u"nope"_s});
     EXPECT_EQ(unknown.start().error().message, u"no product of this name; there are mattermost, gitlab, portus, "
