@@ -5,6 +5,7 @@
 #include "audit/AuditInput.h"
 #include "audit/ValueRules.h"
 #include "cluster/ProductProfile.h"
+#include "health/state/SiteShape.h"
 
 #include <QJsonArray>
 #include <algorithm>
@@ -18,12 +19,26 @@ namespace {
 
 constexpr auto ProxyName = "proxy"_L1;
 
+/// Whether a check asks a single server for a peer, or a free one for metrics or the tuning of a large site.
+bool isBeyondOneServer(const ClusterState &state, QLatin1StringView id)
+{
+    static constexpr std::array OfPeers{"nodes.count"_L1,       "nodes.machines"_L1, "nodes.capacity"_L1,
+                                        "data.shared_files"_L1, "data.replicas"_L1,  "database.discovery"_L1,
+                                        "proxy.spreads"_L1,     "nginx.upstream"_L1, "nginx.health_path"_L1};
+    if (id == "data.metrics"_L1 || id == "nodes.goroutines"_L1 || id == "host.kernel"_L1)
+        return isFreeServer(state);
+    if (id == "database.replication"_L1)
+        return state.file->database.servers.size() < 2;
+    return id.startsWith("cluster."_L1) || id.startsWith("same."_L1) || std::ranges::count(OfPeers, id) > 0;
+}
+
 std::vector<Check> judge(const ClusterState &state, const HostAnswers &answers, const Wording &wording,
                          unsigned matters, unsigned blocks, const QString &absent = {})
 {
     AuditInput input(state, answers, wording);
     input.leaveOut(absent);
     const bool hasSettingsAudit = profileOf(input.file().product).hasSettingsAudit;
+    const bool isAlone = matters != AddNode && isSingleServer(state);
     std::vector<Check> checks;
     for (const auto rows : {nodeChecks(), clusterChecks(), samenessChecks(), dataChecks(),
                             state.file->database.servers.empty() ? std::span<const AuditRow>() : databaseChecks(),
@@ -31,11 +46,15 @@ std::vector<Check> judge(const ClusterState &state, const HostAnswers &answers, 
         for (const AuditRow &row : rows) {
             if ((row.isOfMattermost && !hasSettingsAudit) || (matters != 0 && (row.matters & matters) == 0))
                 continue;
+            const QLatin1StringView id(row.id);
+            const bool refusesOne = id == "nodes.count"_L1 && (row.blocks & matters) != 0;
+            if (isAlone && !refusesOne && isBeyondOneServer(state, id))
+                continue;
             if (matters == 0) // a procedure must know of every node; a comparison needs two
                 input.setAsideDown(rows.data() == samenessChecks().data() ? 2 : 1);
             Verdict verdict = row.judge(input);
             Check check;
-            check.id = QString::fromLatin1(row.id);
+            check.id = id;
             check.result = verdict.result;
             check.message = std::move(verdict.message);
             check.evidence = std::move(verdict.evidence);

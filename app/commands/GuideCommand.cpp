@@ -5,6 +5,7 @@
 #include "audit/Audit.h"
 #include "base/Duration.h"
 #include "base/NearestWord.h"
+#include "base/ShellQuoting.h"
 #include "base/TypedText.h"
 #include "guide/plan/PlanJson.h"
 #include "guide/plan/PlanPage.h"
@@ -13,6 +14,7 @@
 #include "guide/rollout/JournalFolder.h"
 #include "guide/rollout/OtherProcedure.h"
 #include "guide/rollout/RehearsalSender.h"
+#include "health/state/SiteShape.h"
 #include "host/SshAccess.h"
 #include "platform/Streams.h"
 #include "trust/HostAgreement.h"
@@ -263,6 +265,8 @@ GuideCommand::GuideCommand(Invocation invocation, Wish wish, Terminal terminal)
 Result<void> GuideCommand::start()
 {
     if (m_invocation.isDemo && m_wish.follows) {
+        if (m_invocation.product == u"mattermost-free")
+            return usageError(u"a rehearsal needs --product mattermost"_s);
         m_wish.soak = m_wish.soak.value_or(std::chrono::seconds(10));
         openRehearsal();
         return {};
@@ -432,6 +436,16 @@ void GuideCommand::finish()
     if (other && m_wish.follows) // says more than the checks that fail because of it
         return refuse(other->explanation(clusterArgument(), Wording().language()));
     const Preparation prepared = prepare(*state, request.value(), *m_rules);
+    if (m_wish.procedure == "upgrade"_L1 && !m_invocation.isJson && isSingleServer(*state)) {
+        const QString cluster =
+            m_invocation.isDemo ? QString(u"--demo --product " + m_invocation.product) : shellWord(m_invocation.file);
+        if (!m_invocation.isQuiet)
+            m_terminal.out.write(
+                u"REFUSED: a rolling upgrade needs two nodes, and this site is one server.\n"
+                "Upgrade it with a short downtime:\n\n  rollcall guide %1 upgrade-with-downtime --to %2\n"_s.arg(
+                    cluster, prepared.plan.to.toString()));
+        return end(static_cast<int>(Plan::Decision::Refuse));
+    }
     const bool follows = m_wish.follows;
     std::optional<ProcedurePlan> steps;
     if (prepared.decision != Plan::Decision::Refuse) {

@@ -3,6 +3,7 @@
 #include "base/ShellQuoting.h"
 #include "commands/AuditCommand.h"
 #include "commands/PlainReport.h"
+#include "health/state/SiteShape.h"
 #include "health/wording/Wording.h"
 
 #include <algorithm>
@@ -110,7 +111,8 @@ QString plainAudit(const ClusterState &state, const std::vector<Check> &checks, 
         return QString();
     };
     return output.coloured(stateOf(worst), word()) +
-           u" for high availability: %1 failed, %2 warnings, %3 unknown, %4 passed\n"_s.arg(count(Grade::Fail))
+           (isSingleServer(state) ? u" as a single server"_s : u" for high availability"_s) +
+           u": %1 failed, %2 warnings, %3 unknown, %4 passed\n"_s.arg(count(Grade::Fail))
                .arg(count(Grade::Warn))
                .arg(count(Grade::Unknown))
                .arg(count(Grade::Pass)) +

@@ -7,6 +7,7 @@
 #include "health/catalogue/Regression.h"
 #include "health/parts/LoggedParts.h"
 #include "health/parts/PartSubject.h"
+#include "health/state/SiteShape.h"
 #include <QJsonArray>
 #include <algorithm>
 #include <set>
@@ -177,7 +178,9 @@ bool Causes::isPassedOnByProxy(const Finding &effect, const Finding &cause) cons
                                              cause.evidence.value("kind"_L1) == "timeout"_L1);
     if (effect.code == Code::ProxyWebsocketRefused && cause.code == Code::NodeWebsocketRefused)
         return true;
-    // A proxy that refuses connections is down by itself; a silent one may be waiting for a node.
+    if (isOnlyBehindProxy(m_file) && effect.code == Code::ProxyError && cause.code == Code::NodeUnhealthy)
+        return true; // the same answer, seen twice
+                     // A proxy that refuses connections is down by itself; a silent one may be waiting for a node.
     const bool isSilent = effect.code == Code::ProxyUnreachable && effect.evidence.value("kind"_L1) == "timeout"_L1;
     if (effect.code != Code::ProxyError && !isSilent)
         return false;

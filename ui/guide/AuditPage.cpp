@@ -3,6 +3,7 @@
 #include "ui/guide/AuditPage.h"
 
 #include "cluster/ProductProfile.h"
+#include "health/state/SiteShape.h"
 #include "platform/SavedFile.h"
 #include "ui/guide/GuideSheetView.h"
 #include "ui/guide/SheetColumn.h"
@@ -103,8 +104,13 @@ void AuditPage::showChecks()
                     : has(Check::Result::Warn)                ? GuideMark::Warning
                     : has(Check::Result::Unknown) || !isWhole ? GuideMark::Unknown
                                                               : GuideMark::Good);
-    m_summary->setText(isEarly                    ? m_draft.objection()
-                       : has(Check::Result::Fail) ? tr("This cluster is not ready for high availability.")
+    const QString ofOne = has(Check::Result::Fail) ? tr("This server fails some checks.")
+                          : has(Check::Result::Warn) || has(Check::Result::Unknown)
+                              ? tr("No check for a single server failed, but some need a look.")
+                              : tr("All checks for a single server passed.");
+    m_summary->setText(isEarly                            ? m_draft.objection()
+                       : isSingleServer(*m_draft.state()) ? ofOne
+                       : has(Check::Result::Fail)         ? tr("This cluster is not ready for high availability.")
                        : has(Check::Result::Warn) || has(Check::Result::Unknown)
                            ? tr("No check for high availability failed, but some need a look.")
                        : !isWhole

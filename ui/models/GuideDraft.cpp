@@ -3,6 +3,7 @@
 #include "ui/models/GuideDraft.h"
 
 #include "base/TypedText.h"
+#include "health/state/SiteShape.h"
 #include "platform/BackgroundTask.h"
 #include "ui/models/GuideWords.h"
 #include "ui/models/Words.h"
@@ -71,6 +72,8 @@ std::vector<VersionOffer> GuideDraft::offers() const
 
 void GuideDraft::chooseDefaults()
 {
+    if (m_request.choices.procedure == Upgrade && isSingleServer(*m_state)) // known only once it has answered
+        setProcedure(UpgradeWithDowntime);
     const std::vector<VersionOffer> known = offers();
     if (m_request.choices.to.isEmpty() && !known.empty())
         m_request.choices.to = std::ranges::max(known, {}, &VersionOffer::isRecommended).release.latest.toString();
@@ -86,6 +89,9 @@ std::vector<GuideDraft::Choice> GuideDraft::procedures() const
         known.removeIf([](const QString &id) { return !isUpgradeProcedure(id) && id != "restart"_L1; });
     if (upgrades() && !known.contains(Upgrade))
         known = QStringList{Upgrade, UpgradeWithDowntime} + known;
+    if (m_state && isSingleServer(*m_state))
+        known.removeIf(
+            [](const QString &id) { return id == Upgrade || id == "remove-node"_L1 || id == "config-repair"_L1; });
     if (known.isEmpty()) // objection() says why it has no steps
         known << u"restart"_s;
     for (const QString &id : known)

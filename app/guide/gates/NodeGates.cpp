@@ -5,6 +5,7 @@
 
 #include "cluster/ProductProfile.h"
 #include "guide/gates/Traffic.h"
+#include "health/state/SiteShape.h"
 
 #include <QCoreApplication>
 #include <algorithm>
@@ -152,6 +153,12 @@ NodeResult stopped(const Judging &judging, const TargetState &node)
     const Outcome *last = judging.lastExchange(node);
     if (!last)
         return notAsked();
+    if (isOnlyBehindProxy(*judging.state.file) && !last->isFromNode && (last->status == 502 || last->status == 503))
+        return {Verdict::Holds,
+                QT_TRANSLATE_N_NOOP("Wording", "{nodes} does not answer the proxy."),
+                "{nodes} do not answer the proxy.",
+                {},
+                last->at};
     if (last->isContact())
         return {Verdict::NotYet,
                 QT_TRANSLATE_N_NOOP("Wording", "{nodes} still answers."),

@@ -6,6 +6,7 @@
 #include "guide/procedure/PlanValues.h"
 #include "guide/procedure/Templates.h"
 #include "guide/soak/Aside.h"
+#include "health/state/SiteShape.h"
 
 #include <QDir>
 #include <QFile>
@@ -468,9 +469,12 @@ Result<ProcedurePlan> ProcedureBook::plan(const ClusterFile &file, const Procedu
     const bool isUsual = !request.keys.isEmpty() && (!request.strategy.isEmpty() || needsNoRestart);
     if (file.kubernetes && request.procedure == "restart"_L1 && request.strategy == "one"_L1)
         return Error{u"procedure.install"_s, u"on Kubernetes, only a restart of all pods is guided"_s};
-    const QString site = file.kubernetes                                                               ? u"kubernetes"_s
-                         : kind == InstallSettings::Kind::Docker && file.nodes.size() == 1 && !isUsual ? u"container"_s
-                                                                                                       : u"hosts"_s;
+    // A proxy that is the only way to the server has to stay up, as it does for a container.
+    const bool keepsProxy = isOnlyBehindProxy(file) && request.keys.isEmpty();
+    const QString site = file.kubernetes ? u"kubernetes"_s
+                         : keepsProxy || (kind == InstallSettings::Kind::Docker && file.nodes.size() == 1 && !isUsual)
+                             ? u"container"_s
+                             : u"hosts"_s;
     for (const auto &each : d->book.procedures) {
         if (each.id == request.procedure && each.site == site)
             return soak::withAsides(procedures::fillIn(d->book, each, file, request), file);

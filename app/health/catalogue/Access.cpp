@@ -134,6 +134,11 @@ public:
          "mmctl permissions role assign system_read_only_admin BOT"},
     };
 
+    static constexpr StepText adminAdvice[] = {
+        {QT_TR_NOOP("Make the token's account a System Admin. Without a licence, there is no read-only role."),
+         "mmctl roles system-admin BOT"},
+    };
+
     static constexpr StepText factorAdvice[] = {
         {QT_TR_NOOP("Use the token of a bot account: bots need no second factor. Give it the same role."),
          "mmctl bot create rollcall --with-token && mmctl permissions role assign system_read_only_admin rollcall",
@@ -151,6 +156,7 @@ public:
     {
         const Steps own = s.has(u"setting")                 ? Steps(restrictedAdvice)
                           : lacksSecondFactor(s.evidence()) ? Steps(factorAdvice)
+                          : s.has(u"licensed")              ? Steps(adminAdvice)
                                                             : forbiddenAdvice;
         return s.byProduct({{"mattermost", own}}, otherProductAdvice(s));
     }

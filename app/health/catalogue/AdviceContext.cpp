@@ -3,6 +3,7 @@
 #include "health/catalogue/AdviceContext.h"
 
 #include "base/ShellQuoting.h"
+#include "cluster/ContainerCommands.h"
 #include "cluster/NodeAddress.h"
 #include "cluster/Operations.h"
 #include "cluster/Pods.h"
@@ -341,6 +342,10 @@ Step AdviceContext::step(const StepText &shared) const
         if (result.command.isEmpty() && result.does != Does::ReadDatabaseLog)
             result.results.clear();
         step.where = Where::Here;
+    }
+    if (QString inside = withContainerTool(result.command, m_node.install); inside != result.command) {
+        result.command = std::move(inside);
+        step.where = Where::Node;
     }
     switch (step.where) {
     case Where::Here:

@@ -4,6 +4,7 @@
 
 #include "cluster/RuleSettings.h"
 #include "health/rules/ValueTable.h"
+#include "health/state/SiteShape.h"
 #include "health/wording/Wording.h"
 
 #include <algorithm>
@@ -73,6 +74,7 @@ struct Gathered
     int status = 0;
     Milliseconds retryAfter{0};
     bool isRestricted = false;
+    bool lacksRoles = false;
     bool operator==(const Gathered &) const = default;
 };
 
@@ -120,6 +122,8 @@ QJsonObject evidenceOf(const Gathered &gathered)
         evidence.insert(u"setting"_s, Restriction);
     else if (!gathered.permissions.empty())
         evidence.insert(u"permissions"_s, toArray(gathered.permissions));
+    if (gathered.lacksRoles)
+        evidence.insert(u"licensed"_s, false);
     if (!gathered.detail.isEmpty())
         evidence.insert(u"detail"_s, fit(gathered.detail));
     if (!gathered.redirectTo.isEmpty())
@@ -225,6 +229,8 @@ static void ruleAnswers(const RuleInput &input, Findings &findings)
         }
         for (auto &[code, gathered] : byCode) {
             gathered.isRestricted = code == Code::AuthForbidden && isRestricted(*target.facts);
+            gathered.lacksRoles =
+                code == Code::AuthForbidden && input.file->nodes.size() == 1 && runsUnlicensed(*target.facts);
             auto &[like, evidence] = last[code];
             if (evidence.isEmpty() || like != gathered)
                 evidence = evidenceOf(gathered);

@@ -4,6 +4,7 @@
 
 #include "cluster/ProductProfile.h"
 #include "health/state/Coverage.h"
+#include "health/state/SiteShape.h"
 #include "health/wording/Phrases.h"
 
 #include <QCoreApplication>
@@ -87,6 +88,8 @@ Explanation accessLogExplanation(const QJsonValue &topic)
 Explanation explanationOf(const ClusterState &state, const Coverage &coverage)
 {
     const bool isMetrics = coverage.aspect == Aspect::Metrics;
+    if (isMetrics && coverage.gap != Gap::SwitchedOff && isFreeServer(state))
+        return {QT_TRANSLATE_NOOP("Wording", "they need a licence")};
     switch (coverage.gap.value_or(Gap::NotAskedYet)) {
     case Gap::NoToken:
         return {QT_TRANSLATE_NOOP("Wording", "no token"), QT_TRANSLATE_NOOP("Wording", "add one to the cluster file")};

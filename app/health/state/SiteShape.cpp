@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "health/state/SiteShape.h"
+
+namespace rollcall {
+
+using namespace Qt::StringLiterals;
+
+bool isOnlyBehindProxy(const ClusterFile &file)
+{
+    return file.nodes.size() == 1 && file.nodes.front().connectTo.isEmpty() && file.nodes.front().url == file.publicUrl;
+}
+
+bool runsUnlicensed(const TargetFacts &facts)
+{
+    if (facts.identity && facts.identity->value.licensed)
+        return facts.identity->value.licensed == false;
+    return facts.license && !facts.license->value.isLicensed;
+}
+
+bool isSingleServer(const ClusterState &state)
+{
+    const ClusterFile &file = *state.file;
+    if (file.nodes.size() != 1 || file.kubernetes || !file.repeatedNodes.empty() || state.targets.empty())
+        return false;
+    const TargetState &node = *state.targets.front();
+    const TargetFacts &facts = node.facts;
+    if ((node.settings.gossip && node.settings.gossipIsWritten) ||
+        (facts.membership && facts.membership->value.members.size() > 1))
+        return false;
+    bool isOff = runsUnlicensed(facts) || (facts.license && facts.license->value.cluster == false);
+    for (const auto &[probe, known] : facts.settings) {
+        if (known.value.clusterEnabled == true)
+            return false;
+        isOff = isOff || known.value.clusterEnabled == false;
+    }
+    return isOff && !(facts.config && facts.config->value.values.value(u"ClusterSettings.Enable"_s) == u"true");
+}
+
+bool isFreeServer(const ClusterState &state)
+{
+    if (!isSingleServer(state))
+        return false;
+    const TargetFacts &facts = state.targets.front()->facts;
+    return (!facts.metrics || facts.metrics->value.isProfile) &&
+           (runsUnlicensed(facts) || (facts.license && facts.license->value.metrics == false));
+}
+
+} // namespace rollcall

@@ -1,0 +1,21 @@
+// SPDX-FileCopyrightText: 2026 The Rollcall authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "health/state/ClusterState.h"
+
+namespace rollcall {
+
+/// Whether the only node is asked at the public address, so that the proxy answers for it while it is down.
+bool isOnlyBehindProxy(const ClusterFile &file);
+
+// These go by the last known facts, so that an outage does not change what kind of site it is.
+
+/// Whether the node says that it has no licence.
+bool runsUnlicensed(const TargetFacts &facts);
+/// One server that is known not to be clustered, in a file that does not expect it to be.
+bool isSingleServer(const ClusterState &state);
+/// A single server whose edition has no metrics.
+bool isFreeServer(const ClusterState &state);
+
+} // namespace rollcall
