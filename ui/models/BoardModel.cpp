@@ -208,6 +208,8 @@ void BoardModel::setOrderHeld(bool isHeld)
 void BoardModel::tick()
 {
     m_trends.expire();
+    for (const ClusterKey key : m_source.keys())
+        m_trends.follow(key);
     std::vector<int> changed;
     int header = 0;
     for (Cluster &cluster : m_clusters) {

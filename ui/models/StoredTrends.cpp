@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/StoredTrends.h"
 
+#include "health/state/SiteShape.h"
 #include "history/samples/ObservationSamples.h"
 
 namespace rollcall {
@@ -24,6 +25,8 @@ void StoredTrends::read(ClusterKey key)
         query.keys.push_back({target->settings.seriesName(), figures::Goroutines});
         query.keys.push_back({target->settings.seriesName(), figures::Threads});
     }
+    if (m_latencyReadAt.contains(key))
+        query.keys = {{state->targets.front()->settings.seriesName(), figures::Latency}};
     m_reading[key] = source->read(
         std::move(query), [this, key, at = state->at](SeriesAnswer &&answer) { take(key, at, std::move(answer)); });
 }
@@ -43,8 +46,21 @@ void StoredTrends::take(ClusterKey key, TimePoint readAt, SeriesAnswer &&answer)
     Q_EMIT arrived(key);
 }
 
+void StoredTrends::follow(ClusterKey key)
+{
+    const ClusterStatePtr state = m_clusters.state(key);
+    if (!isFreeServer(*state) || !state->targets.front()->facts.trend.empty()) {
+        if (m_latencyReadAt.erase(key) > 0)
+            read(key);
+    } else if (TimePoint &last = m_latencyReadAt[key]; std::chrono::abs(state->at - last) >= std::chrono::seconds(10)) {
+        last = state->at;
+        read(key);
+    }
+}
+
 void StoredTrends::forget(ClusterKey key)
 {
+    m_latencyReadAt.erase(key);
     m_reading.erase(key);
     m_kept.erase(key);
 }

@@ -28,6 +28,8 @@ public:
 
     /// Starts reading the data of an open cluster; arrived() follows, but not if the cluster has no history.
     void read(ClusterKey key);
+    /// A server without figures of its own shows its latency, which only the history has. Call it regularly.
+    void follow(ClusterKey key);
     void forget(ClusterKey key);
     /// Removes points that are too old for a sparkline.
     void expire();
@@ -48,6 +50,7 @@ private:
     void take(ClusterKey key, TimePoint readAt, SeriesAnswer &&answer);
 
     const OpenClusters &m_clusters;
+    std::map<ClusterKey, TimePoint> m_latencyReadAt;
     std::map<ClusterKey, Kept> m_kept;
     std::map<ClusterKey, Job> m_reading;
 };

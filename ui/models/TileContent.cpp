@@ -5,6 +5,7 @@
 #include "diagnosis/Diagnosis.h"
 #include "health/Healthy.h"
 #include "health/state/Databases.h"
+#include "health/state/SiteShape.h"
 #include "health/state/Workload.h"
 #include "health/tracking/UserTraffic.h"
 #include "health/tracking/WorkInProgress.h"
@@ -224,6 +225,12 @@ TileContent TileContent::make(const ClusterState &cluster, const TargetState &ta
         cores && !tile.isGone && current(target.facts.metrics))
         tile.cpu = Tile::tr("%1 % CPU").arg(words::count(100 * *cores));
 
+    if (tile.isNode && isSingleServer(cluster) && std::ranges::any_of(target.facts.settings, [](const auto &each) {
+            return each.second.value.isEnterpriseBuild == false;
+        }))
+        tile.role = QStringLiteral("Team Edition");
+    if (tile.isNode && tile.loadWords.isEmpty() && target.latencyMs && reachability.isLive() && isFreeServer(cluster))
+        tile.loadWords = Tile::tr("Answers in %1").arg(tile.latency);
     int reasons = 0;
     for (const Finding *finding : findingsOf(cluster, target)) {
         if (finding->severity == Severity::Info || stateOf(finding->severity) > target.state) // only a witness

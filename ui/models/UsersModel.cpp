@@ -2,14 +2,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/UsersModel.h"
 
+#include "health/state/SiteShape.h"
 #include "health/wording/CoverageWording.h"
 #include "history/samples/ObservationSamples.h"
 #include "ui/models/Words.h"
 
 namespace rollcall {
 
+using namespace Qt::StringLiterals;
+
+namespace {
+constexpr qint64 MsPerMinute = 60'000;
+constexpr double BusyPerMinute = 200;
+} // namespace
+
 UsersModel::UsersModel(QObject *parent)
-    : TextTable({tr("Activity"), tr("Succeeded, last hour"), tr("A minute"), tr("Failed"), tr("Mean time")},
+    : TextTable({tr("Activity"), tr("Last worked"), tr("Succeeded, last hour"), tr("A minute"), tr("Failed"),
+                 tr("Mean time"), tr("Seen in")},
                 {PerMinute, Failed, MeanTime}, parent)
 {}
 
@@ -27,7 +36,7 @@ TextTable::Row UsersModel::rowFor(const ActivityState &activity)
                               : activity.state == State::Warning ? Severity::Warning
                                                                  : Severity::Info;
     const bool suffers = severity != Severity::Info;
-    QStringList cells{activityTitle(type, words::wording())};
+    QStringList cells{activityTitle(type, words::wording()), {}};
     if (activity.failedShare && (suffers || activity.lack != Lack::Attempts)) {
         const double percent = 100 * *activity.failedShare;
         const double scale = percent < 10 || percent > 99 ? 10 : 1;
@@ -44,6 +53,49 @@ TextTable::Row UsersModel::rowFor(const ActivityState &activity)
     return {figures::OfActivity + type.id, cells, word, int(severity)};
 }
 
+TextTable::Row UsersModel::smallRowFor(const ActivityState &activity) const
+{
+    const QMap<QString, QString> names{
+        {u"access-log"_s, tr("access log")}, {u"metrics"_s, tr("metrics")}, {u"canary"_s, tr("test post")}};
+    QStringList seen;
+    for (const QString &witness : activity.witnesses) {
+        if (names.contains(witness))
+            seen << names[witness];
+    }
+    Row made = rowFor(activity);
+    made.cells.resize(LastWorked);
+    made.cells.resize(SeenIn);
+    made.cells << words::capital(seen.join(u", "));
+    if (activity.lastSuccess.isValid()) {
+        const Milliseconds age(std::max<qint64>(0, activity.lastSuccess.msecsTo(m_now)));
+        made.cells[LastWorked] = age.count() < MsPerMinute
+                                     ? tr("%1 ago").arg(words::age(age))
+                                     : words::moment(activity.lastSuccess, m_now.toLocalTime().date()).chopped(3);
+    } else if (!activity.failedShare) {
+        made.cells[Course] = made.toolTip;
+    }
+    return made;
+}
+
+QString UsersModel::dropUntried()
+{
+    QStringList untried;
+    bool seesUsers = false;
+    std::erase_if(m_activities, [&](const ActivityState &each) {
+        const bool isSeen = each.witnesses.contains(u"access-log") || each.witnesses.contains(u"metrics");
+        seesUsers = seesUsers || isSeen;
+        if (each.level != ActivityState::Level::Unknown || each.lack == ActivityState::Lack::Successes ||
+            each.perMinute > 0 || (each.lastSuccess.isValid() && each.lastSuccess.secsTo(m_now) < 3600))
+            return false;
+        if (isSeen && !each.type->hasConnections)
+            untried << activityTitle(*each.type, words::wording());
+        return true;
+    });
+    if (!seesUsers)
+        return tr("The requests of users are not seen right now. Setup lists the ways to see them.");
+    return untried.isEmpty() ? QString() : tr("No attempt seen in the last hour: %1.").arg(untried.join(u", "));
+}
+
 void UsersModel::refresh(const OpenClusters &clusters, ClusterKey cluster)
 {
     const ClusterStatePtr state = clusters.state(cluster);
@@ -51,7 +103,9 @@ void UsersModel::refresh(const OpenClusters &clusters, ClusterKey cluster)
     const bool isOther = std::exchange(m_cluster, cluster) != cluster;
     if (isOther || now < m_readAt) {
         m_isCounted = m_isCounted && !isOther;
+        m_isBusy = m_isBusy && !isOther;
         m_courses.clear();
+        m_marks.clear();
         m_reading = {};
     }
     const bool isNew = std::exchange(m_shown, state).lock() != state;
@@ -68,31 +122,51 @@ void UsersModel::refresh(const OpenClusters &clusters, ClusterKey cluster)
         const bool isCounted = std::ranges::any_of(state->targets, [](const TargetStatePtr &each) {
             return each->facts.traffic && current(each->facts.metrics);
         });
-        m_isCounted |= isCounted;
+        m_isBusy |=
+            std::ranges::any_of(m_activities, [](const ActivityState &each) { return each.perMinute > BusyPerMinute; });
+        m_isCounted |= isCounted || m_isBusy;
+        m_hasActivities = !m_activities.empty();
+        m_now = state->utc;
+        if (const bool isSmall = !m_isCounted || (!m_isBusy && isSingleServer(*state));
+            std::exchange(m_isSmall, isSmall) != isSmall)
+            Q_EMIT headerDataChanged(Qt::Horizontal, Course, Course);
+        const bool hasFigures = isCounted || std::ranges::any_of(m_activities, [](const ActivityState &each) {
+                                    return each.perMinute.has_value();
+                                });
         std::vector<Coverage> aspects =
-            isCounted || clusters.isRecorded() ? std::vector<Coverage>() : coverageOf(*state);
+            hasFigures || clusters.isRecorded() ? std::vector<Coverage>() : coverageOf(*state);
         std::erase_if(aspects, [](const Coverage &each) { return each.aspect != Aspect::Metrics; });
-        m_remedy = !aspects.empty() && !aspects.front().gap
+        m_remedy = m_isSmall ? dropUntried()
+                   : !aspects.empty() && !aspects.front().gap
                        ? tr("The metrics of these nodes do not count what users do.")
                        : gapsLine(words::wording(), *state, aspects);
         std::vector<Row> rows;
-        std::ranges::transform(m_activities, std::back_inserter(rows), rowFor);
+        for (const ActivityState &each : m_activities) {
+            rows.push_back(m_isSmall ? smallRowFor(each) : rowFor(each));
+            if (m_isSmall && each.lastSuccess.isValid()) // the canary's attempts are in no series
+                m_marks[rows.back().key].insert(each.lastSuccess.toMSecsSinceEpoch() / MsPerMinute, false);
+        }
         setRows(std::move(rows));
     }
     // A recording's series grow while its moment stands still.
-    const bool isDue = clusters.isRecorded() || (isNew && (m_courses.isEmpty() || now - m_readAt >= 10'000));
-    if (SeriesSource *source = clusters.series(cluster); source && m_isCounted && isDue)
+    const bool isDue = clusters.isRecorded() ||
+                       (isNew && ((m_isSmall ? m_marks.isEmpty() : m_courses.isEmpty()) || now - m_readAt >= 10'000));
+    if (SeriesSource *source = clusters.series(cluster); source && rowCount() > 0 && isDue)
         readCourses(*source, now);
 }
 
 void UsersModel::readCourses(SeriesSource &source, qint64 now)
 {
-    constexpr qint64 MsPerMinute = 60'000;
+
     m_readAt = now;
     SeriesQuery query{.keys = {}, .from = now - 60 * MsPerMinute, .to = now, .columns = 180};
     for (int i = 0; i < rowCount(); ++i)
         query.keys.push_back({row(i).key, figures::Succeeded});
-    m_reading = source.read(std::move(query), [this, now](SeriesAnswer &&answer) {
+    for (int i = 0; m_isSmall && i < rowCount(); ++i)
+        query.keys[std::size_t(i)].metric = figures::Failed;
+    m_reading = source.read(std::move(query), [this, now, isSmall = m_isSmall](SeriesAnswer &&answer) {
+        if (isSmall)
+            return takeMarks(answer);
         qint64 minutes = 1;
         for (const SeriesLine &line : answer.lines)
             minutes = std::max(minutes, line.points.empty() ? 0 : 1 + (now - line.points.front().at) / MsPerMinute);
@@ -113,6 +187,35 @@ void UsersModel::readCourses(SeriesSource &source, qint64 now)
     });
 }
 
+/// The share of failures is stored only while there are attempts.
+void UsersModel::takeMarks(const SeriesAnswer &answer)
+{
+    for (const SeriesLine &line : answer.lines) {
+        QMap<qint64, bool> &minutes = m_marks[line.key.target];
+        minutes.erase(minutes.begin(), minutes.lowerBound(m_readAt / MsPerMinute - 60));
+        for (const SeriesPoint &point : line.points)
+            minutes.insert(point.at / MsPerMinute, point.mean >= 50);
+    }
+    if (rowCount() > 0)
+        Q_EMIT dataChanged(index(0, Course), index(rowCount() - 1, Course), {Qt::DecorationRole});
+}
+
+std::vector<UsersModel::Mark> UsersModel::marks(int row) const
+{
+    const ActivityState &activity = m_activities[std::size_t(row)];
+    const qint64 now = m_now.toMSecsSinceEpoch() / MsPerMinute;
+    const qint64 worked = activity.lastSuccess.isValid() ? activity.lastSuccess.toMSecsSinceEpoch() / MsPerMinute : now;
+    QMap<qint64, bool> minutes = m_marks.value(this->row(row).key);
+    if (activity.level == ActivityState::Level::Failing)
+        minutes.insert(now, true);
+    std::vector<Mark> shown;
+    for (auto each = minutes.lowerBound(now - 60); each != minutes.upperBound(now); ++each) {
+        if (each.value() || each.key() <= worked)
+            shown.push_back({1 - double(now - each.key()) / 60, each.value()});
+    }
+    return shown;
+}
+
 QString UsersModel::offer(int row) const
 {
     return m_lacksLogs && this->row(row).cells[Course] == tr("Shows only in the logs.") ? tr("Allow reading them")
@@ -121,6 +224,8 @@ QString UsersModel::offer(int row) const
 
 QVariant UsersModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
+    if (m_isSmall && section == Course && orientation == Qt::Horizontal && role == Qt::DisplayRole)
+        return tr("Last hour");
     return section == Course && orientation == Qt::Horizontal && role == Qt::DisplayRole && m_minutes < 60
                ? tr("Succeeded, last %1 min").arg(m_minutes)
                : TextTable::headerData(section, orientation, role);
@@ -128,7 +233,7 @@ QVariant UsersModel::headerData(int section, Qt::Orientation orientation, int ro
 
 QVariant UsersModel::data(const QModelIndex &index, int role) const
 {
-    if (role != Qt::AccessibleTextRole || !index.isValid() || index.column() > Course)
+    if (role != Qt::AccessibleTextRole || !index.isValid() || (index.column() != Name && index.column() != Course))
         return TextTable::data(index, role);
     const Row &at = row(index.row());
     return index.column() == Name ? QString(at.cells[Name] + u", " + at.toolTip)

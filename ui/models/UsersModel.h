@@ -17,7 +17,13 @@ class UsersModel final : public TextTable
 
 public:
     /// Where figures lack, the cell of `Course` says why.
-    enum Column { Name, Course, PerMinute, Failed, MeanTime };
+    enum Column { Name, LastWorked, Course, PerMinute, Failed, MeanTime, SeenIn };
+    /// A minute with attempts.
+    struct Mark
+    {
+        double place; ///< in the last hour, from 0 to 1
+        bool hasFailed;
+    };
 
     explicit UsersModel(QObject *parent = nullptr);
 
@@ -26,7 +32,12 @@ public:
     const std::vector<ActivityState> &activities() const { return m_activities; }
     /// Whether the cluster's metrics have counted any activity since it was chosen.
     bool isCounted() const { return m_isCounted; }
-    /// What would give the missing figures; may be empty.
+    /// Whether rates would say little or are not known. Then only what was tried has a row, which tells when it worked.
+    bool isSmall() const { return m_isSmall; }
+    /// Whether the product has activities, with rows or without.
+    bool hasActivities() const { return m_hasActivities; }
+    std::vector<Mark> marks(int row) const;
+    /// What would give the missing figures, or which activities have no row; may be empty.
     const QString &remedy() const { return m_remedy; }
     /// Empty, unless the row needs the logs and they are not read.
     QString offer(int row) const;
@@ -37,17 +48,26 @@ public:
 
 private:
     static Row rowFor(const ActivityState &activity);
+    Row smallRowFor(const ActivityState &activity) const;
+    /// Returns the line that stands for them.
+    QString dropUntried();
+    void takeMarks(const SeriesAnswer &answer);
     void readCourses(SeriesSource &source, qint64 now);
 
     ClusterKey m_cluster;
     std::weak_ptr<const ClusterState> m_shown;
     std::vector<ActivityState> m_activities;
     QHash<QString, QList<QList<QPointF>>> m_courses;
+    QHash<QString, QMap<qint64, bool>> m_marks; ///< by key and minute of the epoch: whether most attempts failed
+    QDateTime m_now;
     QString m_remedy;
     qint64 m_readAt = 0;
     qint64 m_minutes = 60; ///< that the courses span
     Job m_reading;
     bool m_isCounted = false;
+    bool m_isBusy = false;
+    bool m_isSmall = false;
+    bool m_hasActivities = false;
     bool m_lacksLogs = false;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/HistoryPanel.h"
+#include "health/state/SiteShape.h"
 #include "history/ClusterHistory.h"
 #include "platform/BackgroundTask.h"
 #include "report/period/PeakLoad.h"
@@ -128,6 +129,8 @@ void HistoryPanel::showPeriod(const PeriodInput &period)
         m_watched->setText(m_watched->text() + u" · " + tr("impact unknown for %1").arg(style.length(total.unclear)));
     m_days->setStrip(availability.strips(style).front());
     m_past->setLines(pastOf(period));
+    if (isSingleServer(*m_clusters.state(m_cluster)))
+        return;
     const OutlookLine spare = spareCapacity(period.load, m_clusters.state(m_cluster)->file->nodes.size(), style);
     m_spare->setLines({{CardLine::Kind::Section, tr("If a node fails")},
                        {CardLine::Kind::Check, spare.text, {}, spare.note, toneOf(spare.state)}});
@@ -189,12 +192,15 @@ void HistoryPanel::showPresent()
         if (!each.upgradeTo.isEmpty() && !m_clusters.isRecorded())
             lines.push_back({.kind = CardLine::Kind::Remedy,
                              .text = tr("Plan the upgrade to %1").arg(each.upgradeTo),
-                             .link = {.page = u"guide"_s, .search = u"upgrade"_s}});
+                             .link = {.page = u"guide"_s,
+                                      .search = isSingleServer(*state) ? u"upgrade-with-downtime"_s : u"upgrade"_s}});
     }
     if (!lines.empty())
         lines.insert(lines.begin(), {CardLine::Kind::Section, tr("Coming up")});
     m_coming->setLines(lines);
     m_membership->setLines(membershipOf(*state));
+    if (isSingleServer(*state))
+        m_spare->setLines({});
 }
 
 CardLines HistoryPanel::membershipOf(const ClusterState &state) const

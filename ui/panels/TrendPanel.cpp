@@ -90,20 +90,21 @@ TrendPanel::Relevance TrendPanel::relevance() const
 {
     if (!m_cause || tellsOfProblem())
         return Relevance::Telling;
-    return m_users.rowCount() > 0 ? Relevance::General : Relevance::None;
+    return m_users.hasActivities() ? Relevance::General : Relevance::None;
 }
 
 TrendPanel::View TrendPanel::suggestedView() const
 {
     if (relevance() == Relevance::General)
         return Users;
-    return m_users.rowCount() == 0 ? Chart : m_ofProblem.value_or(m_users.isCounted() ? Users : Chart);
+    return m_users.rowCount() == 0 ? Chart : m_ofProblem.value_or(Users);
 }
 
 void TrendPanel::openTrends(const QDateTime &from, const QDateTime &to)
 {
     const TrendChart *chart = m_model.firstWithData();
-    const bool isOfUsers = m_views->currentIndex() == Users ? m_users.isCounted() : chart && chart->isOfUsers;
+    const bool isOfUsers =
+        m_views->currentIndex() == Users ? m_users.isCounted() || m_users.rowCount() > 0 : chart && chart->isOfUsers;
     Q_EMIT wanted(
         {.page = u"trends"_s, .from = from, .to = to, .search = isOfUsers ? figures::OfActivity : u"nodes"_s});
 }
@@ -123,7 +124,7 @@ void TrendPanel::openRow(const QModelIndex &index)
 
 void TrendPanel::showView()
 {
-    const bool hasUsers = m_users.rowCount() > 0;
+    const bool hasUsers = m_users.hasActivities();
     const bool showsUsers = hasUsers && m_chosen.value_or(suggestedView()) == Users;
     const TrendChart *chart = m_model.firstWithData();
     const QString title = chart                      ? chart->title
@@ -137,22 +138,24 @@ void TrendPanel::showView()
     setTitle(hasUsers ? QString() : title);
     if (accessibleName().isEmpty())
         setAccessibleName(tr("Trends"));
-    m_note->setAlignment(showsUsers ? Qt::AlignLeft : Qt::AlignCenter);
+    m_note->setAlignment(showsUsers ? Qt::AlignLeft | Qt::AlignTop : Qt::AlignCenter);
     m_note->setTextOrHide(showsUsers                 ? m_users.remedy()
                           : m_model.charts().empty() ? tr("The chart appears here once figures are stored.")
                                                      : QString());
     if (showsUsers && !m_table) {
         m_table = makeUsersTable(m_users, m_theme, this);
         m_table->setAccessibleName(tr("What users do"));
-        m_body->addWidget(m_table, 1);
+        m_body->insertWidget(m_body->indexOf(m_note), m_table, 1);
         connect(m_table, &QTableView::activated, this, &TrendPanel::openRow);
     }
     if (m_table)
-        m_table->setVisible(showsUsers);
+        m_table->setVisible(showsUsers && m_users.rowCount() > 0);
     if (!showsUsers)
         return;
     if (m_chart)
         m_chart->hide();
+    if (m_users.rowCount() == 0)
+        return;
     layout()->activate();
     fitUsersTable(*m_table, m_users, m_theme);
     const auto worst = std::ranges::max_element(m_users.activities(), {}, &ActivityState::state);

@@ -12,6 +12,16 @@
 namespace rollcall {
 namespace {
 
+void chooseColumns(TextTableView &table, bool isSmall)
+{
+    using enum UsersModel::Column;
+    table.setExpendable({});
+    for (const int column : {LastWorked, PerMinute, Failed, MeanTime, SeenIn})
+        table.setColumnHidden(column, isSmall != (column == LastWorked || column == SeenIn));
+    table.setLeastPart(isSmall ? 0.25 : 0);
+    table.setExpendable(isSmall ? QList<int>{SeenIn} : QList<int>{PerMinute, MeanTime});
+}
+
 class UsersDelegate final : public QStyledItemDelegate
 {
 public:
@@ -40,10 +50,16 @@ public:
             const int size = option.fontMetrics.height() - 2;
             painter->drawText(rect.adjusted(size + m_theme.unit(), 0, cellMargin(m_theme), 0), Qt::AlignVCenter, text);
             paintMark(*painter, QRectF(rect.left(), rect.center().y() - size / 2.0 + 0.5, size, size), tone, colours);
+        } else if (index.column() == UsersModel::LastWorked || index.column() == UsersModel::SeenIn) {
+            painter->setPen(index.column() == UsersModel::SeenIn ? colours.secondary : colours.text);
+            painter->drawText(rect, Qt::AlignVCenter,
+                              option.fontMetrics.elidedText(text, Qt::ElideRight, rect.width()));
         } else if (index.column() != UsersModel::Course) {
             painter->drawText(rect, Qt::AlignVCenter | Qt::AlignRight | Qt::TextDontClip, text);
         } else if (!text.isEmpty()) {
             paintWords(*painter, rect, text + u' ', m_model.offer(index.row()));
+        } else if (rect.width() > 0 && m_model.isSmall()) {
+            paintMarks(*painter, rect, m_model.marks(index.row()));
         } else if (rect.width() > 0) {
             painter->setRenderHint(QPainter::Antialiasing);
             painter->setPen(QPen(suffers ? colours.shape(tone) : colours.secondary, 1.25));
@@ -56,6 +72,25 @@ public:
     }
 
 private:
+    void paintMarks(QPainter &painter, const QRect &rect, const std::vector<UsersModel::Mark> &marks) const
+    {
+        const Colours &colours = m_theme.colours();
+        const double size = m_theme.unit() / 3.0;
+        painter.fillRect(rect.left(), rect.center().y(), rect.width(), 1, colours.line);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setBrush(colours.shape(Tone::Ok));
+        for (const auto &[place, hasFailed] : marks) {
+            const QPointF at(rect.left() + place * rect.width(), rect.center().y() + 0.5);
+            painter.setPen(hasFailed ? QPen(colours.shape(Tone::Critical), 1.5) : QPen(Qt::NoPen));
+            if (hasFailed) {
+                painter.drawLine(at - QPointF(size, size), at + QPointF(size, size));
+                painter.drawLine(at - QPointF(size, -size), at + QPointF(size, -size));
+            } else {
+                painter.drawEllipse(at, size, size);
+            }
+        }
+    }
+
     void paintWords(QPainter &painter, const QRect &rect, const QString &text, const QString &offer) const
     {
         const QFontMetrics metrics = painter.fontMetrics();
@@ -75,13 +110,12 @@ private:
 
 TextTableView *makeUsersTable(UsersModel &model, const Theme &theme, QWidget *parent)
 {
-    auto *table = new TextTableView(model, theme, UsersModel::Course, {30, 0, 20, 20, 20}, parent);
+    auto *table = new TextTableView(model, theme, UsersModel::Course, {30, 20, 0, 20, 20, 20, 30}, parent);
     table->setObjectName(QStringLiteral("boardUsers"));
     table->setItemDelegate(new UsersDelegate(model, theme, table));
     table->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    table->setLeastPart(0);
-    table->setExpendable({UsersModel::PerMinute, UsersModel::MeanTime});
+    chooseColumns(*table, model.isSmall());
     table->horizontalHeader()->setMinimumSectionSize(1);
     table->verticalHeader()->setMinimumSectionSize(1);
     table->horizontalHeader()->setTextElideMode(Qt::ElideRight);
@@ -93,11 +127,17 @@ TextTableView *makeUsersTable(UsersModel &model, const Theme &theme, QWidget *pa
 
 void fitUsersTable(TextTableView &table, const UsersModel &model, const Theme &theme)
 {
+    if (table.isColumnHidden(UsersModel::LastWorked) == model.isSmall())
+        chooseColumns(table, model.isSmall());
+    // The line about the other activities follows the last row.
+    table.setMaximumHeight(model.isSmall() ? table.horizontalHeader()->height() + model.rowCount() * theme.unit(3.9) + 4
+                                           : QWIDGETSIZE_MAX);
     const QRect room(0, 0, table.viewport()->width() - table.columnWidth(UsersModel::Name) - 2 * cellMargin(theme), 0);
     const int height = std::clamp(table.viewport()->height() / model.rowCount(), theme.unit(2.75), theme.unit(3.9));
     for (int row = 0; row < model.rowCount(); ++row) {
         const QString text = model.row(row).cells[UsersModel::Course];
-        if (const int span = text.isEmpty() ? 1 : 4; span != table.columnSpan(row, UsersModel::Course))
+        if (const int span = text.isEmpty() || model.isSmall() ? 1 : 4;
+            span != table.columnSpan(row, UsersModel::Course))
             table.setSpan(row, UsersModel::Course, 1, span);
         const QString all = QString(text + u'\n' + model.offer(row)).trimmed();
         const bool wraps = table.fontMetrics().horizontalAdvance(text + u' ' + model.offer(row)) > room.width();

@@ -231,7 +231,8 @@ int TilePainter::paintFoot(QPainter &painter, const QRect &line, const TileConte
     const QString &left = hasReason ? tile.reason : tile.loadWords.isEmpty() ? tile.word : tile.loadWords;
     const QString &right = !tile.corner.isEmpty() ? tile.corner : tile.cpu.isEmpty() ? tile.latency : tile.cpu;
     if (face.width(left) + m_metrics.unit + m_caption.width(right) < line.width())
-        text(painter, m_caption, line, Qt::AlignRight, right, m_colours.secondary);
+        text(painter, m_caption, line, Qt::AlignRight, !hasReason && left.contains(right) ? QString() : right,
+             m_colours.secondary);
     else
         notes << tile.corner;
     if (face.width(left) < line.width()) {

@@ -159,6 +159,22 @@ TEST_F(UsersTest, UsersComeFirstUnlessThereIsALeakOrTheUserChose)
     EXPECT_THAT(speech::textIn(child<QWidget>("boardTrend")).toStdString(), ContainsRegex("metrics"));
 }
 
+TEST_F(UsersTest, ASmallSiteShowsWhatWorkedLastAndWhereItWasSeen)
+{
+    WatchedDemo watched(1, true, u"mattermost-free"_s);
+    watched.runUntil(30s, [] { return false; });
+    const ClusterKey key = fixtures.add(ClusterFixture(u"chat"_s, 1, clock));
+    open(fixtures);
+    fixtures.publish(key, watched.snapshot());
+    child<BoardPage>("board").tick();
+    ASSERT_TRUE(users().isSmall());
+    EXPECT_TRUE(table().isColumnHidden(UsersModel::PerMinute));
+    EXPECT_THAT(spoken("post", UsersModel::LastWorked), ContainsRegex("[0-9] s ago"));
+    EXPECT_THAT(spoken("post", UsersModel::SeenIn), ContainsRegex("est post"));
+    EXPECT_FALSE(users().marks(rowOf("post")).empty());
+    EXPECT_EQ(rowOf("search"), -1);
+}
+
 TEST_F(UsersTest, AnIncidentChartsTheActivitiesOfItsEffects)
 {
     Incident cause;
