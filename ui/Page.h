@@ -75,6 +75,10 @@ public:
     virtual QString keywords() const { return {}; }
     /// `clusters`: those that are shown.
     virtual Badge badge(const std::vector<ClusterKey> & /*clusters*/) const { return {}; }
+    /// Whether the rail offers it for this cluster.
+    virtual bool appliesTo(const ClusterState &) const { return true; }
+    /// The ids of the rows of Setup that the user does without.
+    virtual QStringList declined(ClusterKey) const { return {}; }
     /// Whether it shows the moment chosen on this timeline.
     bool follows(const OpenClusters &timeline) const { return &m_clusters == &timeline; }
     /// Null if it has none.

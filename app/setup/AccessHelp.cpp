@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "setup/AccessHelp.h"
 
+#include "base/ShellQuoting.h"
+#include "cluster/ContainerCommands.h"
 #include "cluster/ProductProfile.h"
 #include "postgres/Access.h"
 
@@ -11,21 +13,40 @@ namespace rollcall {
 
 using namespace Qt::StringLiterals;
 
-AccessHelp AccessHelp::of(const QString &product)
+AccessHelp AccessHelp::of(const QString &product, bool isUnlicensed, const InstallSettings &install)
 {
-    const QJsonObject &access = profileOf(product).access;
-    const auto text = [&access](QStringView key) { return tr(qUtf8Printable(access[key].toString())); };
+    QJsonObject access = profileOf(product).access;
+    const QJsonObject instead = isUnlicensed ? access.value(u"unlicensed").toObject() : QJsonObject();
+    for (auto each = instead.begin(); each != instead.end(); ++each)
+        access.insert(each.key(), each.value());
+    const auto text = [&access](QStringView key) { return tr(qUtf8Printable(access.value(key).toString())); };
     AccessHelp help;
-    help.needsUser = access[u"needsUser"].toBool();
+    help.needsUser = access.value(u"needsUser").toBool();
     help.purpose = text(u"purpose");
     help.grant =
         access.contains(u"grant") ? text(u"grant") : tr("Ask the administrator to give this user read access.");
     help.steps = text(u"steps").replace("%1"_L1, help.grant);
-    help.commands = access[u"commands"].toString();
-    help.grantCommand = access[u"grantCommand"].toString();
+    help.commands = access.value(u"commands").toString();
+    help.grantCommand = access.value(u"grantCommand").toString();
+    if (install.kind == InstallSettings::Kind::Docker && access.contains(u"containerCommands")) {
+        help.steps = help.steps.section(u'\n', 0, -2) + u'\n' + tr("Or run this on the container's host:");
+        help.commands = withContainerTool(access.value(u"containerCommands").toString(), install);
+        help.grantCommand = withContainerTool(help.grantCommand, install);
+    }
+    help.commands.replace("%1"_L1, help.grantCommand);
+    help.canary = text(u"canary");
     help.notAllowed = text(u"notAllowed");
     help.metrics = text(u"metrics");
     return help;
+}
+
+QString AccessHelp::canaryCommands(const TargetSettings &node, const Canary &canary)
+{
+    return filledCommand(
+        withContainerTool(profileOf(node.product).access.value(u"canaryCommands").toString(), node.install),
+        [&canary](QStringView name) {
+            return name == u"team" ? canary.team : name == u"channel" ? canary.channel : QString();
+        });
 }
 
 QString AccessHelp::databaseRole(const QString &product, const QString &user, const QString &database)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "cluster/ClusterFile.h"
 #include <QCoreApplication>
 #include <QString>
 
@@ -16,10 +17,13 @@ struct AccessHelp
     QString commands;
     QString grant; ///< what to do if the credential lacks a right
     QString grantCommand;
+    QString canary;     ///< what it does and needs; empty: the product has none
     QString metrics;    ///< how to turn them on
     QString notAllowed; ///< what to do about a 404 from its health check; empty: it answers any address
 
-    static AccessHelp of(const QString &product);
+    static AccessHelp of(const QString &product, bool isUnlicensed = false, const InstallSettings &install = {});
+    /// The commands that let the token's account post in that channel.
+    static QString canaryCommands(const TargetSettings &node, const Canary &canary);
     /// The command that creates the read-only role. An empty user or database means the default.
     static QString databaseRole(const QString &product, const QString &user, const QString &database);
     /// What a probe reads with a credential. Empty if its answer proves nothing about the credential.

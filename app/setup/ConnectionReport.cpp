@@ -33,7 +33,7 @@ void ConnectionReport::fail(Step step, const QString &reason, const QString &nex
 QString ConnectionReport::title(Step step)
 {
     const QStringList titles{tr("Name lookup"), tr("Route"),    u"TCP"_s,     u"TLS"_s, u"HTTP"_s,
-                             tr("Token"),       tr("Password"), tr("Rights"), u"ssh"_s};
+                             tr("Token"),       tr("Password"), tr("Rights"), u"ssh"_s, tr("Test post")};
     return titles[static_cast<int>(step)];
 }
 

@@ -15,7 +15,7 @@ class ConnectionReport
     Q_DECLARE_TR_FUNCTIONS(ConnectionReport)
 
 public:
-    enum class Step { Name, Route, Tcp, Tls, Http, Token, Password, Rights, Ssh };
+    enum class Step { Name, Route, Tcp, Tls, Http, Token, Password, Rights, Ssh, Post };
     enum class Mark { Passed, Skipped, Warning, Failed };
     /// What the user can decide in order to get further.
     enum class Remedy { None, OtherRoute, TrustCertificate, UseCertifiedName, AcceptHostKey, SendSecret, AddServers };

@@ -9,6 +9,7 @@
 #include "probe/ProbeRun.h"
 #include "products/PostgresStatus.h"
 #include "setup/AccessHelp.h"
+#include "setup/Recognition.h"
 #include "setup/RelatedServers.h"
 #include "trust/AgreementWording.h"
 #include "trust/Agreements.h"
@@ -42,6 +43,7 @@ struct ConnectionTest::Private
     std::vector<DatabaseServer> databases;
     TestStep credential = TestStep::Token;
     QString proxy;
+    bool isUnlicensed = false;
     std::unique_ptr<SecretGate> gate;
     std::vector<ProbeSpecPtr> rights; ///< still to be asked
     QStringList readable;
@@ -139,6 +141,7 @@ void ConnectionTest::begin()
 void ConnectionTest::reached(const HttpResult &result)
 {
     m_report = ConnectionReport::of(d->settings, d->proxy, result);
+    d->isUnlicensed = showsNoLicence(result);
     if (result.tlsFault.reason == TlsReason::ClientCertificateWanted && !d->gate->missing(d->target).empty())
         m_report.lines.pop_back(); // the cause is the key that was held back
     if (m_report.hasFailed() || reportMissingSecret())
@@ -214,7 +217,7 @@ void ConnectionTest::reportRights()
     if (!d->unanswered.isEmpty())
         m_report.add(TestStep::Rights, tr("No usable answer for: %1").arg(d->unanswered.join(u", ")), Mark::Warning);
     if (!d->forbidden.isEmpty()) {
-        const AccessHelp help = AccessHelp::of(d->settings.product);
+        const AccessHelp help = AccessHelp::of(d->settings.product, d->isUnlicensed, d->settings.install);
         m_report.fail(TestStep::Rights, tr("Not allowed, and will stay unknown: %1").arg(d->forbidden.join(u", ")),
                       help.grant);
         m_report.command = help.grantCommand;

@@ -44,6 +44,8 @@ struct Discovery::Entry : FoundServer
     bool isDecided = false; ///< the user has set `isChosen`
     bool isBehindJumpHost = false;
     bool hasListed = false;
+    bool isUnlicensed = false;
+    bool listsNobody = false;
     std::vector<Entry *> members;
 
     QList<QUrl> urls;  ///< still to try
@@ -279,6 +281,7 @@ bool Discovery::useSiteName(Entry &entry, const HttpResult &result)
 
 void Discovery::identify(Entry &entry, const HttpResult &result)
 {
+    entry.isUnlicensed = showsNoLicence(result);
     if (!profileOf(entry.node.product).hasClientConfig)
         return explore(entry, result);
     auto request = std::make_shared<HttpRequest>(requestTo(entry, u"/api/v4/config/client"_s));
@@ -501,7 +504,8 @@ void Discovery::tryCredential(const TypedCredential &credential)
         if (!asked)
             asked = entry;
         // A wrong password that is tried on every node locks the account.
-        if (isSession || entry->isBalancer || (!credential.user.isEmpty() && std::exchange(hasTried, true)))
+        if (isSession || (entry->isBalancer && !isWholeSite(*entry)) ||
+            (!credential.user.isEmpty() && std::exchange(hasTried, true)))
             continue;
         single.nodes = {entry->node};
         entry->isBusy = true;
@@ -515,6 +519,7 @@ void Discovery::tryCredential(const TypedCredential &credential)
     if (hasMemberList && asked) {
         m_lookup = std::make_unique<MemberLookup>(
             m_means.http, requestTo(*asked), credential, [this, asked](const MemberLookup::Found &found) {
+                asked->listsNobody = found.isRead && found.members.empty();
                 if (!found.members.empty())
                     asked->members = follow(*asked, found.members, Source::MemberList);
                 chooseMembers();
@@ -533,6 +538,18 @@ QString Discovery::product() const
     return core.empty() ? u"generic"_s : (own == core.end() ? core.front() : *own)->node.product;
 }
 
+bool Discovery::isUnlicensed() const
+{
+    return std::ranges::any_of(m_entries, [](const auto &each) { return each->isChosen && each->isUnlicensed; });
+}
+
+bool Discovery::isWholeSite(const Entry &entry) const
+{
+    return (entry.isUnlicensed || entry.listsNobody) && std::ranges::none_of(m_entries, [&entry](const auto &each) {
+               return each->isChosen && each.get() != &entry;
+           });
+}
+
 ClusterFile Discovery::file() const
 {
     ClusterFile result = m_shared;
@@ -549,7 +566,10 @@ ClusterFile Discovery::file() const
                 result.publicUrl = node.url;
                 result.tls.pin = node.tls.value_or(TlsSettings()).pin;
             }
-            continue;
+            if (!isWholeSite(*entry))
+                continue;
+            result.gossip = GossipSettings{.enabled = false}; // a proxy passes neither port on
+            result.metrics = MetricsSettings{.enabled = false};
         }
         for (int number = 2; names.contains(node.name, Qt::CaseInsensitive); ++number)
             node.name = entry->node.name + u'-' + QString::number(number);

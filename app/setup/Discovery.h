@@ -59,6 +59,8 @@ public:
     bool isLookingUp() const { return m_lookup && !m_lookup->isFinished(); }
 
     QString product() const;
+    /// Whether a chosen server says that it has no licence.
+    bool isUnlicensed() const;
     /// The chosen servers, with a suggested name and without credentials.
     ClusterFile file() const;
 
@@ -84,6 +86,8 @@ private:
     void askGossip(Entry &entry);
     void finish(Entry &entry);
     std::vector<const Entry *> clusterCore() const;
+    /// Whether this is the public address of a single server, and the only way to it that was chosen.
+    bool isWholeSite(const Entry &entry) const;
     void chooseMembers();
     void keepCluster();
 

@@ -88,6 +88,7 @@ void MemberLookup::list(const Secret &token, bool isSession)
         const bool isRead = result.status == 200 && json.isArray();
         if (isRead)
             m_found.members = membersOf(json.array());
+        m_found.isRead = isRead;
         const QString message = isRead ? tr("Nodes in the member list: %1.").arg(m_found.members.size())
                                        : tr("The member list cannot be read (%1).").arg(troubleOf(result));
         if (!isSession)

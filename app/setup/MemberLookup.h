@@ -28,6 +28,7 @@ public:
     {
         std::vector<PastedNode> members = {};
         QString message = {}; ///< for the user
+        bool isRead = false;
         bool needsCode = false;
     };
 

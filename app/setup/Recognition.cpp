@@ -90,6 +90,11 @@ bool showsBalancer(const HttpResult &answer, bool isProxied)
            (product.isEmpty() && answer.status >= 502 && answer.status <= 504);
 }
 
+bool showsNoLicence(const HttpResult &answer)
+{
+    return answer.header("X-Version-Id").endsWith(".false");
+}
+
 std::vector<PastedNode> nodesBehind(const HttpResult &answer)
 {
     static const QRegularExpression bigIp(uR"(\bBIGipServer[^=\s]{0,100}=(\d{1,10})\.(\d{1,5})\.0000)"_s);

@@ -18,6 +18,9 @@ QStringList recognitionPaths(int port);
 QString recognisedProduct(const HttpResult &answer);
 /// Whether the answer shows signs of a load balancer. `isProxied`: this computer's proxy may have added headers.
 bool showsBalancer(const HttpResult &answer, bool isProxied);
+/// Whether the server says that it has no licence.
+bool showsNoLicence(const HttpResult &answer);
+
 /// The nodes that a load balancer names in headers or cookies.
 std::vector<PastedNode> nodesBehind(const HttpResult &answer);
 /// Whether an address that `source` named may be contacted. A remote server must not direct requests at this computer

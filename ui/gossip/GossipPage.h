@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "health/state/SiteShape.h"
 #include "health/wording/Wording.h"
 #include "ui/Page.h"
 #include "ui/models/BeliefMatrix.h"
@@ -27,6 +28,7 @@ class GossipPage final : public Page
 public:
     explicit GossipPage(const PageContext &context, QWidget *parent = nullptr);
 
+    bool appliesTo(const ClusterState &state) const override { return !isSingleServer(state); }
     QString id() const override { return QStringLiteral("gossip"); }
     QString title() const override { return tr("Gossip"); }
     QString keywords() const override { return tr("who sees whom, members, matrix, split brain, partition"); }

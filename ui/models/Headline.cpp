@@ -13,6 +13,7 @@
 #include "health/tracking/WorkInProgress.h"
 #include "health/wording/CoverageWording.h"
 #include "incidents/IncidentStory.h"
+#include "ui/models/SetupRows.h"
 #include "ui/models/Silence.h"
 #include "ui/models/Words.h"
 #include <cmath>
@@ -36,11 +37,11 @@ std::optional<TimePoint> lastAsked(const ClusterState &state)
     return latest;
 }
 
-void tellCoverage(Headline &line, const ClusterState &state)
+void tellCoverage(Headline &line, const ClusterState &state, const QStringList &declined)
 {
     if (state.isFirstSweep || state.isOffline)
         return;
-    const std::vector<Coverage> aspects = coverageOf(state);
+    const std::vector<Coverage> aspects = SetupRow::wantedCoverage(state, declined);
     line.gaps = gapsLine(words::wording(), state, aspects);
     if (!line.gaps.isEmpty())
         line.unchecked = Headline::tr("Not checked: %1").arg(uncheckedNames(words::wording(), state, aspects));
@@ -121,7 +122,7 @@ void tellProblem(Headline &line, const ClusterState &state)
 
 } // namespace
 
-Headline Headline::of(const Timeline &clusters, ClusterKey cluster)
+Headline Headline::of(const Timeline &clusters, ClusterKey cluster, const QStringList &declined)
 {
     Headline line;
     const std::vector<ClusterKey> keys = cluster.isValid() ? std::vector{cluster} : clusters.worstFirst();
@@ -136,7 +137,7 @@ Headline Headline::of(const Timeline &clusters, ClusterKey cluster)
     if (line.state == State::Ok && isInDoubt(*worst))
         line.state = State::Unknown;
     if (keys.size() == 1)
-        tellCoverage(line, *worst);
+        tellCoverage(line, *worst, declined);
     int nodes = 0;
     int unconfirmed = 0;
     bool areAllWell = true;

@@ -25,8 +25,8 @@ struct Headline
 
     bool operator==(const Headline &) const = default;
 
-    /// `cluster` invalid: all of them.
-    static Headline of(const Timeline &clusters, ClusterKey cluster);
+    /// `cluster` invalid: all of them. `declined`: see SetupRow::wantedCoverage().
+    static Headline of(const Timeline &clusters, ClusterKey cluster, const QStringList &declined = {});
 
     Q_DECLARE_TR_FUNCTIONS(Headline)
 };

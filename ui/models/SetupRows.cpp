@@ -6,6 +6,7 @@
 #include "cluster/ExtraSettings.h"
 #include "cluster/ProductProfile.h"
 #include "health/state/Coverage.h"
+#include "health/state/SiteShape.h"
 #include "health/wording/CoverageWording.h"
 #include "ui/models/Words.h"
 
@@ -78,6 +79,59 @@ SetupRow credentialRow(const ClusterState &state)
     return row;
 }
 
+SetupRow canaryRow(const ClusterState &state)
+{
+    const std::optional<Canary> &canary = state.file->canary;
+    if (!canary)
+        return {RowKind::Canary, RowStatus::Open, SetupRow::tr("Needs a channel to post in")};
+    SetupRow row{RowKind::Canary, RowStatus::Unproven, SetupRow::tr("No test post has arrived")};
+    for (const TargetStatePtr &node : state.targets) {
+        if (const auto withheld = rowOfWithheld(
+                row.kind, *node, [](const MissingSecret &each) { return each.probes.contains(u"canary"); }))
+            return *withheld;
+        const auto post = node->facts.expectations.find(u"canary.post"_s);
+        if (post != node->facts.expectations.end() && post->second.isCurrent && post->second.value.got.isEmpty())
+            row = {row.kind, RowStatus::Done,
+                   plainText(SetupRow::tr("Posts in %1/%2").arg(canary->team, canary->channel))};
+    }
+    return row;
+}
+
+SetupRow accessLogRow(const ClusterState &state)
+{
+    const ClusterFile &file = *state.file;
+    const AccessLogSettings &log = file.extras->accessLog;
+    const bool hasWay =
+        !log.file.isEmpty() || !file.ssh.proxy.isEmpty() || (file.nodes.size() == 1 && file.nodes.front().ssh);
+    if (!file.hasProxy() || !log.enabled || !hasWay)
+        return {RowKind::AccessLog, RowStatus::Open, SetupRow::tr("Needs ssh to the proxy, or a local file")};
+    const QJsonObject topic = state.target(file.proxyId()).facts.inspected[u"access"].toObject();
+    const QString status = topic[u"status"].toString();
+    if (status.isEmpty())
+        return {RowKind::AccessLog, RowStatus::Unproven, SetupRow::tr("Not confirmed yet")};
+    if (status == u"read")
+        return {RowKind::AccessLog, RowStatus::Done, SetupRow::tr("Read and understood")};
+    if (status == u"not_agreed")
+        return {RowKind::AccessLog, RowStatus::Trouble, SetupRow::tr("Needs your consent"), {}, !log.file.isEmpty()};
+    return {RowKind::AccessLog,
+            status == u"sampled"  ? RowStatus::Done
+            : status == u"failed" ? RowStatus::Unproven
+                                  : RowStatus::Trouble,
+            words::capital(accessLogNote(topic, words::wording()))};
+}
+
+/// The id of the row that would close this gap; empty if it is a fault rather than a lack of access.
+QString rowThatCloses(const Coverage &coverage)
+{
+    static const QMap<Gap, RowKind> rows{
+        {Gap::NoToken, RowKind::Credential},        {Gap::NoLogin, RowKind::Credential},
+        {Gap::NoDatabaseLogin, RowKind::Database},  {Gap::NoPublicUrl, RowKind::Proxy},
+        {Gap::AccessLogStatus, RowKind::AccessLog}, {Gap::NoLogAccess, RowKind::Hosts}};
+    if (coverage.aspect == Aspect::Metrics)
+        return SetupRow{RowKind::Metrics}.id();
+    return coverage.gap && rows.contains(*coverage.gap) ? SetupRow{rows[*coverage.gap]}.id() : QString();
+}
+
 SetupRow metricsRow(const ClusterState &state, const Coverage &coverage)
 {
     if (!coverage.gap)
@@ -102,24 +156,6 @@ SetupRow metricsRow(const ClusterState &state, const Coverage &coverage)
     return row;
 }
 
-/// The address that the nodes give their users, unless it is a node's own.
-QString foundSite(const ClusterState &state)
-{
-    for (const TargetStatePtr &node : state.targets) {
-        for (const auto &[probe, known] : node->facts.settings) {
-            const QUrl site = QUrl(known.value.siteUrl).adjusted(QUrl::RemoveUserInfo | QUrl::StripTrailingSlash);
-            const auto isOwn = [&site](const Node &each) {
-                return each.connectTo.isEmpty() && each.url.matches(site, QUrl::StripTrailingSlash);
-            };
-            QString text = site.toString(QUrl::FullyEncoded);
-            if (!site.host().isEmpty() && site.host() != u"localhost" && text.size() < 200 &&
-                std::ranges::none_of(state.file->nodes, isOwn))
-                return text;
-        }
-    }
-    return {};
-}
-
 SetupRow proxyRow(const ClusterState &state)
 {
     const ClusterFile &file = *state.file;
@@ -129,7 +165,7 @@ SetupRow proxyRow(const ClusterState &state)
             return {RowKind::Proxy, RowStatus::Done, address};
         return {RowKind::Proxy, RowStatus::Unproven, SetupRow::tr("No answer from %1").arg(address)};
     }
-    const QString site = foundSite(state);
+    const QString site = SetupRow::foundSite(state);
     return {RowKind::Proxy, RowStatus::Open,
             site.isEmpty() ? SetupRow::tr("Needs the address that users open")
             : file.token   ? SetupRow::tr("Found %1, which would also get the token").arg(site)
@@ -169,7 +205,8 @@ SetupRow hostsRow(const ClusterFile &file)
 {
     const auto logins = std::ranges::count_if(file.nodes, [](const Node &node) { return node.ssh.has_value(); });
     if (logins == 0)
-        return {RowKind::Hosts, RowStatus::Open, SetupRow::tr("Needs one login for all nodes")};
+        return {RowKind::Hosts, RowStatus::Open,
+                file.nodes.size() == 1 ? SetupRow::tr("Needs a login") : SetupRow::tr("Needs one login for all nodes")};
     return {RowKind::Hosts, logins < std::ssize(file.nodes) ? RowStatus::Open : RowStatus::Unproven,
             SetupRow::tr("A login on %1 of %2 nodes").arg(logins).arg(file.nodes.size())};
 }
@@ -182,7 +219,11 @@ std::vector<SetupRow> SetupRow::of(const ClusterState &state)
     std::vector<SetupRow> rows{nodesRow(state)};
     if (profileOf(file.product).credential != ProductProfile::Needs::Nothing)
         rows.push_back(credentialRow(state));
-    for (const Coverage &coverage : coverageOf(state)) {
+    if (profileOf(file.product).access.contains(u"canary"))
+        rows.push_back(canaryRow(state));
+    if (!file.kubernetes && !profileOf(file.product).isAnyServer)
+        rows.push_back(accessLogRow(state));
+    for (const Coverage &coverage : wantedCoverage(state, {})) {
         if (coverage.aspect == Aspect::Metrics)
             rows.push_back(metricsRow(state, coverage));
     }
@@ -201,14 +242,53 @@ std::vector<SetupRow> SetupRow::of(const ClusterState &state)
     return rows;
 }
 
+std::optional<SetupRow::Kind> SetupRow::next(const std::vector<SetupRow> &rows)
+{
+    // Metrics show what users get, so the other witnesses can wait.
+    const bool hasMetrics = std::ranges::any_of(
+        rows, [](const SetupRow &row) { return row.kind == Kind::Metrics && row.status != Status::Open; });
+    const auto first = std::ranges::min_element(rows, {}, [hasMetrics](const SetupRow &row) {
+        return std::pair(row.isSettled(), hasMetrics && (row.kind == Kind::Canary || row.kind == Kind::AccessLog));
+    });
+    return first == rows.end() || first->isSettled() ? std::nullopt : std::optional(first->kind);
+}
+
+std::vector<Coverage> SetupRow::wantedCoverage(const ClusterState &state, const QStringList &declined)
+{
+    std::vector<Coverage> aspects = coverageOf(state);
+    std::erase_if(aspects, [&](const Coverage &each) {
+        return declined.contains(rowThatCloses(each)) || (each.aspect == Aspect::Metrics && isFreeServer(state)) ||
+               (each.aspect == Aspect::Membership && isSingleServer(state));
+    });
+    return aspects;
+}
+
+QString SetupRow::foundSite(const ClusterState &state)
+{
+    for (const TargetStatePtr &node : state.targets) {
+        for (const auto &[probe, known] : node->facts.settings) {
+            const QUrl site = QUrl(known.value.siteUrl).adjusted(QUrl::RemoveUserInfo | QUrl::StripTrailingSlash);
+            const auto isOwn = [&site](const Node &each) {
+                return each.connectTo.isEmpty() && each.url.matches(site, QUrl::StripTrailingSlash);
+            };
+            QString text = site.toString(QUrl::FullyEncoded);
+            if (!site.host().isEmpty() && site.host() != u"localhost" && text.size() < 200 &&
+                std::ranges::none_of(state.file->nodes, isOwn))
+                return text;
+        }
+    }
+    return {};
+}
+
 QString SetupRow::id() const
 {
-    return u"nodes token metrics proxy database hosts alerts recorder"_s.split(u' ').at(int(kind));
+    return u"nodes token canary accessLog metrics proxy database hosts alerts recorder"_s.split(u' ').at(int(kind));
 }
 
 QString SetupRow::title(const ClusterFile &file) const
 {
     return QStringList{tr("Nodes"),    takesLogin(file) ? tr("Login") : tr("Token"),
+                       tr("Canary"),   tr("Access log"),
                        tr("Metrics"),  tr("Proxy"),
                        tr("Database"), tr("Hosts, over ssh"),
                        tr("Alerts"),   tr("Recorder")}
@@ -217,12 +297,18 @@ QString SetupRow::title(const ClusterFile &file) const
 
 QString SetupRow::gain(const ClusterFile &file) const
 {
+    const bool isOne = file.nodes.size() == 1;
     const bool hasMembers = profileOf(file.product).hasMemberList;
     return QStringList{tr("Up or down, version, certificate"),
-                       hasMembers ? tr("Members, settings, plugins and jobs")
-                                  : tr("Whether all nodes run the same software"),
+                       hasMembers && isOne ? tr("Settings, plugins, jobs and the log")
+                       : hasMembers        ? tr("Members, settings, plugins and jobs")
+                                           : tr("Whether all nodes run the same software"),
+                       tr("Whether posting works, even when nobody posts"),
+                       tr("Which requests of users succeed or fail"),
                        tr("What users experience, and the load"),
-                       hasMembers ? tr("Whether users reach every node") : tr("Whether users reach the cluster"),
+                       isOne        ? tr("Whether users reach the server")
+                       : hasMembers ? tr("Whether users reach every node")
+                                    : tr("Whether users reach the cluster"),
                        tr("Locks, slow queries and replica lag in PostgreSQL"),
                        tr("Why a node is down; its log and disk"),
                        tr("Chat, e-mail or pager"),

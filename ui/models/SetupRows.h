@@ -3,6 +3,7 @@
 #pragma once
 
 #include "health/state/ClusterState.h"
+#include "health/state/Coverage.h"
 
 #include <QCoreApplication>
 
@@ -11,7 +12,7 @@ namespace rollcall {
 /// One kind of access, as the Setup page shows it.
 struct SetupRow
 {
-    enum class Kind { Nodes, Credential, Metrics, Proxy, Database, Hosts, Alerts, Recorder };
+    enum class Kind { Nodes, Credential, Canary, AccessLog, Metrics, Proxy, Database, Hosts, Alerts, Recorder };
     enum class Status {
         Open,
         Trouble,  ///< entered, but the user has to do something
@@ -37,6 +38,12 @@ struct SetupRow
     /// The rows that the cluster's product has, as far as a watch can judge them: those over ssh are never more than
     /// Unproven.
     static std::vector<SetupRow> of(const ClusterState &state);
+    /// The address that the nodes give their users, unless it is a node's own.
+    static QString foundSite(const ClusterState &state);
+    /// The row to offer now; absent if all are settled.
+    static std::optional<Kind> next(const std::vector<SetupRow> &rows);
+    /// The coverage without the gaps that the site cannot close, or whose rows have these ids.
+    static std::vector<Coverage> wantedCoverage(const ClusterState &state, const QStringList &declined);
 
     Q_DECLARE_TR_FUNCTIONS(SetupRow)
 };

@@ -115,7 +115,10 @@ QString WatchedClusters::notice(ClusterKey key) const
 
 QStringList WatchedClusters::secretErrors(ClusterKey key) const
 {
-    return entry(key).watch->problems() + (alerts(key) ? alerts(key)->troubles() : QStringList());
+    QStringList problems = entry(key).watch->problems();
+    // Setup says what a working canary posts.
+    problems.removeIf([](const QString &line) { return line.startsWith(u"canary: 1 message"); });
+    return problems + (alerts(key) ? alerts(key)->troubles() : QStringList());
 }
 
 std::vector<ShownAnswer> WatchedClusters::lastAnswers(ClusterKey key, TargetId target) const

@@ -293,6 +293,8 @@ QString SetupDialog::summary(const ClusterFile &file) const
     if (file.nodes.empty())
         return tr("Tick the nodes that you want to watch.");
     const int nodes = static_cast<int>(file.nodes.size());
+    if (nodes == 1 && m_discovery.isUnlicensed())
+        return tr("One %1 server without a licence.").arg(words::product(file.product));
     QStringList products;
     for (const Node &node : file.nodes)
         products << words::product(node.product.isEmpty() ? file.product : node.product);

@@ -100,7 +100,9 @@ void Rail::refresh(ClusterKey cluster, const QString &page)
     for (const auto &[each, button] : m_pages) {
         button->setChecked(each->id() == page);
         button->setLabel(each->title(), each->badge(shown));
-        button->setVisible(!m_showsFile || each->canShowFile() || each == m_pages.back().first);
+        button->setVisible(m_showsFile ? each->canShowFile() || each == m_pages.back().first
+                                       : !cluster.isValid() || each->id() == page ||
+                                             each->appliesTo(*m_clusters.state(cluster)));
     }
     if (m_showsFile) {
         m_chooser->setCluster(m_file, tr("Opened file"), false);

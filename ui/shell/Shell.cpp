@@ -350,7 +350,10 @@ void Shell::refresh()
         const ClusterStatePtr state = m_timeline.state(current);
         const QDateTime now =
             state->utc.addMSecs(std::chrono::duration_cast<Milliseconds>(m_timeline.now() - state->at).count());
-        Headline headline = Headline::of(m_timeline, m_cluster);
+        const auto setup = std::ranges::find(m_pages, u"setup"_s, &Page::id);
+        const bool hasSetup = setup != m_pages.end() && m_cluster.isValid() && !m_timeline.isRecorded();
+        Headline headline =
+            Headline::of(m_timeline, m_cluster, hasSetup ? (*setup)->declined(m_cluster) : QStringList());
         if (m_notifications && !m_timeline.isRecorded()) {
             const auto &notices = m_notifications->choices().notices;
             if (!notices.isOn)
@@ -358,8 +361,7 @@ void Shell::refresh()
             else if (notices.quiet.holds(now.toLocalTime()))
                 headline.silences << tr("quiet hours until %1").arg(notices.quiet.to.toString(u"HH:mm"_s));
         }
-        if (const auto setup = std::ranges::find(m_pages, u"setup"_s, &Page::id);
-            setup != m_pages.end() && m_cluster.isValid() && !m_timeline.isRecorded())
+        if (hasSetup)
             headline.setup = (*setup)->badge({m_cluster}).text;
         if (m_isWall || m_rail->isNarrow())
             headline.facts.prepend(m_rail->choice());

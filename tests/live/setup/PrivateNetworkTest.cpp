@@ -17,7 +17,7 @@ using testing::HasSubstr;
 namespace {
 
 // Plays Mattermost. The login asks for a second factor unless its body is long enough to hold one.
-constexpr const char *NginxSite = R"(daemon off; master_process off; pid nginx.pid; events {}
+constexpr const char *SiteBehindNginx = R"(daemon off; master_process off; pid nginx.pid; events {}
 http {
   log_format seen '$server_addr $ssl_server_name $uri $http_authorization';
   access_log access.log seen;
@@ -51,7 +51,7 @@ protected:
         ssh.write(u"site.pem"_s, site.certificate);
         ssh.write(u"site.key"_s, site.key);
         ssh.write(u"ca.pem"_s, authority.certificate());
-        ssh.write(u"nginx.conf"_s, NginxSite);
+        ssh.write(u"nginx.conf"_s, SiteBehindNginx);
         ssh.write(u"proxy.conf"_s, "Port 3128\nListen 0.0.0.0\nTimeout 60\nMaxClients 50\n");
         serve(servers[0], u"nginx -p . -e error.log -c nginx.conf"_s, 443);
         serve(servers[1], u"tinyproxy -d -c proxy.conf"_s, 3128);

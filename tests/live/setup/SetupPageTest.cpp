@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Rollcall authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/ClusterAlerts.h"
+#include "cluster/ExtraSettings.h"
 #include "demo/DemoCluster.h"
 #include "live/setup/SetupFixture.h"
 #include "platform/SavedFile.h"
+#include "setup/AccessHelp.h"
 #include "support/FakeClock.h"
 #include "support/HostileServer.h"
 #include "support/ScriptedPrompts.h"
@@ -13,6 +15,7 @@
 #include "trust/HostAgreement.h"
 #include "ui/FileOpener.h"
 #include "ui/MainWindow.h"
+#include "ui/models/GuideDraft.h"
 #include "ui/models/WatchedClusters.h"
 #include "ui/parts/CodeBlock.h"
 #include "ui/setup/page/SetupProgress.h"
@@ -20,6 +23,7 @@
 #include "watch/LogTails.h"
 #include "watch/Watches.h"
 
+#include <QCheckBox>
 #include <QClipboard>
 #include <QTest>
 #include <pwd.h>
@@ -242,13 +246,86 @@ TEST_F(SetupPageTest, FromAnAddressToATestedAlertInAtMost25Actions)
     RecordProperty("actions", actions);
     EXPECT_LE(actions, 25);
 
-    click(row(u"recorder"_s), u"other"_s);
-    EXPECT_TRUE(test::waitFor([this] { return count() == u"Setup: 8 of 8"; })) << qPrintable(count());
+    for (const QString &id : {u"recorder"_s, u"canary"_s, u"accessLog"_s})
+        click(row(id), u"other"_s);
+    EXPECT_TRUE(test::waitFor([this] { return count() == u"Setup: 10 of 10"; })) << qPrintable(count());
     EXPECT_EQ(prompts.questions, QStringList());
     EXPECT_EQ(saved().nodes.back().ssh, u"root@127.0.0.4"_s);
     EXPECT_TRUE(awaitedHostAgreements(saved(), agreements).empty());
     for (const QByteArray &secret : {"own-choice"_ba, "own-hook"_ba, contentOf(served.token->name)})
         EXPECT_FALSE(contentOf(path).contains(secret));
+}
+
+TEST_F(SetupPageTest, AFreeServerGetsItsCanaryAndAccessLogFromItsPublicAddress)
+{
+    DemoCluster small({.product = u"mattermost-free"_s});
+    ASSERT_TRUE(small.start().ok());
+    const ClusterFile site = ClusterFile::parse(small.clusterFile(), {}).value();
+    window.files().discoverCluster(site.publicUrl.toString());
+    dialog = setup = window.findChild<SetupDialog *>();
+    settle();
+    for (int step = 0; step < 3; ++step)
+        click(*setup, u"next"_s);
+    path = clusters.path(window.currentCluster());
+    window.activateWindow();
+    ASSERT_TRUE(test::waitFor([this] { return row(u"metrics"_s).isHidden(); }));
+    EXPECT_EQ(saved().nodes.at(0).url, saved().publicUrl);
+
+    const auto *gaps = window.findChild<QLabel *>(u"gaps"_s);
+    ASSERT_TRUE(test::waitFor([gaps] { return gaps->text().contains(u"no token"); }));
+    click(row(u"token"_s), u"other"_s);
+    const auto *header = window.findChild<QPushButton *>(u"headerMore"_s);
+    EXPECT_FALSE(header->accessibleDescription().contains(u"no token"));
+    EXPECT_FALSE(header->accessibleDescription().contains(u"metrics"));
+
+    enter();
+    EXPECT_TRUE(says(row(u"canary"_s), u"only a System Admin's token works"_s));
+    write(contentOf(site.token->name));
+    write(row(u"canary"_s), u"team"_s, "sales");
+    enter();
+    EXPECT_TRUE(says(row(u"canary"_s), u"in no team of that name"_s));
+    EXPECT_FALSE(saved().canary);
+    takePicture(u"canary"_s);
+    write(row(u"canary"_s), u"team"_s, "https://chat.example.com/lab/channels/probe");
+    enter();
+    ASSERT_TRUE(isDone(u"canary"_s));
+
+    click(row(u"accessLog"_s));
+    takePicture(u"access-log"_s);
+    row(u"accessLog"_s).findChild<QCheckBox *>()->click();
+    write(row(u"accessLog"_s), u"path"_s, folder.path().toUtf8());
+    enter();
+    EXPECT_TRUE(says(row(u"accessLog"_s), u"a log that you may read"_s));
+    row(u"accessLog"_s).findChild<QCheckBox *>()->click();
+    write(site.extras->accessLog.file.toUtf8());
+    write(row(u"accessLog"_s), u"login"_s, "root@127.0.0.2");
+    enter();
+    ASSERT_TRUE(says(row(u"accessLog"_s), u"the host key is not known yet"_s));
+    click(row(u"accessLog"_s), u"remedy"_s);
+    ASSERT_TRUE(test::waitFor([this] { return !row(u"accessLog"_s).form(); }));
+    EXPECT_EQ(saved().extras->accessLog.path, site.extras->accessLog.file);
+    EXPECT_TRUE(awaitedHostAgreements(saved(), agreements).empty());
+
+    GuideDraft draft;
+    draft.setState(window.currentCluster(), clusters.state(window.currentCluster()));
+    EXPECT_EQ(draft.request().procedure, u"upgrade-with-downtime"_s);
+}
+
+TEST_F(SetupPageTest, AContainerGetsContainerCommands)
+{
+    openFile();
+    click(window, u"headerMore"_s);
+    click(row(u"hosts"_s));
+    write("root");
+    write(row(u"hosts"_s), u"container"_s, "chat");
+    write(row(u"hosts"_s), u"composeFiles"_s, "/srv/my chat/compose.yml");
+    enter();
+    ASSERT_TRUE(says(row(u"hosts"_s), u"the host key is not known yet"_s));
+    click(row(u"hosts"_s), u"remedy"_s);
+    ASSERT_TRUE(isDone(u"hosts"_s));
+    const QString commands = AccessHelp::of(u"mattermost"_s, true, saved().settings(TargetId{0}).install).commands;
+    EXPECT_TRUE(commands.contains(u"'/srv/my chat/compose.yml' exec -T chat mmctl --local roles system-admin rollcall"))
+        << qPrintable(commands);
 }
 
 TEST_F(SetupPageTest, WhatFailsItsTestIsNotSavedUnlessTheUserInsists)

@@ -4,6 +4,7 @@
 
 #include "base/TypedText.h"
 #include "cluster/ProductProfile.h"
+#include "health/state/SiteShape.h"
 #include "secrets/TypedSecret.h"
 #include "setup/AccessHelp.h"
 #include "trust/AgreementWording.h"
@@ -22,16 +23,26 @@ namespace rollcall {
 
 namespace {
 
-class TokenForm final : public SetupForm
+class TokenForm : public SetupForm
 {
     Q_DECLARE_TR_FUNCTIONS(TokenForm)
 
 public:
     /// Only the watch reaches pods, so there it is the test.
-    explicit TokenForm(const Parts &parts)
+    explicit TokenForm(const Parts &parts, bool asks = true)
         : SetupForm(parts, parts.state->file->kubernetes ? tr("Save and Test") : tr("Test and Save"))
     {
-        const AccessHelp help = AccessHelp::of(before().product);
+        for (const TargetStatePtr &node : parts.state->targets) {
+            if (node->settings.isNode() && node->settings.product == before().product &&
+                node->facts.reachability.isLive())
+                m_node = node->id;
+        }
+        if (!asks)
+            return;
+        const TargetState &node = parts.state->target(m_node);
+        const AccessHelp help = AccessHelp::of(before().product, runsUnlicensed(node.facts), node.settings.install);
+        if (runsUnlicensed(node.facts))
+            addText(help.purpose);
         if (help.needsUser)
             m_user = addField(tr("User"), u"user"_s, before().login ? before().login->user : QString());
         m_secret = addField(m_user ? tr("Password") : tr("Token"), u"token"_s);
@@ -44,13 +55,9 @@ public:
         if (!help.commands.isEmpty())
             how->body()->addWidget(newCode(help.commands));
         m_body->addWidget(how);
-        for (const TargetStatePtr &node : parts.state->targets) {
-            if (node->settings.isNode() && node->facts.reachability.isLive())
-                m_node = node->id;
-        }
     }
 
-private:
+protected:
     QStringList destinations() const
     {
         ClusterFile file = before();
@@ -95,6 +102,68 @@ private:
     QLineEdit *m_user = nullptr; ///< null: the product takes a token
     QLineEdit *m_secret = nullptr;
     TargetId m_node{0};
+};
+
+/// The canary posts with the cluster's token, so this asks for one if there is none.
+class CanaryForm final : public TokenForm
+{
+    Q_DECLARE_TR_FUNCTIONS(CanaryForm)
+
+public:
+    explicit CanaryForm(const Parts &parts) : TokenForm(parts, lacksAccount(*parts.state))
+    {
+        const Canary known = before().canary.value_or(Canary{{}, u"canary"_s});
+        m_team = addField(tr("Team"), u"team"_s, known.team, tr("Its name, or the address of the channel"));
+        m_channel = addField(tr("Channel"), u"channel"_s, known.channel);
+        addText(AccessHelp::of(before().product).canary);
+        auto *how = new Fold(m_theme, tr("The Same as Commands"));
+        CodeBlock *commands = newCode({});
+        how->body()->addWidget(commands);
+        m_body->addWidget(how);
+        const auto preview = [this, commands, node = parts.state->target(m_node).settings] {
+            if (const QString path = QUrl(m_team->text().trimmed()).path();
+                path.section(u'/', -2, -2) == u"channels" && !path.endsWith(u'/'))
+                m_channel->setText(path.section(u'/', -1));
+            commands->setCode(AccessHelp::canaryCommands(node, {team().isEmpty() ? u"TEAM"_s : team(), channel()}));
+        };
+        connect(m_team, &QLineEdit::textEdited, this, preview);
+        connect(m_channel, &QLineEdit::textEdited, this, [this, preview] {
+            m_team->setText(team());
+            preview();
+        });
+        preview();
+    }
+
+private:
+    static bool lacksAccount(const ClusterState &state)
+    {
+        return !state.file->token && std::ranges::none_of(state.targets, [](const TargetStatePtr &each) {
+            return each->settings.isNode() && (each->settings.token || each->settings.login);
+        });
+    }
+
+    QString team() const
+    {
+        return typedValue(m_team->text()).section(u"/channels/"_s, 0, 0).section(u'/', -1).toLower();
+    }
+    QString channel() const { return typedValue(m_channel->text()).remove(u'~').toLower(); }
+
+    QString apply() override
+    {
+        if (team().isEmpty() || channel().isEmpty())
+            return tr("Enter the team and the channel.");
+        m_change->draft().setValue(u"canary.team"_s, team());
+        m_change->draft().setValue(u"canary.channel"_s, channel());
+        return m_secret ? TokenForm::apply() : QString();
+    }
+
+    void test(const ClusterFile &file) override
+    {
+        file.isNode(m_node) ? testCanary(file, m_node) : testTargets(file, {});
+    }
+
+    QLineEdit *m_team = nullptr;
+    QLineEdit *m_channel = nullptr;
 };
 
 /// No secret is at stake, so the watch itself is the test.
@@ -261,6 +330,11 @@ private:
 SetupForm *newTokenForm(const SetupForm::Parts &parts)
 {
     return new TokenForm(parts);
+}
+
+SetupForm *newCanaryForm(const SetupForm::Parts &parts)
+{
+    return new CanaryForm(parts);
 }
 
 SetupForm *newMetricsForm(const SetupForm::Parts &parts)

@@ -9,6 +9,7 @@ namespace rollcall {
 // The forms for what Rollcall asks directly.
 
 SetupForm *newTokenForm(const SetupForm::Parts &parts);
+SetupForm *newCanaryForm(const SetupForm::Parts &parts);
 SetupForm *newMetricsForm(const SetupForm::Parts &parts);
 SetupForm *newProxyForm(const SetupForm::Parts &parts);
 SetupForm *newDatabaseForm(const SetupForm::Parts &parts);

@@ -56,6 +56,7 @@ Label *SetupForm::addText(const QString &text, Label::Role role)
 {
     auto *label = new Label(m_theme, role, text);
     m_body->addWidget(label);
+    m_fields = nullptr; // later fields go below it
     return label;
 }
 
@@ -99,6 +100,8 @@ void SetupForm::tell(const QString &text, std::optional<Tone> tone)
 void SetupForm::forgetTest()
 {
     m_test.reset();
+    m_trial.reset();
+    m_canaryNode = {};
     m_route.reset();
     m_logins.reset();
     for (QWidget *part : QWidgetList{m_status, m_view, m_anyway, m_inMemory}) {
@@ -149,9 +152,15 @@ void SetupForm::testTargets(const ClusterFile &file, std::vector<TargetId> targe
         Qt::QueuedConnection);
 }
 
+void SetupForm::testCanary(const ClusterFile &file, TargetId node)
+{
+    m_canaryNode = node;
+    testTargets(file, {node});
+}
+
 void SetupForm::testNext()
 {
-    if (m_targets.empty())
+    if (m_targets.empty() && !m_canaryNode.isValid())
         return save(SecretVault::Place::Keychain);
     // A copy, because nothing is stored until the file is saved.
     Agreements agreed = m_means.agreements ? *m_means.agreements : Agreements();
@@ -159,6 +168,17 @@ void SetupForm::testNext()
     SetupMeans means = m_means;
     means.agreements = &agreed;
     means.secrets.keychain = m_change.get();
+    if (m_targets.empty()) {
+        m_trial = std::make_unique<CanaryTrial>(means, m_tested, std::exchange(m_canaryNode, {}), *m_route);
+        connect(
+            m_trial.get(), &CanaryTrial::finished, this,
+            [this] {
+                if (m_trial && !m_trial->report().lines.empty())
+                    take(m_trial->report());
+            },
+            Qt::QueuedConnection);
+        return;
+    }
     m_test = std::make_unique<ConnectionTest>(means, m_tested, m_targets.front(), *m_route, false);
     connect(
         m_test.get(), &ConnectionTest::changed, this,
@@ -185,7 +205,10 @@ void SetupForm::testLogins(std::unique_ptr<LoginTest> logins)
 void SetupForm::take(ConnectionReport report)
 {
     using Offer = ConnectionReport::Remedy;
-    if (!report.hasFailed() && report.remedy == Offer::None) {
+    // Posting needs none of the rights to read settings.
+    const bool mayPost =
+        m_canaryNode.isValid() && report.hasFailed() && report.lines.back().step == ConnectionReport::Step::Rights;
+    if (mayPost || (!report.hasFailed() && report.remedy == Offer::None)) {
         if (!m_targets.empty())
             m_targets.erase(m_targets.begin());
         return testNext();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "setup/CanaryTrial.h"
 #include "setup/ConnectionTest.h"
 #include "setup/JumpRoute.h"
 #include "setup/LoginTest.h"
@@ -55,6 +56,8 @@ protected:
 
     /// One after the other, so that a wrong password counts once. Without any, it saves at once.
     void testTargets(const ClusterFile &file, std::vector<TargetId> targets);
+    /// Tests that node, and then lets the canary post there.
+    void testCanary(const ClusterFile &file, TargetId node);
     void testLogins(std::unique_ptr<LoginTest> logins);
 
     const ClusterFile &before() const { return m_change->before().value(); }
@@ -92,6 +95,8 @@ private:
     std::unique_ptr<JumpRoute> m_route;
     std::unique_ptr<ConnectionTest> m_test;
     std::unique_ptr<LoginTest> m_logins;
+    TargetId m_canaryNode; ///< invalid: no test post is due
+    std::unique_ptr<CanaryTrial> m_trial;
 };
 
 } // namespace rollcall

@@ -40,7 +40,8 @@ SetupPage::SetupPage(const PageContext &context, QSettings &settings, const Setu
 
 QString SetupPage::keywords() const
 {
-    return tr("token, metrics, proxy, database, PostgreSQL, ssh, alerts, channels, chat, Slack, e-mail, webhook, "
+    return tr("token, canary, access log, metrics, proxy, database, PostgreSQL, ssh, alerts, channels, chat, Slack, "
+              "e-mail, webhook, "
               "heartbeat, recorder, secrets, not checked");
 }
 
@@ -115,6 +116,11 @@ Badge SetupPage::badge(const std::vector<ClusterKey> &clusters) const
     return {tr("Setup: %1 of %2").arg(std::ranges::count_if(rows, &SetupRow::isSettled)).arg(rows.size())};
 }
 
+QStringList SetupPage::declined(ClusterKey cluster) const
+{
+    return m_progress->declined(cluster);
+}
+
 void SetupPage::showCluster(ClusterKey cluster)
 {
     if (m_cluster.set(cluster))
@@ -144,11 +150,10 @@ void SetupPage::showSecrets()
 
 void SetupPage::focusNext()
 {
-    const auto next = std::ranges::find_if(
-        m_rows, [](const SetupRowView *view) { return !view->isHidden() && !view->row().isSettled(); });
+    const auto next = isEditable() ? SetupRow::next(m_progress->rows(m_cluster)) : std::nullopt;
     QWidget *target = m_missing ? m_missing->findChild<QLineEdit *>() : nullptr;
     if (!target)
-        target = !isEditable() ? m_new : (m_open ? m_open : next == m_rows.end() ? m_rows.front() : *next)->action();
+        target = !isEditable() ? m_new : (m_open ? m_open : m_rows[next ? std::size_t(*next) : 0])->action();
     target->setFocus(Qt::TabFocusReason);
 }
 
@@ -163,15 +168,14 @@ void SetupPage::tick()
                                   : tr("Add a cluster of your own to set it up here."));
     m_new->setVisible(!isEditable());
     m_away->setVisible(state != nullptr);
-    m_gaps->setText(state ? gapsLine(words::wording(), *state, coverageOf(*state)) : QString());
+    m_gaps->setText(state ? gapsLine(words::wording(), *state, SetupRow::wantedCoverage(*state, declined(m_cluster)))
+                          : QString());
     const std::vector<SetupRow> rows = state ? m_progress->rows(m_cluster) : std::vector<SetupRow>();
-    const auto next = m_open || (m_missing && !m_missing->isHidden())
-                          ? rows.end()
-                          : std::ranges::find_if_not(rows, &SetupRow::isSettled);
+    const auto next = m_open || (m_missing && !m_missing->isHidden()) ? std::nullopt : SetupRow::next(rows);
     for (std::size_t kind = 0; kind < m_rows.size(); ++kind) {
         const auto row = std::ranges::find(rows, SetupRow::Kind(kind), &SetupRow::kind);
         if (row != rows.end())
-            m_rows[kind]->setRow(*row, *state->file, isEditable(), row == next);
+            m_rows[kind]->setRow(*row, *state->file, isEditable(), row->kind == next);
         m_rows[kind]->setVisible(row != rows.end());
     }
 }
@@ -231,6 +235,10 @@ QWidget *SetupPage::newForm(const SetupRow &row)
     switch (row.kind) {
     case Kind::Credential:
         return newTokenForm(parts);
+    case Kind::Canary:
+        return newCanaryForm(parts);
+    case Kind::AccessLog:
+        return newAccessLogForm(parts);
     case Kind::Metrics:
         return newMetricsForm(parts);
     case Kind::Proxy:

@@ -30,6 +30,7 @@ public:
     QString keywords() const override;
     /// The text of the header's button.
     Badge badge(const std::vector<ClusterKey> &clusters) const override;
+    QStringList declined(ClusterKey cluster) const override;
     void showCluster(ClusterKey cluster) override;
     void entered() override;
     void tick() override;

@@ -23,6 +23,7 @@ public:
     std::vector<SetupRow> rows(ClusterKey cluster);
     /// Kept in the user's settings, because colleagues with the same file choose for themselves.
     void decline(ClusterKey cluster, const SetupRow &row, bool isDeclined);
+    QStringList declined(ClusterKey cluster) { return entryOf(cluster).declined; }
     /// Tries the agreed logins that have not been tried yet.
     void testLogins(ClusterKey cluster);
     /// Looks again at what can change without a signal. Old tests are repeated, and that of a `saved` row.

@@ -5,14 +5,19 @@
 #include "base/TypedText.h"
 #include "cluster/ExtraSettings.h"
 #include "cluster/FieldForms.h"
+#include "cluster/ProductProfile.h"
 #include "setup/HostPurposes.h"
 #include "trust/HostAgreement.h"
 #include "ui/help/Help.h"
+#include "ui/models/SetupRows.h"
 #include "ui/models/Words.h"
 #include "ui/parts/ButtonRole.h"
 #include "ui/parts/CodeBlock.h"
 #include "ui/parts/Fold.h"
 
+#include <QCheckBox>
+#include <QFileInfo>
+#include <QJsonArray>
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
@@ -42,6 +47,11 @@ struct SshLogin
     }
 };
 
+QJsonValue unlessEmpty(const QString &text)
+{
+    return text.isEmpty() ? QJsonValue(QJsonValue::Undefined) : text;
+}
+
 class HostsForm final : public SetupForm
 {
     Q_DECLARE_TR_FUNCTIONS(HostsForm)
@@ -58,6 +68,15 @@ public:
         m_port = addField(tr("Port"), u"port"_s, m_first.port, usual);
         if (before().hasProxy())
             m_proxy = addField(tr("Proxy's login"), u"proxyLogin"_s, before().ssh.proxy, tr("Optional: user@host"));
+        if (!profileOf(before().product).containerPath.isEmpty()) {
+            m_container = addField(tr("Container"), u"container"_s,
+                                   m_install.kind == InstallSettings::Kind::Docker || !m_install.composeFiles.isEmpty()
+                                       ? before().settings(TargetId{0}).install.service
+                                       : QString(),
+                                   tr("Only with Docker: its name, or its service in Compose"));
+            m_compose = addField(tr("Compose files"), u"composeFiles"_s, m_install.composeFiles.join(u", "),
+                                 tr("Only with Compose: full paths, with commas between them"));
+        }
         m_logins = addText({});
         for (const HostPurpose &purpose : HostPurpose::of(before())) {
             auto *fold = new Fold(m_theme, purpose.title);
@@ -81,9 +100,30 @@ private:
         return login.text();
     }
 
+    /// Absent unless the user has changed these fields.
+    std::optional<InstallSettings> typedInstall() const
+    {
+        if (!m_container || (!m_container->isModified() && !m_compose->isModified()))
+            return std::nullopt;
+        InstallSettings install = m_install;
+        install.service = typedValue(m_container->text());
+        install.composeFiles.clear();
+        for (const QString &path : m_compose->text().trimmed().split(u',', Qt::SkipEmptyParts))
+            install.composeFiles << typedValue(path);
+        if (!install.service.isEmpty() || !install.composeFiles.isEmpty()) {
+            install.kind = InstallSettings::Kind::Docker;
+            install.path = install.path.isEmpty() ? profileOf(before().product).containerPath : install.path;
+            return install;
+        }
+        const bool wasContainer = m_install.kind == InstallSettings::Kind::Docker || !m_install.composeFiles.isEmpty();
+        return wasContainer ? std::optional(InstallSettings()) : std::nullopt;
+    }
+
     void preview()
     {
         ClusterFile file = before();
+        if (const auto install = typedInstall())
+            file.install = install;
         for (Node &node : file.nodes)
             node.ssh = loginOf(node);
         if (m_proxy)
@@ -114,9 +154,19 @@ private:
             if (!node.ssh || login != SshLogin::of(node).text())
                 draft.setValue(u"nodes[%1].ssh"_s.arg(names.indexOf(node.name)), login);
         }
+        if (const auto install = typedInstall(); install && !install->kind) {
+            draft.setValue(u"install"_s, QJsonValue::Undefined);
+        } else if (install) {
+            draft.setValue(u"install.kind"_s, u"docker"_s);
+            draft.setValue(u"install.path"_s, install->path);
+            draft.setValue(u"install.service"_s, unlessEmpty(install->service));
+            draft.setValue(u"install.composeFiles"_s, install->composeFiles.isEmpty()
+                                                          ? QJsonValue(QJsonValue::Undefined)
+                                                          : QJsonArray::fromStringList(install->composeFiles));
+        }
         if (m_proxy) {
             const QString login = typedValue(m_proxy->text());
-            draft.setValue(u"ssh.proxy"_s, login.isEmpty() ? QJsonValue(QJsonValue::Undefined) : login);
+            draft.setValue(u"ssh.proxy"_s, unlessEmpty(login));
         }
         return {};
     }
@@ -131,8 +181,136 @@ private:
     QLineEdit *m_user = nullptr;
     QLineEdit *m_port = nullptr;
     QLineEdit *m_proxy = nullptr;
+    InstallSettings m_install = before().install.value_or(InstallSettings());
+    QLineEdit *m_container = nullptr; ///< null: the product has no known image
+    QLineEdit *m_compose = nullptr;
     Label *m_logins = nullptr;
     std::vector<std::pair<Fold *, CodeBlock *>> m_commands; ///< by purpose
+};
+
+/// Tests the way to the log. The watch then reads it, and the row tells what it found.
+class AccessLogForm final : public SetupForm
+{
+    Q_DECLARE_TR_FUNCTIONS(AccessLogForm)
+
+public:
+    explicit AccessLogForm(const Parts &parts)
+        : SetupForm(parts, tr("Agree and Test")), m_isHere(new QCheckBox(tr("The log is on this computer")))
+    {
+        const ClusterFile &file = before();
+        const AccessLogSettings &log = file.extras->accessLog;
+        const Node *only = file.nodes.size() == 1 ? &file.nodes.front() : nullptr;
+        const QString found = tr("Optional: Rollcall looks for it");
+        addText(tr("Rollcall counts the requests in the log of nginx, HAProxy, Apache or Caddy. It keeps no address, "
+                   "name or query."));
+        if (!file.hasProxy()) {
+            const QString site = SetupRow::foundSite(*parts.state);
+            m_address = addField(tr("Public address"), u"address"_s,
+                                 site.isEmpty() && only ? only->url.toString() : site, u"https://chat.example.com"_s);
+            addText(tr("The address that users open. If there is a token, it is sent there too."),
+                    Label::Role::Caption);
+        }
+        m_login = addField(tr("Proxy's login"), u"login"_s,
+                           !file.ssh.proxy.isEmpty() ? file.ssh.proxy
+                           : only                    ? SshLogin::of(*only).text()
+                                                     : file.publicUrl.host(),
+                           u"user@host"_s);
+        m_path = addField(tr("Log file"), u"path"_s, log.path + log.file, found);
+        m_container = addField(tr("Container"), u"container"_s, log.container, found);
+        m_isHere->setObjectName(u"isHere"_s);
+        m_isHere->setChecked(!log.file.isEmpty());
+        m_body->addWidget(m_isHere);
+        auto *fold = new Fold(m_theme, tr("Read-only commands, run over ssh, if need be with sudo"));
+        CodeBlock *commands = newCode({});
+        fold->body()->addWidget(commands);
+        m_body->addWidget(fold);
+        const auto preview = [this, fold, commands, found] {
+            const bool isRemote = !m_isHere->isChecked();
+            m_login->setEnabled(isRemote);
+            m_container->setEnabled(isRemote);
+            m_path->setPlaceholderText(isRemote ? found : u"/var/log/nginx/access.log"_s);
+            fold->setVisible(isRemote);
+            commands->setCode(words::visible(shownCommands().join(u"\n\n")));
+        };
+        for (const QLineEdit *field : findChildren<QLineEdit *>())
+            connect(field, &QLineEdit::textChanged, this, preview);
+        connect(m_isHere, &QCheckBox::toggled, this, preview);
+        preview();
+    }
+
+private:
+    /// The nodes' logins are another row's to agree to.
+    static ClusterFile proxyOnly(ClusterFile file)
+    {
+        for (Node &node : file.nodes)
+            node.ssh.reset();
+        return file;
+    }
+
+    QString address() const
+    {
+        const QString typed = typedValue(m_address->text());
+        return typed.contains(u"://") ? typed : QString(u"https://" + typed);
+    }
+
+    QStringList shownCommands() const
+    {
+        ClusterFile file = proxyOnly(before());
+        file.publicUrl = m_address ? QUrl(address()) : file.publicUrl;
+        file.ssh.proxy = typedValue(m_login->text());
+        file.extras->accessLog = {.path = typedValue(m_path->text()), .container = typedValue(m_container->text())};
+        QStringList commands;
+        for (const HostPurpose &purpose : HostPurpose::of(file))
+            commands += purpose.commands;
+        return commands;
+    }
+
+    QString apply() override
+    {
+        ClusterDraft &draft = m_change->draft();
+        const QString path = typedValue(m_path->text());
+        QJsonObject log;
+        if (m_isHere->isChecked()) {
+            if (const QFileInfo info(path); !info.isAbsolute() || !info.isFile() || !info.isReadable())
+                return tr("Enter the full path of a log that you may read. That usually takes the group adm.");
+            log.insert(u"file", path);
+        } else if (const QString login = typedValue(m_login->text()); isJumpHost(login)) {
+            draft.setValue(u"ssh.proxy"_s, login);
+            log.insert(u"path", unlessEmpty(path));
+            log.insert(u"container", unlessEmpty(typedValue(m_container->text())));
+        } else {
+            return tr("Enter something like %1").arg(m_login->placeholderText());
+        }
+        log.insert(u"format", unlessEmpty(before().extras->accessLog.format));
+        draft.setValue(u"proxy.accessLog"_s, log.isEmpty() ? QJsonValue(QJsonValue::Undefined) : log);
+        if (!m_address)
+            return {};
+        draft.setValue(u"publicUrl"_s, address());
+        // The proxy goes by the cluster's pin.
+        if (const std::vector<Node> &nodes = before().nodes;
+            nodes.size() == 1 && nodes[0].url == QUrl(address()) && nodes[0].tls && !nodes[0].tls->pin.isEmpty())
+            draft.setValue(u"tls.pin"_s, nodes[0].tls->pin);
+        return {};
+    }
+
+    void test(const ClusterFile &file) override
+    {
+        if (m_isHere->isChecked())
+            testTargets(file, {});
+        else
+            testLogins(std::make_unique<LoginTest>(m_means, machinesWithSsh(proxyOnly(file))));
+    }
+
+    std::vector<Agreement> agreements(const ClusterFile &file) const override
+    {
+        return m_isHere->isChecked() ? std::vector<Agreement>() : hostAgreementsFor(proxyOnly(file));
+    }
+
+    QCheckBox *m_isHere;
+    QLineEdit *m_address = nullptr; ///< null: the file has one
+    QLineEdit *m_login = nullptr;
+    QLineEdit *m_path = nullptr;
+    QLineEdit *m_container = nullptr;
 };
 
 class RecorderForm final : public SetupForm
@@ -200,6 +378,11 @@ private:
 SetupForm *newHostsForm(const SetupForm::Parts &parts)
 {
     return new HostsForm(parts);
+}
+
+SetupForm *newAccessLogForm(const SetupForm::Parts &parts)
+{
+    return new AccessLogForm(parts);
 }
 
 SetupForm *newRecorderForm(const SetupForm::Parts &parts, const QString &name)

@@ -9,6 +9,7 @@ namespace rollcall {
 // The forms for what Rollcall reaches over ssh. Each shows the commands that saving agrees to.
 
 SetupForm *newHostsForm(const SetupForm::Parts &parts);
+SetupForm *newAccessLogForm(const SetupForm::Parts &parts);
 /// `name`: that of the cluster file, without its ending.
 SetupForm *newRecorderForm(const SetupForm::Parts &parts, const QString &name);
 
